@@ -44,16 +44,16 @@ export interface ControllerState {
   readonly queue: WorkQueue
   readonly primary: PrimaryObjects
   readonly reconciles: Reconciles
-  /** Those of `owns` and `watches`. */
+  /** The triggers that `owns()` and `watches()` have added. */
   readonly triggers: Set<Trigger>
   isPaused(): boolean
-  /** The queue may have become empty, or the run has ended. */
+  /** Called when the queue may have become empty, or the run has ended. */
   onProgress(): void
 }
 
-/** A stalled watch is reloaded long before this. */
+/** A wait for writes that lasts this long fails the health probes. A stalled watch is normally reloaded far sooner. */
 const STALLED_AFTER_MS = 30_000
-/** A pass over all keys must not hold up the renewals of the Leases. */
+/** A pass over all keys yields to the event loop after this many, so that it does not delay Lease renewals. */
 const KEYS_PER_TURN = 2000
 
 export class ControllerRun implements SupervisedRun {
@@ -83,7 +83,7 @@ export class ControllerRun implements SupervisedRun {
     const settings = { ...supervision?.defaults, ...state.settings }
     this.concurrency = settings.concurrency ?? 1
     this.#state = state
-    // It stops the controller, and is not the timeout of a read.
+    // Mark the stop signal as having no timeout, so that reads do not assume a hidden deadline.
     this.#signal = ownSignal(signal)
     this.#supervision = supervision
     this.#clock = state.session.options.clock
@@ -100,7 +100,7 @@ export class ControllerRun implements SupervisedRun {
       waitForSource,
       enqueue: (key, priority) => this.debouncer.add(this.#normalize(key), priority),
       onError: (error, key, warning) => {
-        // Sources may stop during a shutdown.
+        // Ignore source errors (empty key) during a shutdown, when sources are expected to stop.
         if (key !== '' || !supervision?.shutdown.aborted) this.#report(error, key, warning)
       },
     })
@@ -114,10 +114,10 @@ export class ControllerRun implements SupervisedRun {
     return this.phase === 'running' && !this.#signal.aborted
   }
 
-  /** Adds a trigger after the start. Reconciles wait for its source as they do for any other. */
+  /** Adds a trigger to a running controller. Reconciles then also wait for the new source. */
   add(trigger: Trigger): void {
     if (this.phase === 'stopping' || this.phase === 'ended') return
-    // A source that stops before it has synced reports that by itself.
+    // Ignore the rejection, because a source that stops before it has synced reports its own error.
     this.#start(trigger).catch(() => {})
   }
 
@@ -126,7 +126,7 @@ export class ControllerRun implements SupervisedRun {
     await Promise.all(this.triggers.sources().map((source) => source.whenWatching(signal)))
   }
 
-  /** Work that may still queue keys. None of it rejects. */
+  /** Returns the background work that may still queue keys. These promises never reject. */
   pendingWork(): Promise<void>[] {
     return [...this.triggers.pending, ...(this.#supervision?.transitions() ?? [])]
   }
@@ -175,7 +175,7 @@ export class ControllerRun implements SupervisedRun {
     return this.#state.queue.depthOf(priority)
   }
 
-  /** Never dispatches synchronously, so that a reconcile cannot see a store in the middle of a relist. */
+  /** Starts workers asynchronously, so that a reconcile cannot see a store in the middle of a relist. */
   scheduleDispatch(): void {
     if (this.#isDispatchScheduled || this.phase !== 'running') return
     this.#isDispatchScheduled = true
@@ -238,7 +238,7 @@ export class ControllerRun implements SupervisedRun {
     return this.#supervision.admit(key)
   }
 
-  /** An object must have only one key, or two reconciles of it could run at once. */
+  /** Maps an alias such as `a` to `default/a`. With two keys, one object could be reconciled twice at once. */
   #normalize(key: string): string {
     return this.#state.settings.readsObjects ? this.#state.primary.canonicalKey(key) : key
   }
@@ -259,7 +259,8 @@ export class ControllerRun implements SupervisedRun {
 
   async #process(key: string): Promise<void> {
     const { queue, reconciles, settings, onProgress } = this.#state
-    // Keys from `enqueue()` and timers skip the checks of a trigger, and a queued key's object or shard can change.
+    // Normalize and admit the key again. Keys from `enqueue()` and timers have not been checked yet, and a key's object
+    // or shard can change while it is queued.
     const canonicalKey = this.#normalize(key)
     if (canonicalKey !== key) {
       queue.add(canonicalKey)
@@ -277,7 +278,7 @@ export class ControllerRun implements SupervisedRun {
       queue.forget(key)
       this.#supervision?.observer?.onSkipped()
     } else if (reconciles.active.has(key)) {
-      // It timed out in an earlier run.
+      // A reconcile of this key timed out in an earlier run and is still running. Requeue the key for when it ends.
       queue.add(key)
     } else {
       const logger = this.#supervision?.log.loggerFor(key)

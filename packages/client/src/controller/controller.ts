@@ -34,7 +34,7 @@ import { SUPERVISE, type Supervision } from './supervision.ts'
 import { WorkQueue } from './queue/work-queue.ts'
 
 const IDLE_RULES = { signal: withMethods('addEventListener'), timeoutMs: DELAY, skipDelays: ofType('boolean') }
-/** Enough to get past conflicts, while a key that always fails still lets `whenIdle` resolve. */
+/** `whenIdle` skips this many backoffs per key: enough for conflicts, without looping on a key that always fails. */
 const SKIPPED_BACKOFFS = 5
 
 /**
@@ -94,13 +94,13 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
         if (queue.isEmpty) for (const resolve of this.#idleWaiters.splice(0)) resolve()
       },
     }
-    // Defined here so that it stays out of the public type.
+    // Define the method dynamically, so that it stays out of the public type.
     const supervise = (supervision: Supervision, signal: AbortSignal): unknown => this.#start({ signal }, supervision)
     Object.defineProperty(this, SUPERVISE, { value: supervise, configurable: true })
   }
 
   /**
-   * For a readiness probe. It is true from the time that all sources have loaded until the controller stops, except in
+   * Reports readiness for a probe. It is true from when all sources have loaded until the controller stops, except in
    * these cases:
    *
    * - A source is failing or has stopped. One failing namespace in a view with `namespaceSelector` does not count.
@@ -202,7 +202,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
     return this.#state.queue.pendingKeys()
   }
 
-  /** Takes no further key from the queue until `work` has resolved or rejected. Changes are still queued. */
+  /** Starts no more reconciles until `work` has resolved or rejected. Changes are still queued. */
   pauseUntil(work: Promise<unknown>): void {
     this.#pauses++
     void Promise.allSettled([work]).then(() => {

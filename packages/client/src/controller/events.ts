@@ -4,7 +4,7 @@ import { nodeModule } from '../lib/platform.ts'
 /** How a reconcile ended. */
 export interface ReconcileOutcome {
   readonly key: string
-  /** Excludes the time in the queue and the wait for the sources. */
+  /** How long the reconcile ran, excluding the time in the queue and the wait for the sources. */
   readonly durationMs: number
   /** The key's consecutive failures, including this one: 0 after a success. */
   readonly failures: number
@@ -47,7 +47,7 @@ interface DiagnosticsChannels {
 
 /** Emits `error`, and returns whether there was a listener. */
 export function emitError(events: Emitter<ControllerEvents>, error: unknown, key: string): boolean {
-  // For tools that cannot reach the controller, such as the mock server's `explore()`. Does nothing in a browser.
+  // In Node, also publish the error for tools that cannot add a listener, such as the mock server's `explore()`.
   const diagnostics = nodeModule<DiagnosticsChannels>('node:diagnostics_channel')
   if (key) diagnostics?.channel('freshread:reconcile:error').publish({ key, error })
   return events.emit('error', error, key)

@@ -17,7 +17,7 @@ export interface FinalizerHandlers<T> {
   readonly cleanup: Reconciler<T>
 }
 
-/** Each attempt reads the current object, so none needs a delay. After these, the controller's backoff applies. */
+/** Attempts per finalizer update. They reread the object without a delay; then the controller's backoff applies. */
 const MAX_ATTEMPTS = 5
 
 /**
@@ -58,7 +58,7 @@ export function withFinalizer<T extends KubeObject>(
     const object = await addFinalizer(resource, received, finalizer, limits)
     if (!object || !hasFinalizer(object, finalizer)) return undefined
     if (!object.metadata?.deletionTimestamp) return apply(object, context)
-    // A copy, because the handler may change its argument.
+    // Copy the metadata, because the handler may change its argument.
     const metadata = cloneValue(object.metadata)
     const result = await cleanup(object, context)
     if (result?.requeueAfterMs !== undefined) return result
@@ -67,7 +67,7 @@ export function withFinalizer<T extends KubeObject>(
       const message = `FreshRead: removing the finalizer ${finalizer}, although cleanup returned ${ignored}. To keep it, throw or return { requeueAfterMs }`
       warnOnce(resource.client.session, 'finalizer', message)
     }
-    // A clean-up that returned because of the signal may be incomplete.
+    // Keep the finalizer after an abort, because `cleanup` may have returned before it was complete.
     context.signal.throwIfAborted()
     return removeFinalizer(resource, { metadata }, finalizer, limits)
   }
@@ -111,7 +111,7 @@ async function addFinalizer<T extends KubeObject>(
   limits: CallLimits,
 ): Promise<T | undefined> {
   if (hasFinalizer(object, finalizer)) return object
-  // A cache's `transform` may have dropped finalizers from its copy.
+  // Read the object from the server, because a cache's `transform` may have dropped finalizers from its copy.
   const stored = await readAgain(resource, object, limits)
   return updateFinalizers(resource, stored, limits, ({ metadata: { finalizers = [], deletionTimestamp } = {} }) =>
     deletionTimestamp || finalizers.includes(finalizer) ? undefined : [...finalizers, finalizer],
@@ -119,7 +119,7 @@ async function addFinalizer<T extends KubeObject>(
 }
 
 /**
- * Returns the stored object, unless it is gone.
+ * Patches the finalizers, and retries on conflicts. Returns the stored object, or `undefined` if it is gone.
  *
  * @param change returns the new finalizers, or `undefined` if no write is needed
  */
@@ -138,7 +138,7 @@ function updateFinalizers<T extends KubeObject>(
     const { name = '', namespace = '', resourceVersion } = current.metadata ?? {}
     if (!resourceVersion)
       throw new TypeError(`"${name}" has no resourceVersion; pass the object that the server returned`)
-    // The caller's copy can be current and still lack finalizers, if it has been through a cache's `transform`.
+    // On the first attempt, also test the finalizer list: a cache's `transform` may have dropped some from this copy.
     expected = number === 1 ? current.metadata?.finalizers : undefined
     const operations = [
       ...(expected?.length ? [{ op: 'test', path: '/metadata/finalizers', value: expected }] : []),
@@ -157,7 +157,7 @@ function updateFinalizers<T extends KubeObject>(
   return retryWhileOutdated(attempt, { tries: MAX_ATTEMPTS, signal: undefined, isOutdated })
 }
 
-/** Returns `undefined` if the object is gone, even if another one has its name. */
+/** Reads the object from the server. Returns `undefined` if it was deleted, or recreated with another uid. */
 async function readAgain<T extends KubeObject>(
   resource: ResourceClient<T>,
   { metadata: { name = '', namespace = '', uid } = {} }: KubeObject,

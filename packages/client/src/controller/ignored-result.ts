@@ -1,4 +1,4 @@
-/** Describes a reconciler's result that asks for a requeue in another library's terms, and is therefore ignored. */
+/** Describes an unsupported requeue field in a reconciler's result, such as `requeueAfter`, for a warning. */
 export function ignoredRequeue(result: unknown): string | undefined {
   if (typeof result !== 'object' || result === null || Reflect.get(result, 'requeueAfterMs') !== undefined)
     return undefined

@@ -12,7 +12,7 @@ export interface ReconcileContext {
    * reconcile: with `timeoutMs`, it never aborts once the reconcile has ended.
    */
   readonly signal: AbortSignal
-  /** The key's consecutive failures. */
+  /** How many times in a row this key's reconcile has failed. */
   readonly failures: number
   /** A child of `runOperator`'s `logger`, with the fields `controller` and `key`. It is absent without that option. */
   readonly logger?: Logger | undefined
@@ -20,26 +20,27 @@ export interface ReconcileContext {
 
 /** The optional result of `reconcile`. */
 export interface ReconcileResult {
-  /** Reconciles the key again after this many milliseconds: at least 1, and never for `Infinity`. */
+  /** Reconciles the key again after this many milliseconds (at least 1). `Infinity` schedules nothing. */
   readonly requeueAfterMs?: number
 }
 
-/** Reconciles an object or a key. If it throws, the error is emitted and it is retried with backoff. */
+/** Reconciles an object or a key. If it throws, the controller emits the error and retries with backoff. */
 export type Reconciler<Subject> = (subject: Subject, context: ReconcileContext) => Promise<ReconcileResult | void>
 
-/** Keeps a predicate for any object from widening `T`. The built-in `NoInfer` would need TypeScript 5.4. */
+/** Keeps a generic predicate from widening the inferred `T`. The built-in `NoInfer` would need TypeScript 5.4. */
 type NotInferred<T> = T extends infer Same ? Same : never
 
 /** Options for one source of a controller. */
 export interface SourceOptions<T> {
-  /** Skips the source's changes for which it returns false. Default: every change is reconciled. */
+  /** Return false to skip a change in this source. Default: every change is reconciled. */
   readonly predicate?: Predicate<NotInferred<T>>
   /**
-   * The resource may be missing, such as a CRD that is installed later. The controller runs without it, and finds it
-   * within 45 s. Until then, reads of its view reject with a 404, which `isNotFound` recognizes. Default false.
+   * Allows the resource to be missing, such as a CRD that is installed later. The controller runs without it, and
+   * notices its installation within 45 s. Until then, reads of its view reject with a 404 (see `isNotFound`). Default
+   * false.
    */
   readonly optional?: boolean
-  /** Removes the source from the controller. */
+  /** Aborting this signal removes the source from the controller. */
   readonly signal?: AbortSignal
 }
 
@@ -51,15 +52,16 @@ export interface SourceOptions<T> {
 export interface CommonControllerOptions<T> extends Omit<SourceOptions<T>, 'signal'> {
   /** Identifies the controller in metrics and errors. Default: the name of its resource. */
   readonly name?: string
-  /** Skips a change unless the object passes before or after it. Default: every change is reconciled. */
+  /** Reconciles a change only if this returns true for the old or the new object. Default: every change. */
   filter?(object: T): boolean
   /** How many keys are reconciled at a time. Default 1. */
   readonly concurrency?: number
   /**
-   * Lets a key wait only for the writes of its own last reconcile, instead of all the session's. This is faster, and
-   * safe if no reconcile reads what another key or caller writes. With `false`, a key waits for all of them.
+   * With `true`, a reconcile waits only until the sources reflect the writes of the same key's last reconcile. This is
+   * faster, and safe if no reconcile reads what another key or caller writes. With `false`, it waits for all the
+   * session's writes.
    *
-   * Default: `false` with `for`.
+   * Default: `false` for a controller that uses the `for` option.
    */
   readonly independentKeys?: boolean
   /** Delays a key until its changes pause for this many milliseconds. The delay never exceeds ten times that. Default 0. */
@@ -78,15 +80,15 @@ export interface CommonControllerOptions<T> extends Omit<SourceOptions<T>, 'sign
    */
   readonly retriesPerSecond?: number
   /**
-   * Milliseconds after which a reconcile's signal aborts. It then counts as a failure, and its worker is free. The key
-   * is retried only once the reconcile has ended.
+   * Milliseconds after which a reconcile's signal aborts. The reconcile then counts as failed, and its worker moves on.
+   * The key is retried only once the reconcile has ended.
    *
    * Default: no limit, or five minutes under `runOperator`.
    */
   readonly timeoutMs?: number
   /**
-   * Reconciles each object at this interval in milliseconds, give or take 10%. It skips those that `filter` or
-   * `predicate` would skip at start-up, and sends no request.
+   * Reconciles each object at this interval in milliseconds, give or take 10%. A resync sends no request, and skips the
+   * objects that `filter` or `predicate` would skip at start-up.
    *
    * Default: never, or ten hours under `runOperator`, as in controller-runtime.
    */
@@ -97,9 +99,11 @@ export interface CommonControllerOptions<T> extends Omit<SourceOptions<T>, 'sign
 export interface ObjectControllerOptions<T extends KubeObject> extends CommonControllerOptions<T> {
   /** The objects to reconcile: a view of a `KubeCache`, or an `Informer`. */
   readonly for: ControllerSource<T>
-  /** Receives a copy of the object, which it may change. */
+  /** Reconciles one object. It receives a copy, which it may change. */
   readonly reconcile: Reconciler<T>
-  /** Receives the key instead if the source lacks the object. Clean-up that must not be missed needs a finalizer. */
+  /**
+   * Called with the key, instead of `reconcile`, if the source lacks the object. Reliable clean-up needs a finalizer.
+   */
   readonly reconcileMissing?: Reconciler<string>
 }
 
@@ -108,9 +112,9 @@ export interface ControllerRunOptions {
   /** Stops the controller. */
   readonly signal: AbortSignal
   /**
-   * For a manager that runs many controllers over its own informers. The controller then neither starts nor stops
-   * them, and calls this instead of waiting for a source to sync and to reflect the session's writes. It must settle
-   * when `signal` aborts.
+   * Replaces the controller's wait for a source to sync and to reflect the session's writes. Use it in a manager that
+   * shares its own informers among controllers: the controller then neither starts nor stops them. The returned promise
+   * must settle when `signal` aborts.
    */
   readonly waitForSource?: (source: ControllerSource) => Promise<void>
 }
@@ -119,13 +123,13 @@ export interface ControllerRunOptions {
 export interface ControllerSettings extends Omit<CommonControllerOptions<KubeObject>, 'independentKeys'> {
   readonly source: Source
   readonly reconcileKey: Reconciler<string>
-  /** Whether `reconcileKey` reads the key's object. Otherwise, only the caller knows what a key means. */
+  /** Whether `reconcileKey` looks up an object by its key. Otherwise keys are opaque, and are not normalized. */
   readonly readsObjects?: boolean
-  /** How long a key waits for the writes of other keys and callers. It always waits for its own. */
+  /** How long a key waits for the sources to reflect other keys' and callers' writes. Its own writes have no limit. */
   readonly waitForOthersMs: number
 }
 
-/** May be negative: a computed time that has already passed. */
+/** The rule for a delay. It allows negative values, which callers may compute from a time that has passed. */
 export const DELAY: Rule = { ...atLeast(-Infinity), expected: 'a number of milliseconds' }
 const POSITIVE: Rule = {
   expected: 'a number greater than 0, or Infinity to turn it off',

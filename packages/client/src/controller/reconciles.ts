@@ -10,14 +10,14 @@ export interface AttemptResult {
   readonly ending: ReconcileEnding
   readonly durationMs: number
   readonly requeueAfterMs: number
-  /** The reconciler's own result. */
+  /** The value that the reconciler returned. */
   readonly returned?: unknown
   readonly error?: unknown
 }
 
-/** Calls a reconciler with a time limit, and tracks each call until it has really ended. */
+/** Calls a reconciler with a time limit, and tracks each call until it ends, even after a timeout. */
 export class Reconciles {
-  /** By key. A reconcile that ignores its timeout stays here, even beyond the controller's run. */
+  /** The running reconciles by key. One that ignores its timeout stays here even after the controller stops. */
   readonly active: Map<string, ActiveReconcile> = new Map()
   readonly #reconcile: Reconciler<string>
   readonly #clock: Clock
@@ -31,13 +31,13 @@ export class Reconciles {
   async attempt(key: string, context: ReconcileContext, timeoutMs: number): Promise<AttemptResult> {
     const startedAt = monotonicNow(this.#clock)
     const durationMs = (): number => monotonicNow(this.#clock) - startedAt
-    // Unlike `AbortSignal.any`, this lets go of the signal and its listeners when the reconcile ends.
+    // Link the signals by hand. Unlike `AbortSignal.any`, this frees the signal and its listeners afterwards.
     const own = timeoutMs === Infinity ? undefined : new AbortController()
     const unfollow = onAbort(own && context.signal, () => own?.abort(context.signal.reason))
     if (own) recordDeadline(own.signal, this.#clock, timeoutMs, context.signal)
     let hasTimedOut = false
     let cancelTimer!: () => void
-    // Only the timeout ends the wait. After any other abort, the reconcile may still finish.
+    // Stop waiting for the reconcile only on a timeout. After any other abort, wait for it to finish.
     const timeout = new Promise<never>((_, reject) => {
       const onTimeout = (): void => {
         const error = timeoutError(timeoutMs, `the reconcile of ${key}`)

@@ -1,4 +1,4 @@
-// What a controller needs from an informer or a view, in one form.
+// Wraps an informer or a cache view in the common `Source` interface that a controller uses.
 import type { CacheView } from '../cache/views/cache-view.ts'
 import { type Informer, internalsOf } from '../cache/informer.ts'
 import {
@@ -25,12 +25,12 @@ export const SOURCE: Rule = {
 export interface Source {
   /** The informer or view that the caller passed. */
   readonly original: ControllerSource
-  /** Whether reads go to the server while the watch fails. An informer's store only grows stale. */
+  /** Whether reads fall back to the server while the watch fails. True for a view; an informer returns stale data. */
   readonly hasFallback: boolean
   isStopped(): boolean
   /** Starts a source that is not running yet. Returns a function that stops it, if this call started it. */
   start?(): (() => void) | undefined
-  /** Without this method, the first `waitForSession` loads the objects. */
+  /** Waits for the initial load. If a source lacks this method, its first `waitForSession` loads the objects. */
   whenSynced?(signal: AbortSignal): Promise<void>
   /** Calls `attach` for each informer behind the source. Returns a disposer. */
   followInformers(attach: InformerListener): (() => void) | undefined
@@ -54,7 +54,7 @@ export function protectCallbacks<Options extends { source: Source; filter?: unkn
   return { ...options, filter: source.protect(filter), predicate: source.protect(predicate) }
 }
 
-/** For messages, such as `deployments (apps/v1) in shop`. */
+/** Describes a source for a message, such as `deployments (apps/v1) in shop`. */
 export function describeSource({ resource: { name, apiVersion, namespace } }: ControllerSource): string {
   return `${name} (${apiVersion})${namespace && ` in ${namespace}`}`
 }
@@ -75,7 +75,7 @@ function informerSource(informer: Informer): Source {
       return () => informer.stop()
     },
     whenSynced: (signal) => informer.whenSynced({ signal }),
-    // A test may pass its own implementation of an informer.
+    // Skip an informer without internals, such as a test double.
     followInformers: (attach) => (internalsOf(informer) ? attach(informer, false) : undefined),
     onChange(listener) {
       const onAdd = (object: KubeObject): void => listener(object, undefined)
@@ -93,13 +93,13 @@ function informerSource(informer: Informer): Source {
 }
 
 function viewSource(view: CacheView): Source {
-  // A test may pass its own implementation of a view.
+  // The internal methods are optional, because the view may be a test double.
   const internal = view as Partial<ViewOfInformers>
   return {
     original: view,
     hasFallback: true,
     isStopped: () => view.connection === 'stopped',
-    // The informers of another build have no internals here.
+    // Skip informers from another build of this package, whose internals are not accessible.
     followInformers: (attach) =>
       internal.followInformers?.((informer, isOptional) =>
         internalsOf(informer) ? attach(informer, isOptional) : () => {},
@@ -108,14 +108,17 @@ function viewSource(view: CacheView): Source {
     protect: (callback) => (internal.followInformers ? withCopies(callback) : callback),
     async get(key, signal) {
       const { name, namespace } = parseKey(key)
-      // Another source may yield keys in namespaces that the view would reject.
+      // Treat a key outside the view's namespaces as missing, since `get` would throw. Another source may yield it.
       if (namespace && !includesNamespace(view, namespace)) return undefined
       return view.get(name, { signal, ...(namespace && { namespace }) })
     },
   }
 }
 
-/** A view's objects share parts until it has frozen them for a snapshot. Our own predicates keep no reference to them. */
+/**
+ * Wraps a callback so that it receives frozen copies, because a view's unfrozen objects share nested values. The
+ * built-in predicates need no copies, as they keep no reference to their arguments.
+ */
 function withCopies<Callback>(callback: Callback): Callback {
   const ours: readonly unknown[] = [generationChanged, labelsChanged, annotationsChanged]
   if (typeof callback !== 'function' || ours.includes(callback)) return callback

@@ -10,9 +10,9 @@ export const SUPERVISE: unique symbol = /* @__PURE__ */ Symbol.for(`freshread.su
 
 export type Probe = 'livez' | 'healthz' | 'readyz'
 
-/** For a problem within the process, which a restart solves. */
+/** The probes to fail for a problem that restarting the process would solve. */
 export const NEEDS_RESTART: readonly Probe[] = ['livez', 'healthz', 'readyz']
-/** For a problem that a new process would have too. */
+/** The probes to fail for a problem that a restart would not solve. */
 export const UNHEALTHY: readonly Probe[] = ['healthz', 'readyz']
 
 /** Something that keeps a controller from working, and the probes that it fails. */
@@ -29,29 +29,29 @@ export type ReconcileEnding = 'success' | 'requeue' | 'error' | 'timeout'
 
 export interface RunObserver extends QueueObserver {
   onFinished(ending: ReconcileEnding, durationMs: number): void
-  /** A key from `enqueue()` or a timer belongs to another replica. */
+  /** Called when a key from `enqueue()` or a timer is skipped because it belongs to another replica. */
   onSkipped(): void
 }
 
 /** An error of a reconcile, predicate, mapping or source. */
 export interface Failure {
   readonly error: unknown
-  /** `''` for a source. */
+  /** The object's key, or `''` if a source failed. */
   readonly key: string
-  /** Missing if an informer warns by itself. */
+  /** The message to log, or `undefined` if the informer logs its own warning. */
   readonly warning: string | undefined
 }
 
 export interface ControllerLog {
   /** The `logger` for a reconcile of `key`. */
   loggerFor(key: string): Logger | undefined
-  /** @param session logs the warning, unless an `error` listener has received the error */
+  /** @param session the session to warn through, or `undefined` if an `error` listener has received the error */
   onFailure(failure: Failure, session: WarningSession | undefined): void
 }
 
-/** What an operator imposes on one run of a controller. */
+/** The settings and hooks that `runOperator` passes to one run of a controller. */
 export interface Supervision {
-  /** For the options that the controller does not set. */
+  /** Defaults for the options that the controller does not set. */
   readonly defaults: { readonly timeoutMs: number; readonly retriesPerSecond: number; readonly resyncMs: number }
   readonly observer: RunObserver | undefined
   readonly log: ControllerLog
@@ -59,25 +59,25 @@ export interface Supervision {
   readonly shutdown: AbortSignal
   /** Returns the signal for a reconcile of `key`, or `undefined` if this replica may not reconcile it now. */
   admit(key: string): AbortSignal | undefined
-  /** The steps of an election that are in progress. They may admit further keys. */
+  /** Returns the leadership changes in progress. They may give this replica more keys to reconcile. */
   transitions(): Promise<void>[]
 }
 
 export type KeyFilter = (key: string) => boolean
 
-/** What an operator can ask of one run of a controller. */
+/** The interface through which `runOperator` inspects and controls a running controller. */
 export interface SupervisedRun {
   /** Settles as `Controller.run` does. */
   readonly ended: Promise<void>
   /** Resolves once the sources have synced and their watches are open. */
   whenWatching(signal: AbortSignal): Promise<void>
-  /** Describes the sources for which that is not true yet. */
+  /** Describes the sources that have not synced yet, or whose watches are not open. */
   loadingSources(): string[]
   problems(): Problem[]
   sessions(): FreshReadSession[]
-  /** Resolves once the sources reflect everything that their sessions know. */
+  /** Resolves once the sources reflect every change that their sessions have recorded. */
   catchUp(): Promise<void>
-  /** Queues the matching keys that the run has seen, whether they were admitted then or not. */
+  /** Queues all matching keys that this run has seen, including those that belonged to another replica at the time. */
   revisit(filter: KeyFilter): Promise<void>
   /** The reconciles that have not ended, including those that have timed out. */
   active(): readonly ActiveReconcile[]
@@ -87,9 +87,9 @@ export interface SupervisedRun {
 
 export interface ActiveReconcile {
   readonly key: string
-  /** In monotonic time. */
+  /** When the reconcile started, on the monotonic clock. */
   readonly startedAt: number
-  /** Never rejects. */
+  /** Resolves when the reconcile ends, even if it fails. */
   readonly ended: Promise<void>
 }
 

@@ -9,7 +9,7 @@ export interface Durations {
 
 /** client-go's `JitterFactor`. */
 export const JITTER = 1.2
-/** `leaseDurationSeconds` is an int32. */
+/** The longest lease that fits `leaseDurationSeconds`, which is an int32. */
 const MAX_LEASE_MS = (2 ** 31 - 1) * 1000
 
 export const DEFAULT_DURATIONS: Durations = { leaseDurationMs: 15_000, renewDeadlineMs: 10_000, retryPeriodMs: 2000 }

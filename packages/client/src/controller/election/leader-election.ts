@@ -24,9 +24,9 @@ export type { Lease } from './lease-lock.ts'
 
 /** Options of a {@link LeaderElector}. The default durations are client-go's. */
 export interface LeaderElectionOptions {
-  /** The Lease that the candidates share. It is created if it does not exist. */
+  /** The name of the Lease that the candidates share. The Lease is created if it does not exist. */
   readonly name: string
-  /** Unique among the candidates, such as the pod's name. */
+  /** This candidate's unique name, such as the pod's name. */
   readonly identity: string
   /** Milliseconds that other candidates wait after the last renewal. Default 15,000. */
   readonly leaseDurationMs?: number
@@ -44,7 +44,7 @@ export interface LeaderElectionOptions {
 export interface LeaderElectionEvents {
   /** The leader changed, possibly to this candidate. */
   'new-leader': (identity: string) => void
-  /** An attempt failed. Without a listener, the first of a series goes to the session's `warn`. */
+  /** An attempt failed. Without a listener, the session's `warn` logs the first of consecutive failures. */
   error: (error: unknown) => void
 }
 
@@ -52,7 +52,7 @@ export interface LeaderElectionEvents {
 export const ELECTION_HOOKS: unique symbol = Symbol('election hooks')
 
 export interface ElectionHooks extends LockHooks {
-  /** False leaves the lease to expire. */
+  /** Whether the lease may be released when the work ends. Otherwise it is left to expire. */
   mayRelease(): boolean
   /** @param error `undefined` if the attempt succeeded, or only lost a race */
   onAttempt(error: unknown): void
@@ -111,13 +111,13 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
   readonly #hooks: ElectionHooks | undefined
   /** How long one successful write makes this candidate the leader. */
   readonly #termMs: number
-  /** `undefined` unless this candidate has a term. */
+  /** Measures the time since the last successful renewal was sent. It is `undefined` while not leading. */
   #sinceRenewal: Stopwatch | undefined
   #reportedLeader = ''
   #isRunning = false
   /** The error of the last attempt, if it failed. */
   #lastError: unknown
-  /** The delay before the next attempt, if a failure has replaced the retry period. */
+  /** After a failure, the delay to use instead of the normal retry period. */
   #retryMs: number | undefined
   #hasWarned = false
 
@@ -133,7 +133,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     this.#environment = leases.client.session.options
     this.#options = resolveOptions(options, leases.client.session)
     const { leaseDurationMs, renewDeadlineMs, retryPeriodMs } = this.#options
-    // One retry period plus the renew deadline, as in client-go, but always ending before others may take over.
+    // A term lasts the renew deadline plus one retry period, as in client-go, but must end before the lease expires.
     this.#termMs = renewDeadlineMs + Math.min(retryPeriodMs, (leaseDurationMs - renewDeadlineMs) / 2)
     this.#briefFailures = new BriefFailures(this.#environment)
     this.#hooks = Reflect.get(options, ELECTION_HOOKS) as ElectionHooks | undefined
@@ -152,18 +152,18 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     return this.#lock.holder
   }
 
-  /** Whether this candidate is running and has renewed in time. It reads the clock, so it is right after a pause too. */
+  /** Whether this candidate is the leader now. It checks the clock, so it is accurate even after a process pause. */
   get isLeader(): boolean {
     return this.#remainingTermMs() > 0
   }
 
   /**
    * Waits for leadership, then calls `work` with a signal that aborts when leadership is lost or `signal` aborts. The
-   * lease is renewed until `work` ends. Resolves then, or when `signal` aborts first; rejects if `work` throws. Call it
-   * again to rejoin the election.
+   * lease is renewed until `work` ends. The call resolves when `work` ends, or if `signal` aborts before `work` starts.
+   * It rejects if `work` throws. Call it again to rejoin the election.
    *
-   * If leadership is lost, the signal's reason has the code `ERR_LEADERSHIP_LOST`, and goes to the session's `warn`.
-   * Each attempt of a write checks the term's deadline first, if it has that signal or one derived from it.
+   * If leadership is lost, the signal's reason has the code `ERR_LEADERSHIP_LOST`, and the session's `warn` logs it. A
+   * write that uses that signal, or one derived from it, checks before each attempt that leadership has not expired.
    */
   async run(work: (signal: AbortSignal) => unknown, { signal }: { readonly signal?: AbortSignal } = {}): Promise<void> {
     if (typeof work !== 'function') throw new TypeError('LeaderElector.run: expected a function to run while leading')
@@ -183,12 +183,12 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     const { clock, random } = this.#environment
     const { releaseOnCancel, retryPeriodMs } = this.#options
     while (!signal?.aborted) {
-      // An aborted write could be stored after the release has looked, so let it finish.
+      // With `releaseOnCancel`, let the write finish. If aborted, it could be stored after the release reads the Lease.
       await this.#attempt(signal, releaseOnCancel ? undefined : signal)
       if (this.isLeader) return
       const ms = this.#retryMs ?? retryPeriodMs * (1 + JITTER * random())
       const next = this.#hooks?.waitToRetry(ms, signal) ?? delay(clock, ms, signal)
-      // The hook may end its delay sooner than the server has asked.
+      // After a Retry-After, also wait out the full delay, because the hook may resolve early.
       const isAsked = retryAfterOf(this.#lastError, clock.now()) > 0
       await Promise.allSettled([next, isAsked && delay(clock, ms, signal)])
     }
@@ -201,7 +201,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       this.#sinceRenewal = undefined
       const detail = this.#lastError === undefined ? '' : ` (last error: ${messageOf(this.#lastError)})`
       const message = `${this.#options.identity} is no longer the leader: ${messageOf(cause)}${detail}`
-      // Either the work has ended, or the loss has been reported.
+      // Log no warning if the work has already ended, or the loss has already been reported.
       if (renewals.signal.aborted) return leading.abort(new Error(message, { cause }))
       renewals.abort(cause)
       leading.abort(codedError('ERR_LEADERSHIP_LOST', message, { cause }))
@@ -232,12 +232,12 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
   async #keepRenewing(stop: AbortSignal): Promise<never> {
     const { clock } = this.#environment
     const { name, retryPeriodMs } = this.#options
-    // After a long pause, a timer or a response can arrive before the overdue deadline fires.
+    // Check the term explicitly. After a long pause, this loop can resume before the overdue deadline's timer fires.
     const checkTerm = (): void => {
       if (!this.isLeader) throw this.#causeOfLoss()
     }
     const renew = async (signal: AbortSignal | undefined): Promise<void> => {
-      // A leader does not give up its Lease for a Retry-After that outlasts the term.
+      // Ignore a Retry-After that outlasts the term, because waiting for it would lose the Lease.
       const retryMs = this.#retryMs ?? Infinity
       await delay(clock, retryMs < this.#remainingTermMs() ? retryMs : retryPeriodMs, signal)
       checkTerm()
@@ -276,7 +276,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       const outcome = this.#lock.retried.outcomeOf(failed.outcome)
       const briefMs = this.#briefFailures.next(error, outcome)
       const askedMs = outcome.hintMs || undefined
-      // Jitter could cost a leader its term.
+      // A leader prefers the exact Retry-After, because a delay with added jitter could outlast its term.
       this.#retryMs = this.isLeader ? (askedMs ?? briefMs) : (briefMs ?? askedMs)
       this.#lock.retried.retryAfter({ ...failed, outcome }, briefMs && this.#retryMs)
       if (briefMs) return void (this.#lastError = error)
@@ -290,7 +290,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     this.#hooks?.onAttempt(error)
   }
 
-  /** Retries for up to `renewDeadlineMs`. After that, the lease is left to expire. */
+  /** Releases the lease, retrying for up to `renewDeadlineMs`. After that, the lease is left to expire. */
   async #release(): Promise<void> {
     const { clock } = this.#environment
     const { name, renewDeadlineMs } = this.#options
@@ -326,7 +326,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
   }
 }
 
-/** Rejecting with the signal's reason is a normal way for work to stop. Node's APIs wrap the reason as the cause. */
+/** Whether an error is the signal's abort reason, or has it as its cause, as the errors of Node's APIs do. */
 export function isCausedByAbort(error: unknown, { aborted, reason }: AbortSignal): boolean {
   return aborted && (error === reason || fieldsOf(error).cause === reason)
 }
@@ -347,7 +347,7 @@ function resolveOptions(options: LeaderElectionOptions, session: WarningSession)
       validateOptions<Partial<LeaderElectionOptions>>('LeaderElector', { [option]: value }, RULES)
     } catch (error) {
       if (option in RULES) throw error
-      // Earlier releases ignored unknown options, so they cannot be an error.
+      // Only warn about an unknown option, because earlier releases ignored it.
       logWarning(session, 'leader election', messageOf(error))
     }
   }

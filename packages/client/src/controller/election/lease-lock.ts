@@ -20,11 +20,11 @@ export interface Lease extends KubeObject {
   }
 }
 
-/** The processes that hold a Lease together, under one identity. Each renews it, and has an annotation in it. */
+/** A group of processes that share one Lease and identity. Each member renews the Lease and its own annotation. */
 export interface LeaseMembers {
   /** The name of this process's annotation. */
   readonly annotation: string
-  /** Receives every version that the server returns. */
+  /** Receives every version of the Lease that the server returns. */
   observe(lease: Lease): void
   nextChange(): MemberChange
   /** Whether another member may still be working, according to the last observed version. */
@@ -33,18 +33,18 @@ export interface LeaseMembers {
 
 /** What a member's renewal does to the annotations. */
 export interface MemberChange {
-  /** The new value of its own. */
+  /** The new value of this member's annotation. */
   readonly value: string
-  /** The annotations to remove, each with the value that it must still have. */
+  /** The annotations of expired members, with their last seen values. Each is removed only if it is unchanged. */
   readonly expired: ReadonlyMap<string, string>
 }
 
-/** What only `runOperator` passes to a lock. */
+/** Internal lock options that only `runOperator` passes. */
 export interface LockHooks {
   readonly members?: LeaseMembers | undefined
   /** Whether a missing Lease may have had a holder, although this candidate has never seen it. */
   readonly mayBeHeld?: (() => boolean) | undefined
-  /** Added to the Lease's other labels. */
+  /** Labels to add to the Lease. Its other labels are kept. */
   readonly labels?: Readonly<Record<string, string>> | undefined
 }
 
@@ -62,19 +62,19 @@ export function isLostRace(error: unknown): boolean {
 
 /** Single attempts to acquire, renew and release a Lease, compatible with client-go's `leaderelection`. */
 export class LeaseLock {
-  /** The elector logs its retries here. */
+  /** The retry history of the Lease's requests. `LeaderElector` runs the retries and records them here. */
   readonly retried: RetriedRequest
   readonly #leases: ResourceClient<Lease>
   readonly #options: LeaseLockOptions
   readonly #clock: Clock
   #observed: Lease | undefined
-  /** When the spec was last seen to change. The Lease's own timestamps come from other clocks and are never used. */
+  /** When this process last saw the spec change. The Lease's timestamps are ignored, as they come from other clocks. */
   #observedAt = 0
-  /** The Lease was last seen with a holder, or the server has since refused a write because of it. */
+  /** Whether the Lease had a holder when last seen, or a write has since lost a race with another candidate. */
   #mayHaveHolder = false
-  /** When a read first found the Lease missing, since it was last known to exist. */
+  /** When a read first found the Lease missing. It is cleared once the Lease is known to exist again. */
   #missingSince: number | undefined
-  /** A write that names this candidate was sent. It may have been stored even if it failed. */
+  /** Whether this candidate has sent a claim. The server may have stored it even if the request failed. */
   #mayHold = false
 
   constructor(leases: ResourceClient<Lease>, options: LeaseLockOptions) {
@@ -90,8 +90,8 @@ export class LeaseLock {
   }
 
   /**
-   * Returns a stopwatch that started when the successful write was sent, which is the earliest that others can have seen
-   * it. Returns `undefined` if another candidate may hold the lease.
+   * Tries once to acquire or renew the lease. On success, returns a stopwatch that started when the write was sent,
+   * before any other candidate could see it. Returns `undefined` if another candidate may hold the lease.
    *
    * @param writeSignal aborts the write; `signal` only prevents it from starting
    */
@@ -104,7 +104,7 @@ export class LeaseLock {
       try {
         return await this.#claim(this.#observed, writeSignal)
       } catch (error) {
-        // Otherwise, someone else wrote the Lease, or the response was lost. The read below shows which.
+        // Stop for a Retry-After. Otherwise read the Lease, to see whether it changed or only the response was lost.
         if (retryAfterOf(error, this.#clock.now())) throw error
       }
     }
@@ -183,10 +183,10 @@ export class LeaseLock {
     }
   }
 
-  /** A JSON patch without a resourceVersion. With updates, the members' renewals would conflict and starve some. */
+  /** Builds a member's renewal as a JSON patch without a resourceVersion, so that conflicts cannot starve a member. */
   #memberRenewal(current: Lease, members: LeaseMembers): object[] {
     const { value, expired } = members.nextChange()
-    // Outsiders must wait for the member with the longest term.
+    // Only ever raise the duration, because other candidates must wait for the member with the longest term.
     const isTooShort = (current.spec?.leaseDurationSeconds ?? 0) < this.#durationSeconds
     const labels = this.#updatedLabels(current)
     const pathOf = (annotation: string): string => `/metadata/annotations/${annotation.replace('/', '~1')}`
@@ -203,7 +203,7 @@ export class LeaseLock {
     ]
   }
 
-  /** Returns `undefined` if the Lease already has this lock's labels. */
+  /** Merges this lock's labels into the Lease's. Returns `undefined` if that would change nothing. */
   #updatedLabels(current: Lease | undefined): Record<string, string> | undefined {
     const { labels = {} } = this.#options
     const stored = current?.metadata?.labels
@@ -217,11 +217,11 @@ export class LeaseLock {
     const lease = await withDeadline(
       this.#clock,
       { signal, timeoutMs },
-      // The elector has its own schedule of retries, and must not queue behind the program's calls.
+      // These options bypass the client's retries, as the elector has its own, and the queue of the program's calls.
       (deadline) => send({ ...this.retried.options, signal: deadline }),
       describe,
     )
-    // A change to labels or annotations is not a renewal.
+    // Restart the expiry time only if the spec has changed. A change to labels or annotations is not a renewal.
     if (JSON.stringify(lease.spec) !== JSON.stringify(this.#observed?.spec))
       this.#observedAt = monotonicNow(this.#clock)
     this.#observed = lease

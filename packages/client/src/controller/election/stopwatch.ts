@@ -1,5 +1,5 @@
-// The monotonic clock can stand still while a machine sleeps. The wall clock cannot replace it, because NTP and tests
-// change that one, which must not end a term. The system's uptime includes sleep and ignores such changes.
+// Measures a leader's term, including time that the machine sleeps. The monotonic clock can stop during sleep, and NTP
+// or a test can change the wall clock. The system's uptime includes sleep and ignores such changes.
 import type { Clock } from '../../lib/clock.ts'
 import { instantNow } from '../../lib/instant.ts'
 import { nodeModule } from '../../lib/platform.ts'
@@ -7,7 +7,7 @@ import { nodeModule } from '../../lib/platform.ts'
 /** Some systems report their uptime in whole seconds. */
 const UPTIME_RESOLUTION_MS = 1000
 
-/** Returns the milliseconds since its start. */
+/** Returns the milliseconds since the stopwatch was started. */
 export type Stopwatch = () => number
 
 /** Measures monotonic time, plus any sleep that both the wall clock and the system's uptime show. */
@@ -24,12 +24,12 @@ export function startStopwatch(clock: Clock): Stopwatch {
 }
 
 function uptimeMs(): number | undefined {
-  // Deno would prompt for a permission.
+  // Skip the uptime in Deno, which would prompt the user for a permission.
   const os = 'Deno' in globalThis ? undefined : nodeModule<{ uptime(): number }>('node:os')
   try {
     return os && os.uptime() * 1000
   } catch {
-    // A sandbox may deny the system call, which leaves the monotonic clock.
+    // A sandbox may deny the system call. The stopwatch then uses only the monotonic clock.
     return undefined
   }
 }

@@ -7,8 +7,8 @@ export interface StatusCondition {
   /** A CamelCase word. The standard schema, that of `metav1.Condition`, rejects a condition without one. */
   readonly reason?: string | undefined
   /**
-   * Default: `''` if there is a `reason`, because the standard schema requires both. If a CRD rejects an empty message,
-   * a `KubeClient` repeats the write without it.
+   * A message for humans. Default: `''` if there is a `reason`, because the standard schema requires both. If a CRD
+   * rejects an empty message, a `KubeClient` repeats the write without it.
    */
   readonly message?: string | undefined
   readonly observedGeneration?: number | undefined
@@ -22,7 +22,7 @@ export interface WithConditions<C = Partial<StatusCondition>> {
 }
 
 /**
- * The object's condition of a type.
+ * Returns the object's condition of the given type, if it has one.
  *
  * @example
  * ```ts
@@ -37,7 +37,7 @@ export function findCondition<C extends Partial<StatusCondition>>(
 }
 
 /**
- * Whether the object has the condition with status True, whichever generation it describes.
+ * Whether the object has the condition with status True. It does not check `observedGeneration`.
  *
  * @example
  * ```ts
@@ -49,8 +49,8 @@ export function isConditionTrue(object: WithConditions | undefined, type: string
 }
 
 /**
- * Returns `condition` with its `lastTransitionTime`: the object's if the status is unchanged, otherwise the condition's
- * own, or `now`. Applying an unchanged condition therefore changes nothing.
+ * Returns `condition` with `lastTransitionTime` filled in. If the status is unchanged, the object's existing time is
+ * kept, so applying an unchanged condition changes nothing. Otherwise the time is the one in `condition`, or `now`.
  *
  * The result has the form of Go's `metav1.Condition`: a condition with a `reason` always has a `message`, an
  * `observedGeneration` of 0 is omitted, and a new time is in UTC and whole seconds.
@@ -71,14 +71,14 @@ export function nextCondition<C extends StatusCondition>(
   const current = findCondition(object, condition.type)
   const since = current?.status === condition.status ? current.lastTransitionTime : undefined
   const lastTransitionTime = since || toTimestamp(condition.lastTransitionTime) || timestamp(now)
-  // Without a reason, the schema is not the standard one.
+  // `metav1.Condition` requires a message. A condition without a reason has another schema, so it gets no default.
   const message = condition.message ?? (condition.reason ? '' : undefined)
   const next = { ...condition, ...(message !== undefined && { message }), lastTransitionTime }
   if (!next.observedGeneration) Reflect.deleteProperty(next, 'observedGeneration')
   return next
 }
 
-/** An invalid time is left for the server to reject. */
+/** Converts a time to UTC and whole seconds. An invalid time stays unchanged, for the server to reject. */
 function toTimestamp(time: StatusCondition['lastTransitionTime']): StatusCondition['lastTransitionTime'] {
   const ms = Date.parse(time ?? '')
   return Number.isNaN(ms) ? time : timestamp(ms)
@@ -119,7 +119,7 @@ export function removeCondition(object: WithConditions, type: string): boolean {
   return true
 }
 
-/** The server omits empty strings and zeros from built-in kinds. */
+/** Compares conditions. Empty strings and zeros count as missing, because the server omits them in built-in kinds. */
 function isEquivalent(a: Partial<StatusCondition>, b: StatusCondition): boolean {
   const fields = ['status', 'reason', 'message', 'observedGeneration'] as const
   return fields.every((field) => (a[field] || undefined) === (b[field] || undefined))

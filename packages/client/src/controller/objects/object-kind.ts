@@ -9,8 +9,8 @@ interface TypeMeta {
 }
 
 /**
- * The kinds of metadata-only objects, by their `metadata`. The objects themselves stay PartialObjectMetadata: with
- * their real kind, the server would accept one in an update and erase its data.
+ * The real kinds of metadata-only objects, keyed by their `metadata`. Their `kind` field stays PartialObjectMetadata.
+ * Otherwise the server would accept such an object in an update, and erase the stored data.
  */
 const resolvedKinds = sharedState('resolvedKinds', () => new WeakMap<object, TypeMeta>())
 

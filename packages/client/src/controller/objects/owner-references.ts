@@ -21,7 +21,8 @@ export function controllerOf({ metadata }: KubeObject): OwnerReference | undefin
 }
 
 /**
- * A reference that has an object deleted with `owner`, and lets `Controller.owns` find the owner.
+ * Returns a controller reference to `owner`. An object with this reference is deleted with its owner, and
+ * `Controller.owns` can find that owner.
  *
  * @example
  * ```ts
@@ -34,7 +35,7 @@ export function controllerReference(owner: KubeObject): OwnerReference {
 }
 
 /**
- * Makes `owner` the controller of `object`, keeps its other owners, and returns it.
+ * Makes `owner` the controller of `object`, and returns `object`. Its other owners are kept.
  *
  * @example
  * ```ts
@@ -59,7 +60,7 @@ export function setControllerReference<T extends KubeObject>(owner: KubeObject, 
 }
 
 /**
- * Adds an owner to `object`, and returns it. The object is deleted when its last owner is.
+ * Adds an owner to `object`, and returns `object`. Kubernetes deletes an object once all its owners are gone.
  *
  * @throws TypeError if the object is not in the owner's namespace
  * @example
@@ -91,8 +92,8 @@ function setReference<T extends KubeObject>(owner: KubeObject, object: T, refere
 }
 
 /**
- * An owner in the namespace `required` can own only objects there. Otherwise the garbage collector would not find it, and
- * would delete a namespaced object at once, and a cluster-scoped one never.
+ * Checks that `object` is in its owner's namespace, `required`. Otherwise the garbage collector cannot find the owner.
+ * It then deletes a namespaced object immediately, and never deletes a cluster-scoped object.
  */
 function checkOwnable(object: KubeObject, owner: OwnerReference, required: string): void {
   const { apiVersion = 'v1', kind = '' } = object
@@ -108,7 +109,7 @@ function checkOwnable(object: KubeObject, owner: OwnerReference, required: strin
   warnOnce(CONSOLE, 'owner reference', `FreshRead: ${message}`, kind)
 }
 
-/** Ignores the version and the uid, so that a recreated owner adopts its predecessor's objects. */
+/** Compares owners by group, kind and name only, so that a recreated owner adopts its predecessor's objects. */
 function isSameOwner(a: OwnerReference, b: OwnerReference): boolean {
   return a.kind === b.kind && a.name === b.name && groupOf(a) === groupOf(b)
 }

@@ -49,7 +49,7 @@ function isLifecycleChange(object: KubeObject | undefined, before: KubeObject | 
   const [current, previous] = [object?.metadata, before?.metadata]
   if (!current || !previous || current.uid !== previous.uid) return true
   if (current.deletionTimestamp && !previous.deletionTimestamp) return true
-  // A controller must restore its own finalizer, and its clean-up may be waiting for another's to go.
+  // A removed finalizer counts: the controller may need to restore it, or its clean-up may be waiting for that.
   return previous.finalizers?.some((finalizer) => !current.finalizers?.includes(finalizer)) ?? false
 }
 

@@ -10,7 +10,7 @@ interface Waiting {
 /** Bounds the delay, so that a key that changes continuously is still reconciled. */
 const MAX_PERIODS = 10
 
-/** Passes a key on once it has not been added for a period. */
+/** Calls `onDue` for a key once `periodMs` has passed without the key being added again. */
 export class Debouncer {
   readonly #clock: Clock
   readonly #periodMs: number
@@ -42,7 +42,7 @@ export class Debouncer {
     })
   }
 
-  /** Passes all waiting keys on now. */
+  /** Calls `onDue` for all waiting keys immediately. */
   flush(): void {
     for (const [key, { priority }] of this.#waiting) this.#onDue(key, priority)
     this.clear()

@@ -1,19 +1,19 @@
-/** Keys in order of arrival. Adding, removing and taking the first one all take constant time. */
+/** A first-in, first-out queue of unique keys with values. `add`, `remove` and `shift` take constant time. */
 export class KeyLine<Value> {
   readonly #entries = new Map<string, Value>()
-  /** A new iterator would have to skip every deleted entry. This one never reaches the end, so it sees later keys. */
+  /** `shift` reuses one iterator, as a new one would rescan deleted entries. It never finishes, so it sees new keys. */
   readonly #cursor = this.#entries.entries()
 
   get size(): number {
     return this.#entries.size
   }
 
-  /** A key that is already in line keeps its place. */
+  /** Appends a key. A key that is already queued keeps its position. */
   add(key: string, value: Value): void {
     this.#entries.set(key, value)
   }
 
-  /** Returns the key's value, if it was in line. */
+  /** Removes a key, and returns its value if it was queued. */
   remove(key: string): Value | undefined {
     const value = this.#entries.get(key)
     this.#entries.delete(key)

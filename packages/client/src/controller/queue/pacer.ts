@@ -1,14 +1,14 @@
 import { type Clock, monotonicNow, nextTask } from '../../lib/clock.ts'
 
-/** Leaves room for the renewals of a lease, and for probes. */
+/** The pacer yields to the event loop after this long, so that Lease renewals and probes can run. */
 const MAX_BUSY_MS = 20
-/** An injected clock may stand still. */
+/** The pacer also yields after this many steps, because an injected clock may never advance. */
 const MAX_STEPS = 1000
 
-/** Runs steps in microtasks, but yields to the event loop in between, which reconciles without I/O would starve. */
+/** Runs steps in microtasks, but yields regularly, so that reconciles without I/O cannot starve the event loop. */
 export class Pacer {
   readonly #clock: Clock
-  /** Present from a step until the event loop's next turn. */
+  /** The start time and number of the steps in the current turn of the event loop. */
   #burst: { readonly startedAt: number; steps: number } | undefined
 
   constructor(clock: Clock) {

@@ -1,12 +1,12 @@
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { KeyLine } from './key-line.ts'
 
-/** client-go's default allows 10 retries a second, and 100 at once. */
+/** A burst may use this many seconds' worth of retries, as in client-go (10 per second, with a burst of 100). */
 const BURST_SECONDS = 10
 
 /**
- * Passes keys on at a limited rate, in order. A key uses the budget only when it is passed on, so one that a change
- * triggers in the meantime does not delay the others.
+ * Releases keys for retry in order, at a limited rate. Only a released key counts against the rate, so a key that is
+ * removed early, because its object changed, does not delay the others.
  */
 export class RetryLimiter {
   readonly #clock: Clock

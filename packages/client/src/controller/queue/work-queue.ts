@@ -4,10 +4,10 @@ import { retryAfterOf } from '../../retry/classify.ts'
 import { KeyLine } from './key-line.ts'
 import { RetryLimiter } from './retry-limiter.ts'
 
-/** The start-up backlog and resyncs are `low`, because nothing is known to have changed. */
+/** A key's priority. The start-up backlog and resyncs are `low`, because nothing is known to have changed. */
 export type Priority = 'normal' | 'low'
 
-/** For metrics. */
+/** Receives the queue's activity, for metrics. */
 export interface QueueObserver {
   onAdd(): void
   onGet(queuedMs: number): void
@@ -26,9 +26,9 @@ interface Timer {
   readonly cancel: () => void
 }
 
-/** Time must pass between runs, or a key that always requeues would also spin on a fake clock. */
+/** The shortest delay. With zero, a key that always requeues would loop forever, even on a fake clock. */
 const MIN_DELAY_MS = 1
-/** After this many keys have overtaken a key of low priority, it goes next. */
+/** A waiting low-priority key goes next after this many normal keys have overtaken it. */
 const MAX_OVERTAKES = 4
 
 /**
@@ -40,7 +40,7 @@ export class WorkQueue {
   readonly #clock: Clock
   readonly #backoff: Backoff
   readonly #onReady: () => void
-  /** Each key has the time at which it was queued. */
+  /** The keys that are ready for a worker, by priority. Each value is the time at which the key was queued. */
   readonly #lines: Record<Priority, KeyLine<number>> = { normal: new KeyLine(), low: new KeyLine() }
   /** Keys that need processing. */
   readonly #dirty = new Map<string, Priority>()
@@ -81,7 +81,7 @@ export class WorkQueue {
     this.#limiter = perSecond < Infinity ? new RetryLimiter(this.#clock, perSecond, (key) => this.add(key)) : undefined
   }
 
-  /** Adding a queued key can only raise its priority. */
+  /** Queues a key. If it is already queued, this can raise its priority but never lowers it. */
   add(key: string, priority: Priority = 'normal'): void {
     const queued = this.#dirty.get(key)
     if (queued === 'normal' || queued === priority) return
@@ -91,7 +91,7 @@ export class WorkQueue {
     if (!this.#processing.has(key)) this.#line(key, priority)
   }
 
-  /** Adds a key after a delay. The earliest of several times wins. */
+  /** Adds a key after a delay. If the key is already scheduled, the earlier time wins. */
   addAfter(key: string, ms: number, priority: Priority = 'normal'): void {
     this.#schedule(key, ms, priority, () => this.add(key, priority))
   }
@@ -115,7 +115,7 @@ export class WorkQueue {
     this.#schedule(key, delayMs, 'normal', () => (this.#limiter ?? this).add(key))
   }
 
-  /** Adds now the failed keys that are backing off, unless they have more than `maxFailures`. */
+  /** Immediately queues the keys that are backing off, except those that have failed more than `maxFailures` times. */
   skipBackoff(maxFailures: number): void {
     for (const [key, failures] of this.#failures) {
       if (failures > maxFailures) continue
@@ -148,7 +148,7 @@ export class WorkQueue {
     return key
   }
 
-  /** Forgets that a key was added since {@link get}, because its processing starts only now. */
+  /** Discards any `add` of this key since {@link get}. The reconcile that is about to start covers those changes. */
   markClean(key: string): void {
     this.#dirty.delete(key)
   }

@@ -7,7 +7,7 @@ const REFILL_MS = 300_000
 const MAX_SIMILAR = 10
 const SIMILAR_WITHIN_MS = 600_000
 
-/** The occurrences that share one Event. */
+/** Repeated occurrences that are recorded as one Event with a count. */
 export interface EventSeries {
   readonly firstTime: number
   count: number
@@ -25,12 +25,12 @@ export interface EventDetails {
 /** Counts, combines and limits the Events of one source, object and type, as client-go does. */
 export class EventCorrelator {
   readonly #series = new LruMap<EventSeries>(BURST)
-  /** Hashes of recent distinct messages, by reason. A message can have any length. */
+  /** The recent distinct messages for each reason. They are stored as hashes, because a message can be long. */
   readonly #similar = new LruMap<{ readonly messages: Set<string>; readonly time: number }>(BURST)
   #tokens = BURST
   #refilledAt = -Infinity
 
-  /** Returns the Event to write, or `undefined` during a flood. A dropped occurrence still counts. */
+  /** Returns the Event to write, or `undefined` if it is rate-limited. Either way, the series' count increases. */
   correlate(details: EventDetails): { readonly series: EventSeries; readonly message: string } | undefined {
     const { reason, message, fieldPath, time } = details
     const messageHash = digest(String(message))

@@ -10,7 +10,7 @@ import { typeOf } from '../objects/object-kind.ts'
 export interface EventRecorderOptions {
   /** The name of your controller, which `kubectl describe` shows under "From". */
   readonly component: string
-  /** The node or pod that runs it. */
+  /** The node or pod that runs your controller. */
   readonly host?: string
 }
 
@@ -46,14 +46,14 @@ export class EventRecorder {
     this.#writer = EventWriter.of(client.session)
   }
 
-  /** How many Events of the session's recorders are waiting to be written. */
+  /** How many Events are waiting to be written, across all recorders of this session. */
   get pending(): number {
     return this.#writer.pending
   }
 
   /**
-   * How many Events of the session's recorders were not written. This includes floods and Events for a deleted namespace,
-   * which cause no warning.
+   * How many Events were dropped, across all recorders of this session. This includes rate-limited Events and Events
+   * for a deleted namespace, which cause no warning.
    */
   get dropped(): number {
     return this.#writer.dropped

@@ -28,7 +28,7 @@ export interface Occurrence extends EventDetails {
 interface QueuedEvent extends Occurrence {
   readonly series: EventSeries
   readonly count: number
-  /** The writer's count of outages when the Event was queued. */
+  /** The writer's outage count when the Event was queued. If the count has grown since, the Event is not retried. */
   readonly outages: number
   /** Aborts when a shutdown drops the Event. */
   readonly signal: AbortSignal
@@ -38,17 +38,17 @@ interface QueuedEvent extends Occurrence {
 const MAX_CORRELATORS = 4096
 /** Bounds memory while the server is unreachable. */
 const MAX_PENDING = 50_000
-/** Later Events wait for each write, so one that hangs is dropped. */
+/** A write that takes longer than this is dropped, because all later Events wait behind it. */
 const WRITE_TIMEOUT_MS = 10_000
-/** Outlasts a restart of the API server. It is below client-go's two minutes, because retries keep the process alive. */
+/** Long enough for an API server restart, but below client-go's two minutes, as retries keep the process alive. */
 const RETRY_FOR_MS = 30_000
 /** How many of an Event's retries `flush()` runs without their delay. */
 const SKIPPED_BACKOFFS = 5
-/** Leaves room for the suffix within the 253 characters of a name. */
+/** The longest prefix of an Event's name. With the time suffix, the name must fit in 253 characters. */
 const MAX_PREFIX_LENGTH = 236
 
 const writers = sharedState('retryingEventWriters', () => new WeakMap<FreshReadSession, EventWriter>())
-/** The unfinished writes of a client and the clients derived from it, each with the controller that drops it. */
+/** The unfinished Event writes of each client and its derived clients. Aborting a write's controller drops it. */
 const unfinished = sharedState('unfinishedEvents', () => new WeakMap<object, Map<Promise<void>, AbortController>>())
 
 /**
@@ -59,12 +59,12 @@ const unfinished = sharedState('unfinishedEvents', () => new WeakMap<object, Map
  */
 export class EventWriter {
   readonly #correlators = new LruMap<EventCorrelator>(MAX_CORRELATORS)
-  /** Resolves the pending calls of `flush()`. */
+  /** The `resolve` functions of the pending `flush()` calls. */
   readonly #flushes = new Set<() => void>()
   #lastWrite: Promise<void> = Promise.resolve()
   /** Ends the current delay before a retry. */
   #backoff: AbortController | undefined
-  /** How often an Event has run out of time for retries. */
+  /** The number of Events that have used up their retry time. Each counts as one server outage. */
   #outages = 0
   #lastNanos = 0n
   #pending = 0
@@ -87,7 +87,8 @@ export class EventWriter {
       await abortable(Promise.all(writes.keys()), signal)
     } catch (reason) {
       for (const write of writes.values()) write.abort(reason)
-      // Lets the warning precede the exit. Awaiting the writes could also wait for another client in their session.
+      // Wait one task, so that the warning is logged before the process exits. Do not await the writes, which may be
+      // queued behind another client's Events.
       await new Promise<void>((resolve) => nextTask(resolve))
     }
   }
@@ -106,7 +107,7 @@ export class EventWriter {
   }
 
   /**
-   * Like `settled()`, but waits for no backoff, which an injected clock might never end. An Event's first five
+   * Like `settled()`, but skips backoff delays, which might never end on an injected clock. An Event's first five
    * retries run at once, or after their Retry-After. If they fail too, this resolves and the Events stay queued.
    */
   flush(): Promise<void> {
@@ -174,7 +175,7 @@ export class EventWriter {
     )
   }
 
-  /** Returns the signal with which `flush()` ends a delay. */
+  /** Called before each retry delay. Returns a signal that `flush()` can abort to skip the delay. */
   #onDelay({ hintMs }: Outcome, retries: number): AbortSignal | undefined {
     if (retries > SKIPPED_BACKOFFS) {
       for (const resolve of this.#flushes) resolve()
@@ -204,19 +205,19 @@ export class EventWriter {
     if (event.hasSentCreate) return void (await create())
     if (series.name && (await succeeds(events.patch(series.name, latest, 'merge', call), 404))) return
     event.hasSentCreate = true
-    // Another process may have used the name in the same millisecond.
+    // On AlreadyExists, try the next name. Another process may have used this one in the same millisecond.
     do series.name = this.#nextName(event)
     while (!(await create()))
   }
 
-  /** Names end in the time in nanoseconds, so an object's Events are listed in order. */
+  /** Returns a new Event name. It ends with the time in nanoseconds, so that an object's Events are listed in order. */
   #nextName({ involvedObject: { name = '' }, time }: Occurrence): string {
     const nanos = BigInt(Math.floor(time)) * 1_000_000n
     this.#lastNanos = nanos > this.#lastNanos ? nanos : this.#lastNanos + 1n
     return `${name.slice(0, MAX_PREFIX_LENGTH)}.${this.#lastNanos.toString(16).padStart(16, '0')}`
   }
 
-  /** Warns once per run of failures. */
+  /** Counts a dropped Event. Only the first of consecutive failures logs a warning. */
   #drop({ client, reason, involvedObject: { kind, name } }: Occurrence, cause: string): void {
     this.#dropped++
     if (this.#hasWarned) return
@@ -236,7 +237,7 @@ function unfinishedWrites(client: KubeSender): Map<Promise<void>, AbortControlle
   return writes
 }
 
-/** Returns false for the expected 404 of an expired Event or 409 of a name in use, and throws other errors. */
+/** Returns false if the request fails with `expectedCode` (404: expired Event; 409: name in use). Rethrows others. */
 async function succeeds(request: Promise<unknown>, expectedCode: 404 | 409): Promise<boolean> {
   try {
     await request

@@ -4,11 +4,11 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { controllerOf } from '../objects/owner-references.ts'
 import { type ControllerSource, parseKey } from '../source.ts'
 
-/** The keys of the objects that a controller reconciles. A view has no synchronous lookup. */
+/** Tracks the keys and uids of the objects that a controller reconciles, as a view has no synchronous lookup. */
 export class PrimaryObjects {
   readonly #resource: ControllerSource['resource']
   readonly #uids = new Map<string, string | undefined>()
-  /** Unknown if the objects are metadata only, or a transform drops it. */
+  /** The objects' kind. It is unknown if they are metadata-only, or a transform drops the field. */
   #kind: string | undefined
 
   constructor(resource: ControllerSource['resource']) {
@@ -42,8 +42,8 @@ export class PrimaryObjects {
   }
 
   /**
-   * The key of the object that controls `child`. The uid need not match: a recreated owner must learn that its
-   * predecessor's child is gone.
+   * Returns the key of the object that controls `child`. The uid need not match, because a recreated owner must be
+   * reconciled when its predecessor's child is deleted.
    */
   ownerKeys(child: KubeObject): readonly string[] | Promise<readonly string[]> {
     const reference = controllerOf(child)

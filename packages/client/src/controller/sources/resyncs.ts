@@ -3,10 +3,10 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { ControllerSettings } from '../options.ts'
 import type { WorkQueue } from '../queue/work-queue.ts'
 
-/** As in controller-runtime. */
+/** The resync period varies by up to 10%, as in controller-runtime. */
 const JITTER = 0.1
 
-/** Queues periodically each object that the controller would reconcile if it started now. */
+/** Periodically queues each object that passes the controller's `filter` and `predicate` as a new object. */
 export class Resyncs {
   readonly #settings: ControllerSettings
   readonly #periodMs: number
@@ -30,7 +30,7 @@ export class Resyncs {
     }
   }
 
-  /** Does nothing if the key already has an earlier timer. */
+  /** Schedules the key's next resync, unless the key already has an earlier timer. */
   schedule(key: string): void {
     if (!this.#selected.has(key)) return
     const { random } = this.#settings.source.original.resource.client.session.options
@@ -42,7 +42,7 @@ export class Resyncs {
     try {
       return (!filter || filter(object)) && (!predicate || predicate(object, undefined))
     } catch {
-      // The trigger reports the error.
+      // Ignore the error here. `Triggers` calls the same functions and reports their errors.
       return false
     }
   }

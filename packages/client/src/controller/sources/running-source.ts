@@ -12,23 +12,23 @@ import { NEEDS_RESTART, type Problem, UNHEALTHY } from '../supervision.ts'
 import { WatchMonitor } from './watch-monitor.ts'
 
 interface RunningSourceOptions {
-  /** A manager starts the source, waits for it and reports its failures. */
+  /** If set, an external manager starts the source, waits for it and reports its failures. */
   readonly waitForSource: ControllerRunOptions['waitForSource']
   /** Whether the resource may be missing from the cluster. */
   isOptional(): boolean
   onMissed(object: KubeObject): void
-  /** @param warning for a controller without an `error` listener. It is missing if the informer warns by itself */
+  /** @param warning the text to log if the controller has no `error` listener; omitted if the informer logs its own */
   onError(error: unknown, warning?: string): void
 }
 
 const MISSING_REMEDY = '; install its CRD, or make the source "optional"'
 const RETRY_MS = 200
-/** A single failure is routine, such as a wait that a rewind ends. */
+/** Warn only after this many failed waits. One failure is routine, such as when the server's versions go back. */
 const WARN_AT_FAILURES = 3
 
 /**
- * A source from the moment that a running controller uses it. It reports the source's failures, and decides which of
- * them hold up reconciles: only those that would let a reconcile read a stale store.
+ * Manages one source while a controller runs, and reports its failures. A failure blocks reconciles only if they could
+ * otherwise read a stale store.
  */
 export class RunningSource {
   readonly source: Source
@@ -37,7 +37,7 @@ export class RunningSource {
   readonly #removed = new AbortController()
   readonly #disposers: ((() => void) | undefined)[] = []
   readonly #required = new Set<WatchMonitor>()
-  /** The namespaces of a view with a `namespaceSelector`. The others are served even if one of them fails. */
+  /** The per-namespace watches of a view with a `namespaceSelector`. If one fails, the others keep working. */
   readonly #members = new Set<WatchMonitor>()
   #stop: (() => void) | undefined
   #isWaitRefused = false
@@ -60,7 +60,7 @@ export class RunningSource {
     this.hasSynced = true
   }
 
-  /** Ends the waits and reports. The source keeps running until {@link stop}, for the reconciles that still read it. */
+  /** Cancels waits and stops reporting errors. The source runs until {@link stop}, as reconciles may still read it. */
   remove(): void {
     this.#removed.abort()
   }
@@ -71,7 +71,7 @@ export class RunningSource {
     this.#stop?.()
   }
 
-  /** Whether no required watch is still opening. */
+  /** Whether every required watch has opened, apart from those of a missing optional resource. */
   get isWatching(): boolean {
     return [...this.#required].every((monitor) => this.#hasOpened(monitor))
   }
@@ -94,7 +94,7 @@ export class RunningSource {
       }))
   }
 
-  /** Resolves once reads reflect the session's writes. It retries, because a stale store would repeat the writes. */
+  /** Resolves once reads reflect the session's writes. It retries, or a reconcile could repeat writes it cannot see. */
   async waitForSession(): Promise<void> {
     const { signal } = this.#removed
     const { resource } = this.source.original
@@ -140,7 +140,7 @@ export class RunningSource {
         this.#removed.signal,
       )
     } catch (error) {
-      // A view's informers stop only with their cache, which has been reported.
+      // Ignore the error for a view. It means that the cache was closed, which is reported separately.
       if (!this.source.hasFallback) throw error
     }
   }
@@ -168,11 +168,11 @@ export class RunningSource {
         signal,
       )
     await Promise.all([...this.#required].map(waitFor))
-    // The members are only known now.
+    // Wait for the per-namespace informers second, because they are known only once the namespaces have loaded.
     if (this.#members.size > 0) await Promise.all([...this.#members].map(waitFor))
   }
 
-  /** A view's reads go to the server while its watch fails, and a resource that does not exist has nothing to miss. */
+  /** Whether a wait may skip a failing watch, because reads fall back to the server or the resource does not exist. */
   #isDispensable({ failure }: WatchMonitor): boolean {
     return failure !== undefined && (this.source.hasFallback || isNotFound(failure))
   }
@@ -185,7 +185,7 @@ export class RunningSource {
     return this.#options.isOptional() && isNotFound(error)
   }
 
-  /** The reads that need the refused request now fail by themselves, and the other keys can proceed. */
+  /** Reports a refused wait once. Reconciles continue, and only the reads that need the refused request fail. */
   #onWaitRefused(error: unknown): void {
     if (this.#isWaitRefused || this.#isExpected(error)) return
     this.#isWaitRefused = true
@@ -208,7 +208,7 @@ export class RunningSource {
     const onConnection = (): void => {
       if (informer.connection !== 'stopped' || !this.#required.has(monitor)) return
       const message = stoppedMessage(this.source.original)
-      // A shutdown may abort the controller in its next statement.
+      // Report in a microtask, so that stopping the source just before aborting the controller is not an error.
       void Promise.resolve().then(() => this.#report(new Error(message), message))
     }
     monitors.add(monitor)

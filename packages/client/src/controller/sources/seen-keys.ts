@@ -1,12 +1,12 @@
 import type { PrimaryObjects } from './primary-objects.ts'
 
-/** Keys without an object, such as those of deleted objects, would otherwise accumulate. */
+/** How many keys without an object to keep. The keys of deleted objects would otherwise accumulate. */
 const KEPT_WITHOUT_OBJECT = 10_000
 
-/** The keys that a replica must reconcile if it takes over their shard. */
+/** Remembers the keys that this replica has seen, so that it can reconcile them if it takes over their shard. */
 export class SeenKeys {
   readonly #primary: PrimaryObjects
-  /** The most recent one is last. */
+  /** The keys, from least to most recently seen. */
   readonly #keys = new Set<string>()
 
   constructor(primary: PrimaryObjects) {

@@ -37,13 +37,13 @@ interface Entry {
 
 /** Turns the changes of a controller's sources into keys, during one run. */
 export class Triggers {
-  /** Asynchronous mappings that have not ended. */
+  /** The calls of asynchronous `keysOf` functions that are still running. */
   readonly pending: Set<Promise<void>> = new Set()
   readonly #options: TriggersOptions
   readonly #entries = new Map<Source['original'], Entry>()
   /**
-   * Until the sources have synced: the triggers whose mapping has turned out to be asynchronous. They pause, because
-   * each call would read a view that is still loading, and so go to the server. Each has the one version that it mapped.
+   * The triggers with an asynchronous `keysOf`, each with the one object that it has already mapped. They are paused
+   * until the sources have synced, because each call could read a view that is still loading, and so query the server.
    */
   #paused: Map<Trigger, KubeObject> | undefined = new Map()
 
@@ -88,12 +88,12 @@ export class Triggers {
         const isMapped = uid && uid === mapped?.uid && resourceVersion === mapped.resourceVersion
         if (!isMapped) this.#map(trigger, object, undefined, 'low')
       }
-      // A subscription begins with the existing objects.
+      // Subscribe and unsubscribe immediately, which replays the existing objects.
       if (this.#isActive(trigger)) trigger.source.onChange(resume)()
     }
   }
 
-  /** Enqueues nothing further. Returns a function that stops the sources. */
+  /** Stops enqueuing keys. Returns a function that stops the sources. */
   close(): () => void {
     const sources = this.sources()
     for (const { running, triggers } of this.#entries.values()) {
@@ -143,7 +143,7 @@ export class Triggers {
     const enqueue = (keys: readonly string[]): void => {
       if (this.#isActive(trigger)) for (const key of checkKeys(keys)) this.#options.enqueue(key, priority)
     }
-    // Each version is mapped by itself, so that the change that repairs a bad object still counts.
+    // Map the old and the new object separately, so that an error for the old one does not hide the change.
     const mapVersion = (version: KubeObject): void => {
       try {
         const keys = keysOf(version)
@@ -157,7 +157,7 @@ export class Triggers {
     try {
       if (predicate && !predicate(object, before)) return
     } catch (error) {
-      // An unnecessary reconcile does less harm than a missed one.
+      // If the predicate throws, reconcile anyway. An unnecessary reconcile does less harm than a missed one.
       report(error)
     }
     if (before) mapVersion(before)

@@ -3,13 +3,13 @@ import { waitUnless } from '../../cache/watch/waiters.ts'
 import type { WatchStatus } from '../../cache/watch/watch-status.ts'
 import { messageOf } from '../../lib/platform.ts'
 
-/** A watch that is down for less than this is reconnecting, as after a restart of the API server. */
+/** A watch counts as failing once it is down this long. Shorter gaps are normal, as when the API server restarts. */
 const FAILING_AFTER_MS = 10_000
 
 interface WatchMonitorOptions {
-  /** Such errors are not reported, by the monitor or the informer. */
+  /** Selects the errors that neither the monitor nor the informer should report. */
   readonly isExpected: (error: unknown) => boolean
-  /** The watch has begun to fail, or now fails for another reason. */
+  /** Called when the watch begins to fail, and when its error changes. */
   onFailure(error: unknown): void
 }
 
@@ -20,7 +20,7 @@ export class WatchMonitor {
   readonly #status: WatchStatus
   /** Called whenever the informer's state may have changed. */
   readonly #checks = new Set<() => void>()
-  /** The informer forgets its error after a list, even if the watch is then refused again. */
+  /** The last error, kept until the watch is live. The informer clears its own after a list, before the watch opens. */
   #lastError: unknown
   #reportedMessage: string | undefined
   #isDisposed = false

@@ -4,9 +4,9 @@ interface BarrierSource {
   waitForSession(): Promise<void>
 }
 
-/** Waits until sources reflect their sessions' writes. Callers share one wait, however many there are. */
+/** Waits until sources reflect their sessions' writes. Callers are batched into rounds, each with one shared wait. */
 export class WriteBarrier<Source extends BarrierSource> {
-  /** The sources that the current round waits for. */
+  /** The sources that have not yet caught up in the current round of waiting. */
   readonly behind: Set<Source> = new Set()
   readonly #sources: () => readonly Source[]
   readonly #clock: Clock
@@ -25,7 +25,7 @@ export class WriteBarrier<Source extends BarrierSource> {
     return this.#startedAt === undefined ? 0 : monotonicNow(this.#clock) - this.#startedAt
   }
 
-  /** Resolves once all writes so far are reflected. Continuous writes delay it by one round at most. */
+  /** Resolves once the sources reflect all writes so far. It waits for at most the current round and the next. */
   wait(): Promise<void> {
     return new Promise((resolve) => {
       this.#waiters.push(resolve)
