@@ -1,4 +1,4 @@
-// One history of each checker, for `pnpm test`. Each checker's folder tries other seeds, and tests the checker itself.
+// Runs each consistency checker with one seed, for `pnpm test`. The checkers' folders have more seeds and self-tests.
 import { expect, it } from 'vitest'
 import { playCache } from './cache/play.ts'
 import { describeViolations } from './cache/report.ts'
@@ -13,7 +13,7 @@ import { plansOf } from './stress/plan.ts'
 import { Stress } from './stress/stress.ts'
 
 const SEED = 1000
-/** Its history also has views of several namespaces. */
+/** A seed whose script includes views of several namespaces. */
 const WIDE_SEED = 1004
 
 it(`sessions keep their guarantees with seed ${SEED}`, async () => {

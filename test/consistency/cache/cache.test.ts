@@ -17,7 +17,8 @@ it.each(scripts)(
   },
 )
 
-// A read that waited for a later write's exclusion, and a token's conflict that cost a list after its GET.
+// Regression seeds. In one, a read waited for an exclusion that a later write had added. In the other, a conflict
+// recorded in a token caused both a GET and a list.
 it.each([700_496, 700_722])('the fault that seed %i found stays fixed', async (seed) => {
   const { story } = await playCache(cacheScriptOf(seed, 300))
   expect(describeViolations(seed, story).join('\n\n')).toBe('')

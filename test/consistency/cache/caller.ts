@@ -17,7 +17,7 @@ import type { Replica, Ticket } from './replica.ts'
 import type { ReadStep, WriteStep } from './script.ts'
 import { outcomeOf, send } from './writes.ts'
 
-/** An interrupted call is given up after this long. */
+/** An interrupted call is aborted or times out after this long. */
 export const INTERRUPT_MS = 25
 
 export interface Context {
@@ -26,13 +26,15 @@ export interface Context {
   readonly model: Model
 }
 
-/** One session, whose calls go into the journal. */
+/** Performs reads and writes with one session, and records them in the journal. */
 export class Caller {
-  /** Every finished call that later reads must reflect. It is replaced, so that a read can keep the current value. */
+  /**
+   * The finished calls that later reads must reflect. The array is never mutated, so a read can keep it as a snapshot.
+   */
   known: readonly Operation[] = []
-  /** The finished calls of this session, without those that came in a token. */
+  /** The finished calls that this session made itself. Calls imported from a token are excluded. */
   readonly calls: Operation[] = []
-  /** The token that its session came from. */
+  /** The token from which the session was restored. */
   ticket: Ticket | undefined
   readonly #name: string
   readonly #process: string
@@ -50,7 +52,7 @@ export class Caller {
     return this.#resource.client.session
   }
 
-  /** The calls that `waitForSession()` covers. */
+  /** The writes that `waitForSession()` must wait for. */
   get written(): Operation[] {
     return this.known.filter((each) => each.kind === 'write' && each.outcome !== 'refused')
   }
@@ -162,14 +164,14 @@ function filtered(part: Part, { filter: { inNamespace, app } = {} }: ReadStep, n
   return app ? withApp(narrowed, app) : narrowed
 }
 
-/** The target's namespace, unless the part cannot have objects there. */
+/** Returns the target's namespace if `part` covers it, and otherwise the first namespace of `part`. */
 function namespaceFor({ target }: ReadStep, part: Part): string {
   const namespaces = namespacesOf(part)
   return namespaces.includes(target.namespace) ? target.namespace : namespaces[0]!
 }
 
 export function describeItems(items: readonly Subject[]): string {
-  // A cluster has ConfigMaps of its own there.
+  // Omit the cluster's own ConfigMaps in kube-system.
   const names = items
     .filter(({ metadata }) => metadata?.namespace !== 'kube-system')
     .map(({ metadata }) => (metadata?.name ? `${keyOf(metadata)}@${metadata.resourceVersion}` : 'ok'))

@@ -2,7 +2,7 @@
 //   pnpm suite cached-reads [--seconds 60] [--from SEED] [--steps 300] [--profile calm]
 //   pnpm suite cached-reads --seed 17     prints that whole history
 //   pnpm suite cached-reads --without exclusions     plants that bug of without.ts
-//   pnpm suite cached-reads --steady-lag     uses the 429 gate, a long lag and another writer
+//   pnpm suite cached-reads --steady-lag     adds a long lag and another writer, so that lists get 429
 //   pnpm suite cached-reads --real 2      uses that many kube-apiservers on one etcd; --apiserver PATH names the binary
 import { readOptions } from '../../../scripts/options.ts'
 import { GATE_429 } from '../stalls/gate.ts'

@@ -10,12 +10,12 @@ import type { ServerFault } from './script.ts'
 /** API servers that share one storage. */
 export interface Cluster extends AsyncDisposable {
   readonly clock: Clock
-  /** On a fake clock, the duration of a read shows what it waited for. */
+  /** Whether the clock is fake. Only then are the durations of reads exact enough to check. */
   readonly hasFakeTime: boolean
   readonly servers: readonly { fetch(request: Request): Promise<Response> }[]
-  /** It may be a few milliseconds behind the storage. */
+  /** The recorded changes of the storage. The record may be a few milliseconds behind. */
   readonly history: StorageHistory
-  /** A revision that is not older than any that a server has shown. */
+  /** Returns a revision at least as new as every resourceVersion that the servers have returned. */
   currentRevision(): Promise<number>
   pass(ms: number): Promise<void>
   inject(fault: ServerFault): Promise<void>

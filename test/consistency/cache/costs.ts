@@ -14,22 +14,28 @@ type Breach = readonly [rule: CostRule, reason: string]
 export interface CostCheck extends DoubtContext {
   readonly script: CacheScript
   readonly story: Story
-  /** The cache or the informers of a replica, and the requests that they sent after they had loaded. */
+  /** The name of the cache, or of the informers, to check. `requests` has their requests after the initial load. */
   readonly sender: string
   readonly requests: readonly MeteredRequest[]
-  /** The calls that the sender's `waitForSession()` covers. Controllers wait at times that the journal does not show. */
+  /**
+   * The calls that the sender's controllers may wait for with `waitForSession()`. The journal does not record those
+   * waits.
+   */
   readonly awaited: readonly Operation[]
 }
 
 export interface CostResult {
   readonly breaches: readonly (readonly [CostRule, MeteredRequest])[]
-  /** The reads that may have waited for a request which an exception to rule 1 allows. */
+  /** The reads that may have waited for a request that is allowed as an exception to cost rule 1. */
   readonly excused: readonly Read[]
-  /** The requests that loaded a namespace which had started to match. */
+  /** The requests that loaded a namespace after it had started to match a `namespaceSelector`. */
   readonly loads: readonly MeteredRequest[]
 }
 
-/** Judges the requests of one sender. While its watches work, each request needs a read that has an unsettled doubt. */
+/**
+ * Checks one sender's requests against the cost rules in docs/internals/freshness.md. While its watches work, each
+ * request must serve a read with an unresolved {@link Doubt}: a change that no watch event is certain to confirm.
+ */
 export function checkCosts(check: CostCheck): CostResult {
   const loads = allowedLoads(check.requests, check)
   const requests = check.requests.filter((request) => !loads.includes(request))
@@ -50,9 +56,9 @@ class CostJudge {
   readonly #check: CostCheck
   readonly #reads: readonly CachedRead[]
   readonly #doubts = new Map<CachedRead, Doubt[]>()
-  /** The requests that each read has had to pay for with its doubts or its forged token. */
+  /** The requests charged to each read. A read is allowed one request per {@link Doubt}, or one for a forged token. */
   readonly #paid: (readonly [Read, MeteredRequest])[] = []
-  /** The revisions of the departures that have had their request. */
+  /** An object that leaves a view justifies one request. These are the revisions of the departures already used. */
   readonly #spentDepartures = new Set<number>()
 
   constructor(check: CostCheck) {
@@ -61,7 +67,8 @@ class CostJudge {
   }
 
   breaches(request: MeteredRequest): Breach[] {
-    // A broken watch causes reloads and fallbacks. Only a read asks for one object, and it must still share that request.
+    // A broken or slow watch causes reloads and fallbacks, so most cost rules do not apply. A single-object GET always
+    // comes from a read, so it must still be shared with concurrent reads.
     const { profile, namespaceLagMs } = this.#check.script
     const isOfSlowWatch = request.scope.resource === 'namespaces' && namespaceLagMs > SHORT_LAG_MS
     if (profile === 'faults' || (isOfSlowWatch && request.kind !== 'watch')) {
@@ -77,12 +84,12 @@ class CostJudge {
     return this.#reads.filter((read) => mayHaveSent(read, request))
   }
 
-  /** Rules 1, 3 and 4. */
+  /** Reports a request that no read needed (cost rules 1, 3 and 4). */
   #unneeded(request: MeteredRequest): Breach | undefined {
     const reads = this.readsDuring(request)
     if (reads.some((read) => this.#isException(read, request))) return this.#excuse(request)
     const forged = reads.filter(({ cache }) => cache.session === 'forged')
-    // The read that ends first has the fewest other requests to pay for.
+    // Charge the request to the read that ends first, because that read can account for the fewest other requests.
     const unpaid = forged.filter((read) => this.#paidBy(read, request) === 0)
     const forgedGet = request.kind === 'get' && unpaid.find(({ cache }) => cache.isGet)
     if (forgedGet) return void this.#paid.push([forgedGet, request])
@@ -90,7 +97,7 @@ class CostJudge {
     const unsettled = doubtful.filter((read) =>
       this.#doubtsAbout(request.scope, read).some((doubt) => !this.#isSettled(doubt, read, request)),
     )
-    // Among concurrent reads, it is unknown which one has sent the request.
+    // If several reads are running, accept the request without charging it, because its sender is unknown.
     if (unsettled.length > 0 && (reads.length > 1 || this.#payWithDoubts(reads[0]!, request))) return undefined
     if (this.#mayServeWait(request) || this.#spendDeparture(request)) return this.#excuse(request)
     const forgedList = unpaid.find(({ cache }) => !cache.isGet)
@@ -102,12 +109,14 @@ class CostJudge {
     return ['cost rule 1', `although the watch can confirm all that ${isForGuest ? 'the token' : 'the session'} knows`]
   }
 
-  /** How many requests a read has paid for in the namespace of this one. */
+  /** Counts the requests already charged to `read` in the namespace of `request`. */
   #paidBy(read: Read, request: MeteredRequest): number {
     return this.#paid.filter(([payer, paid]) => payer === read && countTogether(read.part, paid, request)).length
   }
 
-  /** Rule 3. Each doubt pays for one request in each namespace that it concerns. */
+  /**
+   * Charges a request to a read, if allowed. Cost rule 3 allows one request per {@link Doubt} and affected namespace.
+   */
   #payWithDoubts(read: CachedRead, request: MeteredRequest): boolean {
     // The doubts must be counted over the same namespaces as the requests.
     const doubts = isWide(read.part) ? this.#doubtsAbout(wholeNamespaceOf(request), read) : this.#doubtsOf(read)
@@ -130,7 +139,7 @@ class CostJudge {
   }
 
   #isException(read: CachedRead, request: MeteredRequest): boolean {
-    // The session's own informers have shown it objects, which this cache cannot look up in their history.
+    // Another replica's session has seen objects through its own informers, whose history this cache cannot consult.
     if (read.cache.session === 'other cache') return true
     if (this.#check.parts.some((part) => areIncomparable([part, read.part], request))) return true
     return request.kind === 'get' && (this.#followsNotFound(request) || this.#mayLookUpDeletion(read, request))
@@ -143,7 +152,10 @@ class CostJudge {
     )
   }
 
-  /** A 404 has no version, so only another GET shows whether an object that a view holds is newer. */
+  /**
+   * Whether a GET follows a 404 for the same object. A 404 has no resourceVersion, so only another GET can show whether
+   * the view's copy is newer.
+   */
   #followsNotFound(request: MeteredRequest): boolean {
     const writes = this.#check.journal.operations.filter(
       ({ kind, keys }) => kind === 'write' && keys.includes(keyOf(request.scope)),
@@ -159,7 +171,7 @@ class CostJudge {
     )
   }
 
-  /** Whether only a GET can show if the view's object is older or newer than a deletion. */
+  /** Whether the read needs a GET to find out if the cached object is older or newer than a known deletion. */
   #mayLookUpDeletion(read: CachedRead, request: MeteredRequest): boolean {
     const { journal, model, sender } = this.#check
     const isAboutObject = ({ keys }: Operation): boolean => keys.includes(keyOf(request.scope))
@@ -172,7 +184,7 @@ class CostJudge {
     )
   }
 
-  /** Each departure of an object from a view allows one request, for all the other views together. */
+  /** Charges a request to an object's departure from another view. Each departure justifies one request in total. */
   #spendDeparture(request: MeteredRequest): boolean {
     const { parts, model } = this.#check
     const departures = this.readsDuring(request)
@@ -190,8 +202,8 @@ class CostJudge {
   }
 
   /**
-   * Whether `waitForSession()` may have needed a request. It looks up an unseen deletion, whatever the store holds. By
-   * rule 3, a call is settled once each view has sent the request.
+   * Whether `waitForSession()` may have needed this request. It looks up any deleted object that its watch has not
+   * delivered, regardless of the store's contents. By cost rule 3, each view may send the request once per call.
    */
   #mayServeWait(request: MeteredRequest): boolean {
     const { journal, parts, awaited, requests } = this.#check
@@ -212,7 +224,7 @@ class CostJudge {
     )
   }
 
-  /** A list for a read costs as much as a narrower request for each object that it returns, and more than one. */
+  /** The cost of a list, measured in narrower requests: one per returned object, and at least two. */
   #costOfList(request: MeteredRequest): number {
     const [{ part, revisionAfter }] = this.readsDuring(request) as [CachedRead]
     const { model } = this.#check
@@ -222,7 +234,7 @@ class CostJudge {
     return Math.max(2, objects.length)
   }
 
-  /** Rule 2. */
+  /** Reports a list that was sent although narrower requests would have been cheaper (cost rule 2). */
   #tooWide(request: MeteredRequest): Breach | undefined {
     const { requests } = this.#check
     const { kind, scope } = request
@@ -238,7 +250,9 @@ class CostJudge {
     return ['cost rule 2', 'for reads of less than that, before narrower requests had cost as much']
   }
 
-  /** Rule 5. Each view may ask for the same objects, because rule 4 keeps views apart. */
+  /**
+   * Reports a request that duplicates one in flight (cost rule 5). Views are isolated (rule 4), so each may send one.
+   */
   #unshared(request: MeteredRequest): Breach | undefined {
     const { requests, parts } = this.#check
     const { kind, scope, sent } = request
@@ -251,7 +265,7 @@ class CostJudge {
     return ['cost rule 5', `with ${inFlight.length} in flight for that scope`]
   }
 
-  /** Whether an earlier read of the same view and objects knew the doubt, and had a request of its own. */
+  /** Whether an earlier read of the same view and objects has already sent a request to resolve this {@link Doubt}. */
   #isSettled({ source }: Doubt, read: CachedRead, request: MeteredRequest): boolean {
     const isOwnRequest = (earlier: CachedRead, each: MeteredRequest): boolean =>
       mayHaveSent(earlier, each) && countTogether(read.part, each, request) && this.readsDuring(each).length === 1
@@ -274,12 +288,12 @@ function mayHaveSent(read: Read, { sent, scope }: MeteredRequest): boolean {
   return read.began.order < sent.order && sent.order < read.ended.order && covers(scope, read)
 }
 
-/** Everything in the namespace of a request. A request for a Namespace concerns only that one. */
+/** Widens a request's scope to its whole namespace. The scope of a request for a Namespace object stays unchanged. */
 function wholeNamespaceOf({ scope }: MeteredRequest): Scope {
   return scope.resource === 'namespaces' ? scope : { ...scope, name: '' }
 }
 
-/** The cost rules count the requests of a view with several namespaces separately for each. */
+/** Whether two requests count toward the same limit. A multi-namespace view has a separate limit per namespace. */
 function countTogether(view: Part, ...requests: [MeteredRequest, MeteredRequest]): boolean {
   const [a, b] = requests.map(wholeNamespaceOf) as [Scope, Scope]
   return !isWide(view) || (a.resource === b.resource && keyOf(a) === keyOf(b))

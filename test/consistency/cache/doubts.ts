@@ -1,5 +1,6 @@
-// A doubt is something that a session knows, and that no watch event is certain to confirm. By cost rule 3, each may
-// cause one request in each namespace that it concerns. docs/internals/freshness.md must state each kind of doubt.
+// A "doubt" is a change that a session knows of, but that no watch event is certain to confirm, such as a write whose
+// response was lost. Cost rule 3 allows one request per doubt and affected namespace. docs/internals/freshness.md must
+// list each kind of doubt.
 import { type CachedRead, type Journal, type Operation, isCachedRead, knownTo, mayHaveUsed } from './journal.ts'
 import type { MeteredRequest } from './meter.ts'
 import type { Model } from './model.ts'
@@ -8,13 +9,13 @@ import { SHORT_LAG_MS } from './script.ts'
 
 /** A token describes at least this many recent objects, and summarizes the others. */
 const TOKEN_ROOM = 5
-/** A summary of more writes than this concerns every object. */
+/** If a token summarizes more writes than this, any object may have changed. */
 const MAX_SUMMARIZED = 64
 
 export interface Doubt {
-  /** A call or, for the summary of a large token, the token. */
+  /** The call that caused the doubt, or the token if the cause is a large token's summary. */
   readonly source: Operation | string
-  /** The objects and Namespaces for which it may cause a request. */
+  /** The objects and Namespaces that the cache may request to resolve the doubt. */
   readonly keys: readonly string[]
 }
 
@@ -22,7 +23,7 @@ export interface DoubtContext {
   readonly journal: Journal
   readonly model: Model
   readonly parts: readonly Part[]
-  /** Those of every replica, whose results may arrive in a token. */
+  /** The requests of all replicas, because a token can carry their results to another replica. */
   readonly allRequests: readonly MeteredRequest[]
 }
 
@@ -36,19 +37,28 @@ export function doubtsOf(read: CachedRead, context: DoubtContext): Doubt[] {
     .filter(({ keys }) => keys.length > 0)
 }
 
-/** Whether the doubt exists only because a token has little room. A read may then wait briefly before its request. */
+/**
+ * Whether a doubt exists only because tokens omit details to stay small. A read may then wait briefly before its
+ * request.
+ */
 export function isLostDetail({ source }: Doubt): boolean {
   return typeof source === 'string' || isCachedRead(source)
 }
 
-/** Rule 1 promises nothing about live lists, 404s, conflicts, lost responses and writes that return no version. */
+/**
+ * Whether a call may force the cache to send a request. Cost rule 1 exempts live lists, 404s, conflicts, lost responses
+ * and writes that return no resourceVersion.
+ */
 export function isDoubtfulCall(call: Operation): boolean {
   if (call.kind !== 'write') return call.kind === 'live' && (call.keys.length > 1 || call.items?.length === 0)
   if (call.outcome === 'ok') return call.how === 'evict' || call.how === 'delete collection'
   return call.outcome !== 'harmless'
 }
 
-/** A token has too little room for a list or a missing object of another selection, or a read that went to the server. */
+/**
+ * Whether a token is too small to describe an earlier cached read exactly. That applies to a list or a missing object
+ * in a view with another selection, and to a read that went to the server.
+ */
 function isDoubtfulRead(earlier: CachedRead, read: CachedRead, { allRequests }: DoubtContext): boolean {
   const isSameCache = earlier.process === read.process
   if (isSameCache && (earlier.part === read.part || earlier.cache.session === 'own')) return false
@@ -56,14 +66,16 @@ function isDoubtfulRead(earlier: CachedRead, read: CachedRead, { allRequests }: 
   return allRequests.some((request) => request.sender === earlier.process && mayHaveUsed(earlier, request))
 }
 
-/** The summary in a token that has overflowed. It spares the objects that the caller has not written or read. */
+/**
+ * Returns the doubt that an overflowed token causes. It normally affects only objects that the caller wrote or read.
+ */
 function summaryOf({ known, keys, cache: { token } }: CachedRead): Doubt[] {
   if (token === undefined || new Set(known.flatMap(entriesOf)).size <= TOKEN_ROOM) return []
   const writes = known.filter(({ kind }) => kind === 'write')
   return [{ source: token, keys: writes.length > MAX_SUMMARIZED ? keys : known.flatMap((call) => call.keys) }]
 }
 
-/** What a token needs to describe a call: an entry for each object, and one for each watch or request of a list. */
+/** Returns the token entries that describe a call: one per object, and for a list, one per watch or request. */
 function entriesOf(call: Operation): readonly string[] {
   if (call.kind === 'write') return call.keys.slice(0, 1)
   if (call.keys.length === 1 || call.cache?.isGet) return call.keys
@@ -72,7 +84,10 @@ function entriesOf(call: Operation): readonly string[] {
   return call.keys.map((key) => selection + (isNamespaceKey(key) ? '' : namespaceOf(key)))
 }
 
-/** The session has written or seen an object outside the namespaces of the view, as far as its watch has delivered them. */
+/**
+ * Returns a doubt about the Namespace of each object that the session wrote or saw outside the view's namespaces. The
+ * Namespace may have started to match `namespaceSelector` without the watch having delivered that yet.
+ */
 function objectsOutside(read: CachedRead, { journal, model, parts }: DoubtContext): Doubt[] {
   if (!read.part.members) return []
   const delivered =
@@ -80,7 +95,7 @@ function objectsOutside(read: CachedRead, { journal, model, parts }: DoubtContex
   const outside = new Set(
     read.keys.filter((key) => !isNamespaceKey(key) && !model.isMemberSince(read.part, key, delivered)),
   )
-  // Informers and subscribers show the session other clients' writes.
+  // The session also learns of other clients' writes, through its informers and subscribers.
   const events = journal.operations.filter(
     (call) =>
       call.kind === 'write' &&

@@ -8,8 +8,8 @@ import { type Part, type Subject, hasSelector, isNamespaceKey } from './objects.
 import { SHORT_LAG_MS } from './script.ts'
 
 /**
- * Whether a call deleted an object that the part's watch may not have delivered by `ms`. The response to a delete may
- * have only a uid, so nothing then shows when the object was deleted.
+ * Whether a call deleted an object that the view's watch may not have delivered by the time `ms`. A delete response may
+ * contain only a uid, so the cache cannot tell at which version the object was deleted.
  */
 export function isUnseenDeletion({ operations }: Journal, call: Operation, part: Part, ms: number): boolean {
   const uid = deletedUid(call)
@@ -20,7 +20,7 @@ export function isUnseenDeletion({ operations }: Journal, call: Operation, part:
   )
 }
 
-/** Whether the read's view may also hold another object of that name, which could be older or newer. */
+/** Whether the view may have missed the deleted object, and may hold an older or newer object with the same name. */
 export function isAmbiguousDeletion(journal: Journal, model: Model, call: Operation, read: Read): boolean {
   const [key = ''] = call.keys
   if (!read.keys.includes(key) || !isUnseenDeletion(journal, call, read.part, read.began.ms)) return false
@@ -29,7 +29,10 @@ export function isAmbiguousDeletion(journal: Journal, model: Model, call: Operat
   return (model.firstRevision(key, 0, isOther) ?? Infinity) <= read.revisionAfter
 }
 
-/** Metadata, or the result of a transform, does not show whether an object matches a selector of its status. */
+/**
+ * Whether one view selects by status while another stores only metadata or transformed objects. The cache then cannot
+ * tell whether the second view's objects match the first view's selector.
+ */
 export function areIncomparable(parts: readonly Part[], { scope }: MeteredRequest): boolean {
   return (
     scope.resource !== 'namespaces' &&
@@ -39,8 +42,8 @@ export function areIncomparable(parts: readonly Part[], { scope }: MeteredReques
 }
 
 /**
- * The revisions at which an object left another view than the read's, before the read ended. A watch with a selector
- * does not show whether the object was deleted or has entered the read's view.
+ * Returns the revisions, up to the end of the read, at which an object left any other view. A watch with a selector
+ * does not show whether the object was deleted or moved into the view being read.
  */
 export function departuresBefore(read: Read, key: string, parts: readonly Part[], model: Model): number[] {
   return parts

@@ -9,14 +9,16 @@ import { type Part, type Subject, hasSelector, isNamespaceKey, keyOf, namespaceK
 interface Bound {
   readonly key: string
   readonly revision: number
-  /** Absence from a read with a selector forbids older versions, but does not show where the object went. */
+  /**
+   * Set if a read with a selector missed the object. That rules out older versions, but later reads may miss it too.
+   */
   readonly allowsAbsence: boolean
-  /** It binds only the cached reads of this replica. */
+  /** If set, the bound applies only to the cached reads of this replica. */
   readonly process?: string
   readonly source: Operation
 }
 
-/** Guarantees 1 to 3: each operation sets bounds, which the later reads of its session must respect. */
+/** Checks guarantees 1 to 3. Each operation sets minimum revisions, which its session's later reads must reach. */
 export function checkResults({ operations }: Journal, model: Model, story: Story): void {
   const bounds = new Map<Operation, Bound[]>()
   for (const operation of operations) {
@@ -28,7 +30,7 @@ export function checkResults({ operations }: Journal, model: Model, story: Story
   }
 }
 
-/** Checks the result of one read, and finds the bounds that it sets. */
+/** Checks the result of one read, and returns the minimum revisions that it sets for later reads. */
 class ReadCheck {
   readonly #read: Read
   readonly #required: ReadonlyMap<string, readonly Bound[]>
@@ -76,8 +78,8 @@ class ReadCheck {
   }
 
   /**
-   * Either the object or its Namespace is not selected. A Namespace that is older than the required state of the object
-   * is no reason, because that would hide the session's writes.
+   * Checks that an object may be missing from the result, because it or its Namespace does not match the selectors. The
+   * Namespace's state must be as new as the object's required revision, or it could hide the session's writes.
    */
   #checkAbsent(key: string): Bound[] {
     const { selection } = this.#read
@@ -93,13 +95,16 @@ class ReadCheck {
       if (absentAt === undefined) return this.#fail(`${key} is absent`, namespaceBound ?? boundOf(key))
       return this.#absenceBounds(selection, key, absentAt)
     }
-    // If both reasons are possible, the read has shown neither.
+    // If either the object or its Namespace could explain the absence, the read sets no bound for later reads.
     return absentAt === undefined ? this.#absenceBounds(members!, namespace, outsideAt) : []
   }
 
-  /** If the process had seen a missing object in the selection, its other views must not miss the object where it went. */
+  /**
+   * Returns the bounds that a missing object sets. If the replica saw the object in this selection earlier, its other
+   * views must reflect the change that removed the object.
+   */
   #absenceBounds(part: Part, key: string, revision: number): Bound[] {
-    // Most objects never exist.
+    // Skip objects that have never existed, which are the majority.
     if (revision === 0) return []
     if (!hasSelector(part)) return [this.#bound(key, revision)]
     const { process } = this.#read
@@ -112,7 +117,10 @@ class ReadCheck {
     return leftAt ? [absence, { ...this.#bound(key, leftAt), process }] : [absence]
   }
 
-  /** The first revision that the bound allows and that passes `test`, unless the read had ended by then. */
+  /**
+   * Returns the first revision from `bound` on that passes `test`, or `undefined` if there is none before the read
+   * ended.
+   */
   #firstRevision(key: string, bound: Bound | undefined, test: (revision: number) => boolean): number | undefined {
     const revision = this.#model.firstRevision(key, bound?.revision ?? 0, (_, version) => test(version))
     return revision !== undefined && (revision <= this.#read.revisionAfter || !this.#model.isCurrent)
@@ -196,7 +204,7 @@ export function checkWakeUps(
   model: Model,
   story: Story,
 ): void {
-  // With `namespaceSelector`, a controller watches a namespace only once the view has reported its objects.
+  // With `namespaceSelector`, require reconciles in a namespace only after the view has reported an object there.
   const isWatched = (key: string, at: number): boolean =>
     !watched.members ||
     (model.departures(watched.members, namespaceKeyOf(key)).length === 0 &&

@@ -5,16 +5,18 @@ import { type Part, type Subject, covers } from './objects.ts'
 import type { WriteStep } from './script.ts'
 
 interface Call {
-  /** The replica that made it or, for a cached read, served it. */
+  /** The replica that made the call. For a cached read, this is the replica that served it. */
   readonly process: string
-  /** The line of the story where it began. */
+  /** The line of the run's log at which the call began. */
   readonly line: number
   readonly began: Moment
   readonly ended: Moment
   readonly endLine: number
-  /** The storage's revision when it ended. On real servers, the history may have been behind. */
+  /** The storage's revision when the call ended. With real servers, this value may be slightly behind. */
   readonly revisionAfter: number
-  /** The objects that it covered, whether they exist or not. With `namespaceSelector`, also their Namespaces. */
+  /**
+   * The objects in the call's scope, whether they exist or not. With `namespaceSelector`, it includes their Namespaces.
+   */
   readonly keys: readonly string[]
 }
 
@@ -28,15 +30,15 @@ export interface Write extends Call {
 }
 
 export interface Read extends Call {
-  /** `store` is a look at an informer's store or one of its events. */
+  /** `store` means a direct read of an informer's store, or an event from the informer. */
   readonly kind: 'cached' | 'live' | 'store'
   readonly caller: string
   readonly part: Part
-  /** The part, narrowed by the filter of a list. */
+  /** The objects that the read selects: `part`, narrowed by the list's own namespace or label filter. */
   readonly selection: Part
-  /** `undefined` if it failed. */
+  /** The returned objects, or `undefined` if the read failed. */
   readonly items: readonly Subject[] | undefined
-  /** The finished calls that it must reflect. */
+  /** The finished calls that the read must reflect. */
   readonly known: readonly Operation[]
   /** Present for a cached read. */
   readonly cache?: CacheUse
@@ -44,11 +46,16 @@ export interface Read extends Call {
 
 export interface CacheUse {
   readonly isGet: boolean
-  /** `own` is the session of the cache's client, and `other cache` that of the other replica. The rest come from tokens. */
+  /**
+   * The session that the read used:
+   * - `own`: the session of the cache's client.
+   * - `other cache`: the other replica's session.
+   * - `token` and `forged`: a session restored from a genuine or a forged token.
+   */
   readonly session: 'own' | 'other cache' | 'token' | 'forged'
   /** The token that the session came from. */
   readonly token: string | undefined
-  /** What the cache's own session knew, which the read may wait for too. */
+  /** The calls known to the cache's own session. The read may wait for these too. */
   readonly knownToReplica: readonly Operation[]
 }
 
@@ -70,11 +77,11 @@ export function mayHaveUsed(read: Read, { kind, sent, ended, scope }: MeteredReq
   return kind !== 'watch' && isDuring && covers(scope, read)
 }
 
-/** The calls of a run. They are judged afterwards, when the storage's history is complete. */
+/** Records the calls of a run. They are checked afterwards, when the storage's history is complete. */
 export class Journal {
-  /** In the order in which they ended. */
+  /** The finished calls, in the order in which they ended. */
   readonly operations: Operation[] = []
-  /** The storage's revision at each reconcile of a key by the controller that watches a view. */
+  /** Each reconcile by the controller that watches a view, with the storage's revision at that time. */
   readonly wakeUps: { readonly key: string; readonly revision: number }[] = []
   readonly #story: Story
   readonly #meter: Meter
@@ -86,7 +93,7 @@ export class Journal {
     this.#meter = meter
   }
 
-  /** Notes the start of a call, and returns a function that notes its end. */
+  /** Logs the start of a call, and returns a function that logs its end. */
   begin(process: string, description: string): (result: string) => Omit<Call, 'keys'> {
     const line = this.#story.tell(description)
     const began = this.#meter.now()
@@ -96,7 +103,7 @@ export class Journal {
     }
   }
 
-  /** Notes something that takes no time. */
+  /** Logs a call that starts and ends at the same moment. */
   instant(process: string, description: string): Omit<Call, 'keys'> {
     const line = this.#story.tell(description)
     const now = this.#meter.now()

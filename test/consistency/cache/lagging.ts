@@ -6,7 +6,7 @@ export function lagging(clock: Clock, lag: { readonly ms: number }): TransformSt
   return new TransformStream({
     transform(chunk, controller) {
       const due = lag.ms > 0 && delay(clock, lag.ms)
-      // It fails only if the client has closed the watch.
+      // Ignore errors, because enqueue() throws only if the client has closed the watch.
       delivered = Promise.all([delivered, due])
         .then(() => controller.enqueue(chunk))
         .catch(() => {})

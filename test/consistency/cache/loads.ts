@@ -1,10 +1,10 @@
-// A view with `namespaceSelector` loads a namespace when it starts to match. Those requests are not the cost of a read.
+// A view with `namespaceSelector` loads each namespace that starts to match. The cost rules exempt those requests.
 import type { DoubtContext } from './doubts.ts'
 import { type Write, isCachedRead } from './journal.ts'
 import { type MeteredRequest, isSameScope } from './meter.ts'
 import { type Part, keyOf } from './objects.ts'
 
-/** The requests of one sender that were allowed to load a namespace. */
+/** Returns the sender's requests that legitimately loaded a newly matching namespace. */
 export function allowedLoads(requests: readonly MeteredRequest[], context: DoubtContext): MeteredRequest[] {
   const starts = requests.filter(({ text }) => text.includes('sendInitialEvents'))
   const loads: MeteredRequest[] = []
@@ -13,7 +13,7 @@ export function allowedLoads(requests: readonly MeteredRequest[], context: Doubt
     if (earlier.length >= context.parts.flatMap((part) => reasonsToLoad(part, start, context)).length) continue
     loads.push(start)
     if (start.status !== 422) continue
-    // A server without WatchList refuses that watch, so a list and a plain watch follow.
+    // A server without WatchList rejects `sendInitialEvents`, so also allow the list and the plain watch that follow.
     const later = requests
       .slice(requests.indexOf(start))
       .filter((each) => !starts.includes(each) && !loads.includes(each))
@@ -26,8 +26,8 @@ export function allowedLoads(requests: readonly MeteredRequest[], context: Doubt
 }
 
 /**
- * The revisions before a watch at which its namespace started to match a view. If it stopped matching during a read, the
- * read's second step may have to load it once more.
+ * Returns the revisions that justify loading a watch's namespace: each earlier time that it started to match the view.
+ * A namespace that stops matching during a read counts too, because that read may have to load it again.
  */
 function reasonsToLoad(
   view: Part,

@@ -8,7 +8,7 @@ export interface Moment {
   readonly ms: number
 }
 
-/** The objects that a read request asks for. Empty strings do not narrow it. */
+/** The objects that a read request selects. An empty string means no restriction. */
 export interface Scope {
   readonly resource: string
   readonly namespace: string

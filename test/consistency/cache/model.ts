@@ -1,9 +1,9 @@
 import type { StorageHistory } from '../history/storage-history.ts'
 import { type Part, type Subject, isNamespaceKey, namespaceKeyOf, namespaceOf, namespacesOf } from './objects.ts'
 
-/** The storage's history of one resource by `namespace/name`, and of the Namespaces by `/name`. */
+/** Queries the storage's history. Objects have the key `namespace/name`, and Namespaces have the key `/name`. */
 export class Model {
-  /** Whether the history has each change before any client does. */
+  /** Whether the history records each change before any client can see it. This is false with real servers. */
   readonly isCurrent: boolean
   readonly #history: StorageHistory
   readonly #prefix: string
@@ -26,20 +26,26 @@ export class Model {
     return this.#history.at(this.#pathOf(key), revision).object?.metadata?.labels
   }
 
-  /** The version of an object that a part holds at a revision, if it holds one. It ignores `namespaceSelector`. */
+  /**
+   * Returns an object's version at revision `at`, or `undefined` if `part` did not select it. Ignores
+   * `namespaceSelector`.
+   */
   versionIn(part: Part, key: string, at: number = Infinity): number | undefined {
     const { object, revision } = this.#history.at(this.#pathOf(key), at)
     const isInNamespace = isNamespaceKey(key) || namespacesOf(part).includes(namespaceOf(key))
     return object && isInNamespace && part.matches(object as Subject) ? revision : undefined
   }
 
-  /** Whether an object's namespace has matched the part's `namespaceSelector`, if it has one, ever since a revision. */
+  /**
+   * Whether an object's namespace has always matched `namespaceSelector` from revision `since` on. True without a
+   * selector.
+   */
   isMemberSince({ members }: Part, key: string, since: number): boolean {
     const isOutside = (namespace: Subject | undefined): boolean => !namespace || !members?.matches(namespace)
     return !members || this.firstRevision(namespaceKeyOf(key), since, isOutside) === undefined
   }
 
-  /** The revisions at which an object was deleted from a part, or stopped matching it. */
+  /** Returns the revisions at which an object left a selection, because it was deleted or stopped matching. */
   departures(part: Part, key: string): number[] {
     const revisions: number[] = []
     const next = (after: number): number | undefined =>

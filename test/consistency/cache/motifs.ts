@@ -1,4 +1,5 @@
-// Sequences of steps that independent random choices almost never produce. Their objects, views and servers are random.
+// A "motif" is a fixed sequence of steps that random generation would almost never produce. The objects, views and
+// servers that it uses are still random.
 import type { Target } from './objects.ts'
 import type { CallerName, ReadStep, Step, WriteStep } from './script.ts'
 
@@ -15,8 +16,8 @@ export interface MotifChoices {
 export type Motif = (choices: MotifChoices) => Step[]
 
 /**
- * A replica that starts after a deletion never receives its event. The user's token then has only the number of objects
- * to make a lagging replica wait.
+ * A user lists on a replica that started after a deletion, and then on a lagging replica. The first never saw the
+ * DELETED event, so only the object count in the user's token can make the second wait.
  */
 export const deletionBeforeLoad: Motif = (choices) => {
   const { server, lagMs } = choices
@@ -50,7 +51,10 @@ export const moveBetweenViews: Motif = (choices) => {
   ]
 }
 
-/** The session takes an object out of a selection before the watch has delivered it, and waits for its informer. */
+/**
+ * The session relabels an object out of a selection before the watch has delivered the object, and then calls its
+ * informer's `waitForSession()`.
+ */
 export const overtakenEvent: Motif = (choices) => {
   const { lagMs, selected } = choices
   return [
@@ -61,7 +65,9 @@ export const overtakenEvent: Motif = (choices) => {
   ]
 }
 
-/** A user sends the same token twice. It describes a change without a version, for which only the first read needs a GET. */
+/**
+ * A user sends the same token twice. It records a change without a resourceVersion. Only the first read may need a GET.
+ */
 export const repeatedToken: Motif = (choices) => {
   const how = choices.selected ? 'conflict' : 'delete collection'
   const write: Step = { ...writeBy('bob', how, choices), mustSucceed: false }
@@ -70,8 +76,8 @@ export const repeatedToken: Motif = (choices) => {
 }
 
 /**
- * A reload hides both events of an object that the controller's session has created. This must end a history, because
- * any later change of the object would wake the controller too.
+ * The controller's session creates an object, another client deletes it, and a reload hides both events. These steps
+ * must come last, because any later change to the object would also trigger a reconcile.
  */
 export const shortLivedObject: Motif = (choices) => {
   const onBoth = (fault: 'thaw' | 'freeze' | 'restart'): Step[] => [0, 1].map((server) => ({ do: fault, server }))

@@ -1,12 +1,12 @@
 import type { KubeObject, Selection, ViewOptions } from '@freshread/client'
 import type { Scope } from './meter.ts'
 
-/** These exist from the start. */
+/** The namespaces that exist from the start. */
 export const NAMESPACES: readonly string[] = ['default', 'kube-public']
 /** Namespaces that a history may create. */
 export const TENANTS: readonly string[] = Array.from({ length: 10 }, (_, index) => `tenant-${index}`)
 export const ALL_NAMESPACES: readonly string[] = [...NAMESPACES, ...TENANTS]
-/** Few names, so that they are often deleted and created again. */
+/** There are few object names, so that each is often deleted and recreated. */
 export const NAMES: readonly string[] = ['a', 'b']
 
 /** An object or, if `namespace` is empty, a Namespace. */
@@ -31,12 +31,15 @@ export interface Subject extends KubeObject {
   status?: { phase?: string }
 }
 
-/** A part of a collection, with its own implementation of the selectors. */
+/**
+ * The subset of a collection that a view or list selects. `matches` implements the selectors independently of the
+ * client.
+ */
 export interface Part {
-  /** `''` for all, or for those that `viewOptions` select. */
+  /** `''` means all namespaces, or the namespaces that `viewOptions` selects. */
   readonly namespace: string
   readonly options: Selection & { readonly metadataOnly?: boolean }
-  /** The options that a live list or an informer does not get. */
+  /** Options that apply only to a cache view, not to a live list or an informer. */
   readonly viewOptions?: Pick<ViewOptions<Subject>, 'namespaces' | 'namespaceSelector' | 'transform'>
   /** The Namespaces that `namespaceSelector` matches. */
   readonly members?: Part
@@ -47,7 +50,7 @@ const isWeb = ({ metadata }: Subject): boolean => metadata?.labels?.['app'] === 
 
 export const EVERYTHING: Part = { namespace: '', options: {}, matches: () => true }
 
-/** The objects of a part that have the label `app` with this value. */
+/** Narrows `part` to the objects whose `app` label has this value. */
 export function withApp(part: Part, app: string): Part {
   const labelSelector = [part.options.labelSelector, `app=${app}`].filter(Boolean).join()
   return {
@@ -116,7 +119,7 @@ export function isNamespaceKey(key: string): boolean {
   return key.startsWith('/')
 }
 
-/** The namespaces in which a part may have objects. */
+/** The namespaces that a selection can cover. */
 export function namespacesOf({ namespace, viewOptions }: Pick<Part, 'namespace' | 'viewOptions'>): readonly string[] {
   return namespace ? [namespace] : (viewOptions?.namespaces ?? ALL_NAMESPACES)
 }
@@ -130,7 +133,7 @@ export function hasSelector({ options }: Part): boolean {
   return Boolean(options.labelSelector || options.fieldSelector)
 }
 
-/** Whether a view of the part has a watch in each of its namespaces. */
+/** Whether the view is "wide", which means that it has a separate watch for each of several namespaces. */
 export function isWide({ viewOptions, members }: Part): boolean {
   return Boolean(viewOptions?.namespaces ?? members)
 }
@@ -140,7 +143,10 @@ export function isInScope({ resource, namespace, name }: Scope, key: string): bo
   return (!namespace || namespaceOf(key) === namespace) && (!name || key.endsWith(`/${name}`))
 }
 
-/** Whether a request asks for any object of a read. A view of one name has to list that name, whichever object is read. */
+/**
+ * Whether a request's scope includes any object that the read covers. A request with the view's own field selector
+ * always counts, because a view of one name lists that name for every read.
+ */
 export function covers(scope: Scope, read: { readonly part: Part; readonly keys: readonly string[] }): boolean {
   return read.keys.some((key) => isInScope(scope, key)) || scope.fieldSelector === read.part.options.fieldSelector
 }

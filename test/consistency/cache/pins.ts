@@ -2,7 +2,7 @@ import type { Story } from '../sessions/story.ts'
 import type { Journal, Operation } from './journal.ts'
 import type { MeteredRequest } from './meter.ts'
 
-/** The sender of the requests that a user's session makes. */
+/** The sender name under which the meter records a user's requests. */
 export function userSender(user: string): string {
   return `user ${user}`
 }
@@ -12,8 +12,8 @@ export function isUser(sender: string): boolean {
 }
 
 /**
- * Cost rule 4 for live reads. A user who knows only versions of existing objects must get pinned reads, whatever other
- * users have sent. A read without a version would have to wait for the storage.
+ * Checks cost rule 4 for live GETs. If all of a user's earlier calls returned an object with a version, the GET must
+ * carry a resourceVersion, whatever other users have sent. Without one, it would have to wait for storage.
  */
 export function checkPins({ operations }: Journal, requests: readonly MeteredRequest[], story: Story): void {
   for (const read of operations) {

@@ -35,7 +35,7 @@ const NO_TICKET: Ticket = { token: '', known: [] }
 
 export interface Outcome {
   readonly story: Story
-  /** What the caches sent after they had loaded. */
+  /** The requests that the caches sent after their initial load. */
   readonly requests: readonly MeteredRequest[]
   readonly breaches: readonly (readonly [CostRule, MeteredRequest])[]
 }
@@ -59,11 +59,11 @@ class Run implements AsyncDisposable {
   readonly #meter: Meter
   readonly #journal: Journal
   readonly #model: Model
-  /** The second one runs the controllers. */
+  /** The service's two replicas. The second runs the controllers. */
   readonly #replicas: readonly [Replica, Replica]
   readonly #context: ReplicaContext
   readonly #parts: readonly Part[]
-  /** Like a cookie, each is replaced by the response that arrives last. */
+  /** Each user's current token. As with a cookie, the response that arrives last replaces it. */
   readonly #tickets = new Map<CallerName, Ticket>()
   /** The descriptions of the calls that have not finished. */
   readonly #unfinished = new Set<{ readonly line: number; readonly description: string }>()
@@ -102,10 +102,10 @@ class Run implements AsyncDisposable {
       await this.#cluster.inject({ do: 'lag', server, ms: 0 })
       await this.#cluster.inject({ do: 'lag namespaces', server, ms: 0 })
     }
-    // Events that are already delayed keep their lag.
+    // Wait for the events that were delayed before the lag was removed.
     if (this.#script.steadyLagMs) await this.#cluster.pass(this.#script.steadyLagMs)
     await this.#finishCalls()
-    // Without a read or a subscriber, a view does not load a namespace that starts to match.
+    // Subscribe, because a view loads a newly matching namespace only for a read or a subscriber.
     for (const replica of this.#replicas) {
       for (const part of this.#parts) if (part.members) replica.view(part).subscribe(() => {})
     }
@@ -123,7 +123,7 @@ class Run implements AsyncDisposable {
     checkWakeUps(journal, this.#parts[0]!, this.#replicas[1].caller.calls, this.#model, story)
     for (const difference of this.#differences()) story.fail('guarantee 6', story.lines.length, difference)
     const [first, second] = this.#replicas
-    // Only the second replica's cache has a controller, and so waits for its session.
+    // Only the second replica's cache has a controller, so the first replica's cache never calls waitForSession().
     const awaitedBySender = {
       [first.name]: [],
       [second.name]: second.caller.calls,

@@ -53,12 +53,12 @@ export class RealServers implements AsyncDisposable {
     const history = new StorageHistory()
     for (const namespace of ALL_NAMESPACES) await this.#callEtcd('kv/deleterange', rangeOf(`${resource}/${namespace}/`))
     for (const name of TENANTS) await this.#callEtcd('kv/deleterange', { key: btoa(`/registry/namespaces/${name}`) })
-    // The other namespaces keep their labels.
+    // Record the remaining namespaces, which keep their labels from earlier runs.
     const { header, kvs = [] } = await this.#callEtcd('kv/range', rangeOf('namespaces/'))
     for (const kv of kvs.toSorted((a, b) => Number(a.mod_revision) - Number(b.mod_revision))) addTo(history, kv)
     const request = { create_request: { ...rangeOf(''), start_revision: Number(header.revision) + 1 } }
     const recording = record(await this.#postToEtcd('watch', request, stopped.signal), history, stopped.signal)
-    // The servers' caches must not show the removed objects, which the history lacks.
+    // Let the servers' watch caches drop the removed objects, which the new history does not contain.
     await sleep(1000)
     const proxies = this.#servers.map(({ base }) => new ServerProxy(base))
     return {
@@ -73,7 +73,7 @@ export class RealServers implements AsyncDisposable {
         if (fault.do === 'lag') await this.#servers[index]!.control('lag', { ms: String(fault.ms) })
         else if (fault.do === 'lag namespaces') proxies[index]!.namespaceLag.ms = fault.ms
         else if (fault.do === 'freeze' || fault.do === 'thaw') await this.#servers[index]!.control(fault.do, {})
-        // A real restart takes longer than a history, so it and compaction only end the watches.
+        // Simulate restarts and compaction by dropping the watches, because a real restart takes longer than a run.
         else proxies[index]!.dropWatches()
       },
       async [Symbol.asyncDispose]() {
@@ -101,7 +101,7 @@ export class RealServers implements AsyncDisposable {
 
 /** Sends requests for any host to one server. */
 class ServerProxy {
-  /** The server's own lag applies to every resource. */
+  /** Delays only the watches of Namespaces. The server's own lag control would delay every resource. */
   readonly namespaceLag = { ms: 0 }
   readonly #base: string
   #watches = new AbortController()
@@ -116,7 +116,7 @@ class ServerProxy {
     const { method, headers } = request
     const body = request.body && (await request.arrayBuffer())
     const response = await fetch(this.#base + pathname + search, { method, headers, body, signal })
-    // The headers of a fetched response are immutable.
+    // Always return a new Response, because the headers of a fetched response are immutable.
     const isLagging = pathname.endsWith('/namespaces') && searchParams.has('watch')
     return new Response(
       isLagging ? response.body?.pipeThrough(lagging(systemClock, this.namespaceLag)) : response.body,

@@ -17,7 +17,7 @@ import { type Part, type Subject, describePart, keyOf, keysIn } from './objects.
 import { userSender } from './pins.ts'
 import type { CacheScript, Forgery } from './script.ts'
 
-/** A token, and the calls that it stands for. */
+/** A session token, and the calls that reads with this token must reflect. */
 export interface Ticket {
   readonly token: string
   readonly known: readonly Operation[]
@@ -32,21 +32,21 @@ export interface ReplicaContext extends Context {
 
 interface CheckedInformer {
   readonly informer: Informer<Subject>
-  /** What the last finished wait covered, which later events must not contradict. */
+  /** The writes that the last finished `waitForSession()` covered. Later events must not show an older state. */
   promised: readonly Operation[]
 }
 
 const TOKEN_HEADER = 'freshread-token'
-/** On a busy machine, a real watch that works may still exceed the default. */
+/** The cache's `waitMs` with real servers. On a busy machine, even a healthy watch can exceed the default. */
 const REAL_WAIT_MS = 10_000
 
 /** One process of a service. It has a session, a cache, informers, and a session for each request that it serves. */
 export class Replica {
   readonly name: string
-  /** The sender of its informers' requests. Its cache sends under `name`. */
+  /** The sender name under which the meter records the informers' requests. The cache's requests use `name`. */
   readonly informersName: string
   readonly caller: Caller
-  /** Reads use the last one. */
+  /** Every cache that the replica has started. Reads use the newest. */
   readonly #caches: KubeCache[] = []
   readonly #context: ReplicaContext
   /** Only the cache sends through this client, so the meter can attribute its requests. */
@@ -65,7 +65,7 @@ export class Replica {
     this.#withSession = freshReadToken({ session: () => this.#newSession() })
   }
 
-  /** An earlier cache stays open for the reads that it has begun. */
+  /** Starts a new cache. The previous cache stays open, so that its pending reads can finish. */
   startCache(): void {
     const { cluster, script } = this.#context
     this.#caches.push(new KubeCache(cluster.hasFakeTime || script.profile === 'faults' ? {} : { waitMs: REAL_WAIT_MS }))
@@ -132,7 +132,10 @@ export class Replica {
     this.#recordStore('store after waitForSession()', part, checked.informer.store.list(), written)
   }
 
-  /** Each reconcile calls `write`, and must see the writes that preceded the end of the one before. */
+  /**
+   * Runs a controller that calls `write` in each reconcile. Each reconcile must see all writes that finished before the
+   * previous reconcile ended.
+   */
   runWritingController(part: Part, write: () => Promise<void>, signal: AbortSignal): Promise<void> {
     const { informer } = this.#informers.get(part)!
     let written: readonly Operation[] = []
@@ -144,7 +147,7 @@ export class Replica {
     return new Controller({ informer, reconcile, independentKeys: false }).run({ signal })
   }
 
-  /** Records when a controller of a view is woken. */
+  /** Runs a controller on a view, and records each reconcile in the journal. */
   runWatchingController(part: Part, signal: AbortSignal): Promise<void> {
     const { journal, cluster } = this.#context
     const reconcile = async (key: string): Promise<void> => {

@@ -31,22 +31,22 @@ import {
 } from './wide-motifs.ts'
 
 /**
- * What may happen in a history. Each profile makes other rules decidable:
+ * A profile sets what may happen in a run, and therefore which rules can be checked:
  *
- * - `calm`: short lag, late responses, and writes that succeed. Reads must send no request.
- * - `forged`: the same, and reads with forged tokens. Only those may cost anything.
+ * - `calm`: short lag, late responses, and successful writes. Reads must send no request.
+ * - `forged`: like `calm`, plus reads with forged tokens. Only those reads may send requests.
  * - `doubts`: the watches work, but there are conflicts, aborts, live reads and writes without a version.
- * - `faults`: also long lag, frozen and restarted servers, and lost responses. Only the guarantees apply.
+ * - `faults`: adds long lag, frozen and restarted servers, and lost responses. Only the guarantees apply.
  */
 export const PROFILES = ['calm', 'forged', 'doubts', 'faults'] as const
 export type Profile = (typeof PROFILES)[number]
 
-/** The longest lag of a server's cache, except in `faults`. */
+/** The maximum lag of a server's watch cache in every profile except `faults`. */
 export const SHORT_LAG_MS = 150
 /** Longer than `waitMs`, but too short for the cache to replace the watch. */
 const LONG_LAG_MS = 3000
 
-/** The response to these has the object's version or uid. */
+/** Writes whose response contains the object's resourceVersion or uid. */
 const PLAIN_WRITES = [
   'create',
   'create with finalizer',
@@ -70,9 +70,11 @@ export interface WriteStep {
   readonly caller: CallerName
   readonly replica: number
   readonly target: Target
-  /** Whether a new label or phase is the one that the selections match. */
+  /**
+   * Whether the write sets `app=web` or the phase Pending, which the selectors match, instead of `app=db` or Running.
+   */
   readonly selected: boolean
-  /** Changes `how` to a write that the object's state allows. */
+  /** If the write would fail because the object exists or is missing, a delete or a create replaces it. */
   readonly mustSucceed: boolean
   /** The caller gives up before the response arrives, and reads the object at once. */
   readonly interruption?: 'timeout' | 'abort' | undefined
@@ -81,13 +83,13 @@ export interface WriteStep {
 export interface ReadStep {
   readonly do: 'cached get' | 'cached list' | 'live get' | 'live list' | 'wait for session'
   readonly caller: CallerName
-  /** Whose cache is read. */
+  /** The index of the replica whose cache is read. */
   readonly replica: number
   readonly target: Target
   readonly selection: number
   /** Narrows a list to the target's namespace, or to a value of the label `app`. */
   readonly filter?: { readonly inNamespace?: boolean; readonly app?: string | undefined }
-  /** How many equal reads start together. */
+  /** How many identical reads start concurrently. */
   readonly copies: number
   readonly interruption?: 'timeout' | 'abort' | undefined
   /** Replaces the caller's token for this request. */
@@ -124,9 +126,9 @@ export interface CacheScript extends ServerVersion {
   readonly maxObjects: number
   /** The indexes in `SELECTIONS` of the views that each replica has. */
   readonly selections: readonly number[]
-  /** Those in `WIDE_SELECTIONS`, whose views come first. */
+  /** The indexes in `WIDE_SELECTIONS` of each replica's multi-namespace views. They precede the other views. */
   readonly wideSelections: readonly number[]
-  /** The longest lag of the Namespaces. */
+  /** The maximum lag of the watch cache for Namespaces. */
   readonly namespaceLagMs: number
   /** Both servers have this lag throughout, and no other fault. Every read must then succeed. */
   readonly steadyLagMs?: number
@@ -162,7 +164,10 @@ const readFields = {
   selection: integer({ min: 0, max: 5 }),
   copies: constantFrom(1, 1, 1, 1, 3),
 }
-/** A session that moves between views or caches may know versions that the next watch never delivers. */
+/**
+ * A read in which each service keeps to its own cache, and each user to one view. A session that switches may know
+ * versions that the next watch never delivers.
+ */
 const plainRead: Arbitrary<ReadStep> = record(readFields).map((step) =>
   step.caller.startsWith('service')
     ? { ...step, replica: Number(step.caller.at(-1)) }
@@ -234,7 +239,7 @@ function steps(profile: Profile): Arbitrary<Step | Step[]> {
   )
 }
 
-/** Also writes to Namespaces, objects in more of them, lists with filters, and large tokens. */
+/** Extends {@link steps} with writes to Namespaces, objects in more namespaces, filtered lists and large tokens. */
 function wideSteps(profile: Profile, namespaceLagMs: number): Arbitrary<Step | Step[]> {
   const namespace = constantFrom(...NAMESPACES, ...NAMESPACES, ...ALL_NAMESPACES)
   const anyTarget = record({ namespace, name: constantFrom(...NAMES) })
@@ -260,8 +265,8 @@ function wideSteps(profile: Profile, namespaceLagMs: number): Arbitrary<Step | S
 }
 
 /**
- * The history of a seed. Consecutive seeds cycle through the profiles, and through the server versions. Every second
- * cycle of the profiles is _wide_: two of its three views cover several namespaces.
+ * Generates the script for a seed. Consecutive seeds cycle through the profiles and the server versions. In every
+ * second cycle of profiles, the scripts are _wide_: two of their three views cover several namespaces.
  */
 export function cacheScriptOf(seed: number, length: number): CacheScript {
   const profile = PROFILES[seed % PROFILES.length]!
@@ -280,7 +285,7 @@ export function cacheScriptOf(seed: number, length: number): CacheScript {
   })
   const { ending, ...drawn } = sample(scripts, { seed, numRuns: 1, unbiased: true })[0]!
   const script = { ...drawn, steps: [...drawn.steps.flat().slice(0, length), ...ending] }
-  // The offset gives each version every profile, even if their counts have a common divisor.
+  // The offset pairs every server version with every profile, even if the two counts have a common divisor.
   const offset = Math.floor(seed / (serverVersions.length * PROFILES.length))
   return { seed, profile, namespaceLagMs, ...script, ...serverVersions[(seed + offset) % serverVersions.length]! }
 }

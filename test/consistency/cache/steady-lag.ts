@@ -1,15 +1,18 @@
-// Histories in which every consistent list gets the gate's 429. The usual lags are shorter than the server's wait.
+// Scripts whose lag is so long that every consistent list gets a 429 under ConsistentListFromCacheSkipTimeoutFallback.
+// In other scripts, the lag is shorter than the server's wait for its cache.
 import { gatedVersionOf } from '../stalls/gate.ts'
 import { wait } from './motifs.ts'
 import { type CacheScript, type Step, cacheScriptOf } from './script.ts'
 
 const LAGS_MS = [4000, 8000, 15_000]
 const OTHER_WRITER_INTERVAL_MS = 500
-/** Stretches the waits, so that a history outlasts several lags. */
+/** Multiplies each wait, so that a run lasts several times as long as the lag. */
 const TIME_SCALE = 20
 const STEPS_PER_CACHE = 70
 
-/** The calls of the seed's usual history, with a steady lag and another writer as the only fault. */
+/**
+ * Takes the seed's usual script, and replaces its faults with a constant lag and a client that keeps writing Secrets.
+ */
 export function steadyLagScriptOf(seed: number, length: number): CacheScript {
   const script = cacheScriptOf(seed, length)
   const steadyLagMs = LAGS_MS[seed % LAGS_MS.length]!

@@ -9,7 +9,9 @@ import { SHORT_LAG_MS } from './script.ts'
 
 /** The default of `waitMs`. */
 const WAIT_MS = 1000
-/** Before a lookup, a read may wait this long for an event that would make it unnecessary. */
+/**
+ * Before it queries the server, a read may wait this long for a watch event that would make the request unnecessary.
+ */
 const GRACE_MS = 100
 
 export interface WaitCheck extends DoubtContext, Pick<CostResult, 'excused' | 'loads'> {
@@ -19,8 +21,8 @@ export interface WaitCheck extends DoubtContext, Pick<CostResult, 'excused' | 'l
 }
 
 /**
- * Guarantee 4, and the waits of cost rule 4, for histories whose writes all succeed. A read must end once the watch has
- * had time to deliver the earlier writes to its objects, and whatever its session has returned about them.
+ * Checks that no read waits too long (guarantee 4 and cost rule 4), in runs whose writes all succeed. A read must end
+ * once the watch has had time to deliver the earlier writes to its objects, and the versions that its session has read.
  */
 export function checkWaits(check: WaitCheck): void {
   const { journal, allRequests: requests, excused, replicas, model, story } = check
@@ -31,7 +33,7 @@ export function checkWaits(check: WaitCheck): void {
     if (forged.includes(read) || !replicas.includes(read.process)) continue
     const deadline = deadlineOf(read, check)
     if (read.ended.ms <= deadline) continue
-    // A read that may go to the server stops waiting when it does.
+    // If a read is allowed to query the server, count its wait only until it sends the request.
     const doubts = doubtsOf(read, check)
     const lookup = requests.find((each) => each.sender === read.process && mayHaveUsed(read, each))
     const waitedUntil = lookup && (doubts.length > 0 || excused.includes(read)) ? lookup.sent.ms : read.ended.ms
@@ -48,7 +50,10 @@ export function checkWaits(check: WaitCheck): void {
   }
 }
 
-/** With `namespaceSelector`, a read has two steps. The second may load a namespace, and waits for writes during the first. */
+/**
+ * Returns the time by which a read must end. With `namespaceSelector`, it first waits for the Namespaces and then for
+ * the objects. The second step may load a namespace, and also waits for writes made during the first.
+ */
 function deadlineOf(read: CachedRead, { journal, loads }: WaitCheck): number {
   const returned = knownTo(read).filter(({ kind }) => kind !== 'write')
   const endOfStep = (keys: readonly string[], start: number, isEarlier: (write: Operation) => boolean): number => {

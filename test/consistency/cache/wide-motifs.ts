@@ -1,16 +1,19 @@
-// Motifs of the wide histories. Their first two views have a watch in each of their namespaces.
+// Fixed sequences of steps for the scripts whose first two views have a separate watch for each of several namespaces.
 import { type Motif, type MotifChoices, listBy, serviceOf, wait, writeBy } from './motifs.ts'
 import { BATCH } from './objects.ts'
 import type { CallerName, ReadStep, Step } from './script.ts'
 
 /** The index of the view that has one watch. */
 const NARROW_VIEW = 2
-/** The default of `waitMs`, and a little more. */
+/** Slightly longer than the default `waitMs`, after which a cached read falls back to the server. */
 const FALLBACK_MS = 1100
-/** A server waits three seconds for its cache to reach a version. */
+/** Slightly longer than the three seconds that a server waits for its cache to reach a version. */
 const PIN_TIMEOUT_MS = 3500
 
-/** Another client creates or relabels a namespace. The session uses an object in it before the Namespaces' watch knows. */
+/**
+ * Another client creates or relabels a namespace. The session uses an object in it before the watch delivers that
+ * change.
+ */
 export const objectInNewNamespace: Motif = (choices) => {
   const caller = callerOf(choices)
   const write = writeBy(choices.selection % 3 ? caller : 'outsider', 'relabel', { ...choices, selected: false })
@@ -77,7 +80,9 @@ export const listsAfterLiveList: Motif = (choices) => {
   ]
 }
 
-/** A server fails to reach the version in a forged token, between two pinned reads of a visitor. */
+/**
+ * A visitor reads twice. In between, a read with a forged token times out on a version that the server never reaches.
+ */
 export const pinAfterFutureVersion: Motif = (choices) => {
   const get: ReadStep = { ...getBy('visitor', choices), do: 'live get' }
   return [
@@ -103,7 +108,10 @@ function inWideViews(...reads: ReadStep[]): ReadStep[] {
   return reads.flatMap((read) => [0, 1].map((selection) => ({ ...read, selection })))
 }
 
-/** The visitor sends either the token of the last response with each read, or always the same one, like a cookie. */
+/**
+ * Separates reads with waits. Depending on `selection`, each sends the latest response's token, or all send the same
+ * token.
+ */
 function oneByOne({ lagMs, selection }: MotifChoices, ...reads: ReadStep[]): Step[] {
   return reads.flatMap((read) => [wait(2 * lagMs), selection < 3 ? read : { ...read, keepsToken: true }])
 }
@@ -112,7 +120,7 @@ function lagNamespaces(ms: number): Step[] {
   return [0, 1].map((server) => ({ do: 'lag namespaces', server, ms }))
 }
 
-/** Creates the target's namespace if it does not exist. */
+/** Labels the target's namespace, and creates it if it does not exist. */
 function labelNamespace(caller: CallerName, choices: MotifChoices): Step {
   return writeBy(caller, 'relabel', { ...choices, target: { namespace: '', name: choices.target.namespace } })
 }

@@ -41,7 +41,7 @@ export function replaceMethod<T extends Record<Name, Method>, Name extends strin
   return { [Symbol.dispose]: () => void Reflect.set(prototype, name, original) }
 }
 
-/** Makes every store appear to reflect some facts. */
+/** Plants a bug: the cache assumes that its store already reflects every session fact that `isIgnored` matches. */
 function ignoreFacts(isIgnored: (fact: Fact) => boolean): Disposable {
   return replaceMethod(Judge, 'judge', (judge, fact, scope) => (isIgnored(fact) ? 'met' : judge(fact, scope)))
 }

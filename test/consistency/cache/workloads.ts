@@ -17,7 +17,7 @@ type ConfigMaps = ResourceClient<KubeObject & { data?: Record<string, string> }>
 export interface WorkloadOptions {
   readonly clock: Clock
   readonly fetch: Fetch
-  /** The workload creates it, and its objects. */
+  /** The namespace that the workload creates for its objects. */
   readonly namespace: string
   /** Multiplies the numbers of objects and calls. */
   readonly scale: number
@@ -25,14 +25,14 @@ export interface WorkloadOptions {
 }
 
 export interface WorkloadCost {
-  /** What was sent for the reads, after the views had loaded. It includes the workload's own live lists. */
+  /** The read requests sent after the views had loaded, including the workload's own live lists. */
   readonly reads: readonly MeteredRequest[]
   readonly loading: Cost
   /** The bytes of the events that the watches delivered after loading. */
   readonly eventBytes: number
 }
 
-/** The same reads, from a view or from the server. */
+/** A common interface for reading from a cache view or directly from the server. */
 interface Reader {
   get(name: string, session?: FreshReadSession): Promise<unknown>
   list(labelSelector?: string, session?: FreshReadSession): Promise<unknown>
@@ -98,7 +98,7 @@ class Service {
     await this.writeElsewhere()
   }
 
-  /** In a cluster, other resources keep changing, so a list's version is newer than the collection's last event. */
+  /** Writes a Secret, so that a list's version is newer than the last ConfigMap event, as it is in a real cluster. */
   async writeElsewhere(): Promise<void> {
     const secrets = this.client().resource('v1', 'secrets', { namespace: this.#options.namespace })
     await secrets.create({ metadata: { generateName: 'other-' } })
@@ -179,7 +179,9 @@ export async function replicasWithTokens(options: WorkloadOptions): Promise<Work
   })
 }
 
-/** One client has a view for each team. It lists them all in turn 16 times, and moves one object out of its team before each turn. */
+/**
+ * One client has a view for each team. In each of 16 rounds, it moves one object out of its team and lists every view.
+ */
 export async function manyViews(options: WorkloadOptions): Promise<WorkloadCost> {
   const service = new Service(options)
   const teams = service.scaled(TEAMS)
@@ -199,7 +201,10 @@ export async function manyViews(options: WorkloadOptions): Promise<WorkloadCost>
   })
 }
 
-/** A controller of 5,000 objects reconciles 50. Each time it lists one object live, and then reads that one again. */
+/**
+ * A controller reconciles 50 of 5,000 objects. Each reconcile lists one object from the server, and then reads it
+ * again.
+ */
 export async function liveLists(options: WorkloadOptions): Promise<WorkloadCost> {
   const service = new Service(options)
   await service.createObjects(service.scaled(5000))
@@ -214,7 +219,10 @@ export async function liveLists(options: WorkloadOptions): Promise<WorkloadCost>
   )
 }
 
-/** A controller of 5,000 objects reconciles 400, at concurrency 20. Each time it reads the object, and a create gets 409. */
+/**
+ * A controller reconciles 400 of 5,000 objects, 20 at a time. Each reconcile reads the object, then gets 409 on a
+ * create.
+ */
 export async function conflicts(options: WorkloadOptions): Promise<WorkloadCost> {
   const service = new Service(options)
   await service.createObjects(Math.max(service.scaled(5000), 40))

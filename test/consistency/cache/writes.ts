@@ -3,7 +3,10 @@ import type { Write } from './journal.ts'
 import type { Subject } from './objects.ts'
 import type { WriteStep } from './script.ts'
 
-/** The nearest write that succeeds on an object that exists, or does not. */
+/**
+ * Replaces a write that would fail: a create of an existing object becomes a delete, and a write to a missing one a
+ * create.
+ */
 export function succeeding(step: WriteStep, exists: boolean): WriteStep {
   if (step.how.startsWith('create') !== exists) return step
   return { ...step, how: exists ? 'delete' : 'create' }

@@ -4,7 +4,7 @@ import type { Fault, RunContext } from '@freshread/mock-server/explore'
 /** The resources that checks can read. */
 export type Resource = 'configmaps' | 'secrets' | 'widgets'
 
-/** The part of the mock server that a real server can provide too. */
+/** The subset of the mock server's API that can also be implemented for a real server. */
 export interface Cluster {
   fetch(path: string, init?: RequestInit): Promise<Response>
   load(objects: readonly Manifest[]): Promise<unknown>

@@ -15,7 +15,7 @@ const CONVERGENCE_MS = 30_000
 /** How long a program keeps running at the end, so that a hot loop shows in the number of writes. */
 const QUIET_MS = 3000
 
-/** Like the `fetch` of `explore()`, it accepts a path and ignores the host. */
+/** Returns a `fetch` that sends every request to `base`. As in `explore()`, it accepts a path and ignores the host. */
 function fetchTo(base: string): Context['fetch'] {
   return (input, init) => {
     const { pathname, search } = new URL(input instanceof Request ? input.url : input, base)
@@ -24,7 +24,7 @@ function fetchTo(base: string): Context['fetch'] {
   }
 }
 
-/** All dumps of the result show the same revision, as they do within one check of `explore()`. */
+/** Returns a Cluster whose `dump()` calls all read the same revision, as they do within one check of `explore()`. */
 function snapshotOf(base: string): Cluster {
   const kube = new KubeClient({ baseURL: base })
   let exact: { resourceVersion: string; resourceVersionMatch: 'Exact' } | undefined

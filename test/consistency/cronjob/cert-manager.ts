@@ -36,12 +36,15 @@ export class CertManager {
     symlinkSync('..data/tls.key', this.keyFile)
   }
 
-  /** Creates a key and a certificate, and injects it. Returns a function that updates the volume, as a kubelet later does. */
+  /**
+   * Issues a certificate and adds it to every `caBundle`. Returns a function that updates the volume, as a kubelet
+   * would.
+   */
   async issue(): Promise<() => void> {
     const version = `..${Date.now()}`
     const cwd = join(this.#volume, version)
     mkdirSync(cwd)
-    // Without a commonName, cert-manager's certificates have an empty subject too.
+    // The subject is empty, as in a cert-manager certificate without a commonName.
     const request = 'req -x509 -newkey rsa:2048 -nodes -subj / -keyout tls.key -out tls.crt'.split(' ')
     const names = (this.#resource.spec['dnsNames'] as string[]).map((name) => `DNS:${name}`).join()
     const extensions = ['-addext', `subjectAltName=critical,${names}`, '-addext', 'basicConstraints=critical,CA:FALSE']
@@ -59,7 +62,10 @@ export class CertManager {
     return this.#trust(this.certificate)
   }
 
-  /** Fills in the `caBundle` fields of the annotated objects. Its server-side apply comes to own a part of each entry. */
+  /**
+   * Sets `caBundle` in the annotated objects. It uses server-side apply, so it becomes a co-owner of each webhook
+   * entry.
+   */
   async inject(): Promise<void> {
     const source = `${this.#resource.metadata.namespace}/${this.#resource.metadata.name}`
     const clientConfig = { caBundle: btoa(this.#bundle) }

@@ -11,10 +11,12 @@ import { Pod } from '../operator/pod.ts'
 import { CertManager } from './cert-manager.ts'
 import { ServiceProxy } from './service-proxy.ts'
 
-/** How long the Service takes to follow a pod's readiness. A pod that is stopping gets new connections meanwhile. */
+/**
+ * The delay before the Service's endpoints reflect a pod's readiness. Until then, a stopping pod gets new connections.
+ */
 const ENDPOINT_LAG_MS = 1000
 
-/** The oracle with RBAC, on which the manifests of an operator in the namespace `ops` are installed unchanged. */
+/** A real kube-apiserver with RBAC. An operator's manifests are installed unchanged, in the namespace `ops`. */
 export class Cluster {
   /** Holds the bundle and every process's log. */
   readonly folder: string = runFolder(defaultPort)
@@ -25,14 +27,14 @@ export class Cluster {
   certManager!: CertManager
   /** The pods that have not been stopped. */
   readonly pods: Set<Pod> = new Set()
-  /** Of the operator's service account. */
+  /** The token of the operator's service account. */
   token = ''
-  /** Of the Deployment, with the server's defaults. */
+  /** The container of the operator's Deployment, with the server's defaults applied. */
   container!: Container
   readonly #name: string
   #started = 0
 
-  /** @param name that of the operator */
+  /** @param name the operator's name */
   constructor(name: string) {
     this.#name = name
     this.server = new RealServer({
@@ -57,7 +59,9 @@ export class Cluster {
     mount()
   }
 
-  /** Continues after a refused object, as `kubectl apply --server-side` does. Returns the server's messages. */
+  /**
+   * Applies the manifests, and returns the errors. Like `kubectl apply --server-side`, it continues after a rejection.
+   */
   async apply(manifests: readonly OperatorManifest[]): Promise<string[]> {
     const refusals: string[] = []
     for (const object of manifests.filter(({ apiVersion }) => apiVersion !== 'cert-manager.io/v1')) {
@@ -106,7 +110,7 @@ export class Cluster {
   }
 }
 
-/** After the oracle's six ports, and those of three pods' probes. */
+/** A pod's webhook port. It comes after the real server's six ports and the three pods' probe ports. */
 export function webhookPortOf({ slot }: { readonly slot: number }): number {
   return defaultPort + 9 + slot
 }

@@ -5,8 +5,8 @@ import { join } from 'node:path'
 import type { Duplex } from 'node:stream'
 
 /**
- * Stands in for kube-proxy. The API server's egress selector sends it each connection to a cluster address. A new
- * connection to the Service goes to one of its endpoints, and an open one stays with its pod.
+ * Simulates kube-proxy. The API server's egress selector routes all connections to cluster addresses through this
+ * proxy. Each new connection to the Service goes to one of its endpoints, and stays with that pod.
  */
 export class ServiceProxy {
   /** The Service's cluster IP and port. */
@@ -38,7 +38,7 @@ export class ServiceProxy {
 
   #forward(address: string | undefined, client: Duplex): void {
     this.#clients.add(client)
-    // Each error is followed by "close".
+    // Ignore errors, because a "close" event follows each.
     client.on('error', () => {}).on('close', () => this.#clients.delete(client))
     const port = [...this.endpoints][this.#turn++ % this.endpoints.size]
     if (address !== this.address || port === undefined) {

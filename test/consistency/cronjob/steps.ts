@@ -96,9 +96,9 @@ export const STEPS: Readonly<Record<string, (cluster: Cluster) => Promise<string
   },
 }
 
-/** Stops the pods, and leaves one new object in each version. */
+/** Stores one new object in each API version, and leaves all pods stopped. */
 async function storeBothVersions(cluster: Cluster): Promise<void> {
-  // A reconcile would rewrite an object in the current storage version, so the suite takes the Lease from the next pods.
+  // Hold the Lease so that the next pods cannot reconcile, which would rewrite objects in the current storage version.
   for (const pod of cluster.pods) await cluster.stopPod(pod, 'SIGTERM')
   const leases = cluster.admin.resource('coordination.k8s.io/v1', 'leases').in('ops')
   await leases.patch('cronjobs', { spec: { holderIdentity: 'suite', leaseDurationSeconds: 3600 } })
@@ -120,7 +120,7 @@ async function startPods(cluster: Cluster): Promise<void> {
 async function coldStart(cluster: Cluster): Promise<string> {
   const stored = await cluster.storedApiVersions('/registry/batch.example.com/cronjobs/default/stored-as-')
   assert.deepEqual(stored, new Set(VERSIONS.map((version) => `batch.example.com/${version}`)))
-  // Empties the API server's watch caches, which then need the conversion webhook too.
+  // A restart empties the API server's watch caches, and refilling them needs the conversion webhook.
   await cluster.server.restart()
   assert.equal(cluster.proxy.endpoints.size, 0)
   const response = await send(cluster.server.base, 'v1', '')
@@ -139,7 +139,7 @@ function create({ admin }: Cluster, object: ReturnType<typeof cronJob>): Promise
   return admin.resource(object.apiVersion, 'cronjobs', { namespace: 'default' }).create(object)
 }
 
-/** Waits for a Job of a CronJob, for a run after `since`. */
+/** Waits until the CronJob `owner` has a Job that was scheduled after `since`. */
 function jobOf({ admin }: Cluster, owner: string, since: number): Promise<Job> {
   return waitFor(`A Job of ${owner}`, async () => {
     const { items } = await admin.resource('batch/v1', 'jobs').list().all()

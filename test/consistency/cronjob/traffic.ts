@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 const CLIENTS = 4
-/** Before and after the action, so that the API server has open connections, and a late effect is seen. */
+/** How long traffic runs before the action, to open connections, and after it, to catch late failures. */
 const MARGIN_MS = 2000
 
 export function cronJob(version: 'v1' | 'v2', name: string, minute = '*') {
@@ -22,7 +22,9 @@ export function send(base: string, version: 'v1' | 'v2', suffix: string, body?: 
   return fetch(`${base}/apis/batch.example.com/${version}/namespaces/default/cronjobs${suffix}`, init)
 }
 
-/** Runs an action while clients send requests that need all three webhooks. Returns their number, or throws if one fails. */
+/**
+ * Runs `action` during requests that need all three webhooks. Returns the number of requests, or throws if any failed.
+ */
 export async function underTraffic(base: string, action: () => Promise<void>): Promise<number> {
   const requests = [
     [201, () => send(base, 'v2', '?dryRun=All', cronJob('v2', 'valid'))],

@@ -1,4 +1,4 @@
-/** Lines of a body as they come in; those of one chunk come together. A last one that was cut off is dropped. */
+/** Yields the complete lines of a stream, one array per chunk. Drops an unterminated last line. */
 export async function* linesOf(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string[]> {
   const decoder = new TextDecoder()
   let rest = ''

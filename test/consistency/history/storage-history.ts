@@ -1,6 +1,6 @@
 import type { KubeObject, KV, KVEvent } from '@freshread/core'
 
-/** What a key held from one revision on: an object, or nothing. */
+/** A key's value from `revision` on. `object` is undefined if the key does not exist. */
 export interface Version {
   readonly revision: number
   readonly object: KubeObject | undefined
@@ -13,19 +13,19 @@ export interface Held {
   readonly object: KubeObject
 }
 
-/** One event that a watch must tell. */
+/** An event that a watch must deliver. */
 export interface Told {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED'
   readonly key: string
   readonly revision: number
 }
 
-/** Which objects a selector means. */
+/** Returns whether an object matches a selector. */
 export type Selected = (object: KubeObject) => boolean
 
 const everything: Selected = () => true
 
-/** What a storage held at each of its revisions: the truth that answers are held against. */
+/** The storage's contents at every revision. The checkers compare responses with this record. */
 export class StorageHistory {
   readonly #versions = new Map<string, Version[]>()
   #revision: number
@@ -34,15 +34,12 @@ export class StorageHistory {
     this.#revision = revision
   }
 
-  /** The last revision heard of. */
+  /** The latest recorded revision. */
   get revision(): number {
     return this.#revision
   }
 
-  /**
-   * Writes down all that is committed in a storage from its first revision on; ends when the storage does, or
-   * is restored.
-   */
+  /** Records every change that is committed to `kv`, until the storage is closed or restored from a backup. */
   follow(kv: KV): void {
     kv.watch({
       key: '/',
@@ -56,7 +53,7 @@ export class StorageHistory {
     })
   }
 
-  /** Writes down one change. Changes come in the order of their revisions. */
+  /** Records one change. Changes must be added in revision order. */
   add({ type, kv }: Pick<KVEvent, 'type' | 'kv'>): void {
     this.record(kv.key, { revision: kv.modRevision, object: type === 'put' ? kv.value.object : undefined })
   }
@@ -69,7 +66,7 @@ export class StorageHistory {
     this.#revision = Math.max(this.#revision, version.revision)
   }
 
-  /** The history of a storage that was taken back to `revision` by a restored backup. */
+  /** Returns a copy of the history up to `revision`, for a storage that was restored from a backup. */
   restoredTo(revision: number): StorageHistory {
     const restored = new StorageHistory(revision)
     for (const [key, versions] of this.#versions) {
@@ -79,15 +76,15 @@ export class StorageHistory {
     return restored
   }
 
-  /** What a key held at a revision. */
+  /** Returns a key's value at a revision. */
   at(key: string, revision: number): Version {
     const versions = this.#versions.get(key) ?? []
     return versions[lastUpTo(versions, revision)] ?? { revision: 0, object: undefined }
   }
 
   /**
-   * The first revision from `from` to `to` at which a key was in a version (`undefined`: absent); `undefined` when
-   * there is none, so that nobody can have seen it then.
+   * Returns the first revision from `from` to `to` at which a key had `version`, or `undefined` if there is none. Pass
+   * `undefined` as the version to find when the key was absent.
    */
   firstIn(key: string, version: number | undefined, from: number, to: number): number | undefined {
     const versions = this.#versions.get(key) ?? []
@@ -101,19 +98,19 @@ export class StorageHistory {
     return undefined
   }
 
-  /** The first change of a key after one revision and up to another. */
+  /** Returns a key's first change after revision `after`, up to and including revision `to`. */
   firstChange(key: string, after: number, to: number): Version | undefined {
     const versions = this.#versions.get(key) ?? []
     const next = versions[lastUpTo(versions, after) + 1]
     return next !== undefined && next.revision <= to ? next : undefined
   }
 
-  /** Keys that begin so and ever held something. */
+  /** Returns every key with this prefix that has ever existed. */
   keys(prefix: string): string[] {
     return [...this.#versions.keys()].filter((key) => key.startsWith(prefix))
   }
 
-  /** A collection as it was at a revision, in the order of lists. */
+  /** Returns a collection's objects at a revision, sorted by key as in a list response. */
   list(prefix: string, revision: number, selected: Selected = everything): Held[] {
     const held: Held[] = []
     for (const key of this.keys(prefix).sort()) {
@@ -123,7 +120,7 @@ export class StorageHistory {
     return held
   }
 
-  /** What a watch of a collection tells after one revision and up to another. */
+  /** Returns the events that a watch must deliver after revision `after`, up to and including revision `to`. */
   events(prefix: string, after: number, to: number, selected: Selected = everything): Told[] {
     const told: Told[] = []
     for (const key of this.keys(prefix)) {
@@ -141,7 +138,7 @@ export class StorageHistory {
   }
 }
 
-/** Index of the last version that is not newer than `revision`; -1 when all are. */
+/** Returns the index of the last version at or before `revision`, or -1 if there is none. */
 function lastUpTo(versions: readonly Version[], revision: number): number {
   let i = versions.length - 1
   while (i >= 0 && versions[i]!.revision > revision) i--

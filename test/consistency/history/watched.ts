@@ -1,6 +1,6 @@
 import type { Selected, StorageHistory, Told } from './storage-history.ts'
 
-/** An event of a watch, as it came. */
+/** A watch event as the client received it. */
 export interface WatchEvent {
   readonly type: Told['type'] | 'BOOKMARK' | 'ERROR'
   readonly object: {
@@ -13,19 +13,19 @@ export interface WatchEvent {
   }
 }
 
-/** Holds what a watch tells against the storage: every event, once and in order, and nothing else. */
+/** Compares a watch's events with storage. Every change must arrive exactly once and in order, with no extra events. */
 export class Watched {
   readonly #history: StorageHistory
   readonly #collection: string
   readonly #prefix: string
   readonly #selected: Selected | undefined
-  /** Versions of the state that it begins with. */
+  /** The objects of the watch's initial events, as `key@revision`. */
   readonly #initial = new Set<string>()
   #last: number | undefined
 
   /**
-   * @param prefix what all keys that are watched begin with, the collection's prefix first
-   * @param from the version that it goes on from; `undefined` when it begins with a state of its own choice
+   * @param prefix the storage prefix of the watched keys, which starts with `collection`
+   * @param from the revision after which the watch starts, or `undefined` if it starts with initial events
    */
   constructor(history: StorageHistory, collection: string, prefix: string, from?: number, selected?: Selected) {
     this.#history = history
@@ -35,14 +35,14 @@ export class Watched {
     this.#selected = selected
   }
 
-  /** The last version it told of; `undefined` before the end of the state that it begins with. */
+  /** The revision of the latest event, or `undefined` until the initial events have ended. */
   get revision(): number | undefined {
     return this.#last
   }
 
   /**
-   * Like {@link take}, for servers without WatchList, which do not mark the end of the initial state. It has ended by the
-   * first event that is not ADDED, and the objects added so far must be the state before that event.
+   * Like {@link take}, for servers without WatchList, which do not mark the end of the initial events. At the first
+   * event that is not ADDED, the objects added so far must equal the stored state before that event.
    */
   takeUnmarked(event: WatchEvent): string | undefined {
     if (this.#last !== undefined || event.type === 'ADDED') return this.take(event)
@@ -59,7 +59,7 @@ export class Watched {
     return right ? undefined : `at ${revision} there was ${held.join()}, not ${[...this.#initial].join()}`
   }
 
-  /** Takes the next event, which is no ERROR; answers what is wrong with it. */
+  /** Checks the next event, which must not be an ERROR. Returns a description of the problem, if there is one. */
   take({ type, object }: WatchEvent): string | undefined {
     const { namespace, name, resourceVersion, annotations } = object.metadata!
     const revision = Number(resourceVersion)

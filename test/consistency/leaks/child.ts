@@ -8,7 +8,7 @@ import { workloads } from './workloads.ts'
 const [name, url, kubeconfig] = process.argv.slice(2) as [string, string, string]
 const workload = workloads[name]!
 const shutdown = new AbortController()
-// This timer keeps the signal alive.
+// The timer gives access to Node's Timeout class, and keeps `shutdown` from being garbage-collected.
 const Timeout = setInterval(() => shutdown, 60_000).constructor
 const operation = await workload.start({ url, kubeconfig, signal: shutdown.signal })
 let done = 0
@@ -18,7 +18,7 @@ async function runUntil(count: number): Promise<void> {
 }
 
 async function collectGarbage(): Promise<void> {
-  // Finalizers run between collections, and free more.
+  // Collect several times, because finalizers run between collections and release more objects.
   for (let round = 0; round < 4; round++) {
     await sleep(50)
     gc!()
@@ -35,10 +35,10 @@ async function sampleAfter(count: number): Promise<Sample> {
   await runUntil(count)
   await collectGarbage()
   return {
-    // Unlike the active resources, these include the ones that do not keep the process alive.
+    // Unlike process.getActiveResourcesInfo(), queryObjects() also counts unref'd sockets and timers.
     sockets: queryObjects(Socket, { format: 'count' }),
     timers: queryObjects(Timeout, { format: 'count' }),
-    // This comes last, because the first count itself changes the heap's size.
+    // Measure memory last, because the first call of queryObjects() changes the heap's size.
     bytes: await retainedBytes(),
   }
 }

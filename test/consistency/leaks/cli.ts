@@ -11,12 +11,12 @@ import { MB, type Samples, type Workload } from './workload.ts'
 import { workloads } from './workloads.ts'
 
 const MAX_GROWTH_BYTES = 0.3 * MB
-/** A sample may include a request in flight. */
+/** A few extra sockets and timers are allowed, because a request may be in flight during a sample. */
 const MAX_EXTRA_HANDLES = 5
-/** A heap limit alone would not stop a leak of buffers. */
+/** Limits the whole process's memory, because a heap limit would not stop a leak of buffers. */
 const MAX_PROCESS_KIB = 1024 * 1024
 const TIMEOUT_MS = 900_000
-/** The compilers' metadata grows for a long time without any leak. */
+/** Disables V8's JIT compilers, whose growing metadata would look like a leak. */
 const INTERPRETER_FLAGS = ['--no-opt', '--no-maglev', '--no-sparkplug', '--no-flush-bytecode']
 const NODE_FLAGS = ['--expose-gc', '--max-old-space-size=256', ...INTERPRETER_FLAGS]
 const PROGRAM = join(import.meta.dirname, '../node_modules/.cache/leaks.mjs')

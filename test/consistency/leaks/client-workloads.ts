@@ -21,7 +21,7 @@ import { type Context, MB, type Workload } from './workload.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'
 
-/** Counting objects blocks the process for seconds, which must not cost it a Lease. */
+/** Counting heap objects blocks the process for seconds. These durations keep it from losing its Lease meanwhile. */
 const LONG_LEASE = { leaseDurationMs: 600_000, renewDeadlineMs: 300_000 }
 
 const logger: Logger = { debug() {}, info() {}, warn: console.error, error: console.error, child: () => logger }
@@ -75,7 +75,7 @@ function pinnedReads(
   return {
     operations: 3000,
     async start(context) {
-      // With a time limit, each attempt has a signal of its own.
+      // With pinTimeoutMs, the session creates an AbortSignal for each attempt, which could leak.
       const kube = clientOf(context).with({ session: new FreshReadSession({ pinTimeoutMs: 5000 }) })
       const change = await changingMap(kube)
       const read = adapt(kube.session, context.signal)
@@ -126,7 +126,8 @@ export const clientWorkloads: Readonly<Record<string, Workload>> = {
       const change = await changingMap(kube)
       const limits = { signal: context.signal, timeoutMs: 60_000 }
       return async (index) => {
-        // A cache remembers 10,000 facts, so a write for each read would look like a leak.
+        // Write only occasionally. The cache remembers up to 10,000 changes, and filling that log would look like a
+        // leak.
         if (index % 10 === 0) await change(index)
         await cache.of(mapsOf(kube)).get('a', limits)
         await cache

@@ -6,7 +6,8 @@ import { changingMap, mapsOf, startPod } from './fixtures.ts'
 import { MB, type Workload } from './workload.ts'
 
 export const mockWorkloads: Readonly<Record<string, Workload>> = {
-  // A sample yields to the event loop, which frees a backlog. The heap limit detects one before that.
+  // Samples cannot show a backlog of updates, because sampling lets the event loop drain it. The heap limit catches
+  // that.
   'mock server with large in-process updates': {
     operations: 3500,
     maxGrowthBytes: 20 * MB,

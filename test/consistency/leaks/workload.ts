@@ -1,7 +1,7 @@
 import type { KubeServerOptions } from '@freshread/mock-server'
 
 export interface Context {
-  /** Of a mock server in another process, whose memory does not count. */
+  /** The kubeconfig of a mock server that runs in another process, so that its memory is not measured. */
   readonly kubeconfig: string
   readonly url: string
   /** Never aborts, like the shutdown signal of a program that runs for months. */
@@ -12,11 +12,11 @@ export type Operation = (index: number) => Promise<unknown>
 
 /** Repeats one operation on long-lived objects. */
 export interface Workload {
-  /** N. It must be large enough to fill every bounded cache that the operation uses. */
+  /** N, the number of operations before the first sample. It must fill every bounded cache that the operation uses. */
   readonly operations: number
-  /** The allowed growth between N and 3N, if a bounded cache makes the size vary. */
+  /** The allowed memory growth between N and 3N operations. Set it if a bounded cache makes the size vary. */
   readonly maxGrowthBytes?: number
-  /** The allowed growth between the first operation and 3N. */
+  /** The allowed memory growth between the first operation and the last. */
   readonly maxRetainedBytes?: number
   readonly server?: KubeServerOptions & { readonly tls?: boolean }
   start(context: Context): Operation | Promise<Operation>

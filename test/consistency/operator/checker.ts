@@ -1,9 +1,9 @@
 import type { Actor, Difference } from './differences.ts'
 
-/** A Lease lasts 15 s, and a candidate checks it every 2 to 4.4 s. The rest is for a busy machine. */
+/** The time allowed for a failover: a 15 s Lease, polling every 2 to 4.4 s, and a margin for a busy machine. */
 const FAILOVER_MS = 30_000
 
-/** A line of variant.ts. */
+/** A parsed line of the output of variant.ts. */
 export interface Line {
   readonly what: string
   readonly at: number
@@ -20,21 +20,21 @@ interface Reconcile {
   readonly key: string
   readonly start: number
   end: number
-  /** Its process was stopped while it ran. No Lease can hold back the write that it may send on waking. */
+  /** The process got SIGSTOP during the reconcile. No Lease can prevent a write that it sends when it resumes. */
   wasPaused: boolean
-  /** It was paused before it called the client, which must therefore refuse the write. */
+  /** The reconcile was paused before it called the client, so the client must reject the write. */
   wasBlocked: boolean
 }
 
-/** Judges what the operators print, what their probes report, and the work that they leave undone. */
+/** Checks the operators' output, their health probes, and the work that they leave undone. */
 export class Checker {
   readonly violations: string[] = []
   readonly #report: (message: string) => void
-  /** The beginnings of the alarms that have been printed since the last fault began. */
+  /** The prefixes of the messages printed during the current fault, used to skip repeats. */
   readonly #noted = new Set<string>()
   readonly #reconciles: Reconcile[] = []
   readonly #duplicates: { readonly key: string; readonly at: number }[] = []
-  /** When each operator last finished a reconcile or raised an alarm. */
+  /** When each operator last finished a reconcile or raised an alarm (a failed probe or a non-zero exit). */
   readonly #heardAt = new Map<Actor, number>()
   /** When each piece of undone work was first seen. */
   #pending = new Map<string, Difference & { readonly since: number }>()

@@ -56,12 +56,12 @@ async function repeat(everyMs: number, signal: AbortSignal, step: () => Promise<
   return count
 }
 
-/** A step that fails is a violation. The run continues, so that the checks of the whole history still run. */
+/** Records a failed step as a violation. The run continues, so that the final checks still happen. */
 async function attempt(step: Promise<unknown>): Promise<void> {
   await step.catch((error: unknown) => checker.violate(String(error)))
 }
 
-/** Each fault starts from a healthy cluster, so that an earlier alarm cannot cover for it. */
+/** Waits until the cluster is healthy, so that an alarm from one fault cannot excuse a stall during the next. */
 async function recover(what: string): Promise<void> {
   await sleep(3000)
   const since = Date.now()

@@ -7,7 +7,7 @@ import { runFolder } from '../../conformance/oracle/files.ts'
 import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
 import { GUIDE, containerOf } from './guide.ts'
 
-/** The oracle with RBAC, on which the guide's manifests are installed. */
+/** A real kube-apiserver with RBAC, on which the operator guide's manifests are installed. */
 export class Cluster {
   readonly server: RealServer = new RealServer({
     authorization: 'RBAC',
@@ -18,9 +18,9 @@ export class Cluster {
   /** Holds the bundles and every process's log. */
   readonly folder: string = runFolder(defaultPort)
   readonly caFile: string = join(this.folder, 'certs/apiserver.crt')
-  /** Of the guide's service account. */
+  /** The token of the guide's service account. */
   token = ''
-  /** Of the guide's Deployment. */
+  /** The container of the guide's Deployment. */
   container!: Container
   readonly #isSharded: boolean
 

@@ -5,11 +5,11 @@ export type Actor = 'guide' | 'variant' | 'collector'
 
 export interface Difference {
   readonly actor: Actor
-  /** Stays the same until the work is done. */
+  /** Describes the pending work. The text is stable, so it also identifies the work across polls. */
   readonly subject: string
 }
 
-/** Reads the cluster, and returns the work that is still to be done. The lists are not of one moment. */
+/** Reads the cluster, and returns the work that is still pending. Its four lists are not an atomic snapshot. */
 export async function findDifferences(admin: KubeClient): Promise<Difference[]> {
   const list = async <T extends KubeObject>(
     apiVersion: string,

@@ -1,4 +1,4 @@
-// Faults that could give a key two writers.
+// Leader election faults that could make two replicas reconcile the same object at once.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Fault } from './faults.ts'
 import { withWebsites } from './users.ts'
@@ -7,7 +7,7 @@ import { waitFor } from './wait-for.ts'
 const LEASE_SECONDS = 15
 
 export const ELECTION_FAULTS: Readonly<Record<string, Fault>> = {
-  // The victims notice only when a renewal has timed out, and their slow reconciles continue until then.
+  // The leaders notice the deletion only when a renewal times out. Their slow reconciles continue until then.
   async 'every Lease deleted'({ cluster, victims }) {
     const until = Date.now() + 20_000
     await withWebsites(cluster.admin, 16, { 'slow-until': until }, async () => {
@@ -18,7 +18,7 @@ export const ELECTION_FAULTS: Readonly<Record<string, Fault>> = {
     })
   },
 
-  // The suite is the rival. It creates the Lease between the candidate's read and its create, and then deletes it.
+  // The test acts as a rival. It creates the Lease between the candidate's read and create, and later deletes it.
   async 'lost race to create a Lease'({ cluster: { leases }, checker, replicas }) {
     await replicas.delete(replicas.pods('variant'), 'SIGTERM')
     await leases.delete('variant')
@@ -40,7 +40,8 @@ export const ELECTION_FAULTS: Readonly<Record<string, Fault>> = {
     replicas.replenish()
   },
 
-  // The reconcile resumes before the overdue timers, and its next step creates the child that the successor has created.
+  // The old leader's reconcile resumes before its overdue timers fire, and tries to create a child that the new leader
+  // has already created.
   async 'blocked event loop'({ cluster, checker, replicas }) {
     await withWebsites(cluster.admin, 1, { 'block-until': Date.now() + 10_000 }, async ([key]) => {
       const leader = await waitFor('the block', () => replicas.printerOf('blocked', key))

@@ -11,14 +11,14 @@ interface Scene {
   readonly cluster: Cluster
   readonly checker: Checker
   readonly replicas: Replicas
-  /** One working pod of each operator. */
+  /** The pods to disrupt: one per operator, preferably a Lease holder. */
   readonly victims: readonly Pod[]
 }
 
 /** Resolves once the fault is over. */
 export type Fault = (scene: Scene) => Promise<void>
 
-/** Longer than a failover, so that a probe or an exit code must report it. */
+/** The outage lasts longer than a failover, so the operator must report it through a probe or an exit code. */
 const OUTAGE_MS = 40_000
 
 const kill =
@@ -69,10 +69,10 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
     for (const { relay } of victims) relay.isPartitioned = false
   },
 
-  // The successor takes over before its watches have delivered the last writes.
+  // The new leader takes over before its watches have delivered the old leader's last writes.
   async 'SIGTERM under 6 s of lag'(scene) {
     await scene.cluster.server.control('lag', { ms: '6000' })
-    // The leader sees changes again after 6 s, and its writes then stay unseen for another 6 s.
+    // Wait for twice the lag: 6 s until the leader sees changes again, and 6 s in which its own writes stay unseen.
     await sleep(13_000)
     await kill('SIGTERM')(scene)
     await sleep(8000)
@@ -82,7 +82,7 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   async 'reinstalled CRD'({ cluster }) {
     const crds = cluster.admin.resource('apiextensions.k8s.io/v1', 'customresourcedefinitions')
     await crds.delete('websites.example.com')
-    // The CRD goes only once the operator has cleaned up every Website.
+    // The CRD is removed only after the operator has finalized every Website.
     const limits = { consistent: true, signal: AbortSignal.timeout(120_000) }
     while (await exists(crds.get('websites.example.com', limits))) await sleep(500)
     await sleep(15_000)

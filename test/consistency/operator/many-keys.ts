@@ -1,5 +1,5 @@
-// An operator that takes many keys with the most shards. Its Leases are on the real server. Its objects are generated in
-// the process, because storing and deleting them would take minutes. At the end, it prints "reconciled-all".
+// An operator with very many objects and the maximum number of shards. Its Leases are on the real server. Its objects
+// are generated in memory, because storing and deleting them would take minutes. It prints "reconciled-all" when done.
 import { Controller, KubeClient } from '@freshread/client'
 import { runOperator } from '@freshread/client/node'
 

@@ -15,7 +15,7 @@ const RULE = /resources: \[(\S+)\], verbs: \[(.+)\]/g
 const GRANTS = [...RBAC.matchAll(RULE)].flatMap(([, resource, verbs]) =>
   verbs!.split(', ').map((verb) => [verb, resource!] as const),
 )
-/** The admission plugin's refusals, which do not use RBAC's words. */
+/** For these permissions, the error comes from an admission plugin, and is worded differently from RBAC's. */
 const REFUSALS: Record<string, string> = {
   'update websites/finalizers': 'cannot set blockOwnerDeletion',
   'delete deployments': "cannot set an ownerRef on a resource you can't delete",
@@ -28,7 +28,7 @@ function without(verb: string, resource: string): string {
   })
 }
 
-/** Takes a Website through its life, and returns what the operator did and reported. */
+/** Creates, updates and deletes Websites under these RBAC rules, and returns what the operator did and reported. */
 async function operate(rbac: string) {
   const clock = new FakeClock()
   const server = createKubeServer({

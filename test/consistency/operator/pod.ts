@@ -12,14 +12,14 @@ import { Relay } from './relay.ts'
 
 const PROBE_TIMEOUT_MS = 5000
 const RESTART_MS = 2000
-/** Every start and shutdown reports these, so they say nothing about a fault. */
+/** Lines of /readyz that appear during every start and shutdown, and so do not indicate a fault. */
 const ROUTINE = new Set(['failed', 'shutting down', 'the sources have not synced yet', ''])
 
 type PodCluster = Pick<Cluster, 'server' | 'folder' | 'caFile' | 'token' | 'container'>
 
 export interface PodOptions {
   readonly name: string
-  /** Selects the port of the probes, after the oracle's six. */
+  /** The pod's index, which selects its probe port. Those ports follow the real server's six. */
   readonly slot: number
   readonly bundle: string
   readonly env?: Readonly<Record<string, string>>
@@ -29,12 +29,15 @@ export interface PodOptions {
   onAlarm?(message: string): void
 }
 
-/** Runs an operator as a kubelet runs the guide's Deployment: with its account, variables and probes, and after each exit. */
+/**
+ * Runs an operator as a kubelet would, with the Deployment's account, variables and probes. Restarts it after each
+ * exit.
+ */
 export class Pod {
   readonly name: string
   readonly slot: number
   readonly relay: Relay
-  /** The output of all its processes, and their exits. */
+  /** The output and exit status of every process that the pod has run. */
   readonly log: string[] = []
   readonly #cluster: PodCluster
   readonly #options: PodOptions
@@ -61,7 +64,7 @@ export class Pod {
     this.#process?.kill(signal)
   }
 
-  /** Stops the process for good. */
+  /** Stops the process without restarting it. */
   async delete(signal: NodeJS.Signals): Promise<void> {
     this.#isDeleted = true
     this.kill(signal)
@@ -72,13 +75,13 @@ export class Pod {
     return (await this.#get('/readyz'))?.ok ?? false
   }
 
-  /** The names of the Leases that the process holds, by its metrics. */
+  /** Reads the process's metrics, and returns the names of the Leases that it holds. */
   async leases(): Promise<string[]> {
     const metrics = (await this.#get('/metrics'))?.text ?? ''
     return Array.from(metrics.matchAll(/^leader_election_master_status\{name="(.+)"\} 1$/gm), ([, name]) => name!)
   }
 
-  /** The lines of one kind that its processes have printed, optionally only those about one subject. */
+  /** Returns the pod's output lines that start with the word `what`, optionally only those about `subject`. */
   printed(what: string, subject?: string): Line[] {
     return this.log.map(parseLine).filter((line) => line.what === what && line.subject === (subject ?? line.subject))
   }
@@ -123,7 +126,7 @@ export class Pod {
       if (live?.ok) liveAt = Date.now()
       else if (Date.now() - liveAt > failureThreshold! * periodSeconds! * 1000) child.kill('SIGKILL')
       if (ready?.ok) continue
-      // A process that is starting or exiting refuses the connection at once, which says nothing about a fault.
+      // Ignore a refused connection, which only means that the process is starting or exiting.
       const hasTimedOut = Date.now() - sentAt >= PROBE_TIMEOUT_MS
       const problem = ready ? ready.text.split('\n').find((line) => !ROUTINE.has(line)) : hasTimedOut && 'timed out'
       if (problem) this.#options.onAlarm?.(`${live?.ok ? '/readyz' : livePath}: ${problem}`)

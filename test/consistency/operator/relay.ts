@@ -3,7 +3,7 @@ import { type AddressInfo, type Socket, connect, createServer } from 'node:net'
 
 /** Forwards TCP connections to a port on loopback, and can drop their bytes without closing them. */
 export class Relay {
-  /** New connections are silent too. */
+  /** If true, the traffic of new connections is dropped too. */
   isPartitioned = false
   readonly #server = createServer({ noDelay: true }, (client) => this.#accept(client))
   readonly #connections = new Set<{ readonly client: Socket; isSilent: boolean }>()
@@ -19,7 +19,7 @@ export class Relay {
     return (this.#server.address() as AddressInfo).port
   }
 
-  /** The open connections never deliver anything again, as when a NAT forgets them. */
+  /** Drops all further traffic on the open connections, as a NAT does after it has forgotten them. */
   silence(): void {
     for (const connection of this.#connections) connection.isSilent = true
   }
@@ -40,7 +40,7 @@ export class Relay {
       server.destroy()
       this.#connections.delete(connection)
     })
-    // Each error is followed by "close".
+    // Ignore errors, because a "close" event follows each.
     for (const socket of [client, server]) socket.on('error', () => {})
   }
 }

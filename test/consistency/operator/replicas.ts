@@ -17,7 +17,7 @@ type Program = keyof typeof PROGRAMS
 
 /** Starts and deletes the pods, and connects them to the checker. */
 export class Replicas {
-  /** With shards, the variant also runs the guide's controller. */
+  /** The number of shards, if any. With shards, variant.ts also runs the guide's controller. */
   readonly shards: number | undefined
   readonly #cluster: Cluster
   readonly #checker: Checker
@@ -44,10 +44,12 @@ export class Replicas {
     return this.pods().find((pod) => pod.printed(what, key).length > 0)
   }
 
-  /** Whether a running pod of the variant holds the Lease of every key. A killed pod's Leases must expire first. */
+  /**
+   * Whether the running pods of variant.ts hold all its Leases. After a kill, the dead pod's Leases must expire first.
+   */
   async coverEveryKey(): Promise<boolean> {
     const held = new Set((await Promise.all(this.pods('variant').map((pod) => pod.leases()))).flat())
-    // Besides those of the shards, there is the operator's own.
+    // There is one Lease per shard, plus the operator's main Lease.
     return held.size > (this.shards ?? 0)
   }
 
@@ -60,7 +62,7 @@ export class Replicas {
   start(program: Program, env: Readonly<Record<string, string>> = {}): Pod {
     const name = `${program}-${++this.#started}`
     const { server, token, caFile } = this.#cluster
-    // For the variant's client without `connect()`.
+    // variant.ts needs these variables for the client that it creates without `connect()`.
     const access = { SERVER: server.secureBase, TOKEN: token, NODE_EXTRA_CA_CERTS: caFile }
     const pod = new Pod(this.#cluster, {
       name,
@@ -83,7 +85,7 @@ export class Replicas {
     for (const pod of pods) this.#pods.delete(pod)
   }
 
-  /** One replica that is starting is routine, but an operator without a ready replica has said that it is not working. */
+  /** Raises an alarm for each operator that has no ready replica. A single unready replica may just be starting. */
   async checkReadiness(): Promise<void> {
     for (const operator of OPERATORS) {
       const areReady = await Promise.all(this.pods(operator).map((pod) => pod.isReady()))
@@ -91,7 +93,7 @@ export class Replicas {
     }
   }
 
-  /** One working pod of each operator. */
+  /** Picks one pod of each operator, preferably a Lease holder. `draw` is a random number from 0 to 1. */
   async chooseVictims(draw: number): Promise<Pod[]> {
     const victims: Pod[] = []
     for (const operator of OPERATORS) {

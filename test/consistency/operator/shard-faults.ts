@@ -5,9 +5,12 @@ import type { Pod } from './pod.ts'
 import { withWebsites } from './users.ts'
 import { waitFor } from './wait-for.ts'
 
-/** One catch-up, and room for shards that are released later than the others. The first sync uses a watch instead. */
+/**
+ * The lists allowed per resource when a replica joins: one to catch up, and two for shards that are released late. The
+ * initial sync uses a watch.
+ */
 const MAX_LISTS = 3
-/** Shards move within about seven seconds. The rest is for a busy machine. */
+/** The time allowed for shards to move: about seven seconds, plus a margin for a busy machine. */
 const MOVE_MS = 12_000
 const MANY = { keys: 150_000, shards: 128 }
 
@@ -34,7 +37,7 @@ export const SHARD_FAULTS: Readonly<Record<string, Fault>> = {
   },
 
   async 'many keys'({ checker, replicas }) {
-    // The guide's heap limit is for far fewer objects.
+    // Clear NODE_OPTIONS, because the guide's heap limit is meant for far fewer objects.
     const pod = replicas.start('many-keys', { NODE_OPTIONS: '', KEYS: String(MANY.keys), SHARDS: String(MANY.shards) })
     const hasLostLease = (): boolean => pod.log.some((line) => /lost Lease|not renewed in time|^exited/.test(line))
     await waitFor(`${MANY.keys} keys`, () => pod.printed('reconciled-all').length > 0 || hasLostLease())
@@ -44,7 +47,7 @@ export const SHARD_FAULTS: Readonly<Record<string, Fault>> = {
     if (pod.log.at(-1) !== 'exited with 0') checker.violate(`${pod.name} ${pod.log.at(-1)}`)
   },
 
-  // The reconcile ends within the grace period of 20 s, so its shard must wait for it.
+  // The slow reconcile ends within the 20 s grace period, so its shard must not move before it has finished.
   async 'SIGTERM with one slow reconcile'({ cluster, checker, replicas }) {
     const shards = replicas.shards!
     const until = Date.now() + 19_000

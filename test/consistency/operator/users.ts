@@ -3,7 +3,7 @@ import type { Checker } from './checker.ts'
 
 const WEBSITES = 32
 
-/** Creates, changes or deletes one Website. Names are reused, so a create often follows the delete of a namesake. */
+/** Creates, changes or deletes one Website. Names are reused, so a deleted Website is often recreated. */
 export async function changeWebsite(admin: KubeClient, checker: Checker, random: () => number): Promise<void> {
   const name = `site-${Math.floor(random() * WEBSITES)}`
   const shouldDelete = random() < 0.3
@@ -23,7 +23,10 @@ export async function changeWebsite(admin: KubeClient, checker: Checker, random:
   await websites.create({ metadata: { name }, spec }, limits)
 }
 
-/** Creates Websites that no user changes, with annotations for variant.ts, and deletes them after `use`. */
+/**
+ * Creates Websites with timing annotations for variant.ts, calls `use`, and deletes them. Simulated users leave them
+ * alone.
+ */
 export async function withWebsites(
   admin: KubeClient,
   count: number,

@@ -1,8 +1,8 @@
-// An operator whose mistakes are visible. It keeps one Secret with a generated name for each Website's generation, so a
-// stale read creates a duplicate. It prints what it does as a word, the time and a subject, such as the key.
+// An operator that makes consistency bugs visible. It keeps one Secret with a generated name for each Website's
+// generation, so a stale read creates a duplicate. It logs each action as a word, a timestamp and a subject.
 //
-// Two annotations of a Website hold a time. Until "slow-until", its reconcile waits. Until "block-until", its reconcile
-// blocks the event loop just before the create.
+// Two annotations of a Website hold timestamps. Its reconcile sleeps until "slow-until". Before "block-until", its
+// reconcile blocks the event loop just before the create.
 import { access } from 'node:fs/promises'
 import { setImmediate as nextTurn, setTimeout as sleep } from 'node:timers/promises'
 import { Controller, type KubeCache, KubeClient, isNotFound, setControllerReference } from '@freshread/client'
@@ -19,18 +19,18 @@ function block(subject: string): void {
 }
 
 /**
- * Blocks, and returns a client whose next write can be sent before the overdue timers run. It uses the platform's
- * `fetch`, because the connections of `connect()` give the event loop a few turns before each request.
+ * Blocks the process, and returns a client that can send its next write before the overdue timers fire. The client uses
+ * the global `fetch`, because `connect()` yields to the event loop several times before each request.
  */
 async function blockBeforeWrite({ session }: KubeClient, key: string): Promise<KubeClient> {
   const headers = { authorization: `Bearer ${process.env['TOKEN']}` }
   const kube = new KubeClient({ baseURL: process.env['SERVER']!, session, headers })
   await kube.resource('example.com/v1', 'websites').in('sites').get(key)
   await nextTurn()
-  // Continues in the I/O phase, with an idle connection.
+  // Await a file operation, so that the block happens in the event loop's I/O phase, while the connection is idle.
   await access('.')
   block(key)
-  // Lets the server store the write, if it is sent, before a timer aborts it.
+  // Block for another second, so that the server can store any write that was sent before a timer aborts it.
   setImmediate(() => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000))
   return kube
 }
@@ -55,7 +55,7 @@ function revisionController(kube: KubeClient, cache: KubeCache): Controller<Webs
     for: cache.of(kube.resource('example.com/v1', 'websites')),
     // Leaves workers for the other keys while a fault keeps 16 reconciles waiting.
     concurrency: 20,
-    // Keeps it writing while the watches lag, so that a successor has writes to catch up with.
+    // Keep reconciling while the watches lag, so that the next leader has writes to catch up with.
     independentKeys: true,
     async reconcile(website, { signal }) {
       const { name, uid, generation, deletionTimestamp, annotations } = website.metadata!
@@ -97,7 +97,7 @@ await runOperator({
   port: Number(process.env['PORT']),
   client,
   shards,
-  // The guide's own program has no shards, so its controller joins this one.
+  // The guide's program does not support shards, so sharded runs include its controller here.
   controllers: ({ kube, cache }) => [
     revisionController(kube, cache).on('reconciled', (key) => console.log(`Revised ${key}`)),
     ...(shards ? [websiteController(kube, cache).on('reconciled', (key) => console.log(`Reconciled ${key}`))] : []),

@@ -1,4 +1,4 @@
-// The programs that the checker and the suite compare. Each rejects with its library's own error.
+// The HTTP clients that the restart tests compare. Each rejects with its library's own error.
 import { Agent as HttpsAgent } from 'node:https'
 import { type FreshReadSession, KubeClient } from '@freshread/client'
 import { attachFreshRead } from '@freshread/client/axios'
@@ -43,7 +43,7 @@ export function pathOf(name?: string): string {
   return `/api/v1/namespaces/default/configmaps${name ? `/${name}` : ''}`
 }
 
-/** The test servers' certificates are self-signed. */
+/** Connects without verifying TLS, because the test servers' certificates are self-signed. */
 export function connectTo({ url, token }: Target, session: FreshReadSession): KubeClient {
   return connect({ config: kubeConfigOf({ url, token }).exportConfig(), trusted: true, session })
 }
@@ -95,11 +95,14 @@ function overUndici({ url }: Target, dispatcher: Dispatcher): Client {
 
 export interface Stack {
   create(target: Target, session: FreshReadSession): Client
-  /** It can mark one call as idempotent. */
+  /** Whether the client can mark a single call as idempotent. */
   readonly hasOptions?: true
-  /** Its own retries outlast an outage, even without `waitForServerMs`. */
+  /** Whether the library's own retries outlast an outage, even without `waitForServerMs`. */
   readonly hasOwnRetries?: true
-  /** The session cannot compare its bodies, so one create in doubt leaves the later ones in doubt too. */
+  /**
+   * The session cannot compare this client's request bodies. After one create with an unknown outcome, it reports that
+   * later creates may have been applied too.
+   */
   readonly hidesBodies?: true
 }
 
@@ -128,7 +131,8 @@ export const STACKS: Readonly<Record<string, Stack>> = {
       axiosRetry(instance, {
         retries: OWN_RETRIES,
         retryDelay: () => OWN_DELAY_MS,
-        // The default condition, which would repeat a POST after a lost response if the session handed it over.
+        // Keep axios-retry's default condition, which would repeat a POST if the session passed on a plain network
+        // error.
         retryCondition: (error) => !error.config?.signal?.aborted && isNetworkOrIdempotentRequestError(error),
       })
       return overAxios(instance)

@@ -29,7 +29,7 @@ const BINDING = {
   roleRef: { apiGroup: 'rbac.authorization.k8s.io', kind: 'ClusterRole', name: 'cluster-admin' },
   subjects: [{ kind: 'User', name: USER }],
 }
-/** Without the flag, an open watch delays a graceful stop by a minute. */
+/** The options of both servers. Without the flag, an open watch would delay a graceful stop by a minute. */
 const REPLICA = { authorization: 'RBAC', flags: ['--shutdown-watch-termination-grace-period=1s'] } as const
 const PARALLEL_CREATES = 16
 
@@ -53,7 +53,7 @@ export class Cluster {
   }
 
   async stop(): Promise<void> {
-    // A paused process would not handle SIGTERM.
+    // Resume first, because a paused process cannot handle SIGTERM.
     this.resume()
     await this.primary.stop()
     await this.#etcdRelay?.stop()
@@ -78,7 +78,7 @@ export class Cluster {
       try {
         process.kill(pid, 'SIGCONT')
       } catch {
-        // It was killed while it was paused.
+        // The process was killed while it was paused.
       }
     }
     this.#paused.clear()
@@ -89,7 +89,7 @@ export class Cluster {
     this.#etcdRelay!.dropResponses()
   }
 
-  /** The primary's lag proxy keeps its connection to etcd across a restart. */
+  /** Forces a new connection to etcd. A restart does not, because the primary's lag proxy keeps the old connection. */
   reconnectEtcd(): void {
     this.#etcdRelay!.disconnect()
   }

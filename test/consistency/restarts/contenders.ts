@@ -1,4 +1,4 @@
-// The clients that the real server's figures compare.
+// The clients that are compared on the real server.
 import { FreshReadSession, type SessionOptions } from '@freshread/client'
 import type { AxiosError } from 'axios'
 import axiosRetry, { type IAxiosRetryConfig, exponentialDelay, isNetworkOrIdempotentRequestError } from 'axios-retry'
@@ -8,7 +8,10 @@ export interface Contender {
   readonly client: Client
   /** The attempts so far, including refused connections. */
   requests(): number
-  /** It must never duplicate a write, or deny one that was applied. */
+  /**
+   * Whether the client uses FreshRead. If so, it must never duplicate a write or report an applied write as not
+   * applied.
+   */
   readonly hasSession: boolean
   close?(): unknown
 }
@@ -42,12 +45,12 @@ function freshRead(target: Target, options: SessionOptions): Contender {
   }
 }
 
-/** The default condition retries neither a starting server's 403 nor a throttled POST. */
+/** Extends axios-retry's default condition, which retries neither a starting server's 403 nor a throttled POST. */
 function isRefusal(error: AxiosError): boolean {
   return isNetworkOrIdempotentRequestError(error) || error.response?.status === 403 || error.response?.status === 429
 }
 
-/** This fails the fewest calls, but repeats a POST that a gateway may have forwarded. */
+/** Also retries every 5xx. This fails the fewest calls, but repeats a POST that a gateway may have forwarded. */
 function isRefusalOr5xx(error: AxiosError): boolean {
   return isRefusal(error) || (error.response?.status ?? 0) >= 500
 }

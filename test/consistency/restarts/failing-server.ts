@@ -7,9 +7,12 @@ import { type KubeServer, createKubeServer } from '@freshread/mock-server'
 import { pathOf } from './clients.ts'
 import { PROBE_NAME, idOf } from './workload.ts'
 
-/** From `applied` on, the request has had its effect. The last two are a gateway's responses. */
+/**
+ * The points in a request at which the server can go down. From `applied` on, the request has taken effect. `503` and
+ * `303` are responses from a gateway.
+ */
 export const PHASES = ['received', 'shutting down', 'applied', 'headers', 'body', 'responded', '503', '303'] as const
-/** The port stays open, and every request of the outage gets the same 502. */
+/** Outages in which the port stays open, and a gateway returns 502 to every request. */
 export const GATEWAY_PHASES = ['502 before forwarding', '502 after forwarding'] as const
 export type Phase = (typeof PHASES | typeof GATEWAY_PHASES)[number]
 
@@ -17,13 +20,13 @@ export function isGateway(phase: Phase | undefined): boolean {
   return GATEWAY_PHASES.some((each) => each === phase)
 }
 
-/** Without idle connections, a call that starts during the outage is certain to be refused. */
+/** `connection: close` leaves no idle connections, so every call that starts during the outage is refused. */
 const HEADERS = { 'content-type': 'application/json', connection: 'close' }
 const SHUTTING_DOWN = JSON.stringify({ kind: 'Status', code: 503, message: 'apiserver is shutting down' })
 
 export class FailingServer {
   readonly kube: KubeServer = createKubeServer()
-  /** The calls whose write has arrived. */
+  /** The IDs of the calls whose write has reached the server. */
   readonly writers = new Set<string>()
   /** The `Authorization` headers that have arrived, including those of probes. */
   readonly credentials = new Set<string | undefined>()

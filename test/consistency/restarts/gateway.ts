@@ -6,7 +6,7 @@ import { abortable } from '../../../packages/client/src/lib/deadline.ts'
 import type { Fetch } from '../wiring/transports.ts'
 import { PROBE_NAME, idOf } from './workload.ts'
 
-/** A silent gateway returns 504 when the interruption ends. */
+/** How an outage appears to clients. With `silence`, a request hangs until the outage ends, and then gets a 504. */
 export const SYMPTOMS = ['502', 'silence'] as const
 
 export interface Interruption {
@@ -20,7 +20,7 @@ export interface Interruption {
 export interface SentRequest {
   readonly sentAt: number
   readonly isProbe: boolean
-  /** The call, if the request is a write. */
+  /** For a write, the ID of the call that sent it. */
   readonly writer: string | undefined
   isInterrupted: boolean
 }
@@ -38,7 +38,7 @@ export class Gateway {
     this.#latencyMs = latencyMs
   }
 
-  /** An abort ends the caller's wait, but does not recall its request. */
+  /** An abort rejects the caller's promise, but the request is still processed. */
   readonly fetch: Fetch = (input, init) => {
     const request = new Request(input, init)
     return abortable(this.#handle(request), request.signal)

@@ -12,9 +12,11 @@ import { until } from './until.ts'
 export const GATEWAY_URL = `https://127.0.0.1:${PORTS.gateway}`
 
 export interface Gateway {
-  /** `balancer` is that of `balancer.ts`. It has no backup. */
+  /** `balancer` is the TCP balancer in balancer.ts, which does not support `standby: 'backup'`. */
   readonly kind: 'nginx' | 'haproxy-tcp' | 'haproxy-http' | 'balancer'
-  /** The standby shares the requests, or gets them only after the primary has failed. Default: it gets none. */
+  /**
+   * Whether the standby server shares the load, or is used only after the primary fails. By default, it is not used.
+   */
   readonly standby?: 'round-robin' | 'backup'
 }
 
@@ -25,12 +27,12 @@ export function programOf({ kind }: Gateway): Program | undefined {
   return kind === 'nginx' ? 'nginx' : 'haproxy'
 }
 
-/** Debian installs both outside an ordinary user's PATH. */
+/** Also searches /usr/sbin, because Debian installs nginx and haproxy outside an ordinary user's PATH. */
 export function findProgram(name: Program): string | undefined {
   return findTool(name, [name, `/usr/sbin/${name}`])
 }
 
-/** Resolves to the function that stops it. */
+/** Starts a gateway, and returns a function that stops it. */
 export async function startGateway(
   gateway: Gateway,
   [primary, standby]: readonly [string, string],

@@ -1,4 +1,4 @@
-// Applies a manifest while the server is down, with clients that have seen no sign of that.
+// Applies a manifest while the server is down, with clients that have not yet noticed the outage.
 import { FreshReadSession, isApplyError } from '@freshread/client'
 import { type Target, connectTo } from './clients.ts'
 import type { Cluster } from './cluster.ts'
@@ -8,7 +8,7 @@ import { violationsOf } from './workload.ts'
 
 const OBJECTS = 40
 
-/** Completes the discovery. Call the returned function while the server is down. */
+/** Creates the clients and fills their discovery caches. Call the returned function while the server is down. */
 export async function prepareApply(cluster: Cluster, target: Target): Promise<() => Promise<Report>> {
   const programs = Object.entries(SESSIONS).map(([name, options], contender) => ({
     name,
@@ -35,7 +35,7 @@ export async function prepareApply(cluster: Cluster, target: Target): Promise<()
     const violations = outcomes.flatMap(({ name, ids, failures }) =>
       failures.flatMap(({ object, error }) => {
         const id = object.metadata!.name!
-        // The first object reveals the outage.
+        // Even the resilient client may fail on the first object, because that request is how it detects the outage.
         const mayFail = name !== RESILIENT || id === ids[0]
         return violationsOf({ id, operation: 'create', error }, stored, mayFail).map(
           (each) => `${name}, apply: ${each}`,

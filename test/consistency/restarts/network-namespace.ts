@@ -1,15 +1,15 @@
-// A private network for packet filters, which must never apply to the machine's own.
+// Creates a Linux network namespace, so that the tests' packet filters never affect the machine's own network.
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { networkInterfaces } from 'node:os'
 import { SKIP_MESSAGE } from '../../../scripts/external-tool.ts'
 
-/** An ordinary user gets the privileges from a user namespace, if the system allows that. */
+/** A non-root user also needs a user namespace to get the privileges, which the system may not allow. */
 const UNSHARE_FLAGS = process.getuid?.() === 0 ? ['--net'] : ['--map-root-user', '--net']
 /** Debian installs nft outside an ordinary user's PATH. */
 const env = { ...process.env, PATH: `${process.env['PATH']}:/usr/sbin` }
 
-/** Logs the reason if it returns false. */
+/** Whether this process can create a network namespace and use nftables in it. If not, logs the reason. */
 export function canCreateNamespace(): boolean {
   const trial = 'ip link set lo up && nft add table ip trial'
   const { status, error, stderr } = spawnSync('unshare', [...UNSHARE_FLAGS, 'sh', '-c', trial], {
@@ -35,7 +35,7 @@ export async function runInNamespace(script: string): Promise<unknown> {
 
 /** Starts loopback in the script's namespace. Returns a function that runs nft commands there, as one transaction. */
 export function setUpNamespace(): (commands: string) => void {
-  // In a new namespace, even loopback is down.
+  // Refuse to run outside a new namespace. A new namespace has no active interface, not even loopback.
   if (!process.send || Object.keys(networkInterfaces()).length > 0)
     throw new Error('Packet filters need a new network namespace; run pnpm suite restarts --real --only partition')
   execFileSync('ip', ['link', 'set', 'lo', 'up'])

@@ -1,6 +1,6 @@
-// Drops the primary's packets while each object is set to 1 and then to 2. No abandoned attempt may restore the 1 after
-// the partition. As with kube-proxy, the clients reach a replica through NAT, so their own kernel retransmits to it.
-// `real.ts` runs this script in a network namespace.
+// Drops the primary server's packets while clients set each object to 1 and then to 2. When the partition ends, no
+// abandoned attempt may set it back to 1. As with kube-proxy, the clients connect through NAT, so their own kernel
+// retransmits to the primary. `real.ts` runs this script in a network namespace.
 import { execFileSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { FreshReadSession, type SessionOptions } from '@freshread/client'
@@ -24,7 +24,7 @@ const cluster = new Cluster()
 const primaryPort = new URL(cluster.primary.secureBase).port
 const standbyPort = new URL(cluster.standby.secureBase).port
 
-// The servers would outlive this process.
+// Stop the servers on exit, or they would outlive this process.
 for (const event of ['SIGINT', 'SIGTERM', 'disconnect'])
   process.once(event, () => void cluster.stop().finally(() => process.exit(1)))
 process.channel!.unref()
@@ -47,7 +47,7 @@ async function play(): Promise<Report[]> {
   )
   routeTo(standbyPort)
   await Promise.all([...programs.map((program) => program.write()), sleep(PARTITION_MS)])
-  // The server may cancel a late write before storing it, so the objects alone do not always show the fault.
+  // Check the sockets too. The server may cancel a late write, so the stored objects do not always reveal the bug.
   const violations = isRetransmitting() ? ['a dead connection was closed without a reset'] : []
   nft('flush chain ip cluster partition')
   await until('the last retransmission', () => !isRetransmitting())
@@ -57,7 +57,7 @@ async function play(): Promise<Report[]> {
   return [{ rows: [], violations }, ...programs.map((program) => program.report(stored))]
 }
 
-/** Open connections keep their replica. */
+/** Routes new connections to this port. Open connections stay with their current replica. */
 function routeTo(port: string): void {
   nft(`flush chain ip cluster service
     add rule ip cluster service tcp dport ${PORTS.gateway} dnat to 127.0.0.1:${port}`)

@@ -1,4 +1,4 @@
-// Runs one client through outages over real sockets, because the proof that a write was not sent depends on them.
+// Runs one client through outages. It uses real sockets, because only a socket error proves that a write was not sent.
 import { type Clock, FreshReadSession } from '@freshread/client'
 import fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
@@ -8,7 +8,7 @@ import { TIMED_STACKS, playTimed } from './timed.ts'
 import { type CallResult, OPERATIONS, type Operation, call, counterFor, violationsOf } from './workload.ts'
 
 const SPEED = 100
-/** Shortens the session's delays. No result depends on the time that a step takes. */
+/** An accelerated clock that shortens the session's delays. No result depends on how long a step takes. */
 const clock: Clock = {
   now: () => performance.now() * SPEED,
   setTimeout: (callback, ms) => setTimeout(callback, ms / SPEED),
@@ -18,9 +18,9 @@ const clock: Clock = {
 const METHODS = { read: 'GET', create: 'POST', increment: 'PUT', 'idempotent update': 'PUT' }
 const operations = fc.array(fc.constantFrom(...OPERATIONS), { maxLength: 3 })
 const outages = fc.record({
-  /** These start together with the call that meets the outage. */
+  /** The calls that start together with the call that triggers the outage. */
   alongside: operations,
-  /** These start while the server is down. */
+  /** The calls that start while the server is down. */
   during: operations,
   downMs: fc.constantFrom(0, 1000, 6000),
   /** Every call is aborted before the server is back. */
@@ -67,9 +67,10 @@ export async function playOverSockets(name: string, seed: number, mode: Mode = {
       const controller = new AbortController()
       const result = await call(client, operation, ids[controllers.push(controller) - 1]!, controller.signal)
       const isRepeatable = operation === 'read' || (operation === 'idempotent update' && stack.hasOptions)
-      // Without the option, each library decides whether it retries a create.
+      // Without `waitForServerMs`, each library decides whether it retries a create.
       const isRetried = waits || operation !== 'create'
-      // A gateway's 502 does not prove that a write was refused. An increment waits with its read.
+      // A 502 does not prove that a write was rejected, so the write may fail. An increment is safe, because its GET
+      // waits out the outage.
       const isSafe = !isGateway(phase) || mustHold || isRepeatable || operation === 'increment'
       const isCovered = isInFlight ? isRepeatable && phase !== '303' : isRetried && isSafe
       const isUnsent = mustHold && !isInFlight && outage.isAborted && !(stack.hidesBodies && operation === 'create')
@@ -79,7 +80,8 @@ export async function playOverSockets(name: string, seed: number, mode: Mode = {
     const calls = early.map((operation) => start(operation, true))
     await down
     if (mustHold) {
-      // The read shows the outage to the session, and the create must then send a probe through the client's transport.
+      // The read makes the session notice the outage. The create must then wait, and probe through the client's
+      // transport.
       calls.push(start('read', false))
       await Promise.race([nextBadGateway(session), calls.at(-1)])
       calls.push(start('create', false))
@@ -106,7 +108,7 @@ function nextBadGateway(session: FreshReadSession): Promise<void> {
     session.on('response', function onResponse({ status }) {
       if (status !== 502) return
       session.off('response', onResponse)
-      // The session records the failure just after this event.
+      // Resolve in the next turn, because the session records the failure just after this event.
       setImmediate(resolve)
     })
   })

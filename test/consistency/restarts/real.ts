@@ -1,4 +1,4 @@
-// Runs every contender at once through the interruptions of real servers.
+// Runs all compared clients concurrently while real servers are interrupted.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
 import { reportMissingTool } from '../../../scripts/external-tool.ts'
@@ -35,7 +35,7 @@ async function playScenarios(names: readonly string[], runs: number): Promise<st
     await stopGateway?.()
     await cluster.stop()
   }
-  // The servers and the gateways would outlive this process.
+  // Stop the servers and the gateway on a signal, or they would outlive this process.
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => void stop().finally(() => process.exit(1)))
   try {
     await cluster.start()

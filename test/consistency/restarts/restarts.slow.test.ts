@@ -21,7 +21,7 @@ it.each(RUNS)(
   },
 )
 
-// `pnpm suite restarts --from 2 --seeds 2` has every phase for every client.
+// Only connect() runs every phase here. `pnpm suite restarts --from 2 --seeds 2` runs them for every client.
 it.each(Object.keys(STACKS))('%s holds writes back with resilient: true', { timeout: 120_000 }, async (name) => {
   const phases = name === 'connect()' ? [...PHASES, ...GATEWAY_PHASES] : GATEWAY_PHASES
   expect(await playOverSockets(name, 2, { resilient: true, phases })).toEqual([])

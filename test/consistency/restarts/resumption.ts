@@ -1,4 +1,5 @@
-// Measures how long after reads an informer and a wait see a change that happened while their server was down.
+// Changes an object while the server is down, and measures when an informer and `waitFor()` see the change. Times count
+// from the first successful GET after the restart.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { FreshReadSession, Informer, waitFor } from '@freshread/client'
 import { type ConfigMap, type Target, axiosFor, connectTo, pathOf } from './clients.ts'
@@ -42,7 +43,7 @@ export async function watchResumption(cluster: Cluster, target: Target): Promise
 
 interface Watcher {
   readonly name: string
-  /** When each saw the change, or `Infinity` if it failed. */
+  /** When the informer and `waitFor()` saw the change, or `Infinity` after a failure. */
   readonly resumptions: Readonly<Record<'informer' | 'wait', Promise<number>>>
   readonly close: () => unknown
 }

@@ -19,15 +19,15 @@ interface Stage {
 }
 
 export interface Scenario {
-  /** Default: the clients connect to the primary. */
+  /** The gateway in front of the servers. By default, the clients connect directly to the primary. */
   readonly gateway?: Gateway
-  /** Default: all. */
+  /** The operations that the clients perform. Default: all of them. */
   readonly operations?: readonly Operation[]
-  /** The time in which the calls start. */
+  /** The period over which the calls are started. */
   readonly durationMs: number
-  /** Until when a write may fail, from the start of an interruption. Default: about two seconds. */
+  /** Writes that begin within this time after an interruption starts may fail. Default: about two seconds. */
   readonly noticeMs?: number
-  /** Leaves both replicas ready. Resolves to any reports besides that of the traffic. */
+  /** Runs the scenario, and must leave both replicas ready. May return reports to add to the traffic's report. */
   play(stage: Stage): Promise<readonly Report[] | void>
 }
 
@@ -69,10 +69,11 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
         await prepareApply(stage.cluster, stage.target),
       ]),
   },
-  // With a backup, every client starts on the replica that will fail, however many connections it has.
+  // With the standby as a backup, all of a client's connections start on the replica that will fail.
   'hang-haproxy-tcp': hang({ kind: 'haproxy-tcp', standby: 'backup' }),
   'hang-haproxy-http': hang({ kind: 'haproxy-http', standby: 'backup' }),
-  // The healthy replica responds to probes, so the manual allows failures while the hung one is in the rotation.
+  // Writes may fail throughout the hang, as the manual says, because the healthy replica responds to the client's
+  // probes.
   'hang-round-robin': { ...hang({ kind: 'haproxy-http', standby: 'round-robin' }), noticeMs: HANG_MS },
   etcd: {
     durationMs: 50_000,
@@ -88,7 +89,8 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     durationMs: 15_000,
     async play({ cluster, during }) {
       const webhook = await installWebhook(cluster)
-      // Nothing is stored, so no call may fail, and no interruption is marked.
+      // A write that the webhook fails is never stored, so it can be retried. Mark no interruption, because no call may
+      // fail.
       await during(() => webhook.goDown(8000))
       await webhook.remove()
     },
@@ -138,7 +140,7 @@ function killInFlight(kind: Gateway['kind']): Scenario {
     durationMs: 15_000,
     play: ({ cluster, traffic, during }) =>
       during(async () => {
-        // An increment's GET needs etcd too, so it must finish first.
+        // Hold the writes back until the increments' GETs have finished, because those need etcd's responses too.
         await traffic.collectWrites(1200)
         cluster.dropEtcdResponses()
         traffic.markInterruption()

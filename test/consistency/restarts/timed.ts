@@ -12,12 +12,12 @@ import { Gateway, type Interruption, SYMPTOMS, type SentRequest } from './gatewa
 import { type CallResult, OPERATIONS, type Operation, call, counterFor, violationsOf } from './workload.ts'
 
 const BASE_URL = 'http://kube.test'
-/** The switch's `waitForServerMs`. */
+/** The `waitForServerMs` that `resilient: true` sets. */
 const WAIT_MS = 60_000
 /** A request without a response for this long is a sign of an interruption. */
 const SILENCE_MS = 1000
 const SHORT_MS = [400, 5000]
-/** Just within the wait, and beyond it. */
+/** Outage durations just below and well above {@link WAIT_MS}. */
 const LONG_MS = [58_000, 70_000]
 const LATENCIES_MS = [10, 120, 600]
 
@@ -35,14 +35,14 @@ export const TIMED_STACKS: Readonly<Record<string, (wiring: Wiring) => Client>> 
   undici: (wiring) => over(SENDERS.undici(wiring)),
 }
 
-/** A program starts a call at least once a second, so it can notice a silent gateway within two. */
+/** Calls start at most a second apart, so the session can notice a silent gateway within two seconds. */
 const step = fc.record({ operation: fc.constantFrom(...OPERATIONS), pauseMs: fc.integer({ min: 0, max: 900 }) })
 const steps = (length: number) => fc.array(step, { minLength: length, maxLength: length })
 const workloads = fc.record({
   healthy: steps(3),
-  /** These begin just before the interruption. */
+  /** The calls that start from just before the interruption. */
   early: steps(10),
-  /** These begin a second before its end. */
+  /** The calls that start from one second before the interruption ends. */
   late: steps(5),
   isWriteOnly: fc.boolean(),
   latencyMs: fc.constantFrom(...LATENCIES_MS),
@@ -124,7 +124,7 @@ async function playScenario(
   const from = clock.now() + 300
   const interruption = (gateway.interruption = { symptom, isForwarded, from, until: from + downMs })
   await Promise.all([run('early'), delay(clock, Math.max(0, 300 + downMs - 1000)).then(() => run('late'))])
-  // The session doubts the server until a later request has succeeded.
+  // Run some calls before counting requests, because the session keeps probing until a request has succeeded.
   await delay(clock, Math.max(0, interruption.until - clock.now()) + latencyMs)
   await run('healthy', 'recovery')
   violations.push(...(await runHealthy('after')))
@@ -151,13 +151,14 @@ function judge(name: string, result: TimedResult, { interruption, latencyMs, req
   const isIdempotent = operation === 'idempotent update' && STACKS[name]!.hasOptions
   const mayRunOutOfTime = until - from > WAIT_MS && until - startedAt > WAIT_MS
   const mayFail = mayRunOutOfTime || (!isIdempotent && lost.length > 0)
-  // One write is sent as a trial after a minute. No interruption here lasts for a second minute.
+  // After a minute, the session may send one write as a trial. No interruption here lasts long enough for a second
+  // trial.
   const trial = requests.find(
     ({ writer, isInterrupted, sentAt }) => writer && isInterrupted && sentAt >= knownAt + WAIT_MS,
   )
   const broken = {
     'a write was sent into a known interruption': lost.some((write) => write.sentAt > knownAt && write !== trial),
-    // A repeated update leaves no trace in the stored objects.
+    // Count the requests, because a repeated update leaves no trace in the stored objects.
     'a write was sent twice': writes.length > 1 && !isIdempotent,
   }
   return [

@@ -1,11 +1,11 @@
-// Every contender's calls during one scenario, and the guarantees that they must keep.
+// Sends every compared client's calls during one scenario, and checks their guarantees.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client, ConfigMap, Target } from './clients.ts'
 import { CONTENDERS, type Contender, RESILIENT } from './contenders.ts'
 import { type CallResult, type Operation, call, counterFor, timesApplied, violationsOf } from './workload.ts'
 
 const CALLS = 100
-/** "About two seconds". */
+/** The time that a client may need to notice an outage: the manual's "about two seconds", plus a margin. */
 const NOTICE_MS = 2500
 
 /** Figures for the table, and broken guarantees. */
@@ -17,9 +17,9 @@ export interface Report {
 interface Call {
   readonly id: string
   readonly operation: Operation
-  /** When the contender got the call's last request. It may have sent it later. */
+  /** When the call's last request was passed to the client, which may have sent it later. */
   requestedAt?: number
-  /** Whether that request is a write that is not idempotent. */
+  /** Whether the call's last request is a non-idempotent write. */
   isUnsafe?: boolean
   endedAt?: number
   result?: CallResult
@@ -49,7 +49,7 @@ export class Traffic {
     return calls.filter(({ operation }) => operation !== 'create').map(({ id }) => counterFor(id))
   }
 
-  /** Starts the calls evenly over that time, and resolves when all have ended. */
+  /** Starts the calls at even intervals over `durationMs`, and resolves when all have ended. */
   async send(durationMs: number): Promise<void> {
     const calls = this.#programs.flatMap((program) =>
       program.calls.map(async (each, index) => {
@@ -72,7 +72,7 @@ export class Traffic {
     this.#interruptions.push(performance.now())
   }
 
-  /** Collects the new writes for that time, and then passes them to the contenders at once. */
+  /** Holds new writes back for `ms`, and then passes them all to the clients at once. */
   collectWrites(ms: number): Promise<void> {
     return (this.#writeGate = sleep(ms))
   }
@@ -113,7 +113,7 @@ export class Traffic {
     return this.#interruptions.some((start) => requestedAt! <= start + this.#noticeMs && endedAt! >= start)
   }
 
-  /** Since the first interruption, or else the first call. */
+  /** Formats a time as seconds since the first interruption, or since the first call if there was none. */
   #seconds(time: number): string {
     return ((time - (this.#interruptions[0] ?? this.#programs[0]!.calls[0]!.requestedAt!)) / 1000).toFixed(1)
   }

@@ -2,7 +2,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 
 const LIMIT_MS = 90_000
 
-/** Polls a condition of a real process. */
+/** Polls until `isMet` returns true. Throws after {@link LIMIT_MS}. */
 export async function until(description: string, isMet: () => boolean | Promise<boolean>): Promise<void> {
   const deadline = performance.now() + LIMIT_MS
   while (!(await isMet())) {

@@ -12,7 +12,7 @@ const NAME = 'restarts.example.com'
 const CONFIGURATIONS = '/apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations'
 
 export interface Webhook {
-  /** Refuses connections for that time. */
+  /** Refuses connections for `ms` milliseconds. */
   goDown(ms: number): Promise<void>
   remove(): Promise<void>
 }
@@ -32,7 +32,9 @@ export async function installWebhook({ admin, certificate, primary, standby }: C
   }).unref()
   const listen = (): Promise<unknown> => once(server.listen(PORTS.webhook, '127.0.0.1'), 'listening')
   const close = (): void => server.close().closeAllConnections()
-  /** Each replica learns of the configuration through a watch of its own. */
+  /**
+   * Waits until both replicas have started or stopped calling the webhook. Each watches the configuration separately.
+   */
   const untilCalled = async (expected: boolean): Promise<void> => {
     for (const { base } of [primary, standby]) {
       const kube = new KubeClient({ baseURL: base })

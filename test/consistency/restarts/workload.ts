@@ -5,7 +5,7 @@ import type { Client, ConfigMap } from './clients.ts'
 export const OPERATIONS = ['read', 'create', 'increment', 'idempotent update'] as const
 export type Operation = (typeof OPERATIONS)[number]
 
-/** A held write sends GETs of this name. */
+/** While the session holds a write back, it probes the server with GETs of an object with this name. */
 export const PROBE_NAME = 'freshread-probe'
 
 export interface CallResult {
@@ -16,12 +16,12 @@ export interface CallResult {
   readonly hasFailedToWrite?: boolean
 }
 
-/** The object that a call needs. Each call has its own, so any conflict is with one of its own attempts. */
+/** The ConfigMap for one call. Calls share no objects, so a conflict can only come from the call's own attempts. */
 export function counterFor(id: string): ConfigMap {
   return { metadata: { name: id }, data: { id, count: '0' } }
 }
 
-/** The call that has sent a request body. */
+/** Returns the ID of the call that sent this request body. */
 export function idOf(body: string): string {
   return (JSON.parse(body) as ConfigMap).data!['id']!
 }

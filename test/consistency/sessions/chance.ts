@@ -7,7 +7,7 @@ Math.random = () => {
   return drawn ? (++drawn.count * 0.618034) % 1 : random()
 }
 
-/** Runs something for which `Math.random` draws the same numbers each time, and for nobody else. */
+/** Makes `Math.random` return a fixed sequence within `run` and its async calls. Other code is unaffected. */
 export function withoutChance<T>(run: () => Promise<T>): Promise<T> {
   return draws.run({ count: 0 }, run)
 }

@@ -10,15 +10,15 @@ export interface Asked extends HttpRequest {
   readonly signal: AbortSignal
 }
 
-/** Rejects only if there is no response. */
+/** Sends a request. Rejects only if no response arrives, not for an error status. */
 export type Client = (asked: Asked) => Promise<HttpResponse>
 
-/** Clients that a session can be given to. */
+/** The HTTP libraries that this checker uses with a session. */
 export const CLIENTS = ['fetch', 'axios', 'client-node'] as const
 
 export type ClientName = (typeof CLIENTS)[number]
 
-/** A client of one session; without one, plain `fetch`. */
+/** Creates a client that uses `wiring.session`. Without a session, it uses plain `fetch`. */
 export function clientOf(name: ClientName, wiring: Wiring): Client {
   if (wiring.session === undefined) return SENDERS.fetch(wiring)
   if (name !== 'axios') return SENDERS[name](wiring)

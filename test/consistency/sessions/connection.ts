@@ -1,8 +1,8 @@
 import type { KV, KVWatch, KVWatchOptions, MemoryKV } from '@freshread/core'
 
 /**
- * One replica's connection to the storage, which tells progress to its own watches, as etcd does. Of these only to those
- * that `matters` names: a server has a hundred caches, and most are never read here.
+ * Wraps the shared storage for one replica. As in etcd, a progress request notifies only that connection's watches.
+ * Only watches whose key passes `matters` are notified, because most of a server's hundred caches are never read here.
  */
 export function connect(storage: MemoryKV, matters: (key: string) => boolean): KV {
   const watches = new Set<KVWatchOptions>()
@@ -32,7 +32,7 @@ export function connect(storage: MemoryKV, matters: (key: string) => boolean): K
       }
     },
     async requestProgress() {
-      // All that is committed has been told: a storage in memory does so before a write returns.
+      // The current revision is safe to report, because MemoryKV delivers a write's events before the write returns.
       const { revision } = storage
       for (const { startRevision, onResponse } of watches) {
         if (startRevision <= revision + 1) onResponse({ type: 'progress', revision })

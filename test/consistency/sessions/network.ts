@@ -3,15 +3,15 @@ import type { KubeServer } from '@freshread/mock-server'
 import type { StorageHistory } from '../history/storage-history.ts'
 import type { Story } from './story.ts'
 
-/** Where every client finds the control plane. */
+/** The API server URL that every client uses. */
 export const BASE = 'http://kube.test'
 
-/** Names a try in its answer's headers, so that whoever gets the answer can be told what it was made from. */
+/** A response header with the attempt's ID, so that the checker can look up how the response was produced. */
 export const TRY = 'x-try'
-/** Names a write in its request's headers: one that is sent again still has its name. */
+/** A request header that identifies a write. Retries of the write have the same value. */
 export const WRITE = 'x-write'
 
-/** What befalls a request on its way. */
+/** The faults that the network can inject into a request. */
 export const TROUBLES = [
   'refused',
   'lost',
@@ -26,13 +26,13 @@ export const TROUBLES = [
 
 export type Trouble = (typeof TROUBLES)[number]
 
-/** How the next request goes. */
+/** The routing, delays and fault to apply to one request. */
 export interface Way {
-  /** Default: replicas take turns. */
+  /** The replica that serves the request. Default: round robin. */
   readonly replica?: number | undefined
-  /** Milliseconds until it arrives. */
+  /** The delay before the request reaches the server. */
   readonly thereMs?: number | undefined
-  /** Milliseconds until its answer is back. */
+  /** The delay before the response reaches the client. */
   readonly backMs?: number | undefined
   readonly trouble?: Trouble | undefined
 }
@@ -45,14 +45,14 @@ export interface Try {
   readonly resourceVersion: string
   readonly write: string | undefined
   readonly replica: number
-  /** The storage when it reached the server, and its revision. */
+  /** The storage's history when the request reached the server. `arrivedAt` is its revision at that time. */
   readonly history: StorageHistory
   readonly arrivedAt: number
-  /** The revision when the server had answered; `undefined` while it has not. */
+  /** The storage's revision when the server responded, or `undefined` if it has not responded. */
   answeredAt: number | undefined
-  /** What the server said, whether or not it got through; 0 for nothing. */
+  /** The response's status, even if the client never received it. 0 if there was no response. */
   status: number
-  /** Who sent it cannot know whether it was done. */
+  /** Whether the client cannot know if the request took effect. */
   open: boolean
 }
 
@@ -60,22 +60,22 @@ interface Server {
   fetch(request: Request): Promise<Response>
 }
 
-/** Replicas behind one URL, and all that can happen between them and their clients. */
+/** Simulates a load balancer in front of the replicas, with injected delays and faults. */
 export class Network {
   readonly tries: Try[] = []
-  /** Ways of the next requests, in order. */
+  /** The routing, delays and faults for the next requests, in order. */
   readonly ways: Way[] = []
   history: StorageHistory
   readonly #clock: Clock
   readonly #storage: Pick<MemoryKV, 'revision'>
   readonly #servers: readonly Server[]
   readonly #story: Story
-  /** A Request that nobody holds stops following its caller's signal. */
+  /** Keeps Requests alive, because a garbage-collected Request no longer follows its caller's signal. */
   readonly #held: unknown[] = []
   /** The storage's revision after each response since the last restore, oldest first. */
   #checkpoints: { readonly time: number; readonly revision: number }[] = []
   #turn = 0
-  /** While a backup is restored, nobody answers. */
+  /** True while a backup is being restored. All connections are then refused. */
   #down = false
 
   constructor(
@@ -92,7 +92,7 @@ export class Network {
     this.history = history
   }
 
-  /** The platform's `fetch`, as clients are given it. */
+  /** The `fetch` that clients use to reach the replicas. */
   readonly fetch = async (input: Request | URL | string, init?: RequestInit): Promise<Response> => {
     const request = new Request(input, init)
     this.#held.push(input, request)
@@ -128,7 +128,7 @@ export class Network {
     return this.#checkpoints.findLast((checkpoint) => checkpoint.time <= time)?.revision ?? 0
   }
 
-  /** Takes the storage back to a snapshot while all servers are down, as the handbook of etcd asks. */
+  /** Restores a snapshot of the storage while all servers are down, as etcd's documentation requires. */
   async restore(
     storage: MemoryKV,
     servers: readonly KubeServer[],
@@ -178,7 +178,7 @@ export class Network {
   }
 }
 
-/** Answers that no API server made. */
+/** The responses that the network returns itself, without calling an API server. */
 const MADE: Partial<Record<Trouble, { status: number; headers: Record<string, string>; body: string }>> = {
   throttled: { status: 429, headers: { 'retry-after': '1', 'content-type': 'text/plain' }, body: 'Too many requests' },
   overloaded: { status: 503, headers: { 'content-type': 'text/plain' }, body: 'upstream connect error' },
@@ -190,7 +190,7 @@ function broken(code: string): TypeError {
   return new TypeError('fetch failed', { cause: Object.assign(new Error(code), { code }) })
 }
 
-/** Half of what comes first of a body, and then the end of the connection. */
+/** Delivers half of a body's first chunk, and then resets the connection. */
 function cutOff(body: ReadableStream<Uint8Array>): ReadableStream<Uint8Array> {
   const reader = body.getReader()
   let cut = false

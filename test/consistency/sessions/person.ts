@@ -6,7 +6,7 @@ import { type Floor, PIN_WINDOW_MS, Promised, higher } from './promise.ts'
 import type { Wanted } from './requests.ts'
 import type { Story } from './story.ts'
 
-/** What every object, list and Status has. */
+/** The metadata of an object, a list or a Status. */
 export interface Meta {
   readonly metadata?: {
     readonly name?: string
@@ -16,7 +16,7 @@ export interface Meta {
   }
 }
 
-/** Any answer's body. */
+/** The body of any response. */
 export interface Body extends Meta {
   readonly kind?: string
   readonly message?: string
@@ -24,16 +24,16 @@ export interface Body extends Meta {
   readonly rows?: readonly { readonly object: Meta }[]
 }
 
-/** A request that is under way. */
+/** A request in flight. */
 export interface Asking {
-  /** The line of the story that tells of it. */
+  /** The line of the run's log that records the request. */
   readonly line: number
   readonly history: StorageHistory
-  /** How old its answer may be. */
+  /** The oldest revision that the response may show. */
   readonly floor: Floor | undefined
 }
 
-/** An answer, and what it was made from. */
+/** A response, and the attempt that produced it. */
 export interface Answer {
   readonly status: number
   readonly body: Body
@@ -41,16 +41,16 @@ export interface Answer {
   readonly line: number
 }
 
-/** Someone who reads and writes, through a session or without one. */
+/** A simulated user who reads and writes, with or without a session. */
 export class Person {
   readonly name: string
-  /** What becomes of reads without a resource version; `undefined`: there is no session. */
+  /** The session's `plainReads` option, or `undefined` if the user has no session. */
   readonly plainReads: 'after-write' | 'pin' | 'keep' | undefined
-  /** What the session must not fall behind. */
+  /** The minimum revisions that the session's reads must reflect. */
   promised: Promised | undefined
-  /** By key: the last version that was shown. */
+  /** The last resourceVersion seen for each object, by storage key. */
   readonly seen = new Map<string, string>()
-  /** By prefix: the version of the last whole list. */
+  /** The resourceVersion of the last complete list, by storage prefix. */
   readonly lists = new Map<string, string>()
   readonly story: Story
   readonly #network: Network
@@ -66,22 +66,24 @@ export class Person {
     this.forget()
   }
 
-  /** After a restored backup, what was seen before it binds nobody; a session that has not noticed still pins it. */
+  /**
+   * Resets the minimum revisions after a restore from backup. The session may still pin old versions until it notices.
+   */
   forget(): void {
     this.#mayPin = this.promised !== undefined && this.plainReads !== 'keep'
     this.promised = this.plainReads && new Promised()
   }
 
   /**
-   * Writes down a request before it is sent.
+   * Logs a request before it is sent, and computes the oldest revision that its response may show.
    *
-   * @param plain it is a read without a resource version
-   * @param known what its answer must reflect by what the session was answered before
+   * @param plain whether the request is a read without a resourceVersion
+   * @param known the minimum revision that the session's earlier responses require
    */
   asks({ method, path }: Wanted, plain = false, known?: Floor): Asking {
     const line = this.story.tell(`${this.name}: ${method} ${decodeURIComponent(path)}`)
     const { history } = this.#network
-    // Where nothing is known, or pins are kept off, a read without a version is as fresh as any.
+    // A read without a resourceVersion must be fully consistent if the session has no version to pin, or never pins it.
     const fresh = plain && this.plainReads && (this.plainReads === 'keep' || !(known || this.#mayPin))
     if (fresh) {
       return {
@@ -95,7 +97,7 @@ export class Person {
     return { line, history, floor: higher(known, bound) }
   }
 
-  /** Sends a request; `undefined` when no answer came. */
+  /** Sends a request. Returns `undefined` if no response arrives. */
   async send(asked: Asked, asking: Asking): Promise<Answer | undefined> {
     try {
       const given = await this.#client(asked)
@@ -109,7 +111,7 @@ export class Person {
     }
   }
 
-  /** Sends a request whose answer is read as it comes. */
+  /** Sends a request, and returns the response without reading its body. */
   async open(asked: Asked, asking: Asking): Promise<HttpResponse | undefined> {
     try {
       return await this.#client({ ...asked, streamed: true })
@@ -124,12 +126,12 @@ export class Person {
     return this.#network.tries
   }
 
-  /** The try that an answer came from. */
+  /** Returns the attempt that produced a response. */
   tryOf(given: HttpResponse): Try {
     return this.#network.tries[Number(given.header(TRY))]!
   }
 
-  /** Whether a backup was restored since a request was sent: then its answer tells nothing. */
+  /** Whether a backup was restored after the request was sent. Its response then cannot be checked. */
   isOutdated({ history }: { readonly history: StorageHistory }): boolean {
     return history !== this.#network.history
   }

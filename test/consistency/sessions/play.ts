@@ -18,12 +18,12 @@ import { write } from './writes.ts'
 
 const isRead = (key: string): boolean => Object.keys(KINDS).some((resource) => key.startsWith(`/registry/${resource}/`))
 
-/** How long a caller waits for any answer, in milliseconds. */
+/** Each request is aborted after this time. */
 const PATIENCE_MS = 60_000
 
 /**
- * Plays a script from the beginning, judging every answer; with `lacking`, through sessions without that guarantee. A
- * script stands for one story.
+ * Runs a script and checks every response. The same script always produces the same log. `lacking` deliberately breaks
+ * that guarantee in the sessions, to test the checker.
  */
 export function play(script: Script, lacking?: Guarantee): Promise<Story> {
   return withoutChance(async () => {
@@ -33,7 +33,7 @@ export function play(script: Script, lacking?: Guarantee): Promise<Story> {
   })
 }
 
-/** Replicas, their storage, and the people who use them. */
+/** The replicas, storage and simulated users of one run. */
 class Stage implements AsyncDisposable {
   readonly story: Story
   readonly #script: Script
@@ -43,7 +43,7 @@ class Stage implements AsyncDisposable {
   readonly #servers: readonly KubeServer[]
   readonly #network: Network
   readonly #people: readonly Person[]
-  /** What is under way, with the way to end it. */
+  /** The steps in flight, by the controller that aborts each. */
   readonly #underWay = new Map<AbortController, Step>()
   #backup: ReturnType<MemoryKV['snapshot']> | undefined
   #writes = 0
@@ -96,7 +96,7 @@ class Stage implements AsyncDisposable {
   async play(): Promise<void> {
     for (const server of this.#servers) await server.ready()
     for (const step of this.#script.steps) await this.#step(step)
-    // Nobody waits for ever: each caller's patience ends.
+    // Advance the clock until every request has finished or timed out.
     for (let ms = 0; this.#underWay.size > 0 && ms <= 2 * PATIENCE_MS; ms += 1000) await this.#clock.step(1000)
     if (this.#underWay.size > 0) throw new Error(`nobody ended ${JSON.stringify([...this.#underWay.values()])}`)
   }
@@ -172,7 +172,7 @@ class Stage implements AsyncDisposable {
       this.#underWay.delete(controller)
     })
     if (step.do === 'watch' || !step.awaited) return
-    // What needs no time is done before the next step.
+    // Let the request finish before the next step, unless it has to wait for the clock.
     for (let turn = 0; turn < 30 && this.#underWay.has(controller); turn++) {
       await new Promise((resolve) => setImmediate(resolve))
     }

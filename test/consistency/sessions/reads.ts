@@ -5,7 +5,7 @@ import type { Floor } from './promise.ts'
 import { collectionOf, getRequest, keyOf, listRequest, selects } from './requests.ts'
 import type { Step } from './script.ts'
 
-/** Sends a GET and judges its answer. */
+/** Sends a GET and checks its response. */
 export async function get(person: Person, step: Extract<Step, { do: 'get' }>, signal: AbortSignal): Promise<void> {
   const { promised, story } = person
   const key = keyOf(step.target)
@@ -34,7 +34,7 @@ export async function get(person: Person, step: Extract<Step, { do: 'get' }>, si
   promised?.version(collectionOf(step.target), key, { revision: version!, guarantee: 'monotonic reads', line })
 }
 
-/** Sends a LIST, page by page, and judges the answers. */
+/** Sends a LIST, page by page, and checks the responses. */
 export async function list(person: Person, step: Extract<Step, { do: 'list' }>, signal: AbortSignal): Promise<void> {
   const { promised, story } = person
   const collection = collectionOf(step.target)
@@ -78,7 +78,7 @@ export async function list(person: Person, step: Extract<Step, { do: 'list' }>, 
   } while (next !== undefined)
 }
 
-/** A list is too old when it misses a change that it should have shown. */
+/** Reports a violation if a list at revision `found` misses a change that the session requires. */
 export function checkList(
   person: Person,
   history: StorageHistory,
@@ -92,7 +92,7 @@ export function checkList(
   if (missed) tooOld(person, line, floor!, `${missed.type} ${missed.key}@${missed.revision} is missed at ${found}`)
 }
 
-/** What a server that keeps its word answers from: the version asked for, or the storage as it was. */
+/** The oldest revision that a correct server may return: the requested version, or else the revision on arrival. */
 const sureOf = ({ resourceVersion, arrivedAt }: Try): number =>
   resourceVersion === '' ? arrivedAt : Number(resourceVersion)
 
@@ -100,7 +100,7 @@ function tooOld({ story }: Person, line: number, { guarantee, revision, line: si
   story.fail(guarantee, line, `${what}, though line ${since} had ${revision}`)
 }
 
-/** A session may not be the reason for a refusal. */
+/** Reports a 400 or 422, because a session must never turn a valid request into an invalid one. */
 function refused({ name, story }: Person, { status, line }: Answer): void {
   if (status === 400 || status === 422) story.fail('server', line, `${name} was refused with ${status}`)
 }

@@ -1,13 +1,13 @@
 import type { KubeObject } from '@freshread/core'
 import { KINDS, type Step, type Target } from './script.ts'
 
-/** The labels that selectors ask for. */
+/** The values of the `tier` label. Selectors match the first. */
 const TIERS = ['gold', 'silver']
 const JSON_TYPE = { 'content-type': 'application/json' }
 const MERGE = { 'content-type': 'application/merge-patch+json' }
 const TABLE = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' }
 
-/** What a client is asked to send. */
+/** A request for a client to send. */
 export interface Wanted {
   readonly method: string
   readonly path: string
@@ -17,7 +17,7 @@ export interface Wanted {
 
 /** Key of an object in the storage. */
 export const keyOf = ({ resource, namespace, name }: Target): string => `/registry/${resource}/${namespace}/${name}`
-/** What all keys of a resource begin with. */
+/** The storage prefix of a resource. */
 export const collectionOf = ({ resource }: Target): string => `/registry/${resource}/`
 
 const urlOf = ({ resource, namespace }: Target): string => `${KINDS[resource].api}/namespaces/${namespace}/${resource}`
@@ -27,7 +27,6 @@ const query = (parameters: Readonly<Record<string, string>>): string => {
   return given.length === 0 ? '' : `?${new URLSearchParams(given)}`
 }
 
-/** The request of a GET. */
 export function getRequest({ target, version, table }: Extract<Step, { do: 'get' }>): Wanted {
   return {
     method: 'GET',
@@ -36,7 +35,7 @@ export function getRequest({ target, version, table }: Extract<Step, { do: 'get'
   }
 }
 
-/** The requests of a LIST: its first page, or with a `continueToken` one that follows. */
+/** Builds the request for a list's first page or, with `continueToken`, a later page. */
 export function listRequest(step: Extract<Step, { do: 'list' }>, continueToken = ''): Wanted {
   const { target, everywhere, version, selector, limit, table } = step
   return {
@@ -53,13 +52,13 @@ export function listRequest(step: Extract<Step, { do: 'list' }>, continueToken =
   }
 }
 
-/** Whether a LIST means an object. */
+/** Returns a predicate for the objects that a list step selects. */
 export function selects({ selector, target }: Extract<Step, { do: 'list' }>): (object: KubeObject) => boolean {
   return ({ metadata }) =>
     selector === 'label' ? metadata.labels?.['tier'] === TIERS[0] : selector !== 'name' || metadata.name === target.name
 }
 
-/** The request of a WATCH of a namespace. `known`: the version to go on from. */
+/** Builds a request that watches a namespace. If `from` is 'known', the watch resumes from the version `known`. */
 export function watchRequest({ target, from, initial }: Extract<Step, { do: 'watch' }>, known: string): Wanted {
   const resourceVersion = from === 'known' ? known : from
   return {
@@ -76,7 +75,7 @@ export function watchRequest({ target, from, initial }: Extract<Step, { do: 'wat
   }
 }
 
-/** The request of a write, which leaves `mark` in what it writes. `seen`: the version it is based on, `''` for none. */
+/** Builds a write that stores `mark` in the object. `seen` is an update's resourceVersion precondition, or `''`. */
 export function writeRequest({ how, target }: Extract<Step, { do: 'write' }>, mark: number, seen: string): Wanted {
   const { apiVersion, kind, rest } = KINDS[target.resource]
   const collection = urlOf(target)

@@ -5,7 +5,7 @@ import { CLIENTS, type ClientName } from './clients.ts'
 import { TROUBLES, type Way } from './network.ts'
 import { PIN_WINDOW_MS } from './promise.ts'
 
-/** Kinds of objects, by their resource. They differ in how they are deleted, and in what else writes them. */
+/** The resources under test. They differ in how they are deleted, and in the subresources that write to them. */
 export const KINDS = {
   configmaps: { api: '/api/v1', apiVersion: 'v1', kind: 'ConfigMap', rest: {} },
   pods: {
@@ -36,14 +36,14 @@ export interface Target {
   readonly name: string
 }
 
-/** Who asks: a session with its client, or someone without one. */
+/** A simulated user's HTTP library and session settings. */
 export interface Actor {
   readonly client: ClientName
-  /** What its session does with reads that ask for no version; `undefined`: it has none. */
+  /** The session's `plainReads` option, or `undefined` if the user has no session. */
   readonly plainReads: 'after-write' | 'pin' | 'keep' | undefined
 }
 
-/** Ways to write. */
+/** The kinds of write. `hold` adds a finalizer, and `release` removes it. */
 export const WRITES = [
   'create',
   'update',
@@ -61,7 +61,7 @@ export const WRITES = [
   'dry run',
 ] as const
 
-/** One thing that happens. `who`, `replica`: any number, taken modulo how many there are. */
+/** One step of a script. `who` and `replica` are indexes, taken modulo the number of actors and replicas. */
 export type Step =
   | {
       readonly do: 'get'
@@ -104,10 +104,10 @@ export type Step =
   | { readonly do: 'wait'; readonly ms: number }
   | { readonly do: 'compact' | 'back up' | 'restore' }
 
-/** Everything that makes a history: played twice, it is the same twice. */
+/** The complete input of a run. The same script always gives the same result. */
 export interface Script {
   readonly replicas: number
-  /** Lists that the cache cannot answer in time are refused with 429 instead of read from the storage. */
+  /** If true, a list that the watch cache cannot serve in time gets a 429, instead of falling back to storage. */
   readonly skipFallback: boolean
   /** The Kubernetes version that the servers emulate. Default: the server's default. */
   readonly emulatedVersion?: string | undefined
@@ -115,7 +115,7 @@ export interface Script {
   readonly steps: readonly Step[]
 }
 
-/** What only one resource can be told. */
+/** The writes that only one resource supports. */
 const ONLY: Partial<Record<(typeof WRITES)[number], Resource>> = { scale: 'deployments', bind: 'pods', evict: 'pods' }
 
 const who = nat(5)
@@ -195,7 +195,10 @@ const steps: Arbitrary<Step> = oneof(
 /** Selects the last actor, which has no session, whether there are two, three or four. */
 const OUTSIDER = 11
 
-/** A write, then a change by someone else that every cache misses, then plain reads. Single steps rarely line up so. */
+/**
+ * A session writes, another client makes a change that every watch cache misses, and the session reads without a
+ * resourceVersion. Random steps rarely form this sequence.
+ */
 const missedChange: Arbitrary<Step[]> = record({
   who,
   target,
@@ -244,12 +247,14 @@ const script = (length: number): Arbitrary<Omit<Script, 'skipFallback'>> =>
     ),
   })
 
-/** The history that a seed stands for. Consecutive seeds cycle through the server versions. */
+/** Generates the script for a seed. Consecutive seeds cycle through the server versions. */
 export function scriptOf(seed: number, length: number): Script {
   return { ...sample(script(length), { seed, numRuns: 1 })[0]!, ...serverVersions.at(seed % serverVersions.length)! }
 }
 
-/** The same history with the 429 gate, and with every lag longer than the server's wait for its cache. */
+/**
+ * Like {@link scriptOf}, but every lag exceeds the server's wait for its cache, and consistent lists then get a 429.
+ */
 export function steadyLagScriptOf(seed: number, length: number): Script {
   const usual = scriptOf(seed, length)
   const lengthened = usual.steps.map((step) => (step.do === 'lag' ? { ...step, ms: 4000 + 2 * step.ms } : step))

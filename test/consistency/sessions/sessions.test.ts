@@ -6,7 +6,7 @@ import { scriptOf, steadyLagScriptOf } from './script.ts'
 const READS = 20_000
 const PARTS = 2 * serverVersions.length
 
-// `pnpm suite sessions --seed N` tells the whole story of a seed that fails.
+// `pnpm suite sessions --seed N` prints the full log of a failing seed.
 it.each([...serverVersions, ...serverVersions].map((version, from) => ({ ...version, from })))(
   'sessions keep their promises in random histories on $emulatedVersion (429 gate: $skipFallback) from seed $from',
   async ({ from }) => {

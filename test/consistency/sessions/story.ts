@@ -1,17 +1,17 @@
 import type { Clock } from '@freshread/core'
 import type { Guarantee } from './promise.ts'
 
-/** A promise that was not kept, or an answer of a server that cannot be. */
+/** A broken guarantee, or a response that no correct server could return. */
 export interface Violation {
   readonly rule: Guarantee | 'server' | 'availability' | `guarantee ${number}` | `cost rule ${number}`
-  /** The line of the story that shows it. */
+  /** The line of the run's log that shows the violation. */
   readonly line: number
   readonly text: string
-  /** The line of its cause, if that is known. */
+  /** The line of the log that shows the violation's cause, if known. */
   readonly since?: number | undefined
 }
 
-/** What happened in a run, line by line, and what was wrong with it. */
+/** The numbered log of a run, and the violations found in it. */
 export class Story {
   readonly lines: string[] = []
   readonly violations: Violation[] = []
@@ -24,7 +24,7 @@ export class Story {
     this.#began = clock.now()
   }
 
-  /** Writes down a line; answers its number. */
+  /** Appends a line, and returns its number. */
   tell(text: string): number {
     const seconds = ((this.#clock.now() - this.#began) / 1000).toFixed(1)
     return this.lines.push(`${String(this.lines.length + 1).padStart(4)} ${seconds.padStart(6)} s  ${text}`)

@@ -7,7 +7,7 @@ import { checkList } from './reads.ts'
 import { collectionOf, watchRequest } from './requests.ts'
 import type { Step } from './script.ts'
 
-/** Opens a WATCH and judges every event until it ends. */
+/** Opens a watch and checks every event until the watch ends. */
 export async function watch(
   person: Person,
   step: Extract<Step, { do: 'watch' }>,
@@ -18,7 +18,7 @@ export async function watch(
   const collection = collectionOf(step.target)
   const prefix = `${collection}${step.target.namespace}/`
   const wanted = watchRequest(step, person.lists.get(prefix) ?? '')
-  // Only a watch that begins with a state of version 0 can be given the session's pin.
+  // The session pins only a watch that has `sendInitialEvents` and `resourceVersion=0`.
   const pinned = step.initial && step.from === '0'
   // Without WatchList, a watch with no resourceVersion starts from the cache as it is.
   const consistent = step.from === '' && hasWatchList
@@ -60,8 +60,8 @@ export async function watch(
 }
 
 /**
- * The one exception to the guarantees: a watch keeps version 0 if its probe has timed out in the server's cache. The
- * session's writes then follow the initial events, and `Watched` still requires that none is skipped.
+ * Whether a watch kept `resourceVersion=0` because the session's probe timed out in the server's cache. This is the
+ * only exception to the guarantees. The session's writes then arrive after the initial events, and none may be skipped.
  */
 function isStalledWatch(watchTry: Try, sinceCall: readonly Try[]): boolean {
   const [target] = watchTry.request.split('?')

@@ -3,8 +3,8 @@ import type { Asked, Client } from './clients.ts'
 import type { Guarantee } from './promise.ts'
 
 /**
- * A client whose session lacks one guarantee: it forgets all when it hears what that guarantee is made of, repeats writes that
- * may have happened, or reads from the cache what its caller meant to be fresh. Shows that the judge sees it.
+ * Wraps a client to break one guarantee, to show that the checker detects it. Depending on the guarantee, the wrapper
+ * repeats writes after a 5xx, adds `resourceVersion=0` to consistent reads, or clears the session after a response.
  */
 export function without(guarantee: Guarantee, session: FreshReadSession, client: Client): Client {
   if (guarantee === 'monotonic writes') return repeating(client)
@@ -22,7 +22,7 @@ export function without(guarantee: Guarantee, session: FreshReadSession, client:
   }
 }
 
-/** Which guarantee lives by an answer. */
+/** Returns the guarantee that depends on the session remembering this response. */
 function guaranteeOf({ method }: Asked, status: number): Guarantee {
   if (method === 'GET') return 'monotonic reads'
   return status < 400 ? 'read your writes' : 'writes follow reads'

@@ -4,7 +4,9 @@ import type { Floor } from './promise.ts'
 import { collectionOf, keyOf, writeRequest } from './requests.ts'
 import type { Step } from './script.ts'
 
-/** Sends a write, which `mark` names, and judges how it was sent; what follows must reflect what became of it. */
+/**
+ * Sends a write with the ID `mark`, checks that no unsafe retry happened, and records what later reads must reflect.
+ */
 export async function write(
   person: Person,
   step: Extract<Step, { do: 'write' }>,
@@ -39,7 +41,7 @@ export async function write(
     person.seen.set(key, version)
     promised.version(collection, key, own(Number(version)))
   }
-  // What has no version, and what was done though its answer was lost.
+  // Later reads must also reflect a write whose response was lost or had no version, so look it up in storage.
   const written = step.how === 'delete all' ? last.history.keys(`${collection}${step.target.namespace}/`) : [key]
   for (const each of written) {
     const change = last.history.firstChange(each, last.arrivedAt, last.answeredAt)

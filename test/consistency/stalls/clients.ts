@@ -19,7 +19,7 @@ export interface ApiRequest {
 /** Resolves to the body of a successful response, and rejects otherwise. */
 export type Client = (request: ApiRequest) => Promise<unknown>
 
-/** Without a session, a `KubeClient` is replaced by fetch. */
+/** Creates a client for a library. `KubeClient` always has a session, so plain fetch replaces it if none is given. */
 export function createClient(name: ClientName, endpoint: Endpoint, caller: string, session?: FreshReadSession): Client {
   const headers = { 'content-type': 'application/json', [CALLER_HEADER]: caller }
   const library = name === 'KubeClient' && !session ? 'fetch' : name

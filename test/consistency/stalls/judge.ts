@@ -1,24 +1,32 @@
-// The properties and margins of docs/internals/pinned-read.md.
+// Checks reads against the guarantees and time margins in docs/internals/pinned-read.md.
 import { FeatureGates } from '@freshread/core'
 import { MAX_WAIT_MS } from './clients.ts'
 import { BLOCK_TIMEOUT_MS, type Exchange } from './network.ts'
 import type { Pair } from './play.ts'
 import type { ReadResult } from './user.ts'
 
-/** The server's wait for its cache, and its Retry-After with the most jitter. */
+/**
+ * The longest that one pinned attempt takes: the server's 3 s wait for its cache, plus Retry-After with maximum jitter.
+ */
 const PINNED_ATTEMPT_MS = 4500
 /** How long a read with a known timeout of less than eight seconds waits for its pin. */
 const BRIEF_WAIT_MS = 800
-/** The times for which a probe and a hedged attempt delay their caller. */
+/**
+ * How long a read waits for a probe of the watch cache. `HEDGE_MS` is its wait before a parallel consistent attempt.
+ */
 const PROBE_MS = 10
 const HEDGE_MS = 250
-/** A held write's first probe times out after two seconds, and the server waits three for its cache during the second. */
+/**
+ * How long probes delay a write while the cache is stalled: the first times out after 2 s, and the second takes 3 s.
+ */
 const STALLED_PROBES_MS = 5000
 const FIRST_BACKOFF_MS = 250
-/** A Retry-After with the most jitter, and the interval at which a waiting cache asks etcd for its progress. */
+/**
+ * The longest delay of one retry: Retry-After with maximum jitter, plus the interval of the cache's progress requests.
+ */
 const RETRY_MS = 1500 + 100
 const PIN_WINDOW_MS = 10_000
-/** A read that loses more than this to its pin counts as slow. */
+/** A read counts as slow if pinning delays it by more than this. */
 const SLOW_MS = 1000
 
 /** @param noiseMs how much the times of two equal requests may differ */
@@ -26,10 +34,12 @@ export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
   const stalls = Map.groupBy(pairs, ({ client, episode }) => `${client} ${episode}`)
   return [...stalls.values()].flatMap((stall) => {
     const lost = stall.filter((pair) => isLost(pair, noiseMs))
-    // A token's version may be forged, so its read teaches other sessions nothing.
+    // Skip reads whose version came only from a token. Tokens can be forged, so those reads do not warn other sessions
+    // of a stall.
     const shared = stall.filter(({ program, step }) => !program.isPerRequest || step.writes.length > 0)
     const unexpected = shared.filter((pair) => isLost(pair, laterMarginMs(pair) + noiseMs))
-    // A slow list at version 0 may just be large, so it does not open the breaker.
+    // Skip lists with resourceVersion=0. They may be slow because of their size, so they do not open the circuit
+    // breaker.
     const slow = shared.filter(
       (pair) => pair.program.replicas === 1 && pair.step.read !== 'cached list' && isSlow(pair, noiseMs),
     )
@@ -62,7 +72,7 @@ export function isLost(pair: Pair, marginMs: number): boolean {
   return pair.session.outcome !== 'fresh' && neededMs(pair) + PROBE_MS + marginMs < limitMsOf(pair)
 }
 
-/** Whether a read that must include every client's finished writes lacks one. */
+/** Whether a read that must be consistent misses a write that any client had finished before it. */
 function missesWrite({ program, step, session, unpinned, overlapping, exchanges, sinceWriteMs }: Pair): boolean {
   const mayPin = step.read === 'cached list' || (!program.isResilient && sinceWriteMs <= PIN_WINDOW_MS)
   const isFromPin = exchanges.some(
@@ -71,7 +81,10 @@ function missesWrite({ program, step, session, unpinned, overlapping, exchanges,
   return [unpinned, overlapping, mayPin && isFromPin ? undefined : session].some((each) => each?.isCurrent === false)
 }
 
-/** The pairs that break each rule for a steady lag. A plain read is no reference there, because it always fails. */
+/**
+ * Returns the violating reads for each steady-lag rule. Reads without a session always fail here, so they are no
+ * baseline.
+ */
 function failedUnderSteadyLag(pairs: readonly Pair[], noiseMs: number): Record<string, readonly Pair[]> {
   const { condition, program } = pairs[0]!
   if (condition.kind !== 'steady lag') return {}
@@ -89,11 +102,11 @@ function failedUnderSteadyLag(pairs: readonly Pair[], noiseMs: number): Record<s
     'a read failed although the lag and one retry fit its time': some(
       ({ outcome }, dueMs, pair) => outcome !== 'fresh' && dueMs < callMsOf(pair, noiseMs),
     ),
-    // It would have failed with a shorter timeout.
+    // A slow success is a violation too, because the read would have failed with a shorter timeout.
     'a read took longer than the lag and one retry': some(
       ({ outcome, ms }, dueMs) => outcome === 'fresh' && ms > dueMs,
     ),
-    // Unlike the rules above, this allows nothing for the time on the pin.
+    // Unlike the other rules, this rule allows no extra time for the pinned attempt.
     'a read failed although the hand-written client succeeded': faultless.filter(
       (pair) =>
         pair.session.outcome !== 'fresh' && pair.byHand?.outcome === 'fresh' && callMsOf(pair, noiseMs) === MAX_WAIT_MS,
@@ -101,7 +114,9 @@ function failedUnderSteadyLag(pairs: readonly Pair[], noiseMs: number): Record<s
   }
 }
 
-/** The time for all attempts. A timeout for each attempt does not shorten it, if it outlasts the server's wait. */
+/**
+ * The time available for all of a call's attempts. A per-attempt timeout counts only if one attempt could exceed it.
+ */
 function callMsOf(pair: Pair, noiseMs: number): number {
   const { client, step, program } = pair
   const kind = step.limit?.kind
@@ -110,7 +125,7 @@ function callMsOf(pair: Pair, noiseMs: number): number {
   return isPerAttempt && limitMsOf(pair) > attemptMs ? MAX_WAIT_MS : Math.min(MAX_WAIT_MS, limitMsOf(pair))
 }
 
-/** The pairs that break each rule of `resilient`, which must never be worse than a plain client. */
+/** Returns the violating reads for each rule of `resilient: true`, which must never be worse than a plain client. */
 function worseThanPlain(pairs: readonly Pair[], noiseMs: number): Record<string, readonly Pair[]> {
   const comparable = pairs.filter(({ plain }) => plain.isCurrent)
   const dueMs = (pair: Pair): number => pair.plain.ms + readMarginMs(pair) + noiseMs
@@ -119,7 +134,7 @@ function worseThanPlain(pairs: readonly Pair[], noiseMs: number): Record<string,
     'a read failed although a plain one was fresh': comparable.filter(
       (pair) => pair.session.outcome !== 'fresh' && dueMs(pair) < limitMsOf(pair),
     ),
-    // It would have failed with a shorter timeout.
+    // A slow success is a violation too, because the read would have failed with a shorter timeout.
     'a read took longer than a plain one and its margin': comparable.filter((pair) => pair.session.ms > dueMs(pair)),
     'a create took longer than a plain one and its margin': pairs.filter(
       (pair) => pair.createMs > pair.program.latencyMs + createMarginMs(pair) + noiseMs,
@@ -132,15 +147,21 @@ function isStaler({ plain, session: { versions } }: Pair): boolean {
   return !!versions && [...(plain.versions ?? [])].some(([name, version]) => version > (versions.get(name) ?? 0))
 }
 
-/** Only a read at version 0 gets a pin. An initializing cache can also refuse it once, because the pin removes its limit. */
+/**
+ * The extra time that a resilient read may take. Only a list with resourceVersion=0 is pinned, and so needs any. It
+ * gets one more round trip, because pinning removes its `limit`, and an initializing cache rejects such a list.
+ */
 function readMarginMs({ step, program, condition }: Pair): number {
   if (step.read !== 'cached list') return 0
-  // The consistent list that replaces it also waits for the other writer's Secrets.
+  // Under a steady lag, the fallback to a consistent list also waits for the cache to reach the other client's writes.
   const lagMs = condition.kind === 'steady lag' ? condition.ms + RETRY_MS : 0
   return program.pinTimeoutMs + program.latencyMs + lagMs
 }
 
-/** After a failed or slow request, a write waits for a probe. From 1.38, that GET waits for the watch cache. */
+/**
+ * The extra time that a resilient create may take. After a failed or slow request, a write waits for a probe GET. From
+ * Kubernetes 1.38, that GET waits for the watch cache.
+ */
 function createMarginMs({ program, condition }: Pair): number {
   const isProbeStalled =
     'ms' in condition && new FeatureGates({ emulatedVersion: program.server.emulatedVersion }).isAtLeast('1.38')
@@ -151,9 +172,9 @@ export function isSlow(pair: Pair, noiseMs: number): boolean {
   return pair.session.ms > neededMs(pair) + SLOW_MS + noiseMs
 }
 
-/** The time that the read needs without a pin, including a fault that began too late to reach that read. */
+/** The time that the read needs without a pin. It adds one retry for a late fault, which the unpinned read escaped. */
 function neededMs({ plain, unpinned, step: { read, fault }, program }: Pair): number {
-  // A list at version 0 is fresh only by chance.
+  // Without a session, a list with resourceVersion=0 is fresh only by luck, so it is no baseline.
   const results = read === 'cached list' ? [unpinned] : [plain, unpinned]
   const readMs = Math.min(...results.map(({ outcome, ms }) => (outcome === 'fresh' ? ms : Infinity)))
   if (fault?.kind === 'initializing' && read === 'cached list') return readMs + program.latencyMs
@@ -165,7 +186,7 @@ function limitMsOf({ step }: Pair): number {
   return step.limit?.ms ?? Infinity
 }
 
-/** A KubeClient knows its own timeout, and plans for it. */
+/** Whether the session knows the read's timeout and can plan for it. Only KubeClient's `timeoutMs` is known. */
 function isKnownLimit({ client, step }: Pair): boolean {
   return client === 'KubeClient' && step.limit?.kind === 'client option'
 }
@@ -176,14 +197,17 @@ function mayBeCancellation({ step, exchanges, session }: Pair): boolean {
   return step.limit?.kind === 'abort()' && !has504
 }
 
-/** The time that a stall's first read may spend on its pin. */
+/** The time that the first read during a stall may spend on its pinned attempt. */
 function firstMarginMs(pair: Pair): number {
   const { pinTimeoutMs, latencyMs } = pair.program
   const knownMs = limitMsOf(pair) < 8000 ? BRIEF_WAIT_MS : limitMsOf(pair) / 2
   return Math.min(pinTimeoutMs, isKnownLimit(pair) ? knownMs : PINNED_ATTEMPT_MS + latencyMs)
 }
 
-/** The time that a later read may spend on it besides a probe, because a healthy replica can close the breaker. */
+/**
+ * The time that later reads during a stall may spend on pinned attempts, apart from a probe. It is zero with one
+ * replica. With two, the healthy replica can close the circuit breaker again.
+ */
 function laterMarginMs(pair: Pair): number {
   const { program, step } = pair
   if (program.replicas === 1) return 0
@@ -203,27 +227,33 @@ function isBypassed(pair: Pair): boolean {
   return mustPin && pair.exchanges.some(({ version }) => version !== 'pin')
 }
 
-/** axios shows the session no response before the whole body, which then counts towards `pinTimeoutMs`. */
+/**
+ * Whether a slow body alone exceeds `pinTimeoutMs`. axios passes a response to the session only after the whole body.
+ */
 function isPinTimeoutTooLow({ client, step, program }: Pair): boolean {
   return client === 'axios' && typeof step.read !== 'number' && program.bodyMs > program.pinTimeoutMs
 }
 
 interface Delay extends NonNullable<Exchange['response']> {
   readonly retriedMs: number | undefined
-  /** Another request was in flight, whose response may have asked for more. */
+  /** Whether another request was in flight, whose response may have had a longer Retry-After. */
   readonly isRaced: boolean
 }
 
-/** The delays that the server asked for. That of a pin's 504 concerns only the pin. */
+/**
+ * Returns the Retry-After delays that the client must honour. A pinned attempt's 504 does not delay the unpinned retry.
+ */
 function delaysOf({ exchanges }: Pair, noiseMs: number): Delay[] {
   return exchanges.flatMap(({ response, hasLimit, version }, index) => {
     if (!response?.retryAfterMs || (response.status === 504 && version !== 'named')) return []
     const later = exchanges.slice(index + 1)
-    // A pinned and a consistent request may race. Times are taken at the network, before the client has the response.
+    // A pinned and a consistent request may overlap. Allow for noise, because a response is timed before the client
+    // gets it.
     const isRaced =
       !!later[0] && (later[0].version === 'pin') !== (version === 'pin') && later[0].sentMs < response.ms + noiseMs
     const retry = later[isRaced ? 1 : 0]
-    // A request that restores the limit, which the session had removed, is no repetition.
+    // Ignore the delay if the next request restores the `limit` that the session had removed, because that is not a
+    // retry.
     return retry && retry.hasLimit !== hasLimit ? [] : [{ ...response, retriedMs: retry?.sentMs, isRaced }]
   })
 }
@@ -247,7 +277,7 @@ function lacksHistory({ session, exchanges }: Pair, noiseMs: number): boolean {
   const hasFailedBefore = exchanges.some(
     ({ response }) => response && response.status >= 400 && response.ms + noiseMs < session.ms,
   )
-  // The caller reads the body of a success by itself.
+  // After a 200, the caller reads the body itself, so the session cannot add the attempts to a timeout error.
   const isUnanswered = exchanges.every(({ response }) => response?.status !== 200)
   return /TimeoutError|AbortError/.test(session.outcome) && hasFailedBefore && isUnanswered && !session.hasTries
 }

@@ -12,7 +12,10 @@ export const BLOCK_TIMEOUT_MS = 3000
 /** One request of a read. Times count from the start of the read. */
 export interface Exchange {
   readonly sentMs: number
-  /** A version is `named` if it follows the 429 of a consistent read that has waited for the cache. */
+  /**
+   * The request's resourceVersion: absent, 0, the session's pin, or `named` in the retry of a consistent read that got
+   * a 429 after waiting for the cache.
+   */
   readonly version: 'none' | 'any' | 'pin' | 'named'
   readonly hasLimit: boolean
   response?: { readonly ms: number; readonly status: number; readonly retryAfterMs: number }
@@ -46,7 +49,7 @@ export class Network {
 
   readonly handle: Handler = async (request) => {
     const { pathname, searchParams } = new URL(request.url)
-    // Neither the check for a rewind nor the probe of a held write is an attempt of the read.
+    // Do not record the session's own checks as attempts: the list that detects a restored backup, and a write's probe.
     const isCheck = searchParams.get('limit') === '1' || pathname.endsWith('/freshread-probe')
     if (request.method !== 'GET' || isCheck) return this.#carry(request, this.#replicas[0]!)
 

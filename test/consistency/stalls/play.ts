@@ -1,6 +1,6 @@
-// Runs a program with all five clients at once. Each read is sent three times at the same moment, so that all meet the
-// same server: without a session, through a session that never pins, and through an ordinary one. Under a steady lag,
-// a hand-written client sends it too.
+// Runs a program with all five HTTP clients at once. Each read is sent three times simultaneously, so that all see the
+// same server state: without a session, with a session that never pins, and with an ordinary session. Under a steady
+// lag, a hand-written retry loop sends it too.
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { CLIENTS } from '../wiring/senders.ts'
 import { createClient } from './clients.ts'
@@ -15,7 +15,7 @@ export interface Pair extends Results {
   readonly condition: Condition
   readonly step: Step
   readonly hasIdleCaches: boolean
-  /** The read follows a minute of health, so the session should be using the cache again. */
+  /** The server has been healthy for a minute, so the session should read from the watch cache again. */
   readonly isRecovered: boolean
 }
 
@@ -23,7 +23,7 @@ const HEALTHY: Condition = { kind: 'healthy' }
 const WRITE_AND_GET: Step = { writes: ['create'], pauseMs: 0, read: 0, limit: undefined, fault: undefined, replica: 0 }
 const POLL: Step = { ...WRITE_AND_GET, writes: [], pauseMs: 2000, read: 'cached list' }
 const WRITE_AND_POLL: Step = { ...POLL, writes: ['update'] }
-/** Long enough for any lag but a steady one to drain. */
+/** The pause between episodes, which lets an ordinary lag drain. A steady lag has its own wait. */
 const BETWEEN_EPISODES_MS = 6000
 const MAX_PROBE_INTERVAL_MS = 60_000
 const OTHER_WRITER_INTERVAL_MS = 500
@@ -52,17 +52,18 @@ export async function play(program: Program, server: Server, prefix: string): Pr
     await end()
     if (!isRested) continue
     await delay(clock, MAX_PROBE_INTERVAL_MS + 1000)
-    // `resilient` pins no plain GET.
+    // With `resilient`, test with a list at resourceVersion=0, because plain GETs are never pinned.
     const pinned = program.isResilient ? WRITE_AND_POLL : WRITE_AND_GET
     const step = [pinned, WRITE_AND_POLL, hasIdleCaches ? pinned : POLL][episode % 3]!
-    // One read may be a probe. If the body of an earlier list was left unread, a consistent list comes before that.
+    // Only the last read must be pinned. The read before it may be a probe. Lists get one more read, because an earlier
+    // list with an unread body makes the next list consistent.
     const expectations = step.read === 'cached list' ? [false, false, true] : [false, true]
     for (const isRecovered of expectations) await runStep(step, { episode, condition: HEALTHY, isRecovered })
   }
   return pairs
 }
 
-/** Returns a function that makes the server healthy again. */
+/** Applies a condition to the server, and returns a function that makes the server healthy again. */
 async function begin(server: Server, condition: Condition): Promise<() => Promise<void>> {
   if (condition.kind === 'restart') await server.control('restart')
   if (condition.kind === 'lag') {

@@ -9,19 +9,22 @@ export type Condition =
   | { readonly kind: 'frozen'; readonly ms: number }
   /** The cache receives each write `ms` late. */
   | { readonly kind: 'lag'; readonly ms: number }
-  /** The same, while another client writes Secrets, so that the cache never reaches etcd's newest revision. */
+  /** The cache lags by `ms` while another client keeps writing Secrets, so it never reaches etcd's newest revision. */
   | { readonly kind: 'steady lag'; readonly ms: number }
   | { readonly kind: 'restart' }
 
-/** How a read is limited. A client that lacks a kind of limit uses a signal instead. */
+/** A read's timeout, and how it is set. A client that does not support the kind uses an AbortSignal instead. */
 export interface Limit {
   readonly kind: 'AbortSignal.timeout' | 'abort()' | 'client option' | 'server timeout'
   readonly ms: number
 }
 
-/** Failures of a read's requests, from `afterMs` after its start. */
+/** Failures to inject into a read's requests, starting `afterMs` after the read begins. */
 export interface Fault {
-  /** The first two return 429 for as long as their Retry-After. The others fail one request for each entry of `seconds`. */
+  /**
+   * `throttled` and `initializing` return 429 for `seconds[0]` seconds. The others fail one request per entry of
+   * `seconds`.
+   */
   readonly kind: 'throttled' | 'initializing' | 429 | 500 | 503 | 'reset'
   readonly afterMs: number
   /** The values of Retry-After; 0 for none. */
@@ -31,25 +34,31 @@ export interface Fault {
 /** An optional write, a pause, and a read. */
 export interface Step {
   readonly writes: readonly ('create' | 'update')[]
-  /** Another client then updates the newest object. */
+  /** After the writes, another client updates the newest object. */
   readonly hasForeignWrite?: boolean
   readonly pauseMs: number
-  /** After the pause, another client creates an object. A get then reads that one. */
+  /** After the pause, another client creates an object. If the read is a GET, it requests that object. */
   readonly hasForeignCreate?: boolean
-  /** This long into the read, another client creates an object, and the session that never pins reads again. */
+  /**
+   * This long after the read starts, another client creates an object, and the session that never pins starts a second
+   * read.
+   */
   readonly overlapMs?: number | undefined
-  /** A number gets that object, counting back from the newest. A first page has a limit, and a cached list also version 0. */
+  /**
+   * A number is a GET of the nth newest object. 'first page' is a list with a `limit`, and 'cached list' also has
+   * `resourceVersion=0`.
+   */
   readonly read: 'list' | 'first page' | 'cached list' | number
   readonly limit: Limit | undefined
   readonly fault: Fault | undefined
-  /** Serves the read, if there are two. Only replica 0 has the episode's condition. */
+  /** The replica that serves the read, if there are two. The episode's condition affects only replica 0. */
   readonly replica: 0 | 1
 }
 
 export interface Episode {
   readonly condition: Condition
   readonly steps: readonly Step[]
-  /** The server then stays healthy for long enough that every session must return to its cache. */
+  /** Whether a healthy period follows, after which every session must read from the watch cache again. */
   readonly isRested: boolean
 }
 
@@ -65,7 +74,7 @@ export interface Program {
   readonly replicas: 1 | 2
   /** Each step has a session of its own, from `freshReadToken()`. */
   readonly isPerRequest: boolean
-  /** The sessions' jitter. */
+  /** The fixed result of the sessions' `random` option, which sets their jitter. */
   readonly random: number
   readonly episodes: readonly Episode[]
 }
@@ -104,7 +113,7 @@ const fault: fc.Arbitrary<Fault> = oneof(
   ),
 )
 
-/** Like a real program, an episode uses one limit for most of its reads. */
+/** Generates a step. As in a real program, most reads of an episode use the same timeout, `usual`. */
 const step = (usual: Limit | undefined): fc.Arbitrary<Step> =>
   record({
     writes: constantFrom<Step['writes'][]>([], ['create'], ['create'], ['update'], ['create', 'create']),
@@ -137,7 +146,7 @@ export function programOf(seed: number): Program {
   }
 }
 
-/** The same program with `resilient: true`, and with writes that its sessions do not know of. */
+/** Like {@link programOf}, but with `resilient: true`, and with writes by other clients. */
 export function resilientProgramOf(seed: number): Program {
   const program = programOf(seed)
   const numRuns = program.episodes.flatMap(({ steps }) => steps).length
@@ -150,22 +159,22 @@ export function resilientProgramOf(seed: number): Program {
 }
 
 const stepUnderSteadyLag: fc.Arbitrary<Step> = record({
-  // Kubernetes 1.38 would refuse every update.
+  // There are no updates, because Kubernetes 1.38 would reject them all under this lag.
   writes: constantFrom<Step['writes'][]>([], ['create'], ['create']),
   pauseMs: constantFrom(0, 0, 1000),
   hasForeignCreate: fc.boolean(),
-  // These fall into the first attempt, the delay after it, and the second attempt.
+  // These times fall within the first attempt, the retry delay, and the second attempt.
   overlapMs: constantFrom(undefined, undefined, 1000, 3500, 3500, 5000),
   read: constantFrom<Step['read'][]>('list', 'list', 'cached list', 'first page', 0, 0),
   limit: oneof(constant(undefined), limit, limit),
-  // An initializing cache makes no read wait, so it cannot lag too.
+  // Omit the `initializing` fault. An initializing cache never makes a read wait, so it cannot also lag.
   fault: oneof({ weight: 7, arbitrary: constant(undefined) }, fault).map((each) =>
     each?.kind === 'initializing' ? undefined : each,
   ),
   replica: constant(0),
 })
 
-/** Gives a program the 429 gate, and lags that outlast the server's wait. */
+/** Gives a program lags that exceed the server's wait for its cache, and a server that then returns 429. */
 export function withSteadyLag(program: Program, seed: number): Program {
   const lagging: fc.Arbitrary<Episode> = record({
     condition: record({ kind: constant('steady lag'), ms: constantFrom(4000, 4000, 8000, 15_000) }),

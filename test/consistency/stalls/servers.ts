@@ -15,7 +15,9 @@ export interface Server extends Endpoint {
   control(action: 'freeze' | 'thaw' | 'restart'): Promise<void>
   lag(ms: number): Promise<void>
   readonly network: Network
-  /** Its caches do not reach the version of a list from etcd without a further write. */
+  /**
+   * True before Kubernetes 1.31, where a watch cache reaches the version of a list from etcd only after another write.
+   */
   readonly hasIdleCaches: boolean
   /** Lets time pass until `work` has settled. */
   run<T>(work: Promise<T>): Promise<T>
@@ -62,7 +64,7 @@ export function mockServer(program: Program): Server {
   }
 }
 
-/** A proxy in front of the servers is the network. */
+/** Puts a local HTTP proxy in front of real servers, to inject the program's latency and faults. */
 export async function realServer(program: Program, replicas: readonly RealServer[]): Promise<Server> {
   const server = replicas[0]!
   const forwardTo =

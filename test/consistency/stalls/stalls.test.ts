@@ -68,7 +68,7 @@ it('the checker finds that reads are worse than plain ones without resilient: tr
     {
       condition: { kind: 'frozen', ms: Infinity },
       isRested: false,
-      // The first GET is pinned at an own write that the frozen cache has, and the second at one that it lacks.
+      // The first GET is pinned to a write that the frozen cache has, and the second to a write that it lacks.
       steps: [
         { ...get, writes: [], hasForeignWrite: true },
         { ...get, limit: { kind: 'AbortSignal.timeout', ms: 2000 } },

@@ -15,36 +15,39 @@ import type { Condition, Program, Step } from './program.ts'
 import type { Server } from './servers.ts'
 
 export interface ReadResult {
-  /** `fresh` if it has the user's own writes, `stale` or the error. */
+  /** `fresh` if the result includes the user's own writes, `stale` if it does not, or the error's text. */
   readonly outcome: string
   readonly ms: number
   /** The resource version of each object in a successful response. */
   readonly versions?: ReadonlyMap<string, number> | undefined
   /** Whether a successful response has every write that any client had finished when the read began. */
   readonly isCurrent?: boolean
-  /** `triesOf` knows the error. */
+  /** Whether `triesOf()` returns the attempts behind the error. */
   readonly hasTries?: boolean
 }
 
 export interface Results {
   readonly client: ClientName
   readonly plain: ReadResult
-  /** With retries, but without a pin. */
+  /** The result through a session that retries but never pins. */
   readonly unpinned: ReadResult
   readonly session: ReadResult
-  /** The hand-written client's result, which ignores the step's limit. */
+  /** The result of {@link readByHand}, which ignores the step's timeout. */
   readonly byHand: ReadResult | undefined
-  /** A second read of the session behind `unpinned`, which began the step's `overlapMs` later. */
+  /** The result of a second unpinned read, which started `overlapMs` after the first. */
   readonly overlapping: ReadResult | undefined
   /** The time from the session's latest write to the read. */
   readonly sinceWriteMs: number
   /** The time of the slowest create before the read. Without a session, a create takes one round trip. */
   readonly createMs: number
-  /** The requests behind `session`. */
+  /** The requests that the ordinary session sent for this read. */
   readonly exchanges: readonly Exchange[]
   /** The session has logged a warning that names `pinTimeoutMs`. */
   readonly hasWarned: boolean
-  /** Its token has a change without a version, which requires consistent reads whatever the cache's state. */
+  /**
+   * Whether the session's token records a change without a version. That forces consistent reads, even from a healthy
+   * server.
+   */
   readonly hasMarkedToken: boolean
 }
 
@@ -52,12 +55,12 @@ type ConfigMap = KubeObject & { readonly data: { readonly value: string } }
 
 const QUERIES = { list: '', 'first page': '?limit=500', 'cached list': '?resourceVersion=0&limit=500' }
 
-/** A resource version in a message can be 404 too. */
+/** Whether an error message reports a 404. The pattern skips a resourceVersion that happens to be 404. */
 function isNotFound(message: string): boolean {
   return /(?<!(version|current): )\b404\b|not found/.test(message)
 }
 
-/** With the 429 gate, Kubernetes 1.38 refuses an update for as long as its cache is stalled. */
+/** With ConsistentListFromCacheSkipTimeoutFallback, Kubernetes 1.38 rejects updates while its cache is stalled. */
 function isRefusedByGate(error: unknown): boolean {
   return /\b429\b|too large resource version/i.test(String(error))
 }
@@ -91,7 +94,7 @@ export class User {
     this.#namespace = `${prefix}-${name.toLowerCase()}`
     const mode: SessionOptions = isResilient ? { resilient: true } : { pinTimeoutMs }
     const options = { clock: server.clock, random: () => random, warn, ...mode }
-    // By default, reads through a custom transport are not shared.
+    // Set `share`, because concurrent reads through a custom transport are not shared by default.
     const unpinned = new FreshReadSession({ ...options, consistent: true, share: true, warn() {} } as SessionOptions)
     this.#plain = createClient(name, server, `${name} plain`)
     this.#unpinned = createClient(name, server, `${name} unpinned`, unpinned)
@@ -100,7 +103,7 @@ export class User {
     this.#withSession = createClient(name, server, name, this.#session)
   }
 
-  /** If the program has a session for each request, continues in a new one that has the token of the last. */
+  /** If the program uses a session per request, starts a new session from the previous session's token. */
   beginRequest(): void {
     const request = new Request('http://service.test', { headers: { 'freshread-token': this.#session.toToken() } })
     void this.#middleware?.(request, (session) => {
@@ -132,7 +135,8 @@ export class User {
         if (write === 'create') this.#createMs = Math.max(this.#createMs, clock.now() - startedAt)
       } catch (error) {
         if (write === 'create') throw error
-        // A held write may fail with its probe's error. A plain client must then be refused too.
+        // A resilient write may fail with its probe's error. Accept that only if the server also rejects a plain
+        // client's write.
         const refusal = this.#isResilient ? await this.#plain({ method: 'PUT', path, body }).catch(String) : error
         if (!isRefusedByGate(refusal)) throw error
       }
@@ -195,7 +199,7 @@ export class User {
     }
   }
 
-  /** @param only the object of a get */
+  /** @param only the object's name, if the read is a GET */
   async #measure(response: Promise<unknown>, only: string | undefined): Promise<ReadResult> {
     const { clock } = this.#server
     const startedAt = clock.now()

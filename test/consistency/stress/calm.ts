@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 
 /**
- * Milliseconds since any moment, without those in which a process of this machine waited for a processor: how long
- * something takes says nothing while others keep it from running. Where no Linux tells (`/proc/pressure`), all of them.
+ * A monotonic time in milliseconds that stops while any process waits for a CPU, so that a busy machine causes no
+ * timeouts. Without Linux's `/proc/pressure`, it is the ordinary time.
  */
 export function calmNow(): number {
   return performance.now() - waitedMs()

@@ -1,5 +1,6 @@
-// Replicas of the server and their etcd, killed, stopped, frozen, restored, and every answer judged by one storage:
-// `pnpm suite stress --seconds 600`. Needs an etcd: `export FRESHREAD_ETCD=$(.ci/install-etcd)`. `--in-process` needs none.
+// Kills, pauses, freezes and restores mock server replicas and their etcd, and compares every response with storage.
+//   pnpm suite stress --seconds 600
+// It needs etcd (`export FRESHREAD_ETCD=$(.ci/install-etcd)`), unless you pass `--in-process`.
 import { externalTool } from '../../../scripts/external-tool.ts'
 import type { Cluster } from './cluster.ts'
 import { InProcessCluster } from './in-process.ts'

@@ -5,10 +5,10 @@ import type { Cluster } from './cluster.ts'
 import type { Mark, Notes, Watching } from './notes.ts'
 import type { Asks, Step } from './plan.ts'
 
-/** Where all objects are. */
+/** The collection that holds all test objects. */
 export const CONFIGMAPS = '/api/v1/namespaces/default/configmaps'
 
-/** How long a client waits for an answer, in milliseconds. */
+/** Each request is aborted after this time. */
 const PATIENCE_MS = 4000
 
 interface ConfigMap {
@@ -20,23 +20,23 @@ interface List {
   readonly items: readonly ConfigMap[]
 }
 
-/** A round's objects, and how it ends. */
+/** The object names of one round, and the signals for its end. */
 export interface Round {
   readonly names: readonly string[]
   /** The object whose creation ends every watch. */
   readonly last: string
-  /** Resolves when that object is there. */
+  /** Resolves when the object `last` has been created. */
   readonly over: Promise<void>
-  /** Aborts when nobody waits any longer. */
+  /** Aborts the remaining watches after the round has been checked. */
   readonly end: AbortSignal
 }
 
-/** Someone who reads and writes, one request after the other, and notes what came of it. */
+/** Sends reads and writes one at a time, and records their results. */
 export class Client {
   readonly #cluster: Cluster
   readonly #notes: Notes
   readonly #round: Round
-  /** By name: the version last seen. */
+  /** The last version seen of each object, by name. */
   readonly #seen = new Map<string, ConfigMap>()
   readonly #name: string
   #writes = 0
@@ -131,7 +131,7 @@ export class Client {
     notes.counts.writes++
     const open = !answer || answer.status >= 500
     const done = answer !== undefined && answer.status < 300
-    // Other refusals say nothing of the object: too many requests, or too many others who write.
+    // Ignore rejections that reveal nothing about the object's state, such as throttling or a conflict from contention.
     if (!open && !done && answer.status !== 404 && !(answer.status === 409 && (how === 'create' || resourceVersion)))
       return
 
@@ -174,7 +174,7 @@ export class Client {
       }
       watching.over = true
     } catch {
-      // A connection may break; a watch that nobody ended in the end has stalled.
+      // A broken connection is a valid end. A watch that the round had to abort has stalled.
       watching.over = !end.aborted
     }
   }
@@ -183,14 +183,14 @@ export class Client {
     return this.#round.names[object % this.#round.names.length]!
   }
 
-  /** The version to ask for, and the one that the answer must not be older than. */
+  /** Returns the resourceVersion to request, and the oldest revision that the response may show. */
   #asks(asks: Asks, version: number): { readonly since: number; readonly resourceVersion: string } {
     if (asks === 'newest') return { since: this.#notes.newest, resourceVersion: '' }
     const since = asks === 'any' ? 0 : this.#notes.version(version)
     return { since, resourceVersion: String(since) }
   }
 
-  /** Notes what an object was found to hold. */
+  /** Records a read's result for the linearizability check. */
   #read(name: string, called: number, found: Mark): void {
     const step = (state: Mark): { state: Mark } | undefined => (state === found ? { state } : undefined)
     this.#notes.operation(name, { called, returned: this.#notes.now(), step })
@@ -203,7 +203,7 @@ export class Client {
     return version
   }
 
-  /** `undefined`: no answer came. */
+  /** Sends a request. Returns `undefined` if no response arrives. */
   async #send<T>(
     replica: number,
     method: string,

@@ -1,6 +1,6 @@
 import type { Clock, KV } from '@freshread/core'
 
-/** What can befall a replica or its storage. */
+/** The faults that can be injected into a replica or its storage. */
 export const FAULTS = [
   'freeze',
   'lag',
@@ -13,24 +13,27 @@ export const FAULTS = [
 
 export type Fault = (typeof FAULTS)[number]
 
-/** Replicas of the server over one storage. */
+/** Mock server replicas that share one storage. */
 export interface Cluster extends AsyncDisposable {
   readonly clock: Clock
-  /** Milliseconds since any moment in which the cluster could do its work: what it may take too long for is counted in these. */
+  /**
+   * The time in milliseconds, excluding waits for a CPU. Deadlines use it, so that a busy machine does not fail the
+   * test.
+   */
   readonly calmNow: () => number
   readonly replicas: number
-  /** A way to the storage that no server has part in. */
+  /** Returns a direct connection to the storage, which bypasses the servers. */
   storage(): KV
-  /** Sends a request to a replica; rejects when no answer comes. */
+  /** Sends a request to a replica. Rejects if no response arrives. */
   fetch(replica: number, path: string, init: RequestInit): Promise<Response>
-  /** Lets something happen. What is frozen or paused goes on after `ms` milliseconds; a lag is that long, and stays. */
+  /** Injects a fault. A freeze or a pause ends after `ms`. A lag delays events by `ms` until {@link heal} is called. */
   disturb(fault: Fault, replica: number, ms: number): Promise<void>
-  /** Ends what still holds; resolves when every replica is ready. */
+  /** Ends all faults, and resolves when every replica is ready. */
   heal(): Promise<void>
-  /** Keeps a copy of the storage; nobody may write meanwhile. */
+  /** Backs up the storage. No client may write during the backup. */
   backUp(): Promise<void>
-  /** Takes the storage back to the copy, if there is one, and starts every server anew; answers its revision. */
+  /** Restores the backup, restarts every server, and returns the restored revision. Does nothing without a backup. */
   restore(): Promise<number | undefined>
-  /** Lets time pass until some work is done. */
+  /** Lets the clock advance until `work` has settled. */
   until<T>(work: Promise<T>): Promise<T>
 }

@@ -3,14 +3,14 @@ import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer, type KubeServer } from '@freshread/mock-server'
 import type { Cluster, Fault } from './cluster.ts'
 
-/** A cluster in this process, whose time is stepped. Its storage neither dies nor pauses. */
+/** An in-process cluster on a fake clock. It ignores the faults that kill or pause the storage. */
 export class InProcessCluster implements Cluster {
   readonly clock = new FakeClock()
   readonly calmNow: () => number = () => this.clock.now()
   readonly replicas: number
   readonly #storage = new MemoryKV({ clock: this.clock })
   readonly #servers: KubeServer[]
-  /** By replica: when it goes on after a pause. */
+  /** For each replica, a promise that resolves when its pause ends. */
   readonly #paused: Promise<void>[] = []
   #backup: ReturnType<MemoryKV['snapshot']> | undefined
 

@@ -3,10 +3,10 @@ import { Watched } from '../history/watched.ts'
 import { isLinearizable } from './linearizable.ts'
 import type { Got, Listed, Notes, Watching } from './notes.ts'
 
-/** What must hold of every answer. */
+/** The checks that responses must pass. */
 export type Rule = 'linearizable' | 'get' | 'list' | 'watch'
 
-/** An answer, or several, that no server may give. */
+/** A response, or a combination of responses, that no correct server could return. */
 export interface Violation {
   readonly rule: Rule
   readonly text: string
@@ -14,7 +14,7 @@ export interface Violation {
 
 const PREFIX = '/registry/configmaps/default/'
 
-/** Holds what clients were told in one round against the storage. Its objects were not there when it began. */
+/** Compares one round's responses with the storage's history. The round's objects must not have existed before it. */
 export function judge(notes: Notes, history: StorageHistory): Violation[] {
   const linearizable = [...notes.operations].map(([name, operations]) => {
     const order = isLinearizable(undefined, operations)

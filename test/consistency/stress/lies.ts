@@ -3,10 +3,10 @@ import type { Rule } from './judge.ts'
 
 type Ask = (path: string, init: RequestInit) => Promise<Response>
 
-/** A fault that no server may have, and the rule that it breaks. */
+/** A server bug to plant, and the rule that it breaks. */
 export interface Lie {
   readonly breaks: Rule
-  /** Which requests it concerns. */
+  /** Whether the bug affects a request. */
   readonly concerns: (method: string, path: string) => boolean
   readonly answer: (ask: Ask, path: string, init: RequestInit) => Promise<Response>
 }
@@ -15,7 +15,7 @@ const isGet = (method: string, path: string): boolean => method === 'GET' && /co
 const isList = (method: string, path: string): boolean => method === 'GET' && /configmaps\?(?!watch)/.test(path)
 const isWatch = (method: string, path: string): boolean => method === 'GET' && path.includes('watch=1')
 
-/** Servers' faults, planted to show that the judge sees them. */
+/** Server bugs that are planted to show that the checker detects them. */
 export const LIES: Readonly<Record<string, Lie>> = {
   'says that a write was done which was not': {
     breaks: 'linearizable',
@@ -59,7 +59,7 @@ export const LIES: Readonly<Record<string, Lie>> = {
 
 const later = (line: string): string => line.replace('"resourceVersion":"', '"resourceVersion":"9')
 
-/** Makes a cluster tell a lie, every other time that it can. */
+/** Plants a bug in a cluster. It affects every second matching request. */
 export function plant({ concerns, answer }: Lie, cluster: Cluster): void {
   const honest = cluster.fetch.bind(cluster)
   let times = 0
@@ -77,7 +77,7 @@ async function changed(response: Response, change: (body: Body) => Body): Promis
   return Response.json(change((await response.json()) as Body), { status: response.status })
 }
 
-/** Changes what a watch tells: every piece of it, or each `every`-th. */
+/** Applies `change` to the lines of every nth chunk of a watch response, where n is `every`. */
 function retold(change: (lines: string[]) => string[], every = 3): Lie['answer'] {
   return async (ask, path, init) => {
     const response = await ask(path, init)

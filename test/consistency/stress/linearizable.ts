@@ -1,24 +1,24 @@
-/** Something that was done to an object by somebody who was not alone. */
+/** A read or write of one object, which may overlap with other operations. */
 export interface Operation<State> {
-  /** When it was asked for and when it was answered, on one scale; `Infinity`: it may still happen. */
+  /** The logical time of the call. `returned` is that of the response, or `Infinity` if the outcome is unknown. */
   readonly called: number
   readonly returned: number
-  /** The state that it leaves; `undefined` when it cannot have been answered so in that state. */
+  /** Returns the state after the operation, or `undefined` if its response is impossible in the given state. */
   readonly step: (state: State) => { readonly state: State } | undefined
 }
 
 interface Branch<State> {
   readonly state: State
-  /** All operations before this one have happened. */
+  /** All operations before this index have been applied. */
   readonly from: number
-  /** Those that have happened after it, as bits counted from `from`. */
+  /** A bit mask of the later operations that have been applied. Bit 0 is the index `from`. */
   readonly ahead: bigint
 }
 
 /**
- * Whether there is an order in which operations explain their answers, each taking effect at once between its call and
- * its return: the search of Wing and Gong, which knows where it has been, as Porcupine does. `undefined`: it was given up
- * after `limit` steps.
+ * Whether some order of the operations explains their responses, with each taking effect atomically between its call
+ * and its return. Uses Wing and Gong's search with memoization, as Porcupine does. Returns `undefined` if the search
+ * exceeds `limit` states.
  */
 export function isLinearizable<State extends string | undefined>(
   initial: State,
@@ -45,7 +45,10 @@ export function isLinearizable<State extends string | undefined>(
   return false
 }
 
-/** What may happen next: all that was asked for before anything else returned. What returned first is tried first. */
+/**
+ * Returns the indexes of the operations that can come next: those called before any remaining operation returned. They
+ * are sorted so that the search tries the earliest return first.
+ */
 function possibleNext(
   all: readonly Pick<Operation<string>, 'called' | 'returned'>[],
   { from, ahead }: Branch<unknown>,

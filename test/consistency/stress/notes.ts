@@ -1,38 +1,38 @@
 import type { WatchEvent } from '../history/watched.ts'
 import type { Operation } from './linearizable.ts'
 
-/** What an object holds: the mark of the write that made it so, or nothing. */
+/** An object's state: the unique ID of its last write, or `undefined` if it does not exist. */
 export type Mark = string | undefined
 
-/** An object that a GET found in some version, or not at all. */
+/** The result of a GET. `version` is undefined after a 404. */
 export interface Got {
   readonly name: string
   readonly version: number | undefined
-  /** The answer is as of this version or a later one. */
+  /** The oldest revision that the response may show. */
   readonly since: number
 }
 
-/** A LIST, all pages together. */
+/** The result of a LIST, with the items of all pages so far. */
 export interface Listed {
   readonly since: number
   readonly exact: boolean
   readonly version: number
   /** `name@version`, in order. */
   readonly items: readonly string[]
-  /** Nothing was left for a further page. */
+  /** Whether the last page has been read. */
   readonly whole: boolean
 }
 
-/** A WATCH, as far as it has come. */
+/** A watch, and the events that it has received so far. */
 export interface Watching {
-  /** `undefined`: it begins with a state. */
+  /** The version after which the watch starts, or `undefined` if it starts with initial events. */
   readonly since: number | undefined
   readonly events: WatchEvent[]
-  /** It ended by itself, as watches may, or with the last event. */
+  /** Whether the watch has ended properly: its connection closed, or it received the round's last event. */
   over: boolean
 }
 
-/** All that clients were told in one round, to be judged when the storage's history is known. */
+/** Records all responses of one round. They are checked later, when the storage's history is complete. */
 export class Notes {
   readonly operations = new Map<string, Operation<Mark>[]>()
   readonly gets: Got[] = []
@@ -42,27 +42,27 @@ export class Notes {
   #time = 0
   readonly #versions: number[]
 
-  /** @param version the storage's, when the round begins */
+  /** @param version the storage's revision at the start of the round */
   constructor(version: number) {
     this.#versions = [version]
   }
 
-  /** A moment after all before. */
+  /** Returns a logical time that is later than all earlier results. */
   now(): number {
     return ++this.#time
   }
 
-  /** The highest version that anyone was told. */
+  /** The highest version that any client has received. */
   get newest(): number {
     return this.#versions.at(-1)!
   }
 
-  /** The n-th version before the newest that anyone was told. */
+  /** Returns the nth newest version that clients have received, where 0 is the newest. */
   version(n: number): number {
     return this.#versions.at(-1 - n) ?? this.#versions[0]!
   }
 
-  /** Somebody was told of a version. */
+  /** Records a version that a client has received. */
   told(version: number): void {
     if (version > this.newest) this.#versions.push(version)
   }

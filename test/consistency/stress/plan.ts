@@ -1,25 +1,28 @@
 import { array, constantFrom, nat, oneof, record, sample, type Arbitrary } from 'fast-check'
 import { type Fault, FAULTS } from './cluster.ts'
 
-/** Which version a read asks for: none, any, one that was seen, or exactly that. */
+/** A read's resourceVersion semantics: unset, "0", NotOlderThan or Exact. */
 export type Asks = 'newest' | 'any' | 'not older' | 'exact'
 
-/** What one client does next. `object`, `replica`: any number, taken modulo how many there are. `version`: one that was seen, 0 for the newest. */
+/**
+ * One request of a client. `object` and `replica` are indexes, taken modulo their counts. `version` selects the nth
+ * newest version that clients have received.
+ */
 export type Step = { readonly replica: number; readonly pauseMs: number } & (
   | { readonly do: 'get'; readonly object: number; readonly asks: Exclude<Asks, 'exact'>; readonly version: number }
   | { readonly do: 'list'; readonly asks: Asks; readonly version: number; readonly limit: number }
   | { readonly do: 'create' | 'update' | 'patch' | 'delete'; readonly object: number }
   | {
       readonly do: 'watch'
-      /** From the state at any version, from the newest state, or from a version that was seen. */
+      /** `any` and `newest` start with initial events, at any or the newest version. `seen` resumes from `version`. */
       readonly from: 'any' | 'newest' | 'seen'
       readonly version: number
-      /** A slow reader rests after each piece; a dead one reads nothing until the round is over. */
+      /** A slow reader pauses after each chunk. A dead reader reads nothing until the round is over. */
       readonly reader: 'quick' | 'slow' | 'dead'
     }
 )
 
-/** What happens to the cluster next, and how long after the last. */
+/** A fault to inject, `afterMs` after the previous fault. */
 export interface Disturbance {
   readonly afterMs: number
   readonly fault: Fault | 'compact'
@@ -27,11 +30,11 @@ export interface Disturbance {
   readonly ms: number
 }
 
-/** What happens between two moments at which all is well. */
+/** The requests and faults of one round. The cluster is healthy before and after it. */
 export interface Plan {
   readonly clients: readonly (readonly Step[])[]
   readonly disturbances: readonly Disturbance[]
-  /** A backup from before is restored first. */
+  /** Whether the round starts by restoring the last backup. */
   readonly restore: boolean
 }
 
@@ -84,7 +87,7 @@ const disturbance = record({
   ms: constantFrom(20, 100, 500),
 })
 
-/** The rounds that a seed stands for. */
+/** Generates the plans of `rounds` rounds from a seed. */
 export function plansOf(seed: number, rounds: number, steps: number): Plan[] {
   const exactly = (length: number): object => ({ minLength: length, maxLength: length, size: 'max' })
   return sample(

@@ -12,11 +12,11 @@ import type { Cluster, Fault } from './cluster.ts'
 
 const CLI = fileURLToPath(new URL('../../../packages/mock-server/src/cli/main.ts', import.meta.url))
 
-/** A server on a port of its own, which can be killed and stopped. */
+/** A mock server process that can be killed and paused. */
 class ServerProcess {
   readonly #etcd: string
   #child: ChildProcess
-  /** `undefined` until it listens. */
+  /** `undefined` until the server is listening. */
   #url: string | undefined
 
   constructor(etcd: string) {
@@ -59,7 +59,10 @@ class ServerProcess {
     this.#child = this.#start()
   }
 
-  /** Resolves when it is ready; one that ended is started again. Throws when that takes a minute of a calm machine. */
+  /**
+   * Waits until the server is ready, and restarts it if it has exited. Throws after a minute, not counting waits for a
+   * CPU.
+   */
   async ready(): Promise<void> {
     for (const end = calmNow() + 60_000; ;) {
       if (calmNow() > end) throw new Error(`no server is ready within a minute: ${CLI}`)
@@ -72,7 +75,7 @@ class ServerProcess {
   }
 }
 
-/** Servers and an etcd, each a process that can be killed at any moment. Time passes by itself. */
+/** Runs the servers and etcd in real time, as separate processes that can be killed at any moment. */
 export class ProcessCluster implements Cluster {
   readonly clock: Clock = systemClock
   readonly calmNow: () => number = calmNow
@@ -101,7 +104,7 @@ export class ProcessCluster implements Cluster {
     return this.#storage
   }
 
-  /** As behind a load balancer, a server that starts is asked nothing. */
+  /** Like a load balancer, this skips the servers that are still starting. */
   async fetch(replica: number, path: string, init: RequestInit): Promise<Response> {
     const listening = this.#servers.filter((server) => server.listens)
     if (listening.length === 0) throw new Error('no server listens')
@@ -190,7 +193,7 @@ async function connect(etcd: RunningEtcd): Promise<EtcdKV> {
   }
 }
 
-/** Asks a server to trouble itself; one that does not answer is troubled enough. */
+/** Calls a server's control API. Errors are ignored, because the server may be paused or down. */
 async function control(server: ServerProcess, operation: string): Promise<void> {
   const options = { method: 'POST', signal: AbortSignal.timeout(2000) }
   const answer = await server.fetch(`/_freshread/${operation}`, options).catch(() => undefined)

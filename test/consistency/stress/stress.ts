@@ -6,16 +6,19 @@ import { judge, type Violation } from './judge.ts'
 import { Notes } from './notes.ts'
 import type { Disturbance, Plan } from './plan.ts'
 
-/** How long a healthy cluster may take to tell a watch of a change, in milliseconds. */
+/** How long a healthy cluster may take to deliver a watch event. */
 const LATE_MS = 15_000
 
-/** What came of one round. */
+/** The result of one round. */
 export interface Result {
   readonly violations: readonly Violation[]
   readonly counts: Readonly<Record<'reads' | 'writes' | 'unanswered' | 'undecided' | 'events' | 'faults', number>>
 }
 
-/** Plays rounds on a cluster: clients that read and write while it is disturbed, and a judge when all is well again. */
+/**
+ * Runs rounds on a cluster. In each, clients read and write under faults, and their responses are checked after
+ * recovery.
+ */
 export class Stress {
   readonly #cluster: Cluster
   #history = new StorageHistory()
@@ -40,7 +43,7 @@ export class Stress {
     const over = Promise.withResolvers<void>()
     const end = new AbortController()
     const round: Round = {
-      // Of each round's own: what an earlier one left without an answer may still happen.
+      // Each round uses new names, because a write without a response from an earlier round may still take effect.
       names: Array.from('abcdefgh', (name) => `${name}-${this.#round}`),
       last: `last-${this.#round++}`,
       over: over.promise,
@@ -80,7 +83,7 @@ export class Stress {
     for (const { afterMs, fault, replica, ms } of disturbances) {
       await delay(cluster.clock, afterMs)
       if (fault !== 'compact') await cluster.disturb(fault, replica % cluster.replicas, ms)
-      // Refused where it was compacted already. Never beyond what the history has heard of.
+      // Compact only up to the revision that the history has recorded. Ignore the error if that is already compacted.
       else
         await cluster
           .storage()
@@ -89,7 +92,7 @@ export class Stress {
     }
   }
 
-  /** Creates an object, however long it takes; answers its version. */
+  /** Creates an object, retrying until it succeeds, and returns its resourceVersion. */
   async #create(name: string): Promise<number> {
     const body = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } })
     const headers = { 'content-type': 'application/json' }

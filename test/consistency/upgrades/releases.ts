@@ -1,4 +1,5 @@
-// The guide's releases, and then some that change only the webhooks. This file must also run on FreshRead 0.1.0.
+// The operator releases of the upgrade guide, and more that change only webhooks. This file must also run on FreshRead
+// 0.1.0.
 import {
   type OperatorManifest,
   type OperatorManifestsOptions,
@@ -28,7 +29,7 @@ const label = admissionWebhook({
 const RENAMED = 'sizes.example.com'
 const inactiveWebhooks = { validating: [RENAMED] }
 
-/** Functions, because one of the definitions logs a warning. */
+/** Each release is built on demand, because one of the `defineResource` calls logs a warning. */
 export const RELEASES = {
   first: () => release0,
   field: () => release1,

@@ -10,18 +10,18 @@ import type { Pod } from '../operator/pod.ts'
 import { waitFor } from '../operator/wait-for.ts'
 import type { ReleaseName } from './releases.ts'
 
-/** A new entry of a webhook configuration has no CA for this long. */
+/** The simulated delay before cert-manager injects the CA into a new webhook entry. */
 const INJECTION_LAG_MS = 500
 /** The API server applies a change to a CRD or a webhook configuration shortly after it has stored it. */
 const PROPAGATION_MS = 2000
 
-/** An operator whose releases replace each other, and its users. */
+/** Rolls out successive releases of an operator while clients write its resources. */
 export class Upgrade {
   readonly cluster: Cluster = new Cluster('volumes')
   readonly writers: readonly Writer[] = ['a', 'b', 'c'].map((name) => this.#writer(name))
-  /** Writes only when a step tells it to. */
+  /** A client that writes only when a step calls it. */
   readonly idleWriter: Writer = this.#writer('idle')
-  /** The settings that each writer takes on between two rounds. */
+  /** Each writer adopts these settings before its next round of writes. */
   settings: Pick<Writer, 'version' | 'hasTier'> = { version: 'v1', hasTier: false }
   #program = ''
 
@@ -33,7 +33,7 @@ export class Upgrade {
     if (from) this.#build()
   }
 
-  /** Selects the FreshRead of the following releases. */
+  /** Bundles the operator for the following releases, with the FreshRead in `checkout` or else this checkout's. */
   #build(checkout?: string): void {
     const aliases = ['extension', 'node'].map(
       (entry) => `--alias:@freshread/client/${entry}=${resolve(checkout ?? '', `packages/client/src/${entry}.ts`)}`,
@@ -66,7 +66,10 @@ export class Upgrade {
     return this.cluster.startPod(slot, this.#program, { RELEASE: release, READY: String(isReady) })
   }
 
-  /** Returns the number of requests, or throws if a write fails, an invalid one succeeds or a value changes. */
+  /**
+   * Runs `action` under continuous writes, and returns the number of requests. Throws if a valid write fails, an
+   * invalid write succeeds, or a stored value changes unexpectedly.
+   */
   async underWrites(action: () => Promise<void>): Promise<number> {
     const count = (): number => this.writers.reduce((sum, { requests }) => sum + requests, 0)
     const before = count()

@@ -31,7 +31,7 @@ export interface Endpoint {
 }
 
 export interface Wiring extends Endpoint {
-  /** Only a `KubeClient` requires one. */
+  /** The session to attach. It is optional for every client except `KubeClient`. */
   readonly session?: FreshReadSession | undefined
   /** Sent with every request. */
   readonly headers?: Readonly<Record<string, string>>
@@ -61,7 +61,7 @@ export const SENDERS: Readonly<Record<ClientName, (wiring: Wiring) => Send>> = {
   },
 }
 
-/** The session is not attached. */
+/** Creates an axios instance without attaching the session. */
 export function axiosOf({ baseURL, fetch, clock, headers = {} }: Wiring): AxiosInstance {
   return create({ baseURL, headers, proxy: false, adapter: fetch ? axiosAdapter(fetch, clock) : 'http' })
 }

@@ -23,7 +23,7 @@ export async function within<T>(
   }
 }
 
-/** axios's fetch adapter, whose `timeout` follows the clock. */
+/** Wraps axios's fetch adapter so that its `timeout` runs on `clock`. */
 export function axiosAdapter(fetch: Fetch, clock: Clock): AxiosAdapter {
   const send = (getAdapter as (name: string, config: object) => AxiosAdapter)('fetch', { env: { fetch } })
   return (config) => {
@@ -33,7 +33,7 @@ export function axiosAdapter(fetch: Fetch, clock: Clock): AxiosAdapter {
   }
 }
 
-/** An undici dispatcher whose `headersTimeout` follows the clock. */
+/** An undici dispatcher that sends through `fetch`, and runs `headersTimeout` on the injected clock. */
 export class FetchDispatcher extends Dispatcher {
   readonly #fetch: Fetch
   readonly #clock: Clock

@@ -11,7 +11,7 @@ export interface ConfigMap extends KubeObject {
 
 /** A call that takes longer has hung. */
 const LIMIT_MS = 700_000
-/** How many tasks a call may need before time has to pass. */
+/** How many event-loop turns a call gets before the fake clock starts to advance. */
 const IDLE_STEPS = 20
 
 /** A mock server on a fake clock, whose clients are metered. It closes everything when the test ends. */
@@ -44,7 +44,7 @@ export class Lab {
     return new KubeClient({ baseURL: BASE, session, fetch: this.meter.wrap('client', fetch) })
   }
 
-  /** The ConfigMaps of `default`, through a new client. */
+  /** Returns a new client for the ConfigMaps in `default`. */
   maps(fetch?: Fetch, session?: FreshReadSession): ResourceClient<ConfigMap> {
     return this.client(fetch, session).resource<ConfigMap>('v1', 'configmaps', { namespace: 'default' })
   }

@@ -1,4 +1,4 @@
-// What a list binds a lagging view to, and what it leaves alone.
+// Tests which changes a lagging view must reflect after the session has listed objects, and which reads need not wait.
 import type { ResourceClient } from '@freshread/client'
 import { describe, expect, it } from 'vitest'
 import { type ConfigMap, Lab, namesOf } from './lab.ts'

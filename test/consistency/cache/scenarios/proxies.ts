@@ -5,7 +5,7 @@ import type { Lab } from './lab.ts'
 
 const isWatch = (url: string): boolean => new URL(url).searchParams.has('watch')
 
-/** The server handles each write, or each GET and list, at once, and its response takes `ms`. */
+/** Delays the responses to writes, or to GETs and lists, by `ms`. The server still handles each request immediately. */
 export function withSlow(kind: 'writes' | 'reads', lab: Lab, ms: number): Fetch {
   return async (url, init) => {
     const response = await lab.fetch(url, init)

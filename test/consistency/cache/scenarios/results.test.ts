@@ -103,7 +103,9 @@ describe('guarantee 5', () => {
 })
 
 describe('guarantee 6', () => {
-  /** The last two suggest that the Namespace is gone, because they lack its `spec.finalizers`. */
+  /**
+   * Possible responses to a Namespace's deletion. The last two lack `spec.finalizers`, so they suggest that it is gone.
+   */
   const DELETE_RESPONSES: Record<string, (namespace: KubeObject) => object> = {
     'the object': (namespace) => namespace,
     'its metadata': ({ metadata }) => ({ apiVersion: 'meta.k8s.io/v1', kind: 'PartialObjectMetadata', metadata }),

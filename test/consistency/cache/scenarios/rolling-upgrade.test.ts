@@ -30,7 +30,10 @@ afterAll(() => rmSync(folder, { recursive: true }))
 
 const change = { data: { changed: 'yes' } }
 
-/** Each leaves the session knowing all that has changed since the reader's view loaded. */
+/**
+ * Calls to make before the token is exported. After each, the session knows every change since the reader's view
+ * loaded.
+ */
 const HISTORIES: Record<string, (maps: Maps, other: Maps, kube: current.KubeClient) => Promise<unknown>> = {
   'a create': (maps) => maps.create({ metadata: { name: 'new' } }),
   'a patch': (maps) => maps.patch('map-0', change),
@@ -64,7 +67,7 @@ const HISTORIES: Record<string, (maps: Maps, other: Maps, kube: current.KubeClie
     maps.patch('map-0', change).then(() => missResources(kube, 60)),
 }
 
-/** Adds resources to the session: a delete that returns 404 is a change that later reads must reflect. */
+/** Makes the session track `count` more resources, by sending a delete that returns 404 to each. */
 async function missResources(kube: current.KubeClient, count: number): Promise<void> {
   for (let index = 0; index < count; index++) {
     await expect(kube.resource('example.com/v1', `things${index}`).delete('a')).rejects.toMatchObject({ code: 404 })

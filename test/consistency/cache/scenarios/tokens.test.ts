@@ -178,7 +178,8 @@ describe.each([...FORGERIES, 'genuine'] as const)("cost rule 4, with one user's 
       await lab.finish<unknown>(read)
     })
     expect(waits).toEqual([0, 0, 0, 0, 0])
-    // A genuine write that is overdue may replace the watch. That is a repair, not a cost of the read.
+    // The cache may restart a watch that is late with a genuine write. That request does not count toward the read's
+    // cost.
     expect(requests.filter((request) => kind !== 'genuine' || request.kind !== 'watch').length).toBeLessThanOrEqual(1)
   })
 })

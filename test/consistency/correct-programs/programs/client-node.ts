@@ -26,7 +26,7 @@ function httpLibrary({ fetch, signal }: Context): HttpLibrary {
 const coreApi = (httpApi: HttpLibrary): CoreV1Api =>
   new CoreV1Api(createConfiguration({ baseServer: new ServerConfiguration('https://cluster.test', {}), httpApi }))
 
-/** The library's own `Watch` always uses undici. */
+/** A `Watch` that sends its requests through `fetch`. client-node's own `Watch` always uses undici. */
 class FetchWatch extends Watch {
   readonly #fetch: Context['fetch']
 

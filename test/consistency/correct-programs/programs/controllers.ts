@@ -114,7 +114,7 @@ const finalizer: Program = {
   },
 }
 
-/** Events are best effort, so no check requires one. */
+/** Sets a condition and records an Event. Events are best effort, so only the condition is checked. */
 const conditions: Program = {
   name: 'controller-conditions-events',
   setup: oneWidget,
@@ -140,7 +140,7 @@ const conditions: Program = {
   },
 }
 
-/** Its write triggers another reconcile. That one writes the same second, which changes nothing and ends the chain. */
+/** Writes a timestamp in whole seconds. The reconcile that this triggers writes the same value, so the loop ends. */
 const wholeSeconds: Program = {
   name: 'controller-whole-seconds',
   setup: oneWidget,

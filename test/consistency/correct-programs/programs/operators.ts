@@ -30,7 +30,7 @@ async function campaign(context: Context, identity: string): Promise<void> {
   while (!context.signal.aborted) await elector.run(lead, { signal: context.signal })
 }
 
-/** Two candidates, of which the leader polls. */
+/** Runs two candidates for a Lease. The leader polls the Widgets. */
 const leaderElector: Program = {
   name: 'leader-elector',
   setup: oneWidget,

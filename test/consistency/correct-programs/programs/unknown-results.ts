@@ -18,7 +18,7 @@ const faults = [
 
 const fixedName: Program = {
   name: 'create-fixed-name',
-  // A gateway repeats no POST.
+  // Omit `repeatedWrite`, because a gateway never repeats a POST.
   faults: faults.filter((fault) => fault !== 'repeatedWrite'),
   setup: async () => {},
   async run(context) {
