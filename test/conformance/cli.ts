@@ -1,11 +1,11 @@
 // Replays the recordings against a server and prints where it differs.
 //   pnpm conformance [--base http://127.0.0.1:8001] [--group rv,lag] [--only name,name] [--gates Name=true] [--show 5]
-// Without --base it starts servers of its own in this process, with the gates each scenario asks for.
+// Without --base, each scenario gets an in-process mock server with the feature gates that it needs.
 //   pnpm conformance --record rv,lag-get [--base http://127.0.0.1:18080] [--show 5]
-// Records groups or scenarios, or `all`, on real servers at this port and the five behind it.
+// Records groups, scenarios or `all`. The real servers use the port of --base and the next five ports.
 //   pnpm conformance --record all --apiserver path/to/kube-apiserver
 // Records where another Kubernetes version's watch cache differs, into versions/.
-// --dir takes recordings from another folder, and records into it.
+// --dir reads and writes recordings in another folder.
 import { replay } from './replay.ts'
 import { recordingsFolder } from './scenarios.ts'
 import { readOptions } from '../../scripts/options.ts'

@@ -3,7 +3,7 @@ import { afterAll, describe, expect, it } from 'vitest'
 import { inProcessTarget } from './in-process.ts'
 import { check, loadScenarios, report, type Result } from './scenarios.ts'
 
-/** What is not yet as the real server has it: scenario → ids of steps. It may only shrink. */
+/** The IDs of the steps that still differ from the real server, by scenario. Do not add entries. */
 const knownGaps = JSON.parse(readFileSync(new URL('known-gaps.json', import.meta.url), 'utf8')) as Record<
   string,
   string[]

@@ -6,10 +6,13 @@ import { expect, test, vi } from 'vitest'
 import { builtInResources } from '../../packages/mock-server/src/apiserver/registry/catalogue.ts'
 import { loadScenarios } from './scenarios.ts'
 
-/** Objects that depend on an earlier step, and Go's zero time, which is written as `null` and read back as absent. */
+/**
+ * Matches manifests to skip: those that depend on an earlier step, and those with Go's zero time, which is written as
+ * `null` and read back as absent.
+ */
 const UNSUITABLE = /\$\{|adminAccess|0001-01-01/
 
-/** Two kinds have no valid sample, and a recorded TLS Secret has empty values. */
+/** These warnings are expected, because two kinds have no valid sample, and a recorded TLS Secret has empty values. */
 const EXPECTED_WARNING = /ClusterTrustBundle|PodCertificateRequest|data\[tls\.(crt|key)\] looks redacted/
 
 /** Every object that the real server agreed to create in a recording, by kind. */
@@ -32,7 +35,7 @@ function recordedManifests(): Map<string, KubeObject[]> {
 const comparable = (objects: readonly KubeObject[]) =>
   objects.map((object) => ({ ...object, metadata: { ...object.metadata, resourceVersion: '' } }))
 
-/** Random policies and quotas must not reject the other objects. */
+/** Disables admission plugins, so that the randomly chosen policies and quotas cannot reject the other objects. */
 const admissionPlugins = Object.fromEntries(
   [
     'LimitRanger',
@@ -57,7 +60,7 @@ test('dump, load, dump gives equal objects of every kind, and so does loading tw
   using _warn = vi.spyOn(console, 'warn').mockReturnValue()
   const recorded = recordedManifests()
   const kinds = new Set([...builtInResources()].filter(({ verbs }) => verbs.includes('watch')).map(({ kind }) => kind))
-  // No recording creates these two; a whole dump loads even if it is not valid.
+  // No recording creates these two kinds. Give them server-set metadata, because dumped objects load even if invalid.
   for (const kind of ['ClusterTrustBundle', 'PodCertificateRequest']) {
     const metadata = { name: 'a', uid: kind, resourceVersion: '1', creationTimestamp: '2026-01-02T03:04:05Z' }
     recorded.set(kind, [{ apiVersion: 'certificates.k8s.io/v1', kind, metadata, spec: { signerName: 'a.example/b' } }])

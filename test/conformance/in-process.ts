@@ -4,12 +4,12 @@ import { respond, RESPONDER } from './engine/responder.ts'
 import type { Scenario, Target } from './engine/scenario.ts'
 import { adminToken, users } from './engine/users.ts'
 
-/** How far time moves at once while an answer is awaited: well below anything the recordings measure. */
+/** The fake clock's step while a response is pending. It is much shorter than any delay that the recordings measure. */
 const STEP_MS = 20
 
 /**
- * A fresh server of its own for one scenario, on a stepped clock: time stands still except while the scenario
- * sleeps or an answer is awaited, so that three seconds of waiting cost none.
+ * Creates a mock server with a fake clock for one scenario. The clock advances only while the scenario sleeps or waits
+ * for a response, so a three-second timeout takes no real time.
  */
 export async function inProcessTarget(
   {
@@ -68,7 +68,7 @@ async function stepUntilSettled<T>(clock: FakeClock, promise: Promise<T>): Promi
   let settled = false
   const done = (): void => void (settled = true)
   promise.then(done, done)
-  // An answer that needs no time gets the chance to come before time moves.
+  // Run the event loop before advancing the clock, so that an immediate response takes no fake time.
   for (let turn = 0; turn < 20 && !settled; turn++) await new Promise((resolve) => setImmediate(resolve))
   while (!settled) await clock.step(STEP_MS)
   return promise

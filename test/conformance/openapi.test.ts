@@ -10,8 +10,8 @@ import { widgetDefinition } from '../../packages/mock-server/test/widgets.ts'
 import { loadScenarios } from './scenarios.ts'
 
 /*
- * Our schemas, as tools that know nothing of Kubernetes read them. OPENAPI=all looks at every recording and every group,
- * which takes half a minute.
+ * Checks the mock's OpenAPI schemas with generic tools that know nothing about Kubernetes. Set OPENAPI=all to check
+ * every recording and API group, which takes half a minute.
  */
 const all = process.env['OPENAPI'] === 'all'
 
@@ -46,7 +46,7 @@ async function read<T>(path: string): Promise<T> {
 const groups = async (): Promise<string[]> =>
   Object.keys((await read<{ paths: Record<string, unknown> }>('/openapi/v3')).paths)
 
-test('every object of the recordings is what our schemas say', async () => {
+test('every recorded object matches our schemas', async () => {
   const schemas: Record<string, Schema> = {}
   for (const path of await groups()) {
     const { components } = await read<{ components?: { schemas?: Record<string, Schema> } }>(`/openapi/v3/${path}`)
@@ -72,7 +72,7 @@ test('every object of the recordings is what our schemas say', async () => {
         checked++
         const validate = ajv.getSchema(`kubernetes#/components/schemas/${name}`)!
         void validate(object)
-        // Go prints null for a list that is not there.
+        // Ignore errors about null, because Go serializes a nil slice as null.
         const errors = (validate.errors ?? []).filter(({ data }) => data !== null)
         if (errors.length > 0) wrong.push(`${scenario} ${id}: ${ajv.errorsText(errors)}`)
       }
@@ -87,7 +87,9 @@ interface Typed {
   readonly kind: string
 }
 
-/** Objects that say what they are. Bookmarks have only a part of theirs. */
+/**
+ * Finds the nested objects that have an `apiVersion` and a `kind`. It skips bookmarks, whose objects are incomplete.
+ */
 function objectsIn(value: unknown): Typed[] {
   if (typeof value !== 'object' || value === null) return []
   if (Array.isArray(value)) return value.flatMap(objectsIn)
@@ -97,7 +99,7 @@ function objectsIn(value: unknown): Typed[] {
   return Object.values(value).flatMap(objectsIn)
 }
 
-test('types that openapi-typescript makes of our documents compile', async () => {
+test('types that openapi-typescript generates from our documents compile', async () => {
   const cache = fileURLToPath(new URL('../../node_modules/.cache', import.meta.url))
   mkdirSync(cache, { recursive: true })
   const folder = mkdtempSync(join(cache, 'openapi-'))

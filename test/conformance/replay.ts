@@ -5,25 +5,25 @@ import { check, loadScenarios, report, type Recording, type Result } from './sce
 export interface ReplayOptions {
   /** Folder of the recordings. */
   readonly dir: string
-  /** Of a server that runs; without it each scenario gets one of its own in this process. */
+  /** The URL of a running server. If unset, each scenario gets its own in-process mock server. */
   readonly base: string | undefined
-  /** Of the server at `base`: scenarios with others are left out. */
+  /** The feature gates of the server at `base`. Scenarios that need other gates are skipped. */
   readonly gates: string
   readonly groups: readonly string[] | undefined
   readonly only: readonly string[] | undefined
-  /** How many differences are printed of a scenario, and of a step. */
+  /** The maximum number of steps to print per scenario, and of differences per step. */
   readonly show: number
 }
 
 /**
  * Replays recordings and prints where a server differs.
  *
- * @returns whether it does nowhere
+ * @returns whether every step matched
  */
 export async function replay({ dir, base, gates, groups, only, show }: ReplayOptions): Promise<boolean> {
   const scenarios = loadScenarios(dir)
     .filter((s) => (!groups || groups.includes(s.group)) && (!only || only.includes(s.name)))
-    .filter((s) => base === undefined || (gatesText(s) === gates && !needsItsOwn(s)))
+    .filter((s) => base === undefined || (gatesText(s) === gates && !needsOwnServer(s)))
     .sort((a, b) => rank(a.group) - rank(b.group))
   const results: Result[] = []
   for (const scenario of scenarios) {
@@ -35,15 +35,16 @@ export async function replay({ dir, base, gates, groups, only, show }: ReplayOpt
   return results.every((result) => result.differing.size === 0)
 }
 
-// A server without reset between scenarios: first what looks at the whole server, last what changes all caches.
+// Orders the groups for a server that cannot be reset between scenarios. Groups that inspect the whole server run
+// first, and `restart`, which affects all caches, runs last.
 function rank(group: string): number {
   const first = ['discovery', 'rv', 'watch'].indexOf(group)
   if (first >= 0) return first
   return group === 'restart' ? 5 : 4
 }
 
-/** Whether a scenario wants a server that was started for it. */
-function needsItsOwn({
+/** Whether a scenario needs a server that was started with special options. */
+function needsOwnServer({
   admissionPlugins,
   authorization,
   auditPolicy,

@@ -5,13 +5,13 @@ import { differences, type Difference } from './engine/compare.ts'
 import { runScenario } from './engine/run-scenario.ts'
 import type { Answer, Scenario, Target } from './engine/scenario.ts'
 
-/** What a real kube-apiserver answered to a scenario. */
+/** A scenario with the responses of a real kube-apiserver. */
 export interface Recording extends Scenario {
   readonly group: string
   readonly expect: readonly Answer[]
 }
 
-/** How a scenario went. */
+/** The result of comparing a scenario's responses with its recording. */
 export interface Result {
   readonly name: string
   readonly group: string
@@ -20,10 +20,9 @@ export interface Result {
   readonly differing: ReadonlyMap<string, readonly Difference[]>
 }
 
-/** Where the recordings are. */
 export const recordingsFolder: string = join(dirname(fileURLToPath(import.meta.url)), 'recordings')
 
-/** All recorded scenarios, by group and name. */
+/** Loads all recordings, sorted by group and name. */
 export function loadScenarios(folder: string = recordingsFolder): Recording[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .filter((file) => file.endsWith('.json'))
@@ -34,7 +33,7 @@ export function loadScenarios(folder: string = recordingsFolder): Recording[] {
     }))
 }
 
-/** Runs one scenario and compares every step with what the real server answered. */
+/** Runs one scenario, and compares each step's response with the recording. */
 export async function check(scenario: Recording, target: Target): Promise<Result> {
   let got: readonly Answer[] = []
   let error: unknown
@@ -55,7 +54,7 @@ export async function check(scenario: Recording, target: Target): Promise<Result
   return { name: scenario.name, group: scenario.group, steps: scenario.expect.length, differing }
 }
 
-/** A line per group: scenarios and steps that equal the real server's. */
+/** Formats one line per group, with the number of scenarios and steps that match the real server. */
 export function report(results: readonly Result[]): string {
   const groups = new Map<string, Result[]>()
   for (const result of results) groups.set(result.group, [...(groups.get(result.group) ?? []), result])

@@ -4,8 +4,8 @@ import { CaseRunner } from './run-case.ts'
 import { WorkCounter } from './work.ts'
 
 /*
- * Four times as much may make little more than four times the work: of the inputs that `pnpm suite bounds` measures, those
- * which a careless loop makes dear. What is counted is what runs, not how long it takes.
+ * An input that is four times as large may cause little more than four times the work. These are the cases of
+ * `pnpm suite bounds` that a careless loop would make expensive. The test counts executed code blocks instead of time.
  */
 const NAMES = [
   'body in YAML: aliases',

@@ -1,9 +1,9 @@
-// Runs cases for cli.ts: in a process of its own, which may run out of memory or never come back.
+// Runs cases for cli.ts in a child process, because a case may run out of memory or hang.
 import { Worker } from 'node:worker_threads'
 import { allCases } from './cases.ts'
 import { CaseRunner } from './run-case.ts'
 
-/** Milliseconds of the processor for all requests of a case. */
+/** The CPU time limit for all requests of one case together. */
 const LIMIT_MS = 20_000
 
 const cases = new Map(allCases().map((one) => [one.name, one]))

@@ -1,5 +1,5 @@
-// Finds what a client can make cost more than it should, and ends with a summary. What is found is noted in --log:
-// called again, it goes on where it was stopped, and tries anew what cost too much.
+// Finds requests that cost the mock server too much CPU or memory, and prints a summary. Results are saved in --log.
+// A later run resumes where the last one stopped, and repeats the cases that failed.
 //   pnpm suite bounds [--only text] [--every 10] [--workers 2] [--cpu 2000] [--held 100] [--heap 512] [--log file] [--afresh]
 import { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } from 'node:fs'
 import { dirname } from 'node:path'
@@ -41,7 +41,7 @@ const names = allCases()
 const open = spread(names).filter((name) => found.get(name)?.complaint !== undefined || !found.has(name))
 console.log(`${names.length} cases, ${open.length} to run`)
 
-/** In an order that has something of everything early on: neighbours are alike. */
+/** Interleaves the cases so that a run covers every kind of case early. Adjacent cases in `list` are similar. */
 function spread(list: readonly string[]): readonly string[] {
   const step = 97
   return Array.from({ length: step }, (_, first) => list.filter((_name, i) => i % step === first)).flat()

@@ -2,10 +2,10 @@ import { allFields, resolve, type Field, type JsonObject, type Schema } from './
 import { fillings } from './fill.ts'
 import type { Case, SentRequest } from './request.ts'
 
-/** Stands in an object where the large value goes. */
+/** A placeholder that is replaced by the large value after the object has been serialized. */
 const MARK = '\u0001'
 
-/** The object as JSON, the value at `path` being `text`. */
+/** Serializes `object`, with the raw JSON `text` as the value at `path`. */
 function withText(object: JsonObject, path: readonly string[], text: string): string {
   const copy = structuredClone(object)
   let at = copy
@@ -23,7 +23,10 @@ function valueAt(object: JsonObject, path: readonly string[]): unknown {
   return value
 }
 
-/** How much is done with a large field once an object has it. */
+/**
+ * Selects the requests that a case sends: a dry run (`tried`), real writes (`changed`), or real writes followed by
+ * patches and reads in other formats (`whole life`).
+ */
 type Extent = 'tried' | 'changed' | 'whole life'
 
 function requestsOf({ collection, object, path }: Field, text: string, other: string, extent: Extent): SentRequest[] {
@@ -38,20 +41,26 @@ function requestsOf({ collection, object, path }: Field, text: string, other: st
     const created = { method: 'POST', path: collection, headers: json, body: JSON.stringify(named) }
     const dryRun = extent === 'tried' ? '?dryRun=All' : ''
     const first = [created, { method: 'PUT', path: `${place}/status${dryRun}`, headers: json, body }]
-    return [...first, ...(extent === 'whole life' ? shown(place, object, name, path, text) : []), removed]
+    return [...first, ...(extent === 'whole life' ? readsAndPatches(place, object, name, path, text) : []), removed]
   }
   if (extent === 'tried') return [{ method: 'POST', path: `${collection}?dryRun=All`, headers: json, body }]
   return [
     { method: 'POST', path: collection, headers: json, body },
     { method: 'GET', path: place, headers: { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' } },
     { method: 'PUT', path: place, headers: json, body: withText(named, path, other) },
-    ...(extent === 'whole life' ? shown(place, object, name, path, text) : []),
+    ...(extent === 'whole life' ? readsAndPatches(place, object, name, path, text) : []),
     removed,
   ]
 }
 
-/** In every format, and changed by every kind of patch. */
-function shown(place: string, object: JsonObject, name: string, path: readonly string[], text: string): SentRequest[] {
+/** Returns requests that read the object as YAML and protobuf, and then patch and apply the large field. */
+function readsAndPatches(
+  place: string,
+  object: JsonObject,
+  name: string,
+  path: readonly string[],
+  text: string,
+): SentRequest[] {
   const { apiVersion, kind } = object
   const body = withText({ apiVersion, kind, metadata: { name } }, path, text)
   const patch = (type: string, query = ''): SentRequest => ({
@@ -72,7 +81,7 @@ function shown(place: string, object: JsonObject, name: string, path: readonly s
   ]
 }
 
-/** What decides how a value is read, merged, owned and written, whatever field it is in: `array of object, merged by name`. */
+/** Returns a key that is equal for fields that the server decodes, merges, tracks and encodes in the same way. */
 function typeOf(given: Schema): string {
   const schema = resolve(given)
   const { type = 'any', format = '', items, additionalProperties, properties } = schema
@@ -84,8 +93,9 @@ function typeOf(given: Schema): string {
 }
 
 /**
- * Every field of every kind, in every way that its type can be large. All are validated; the first way of each field is
- * stored, shown and changed, too, and the first fields of each type are also patched and shown in all formats.
+ * Returns a case for every field of every kind, and for every way to make that field large. All cases run validation.
+ * The first case of each field also stores, reads and updates the object. The first few fields of each type are also
+ * patched, and read in all formats.
  */
 export function fieldCases(): readonly Case[] {
   const seen = new Map<string, number>()
@@ -94,7 +104,7 @@ export function fieldCases(): readonly Case[] {
     const known = seen.get(type) ?? 0
     seen.set(type, known + 1)
     return fillings(field.schema, valueAt(field.object, field.path)).map(({ name, text, isAlike }, i) => {
-      const isWhole = known < WHOLE_LIVES && isAlike !== true
+      const isWhole = known < FULLY_TESTED_FIELDS && isAlike !== true
       const extent = isWhole ? 'whole life' : i === 0 ? 'changed' : 'tried'
       return {
         name: `${field.name}: ${name}`,
@@ -104,5 +114,7 @@ export function fieldCases(): readonly Case[] {
   })
 }
 
-/** So many fields of a type have one: some are refused. */
-const WHOLE_LIVES = 3
+/**
+ * How many fields of each type get the full set of requests. One is too few, because the server rejects some values.
+ */
+const FULLY_TESTED_FIELDS = 3

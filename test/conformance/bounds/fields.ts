@@ -2,7 +2,7 @@ import components from '../../../packages/mock-server/data/schemas.json' with { 
 import resources from '../../../packages/mock-server/data/resources.json' with { type: 'json' }
 import { loadScenarios } from '../scenarios.ts'
 
-/** As much of an OpenAPI schema as it takes to fill its fields. */
+/** The parts of an OpenAPI schema that are needed to generate field values. */
 export interface Schema {
   readonly $ref?: string
   readonly allOf?: readonly Schema[]
@@ -21,22 +21,22 @@ export interface JsonObject {
   [key: string]: unknown
 }
 
-/** A field of a kind, and an object in which it can be filled. */
+/** A field of a built-in kind, with a sample object in which to set it. */
 export interface Field {
-  /** `io.k8s.api.core.v1.PodSpec.containers` */
+  /** The qualified name, such as `io.k8s.api.core.v1.PodSpec.containers`. */
   readonly name: string
   readonly schema: Schema
-  /** Where such objects are created. */
+  /** The URL path at which objects of this kind are created. */
   readonly collection: string
-  /** One that the real server has taken. */
+  /** An object that the real server accepted in a recording, or a minimal object if the kind has no recording. */
   readonly object: JsonObject
-  /** From the object to the field. */
+  /** The keys that lead from `object` to the field. */
   readonly path: readonly string[]
 }
 
 const schemas = components as unknown as Readonly<Record<string, Schema>>
 
-/** A schema with what it refers to, and the name of that. */
+/** Resolves a schema's `$ref`, and returns the referenced schema's name as `component`. */
 export function resolve(schema: Schema): Schema & { readonly component?: string } {
   const reference = schema.$ref ?? (schema.allOf?.length === 1 ? schema.allOf[0]!.$ref : undefined)
   if (reference === undefined) return schema
@@ -58,7 +58,7 @@ export function smallest(given: Schema, depth = 0): unknown {
   return object
 }
 
-/** Objects that the real server has created in the recordings, largest first, by the collection they went to. */
+/** Returns the objects that the real server created in the recordings, by collection path, largest first. */
 function recordedObjects(): ReadonlyMap<string, readonly JsonObject[]> {
   const found = new Map<string, JsonObject[]>()
   for (const { steps, expect } of loadScenarios()) {
@@ -79,7 +79,7 @@ function recordedObjects(): ReadonlyMap<string, readonly JsonObject[]> {
   return found
 }
 
-/** Where the objects of each kind that can be created go, with the kind's schema. */
+/** Yields the collection path and the schema of every kind that supports `create`. */
 function* collections(): Generator<{ readonly collection: string; readonly schema: Schema; readonly type: object }> {
   const byKind = new Map<string, Schema>()
   for (const [name, schema] of Object.entries(schemas)) {
@@ -100,8 +100,8 @@ function* collections(): Generator<{ readonly collection: string; readonly schem
 }
 
 /**
- * Every field of every built-in kind once, in the first kind that has it; first those whose surroundings stand in a
- * recorded object, then the others in surroundings that are made up.
+ * Lists every field of every built-in kind once, under the first kind that has it. The first pass finds the fields
+ * whose parent exists in a recorded object. The second pass adds the remaining fields, whose parents must be generated.
  */
 export function allFields(): readonly Field[] {
   const fields = new Map<string, Field>()

@@ -1,26 +1,28 @@
 import { resolve, smallest, type JsonObject, type Schema } from './fields.ts'
 
-/** A way to make a value large: the JSON text of about so many bytes. */
+/** One way to make a value large. `text` returns JSON of about `bytes` bytes. */
 export interface Filling {
   readonly name: string
-  /** Once it is taken, it is shown and changed like one before it. */
+  /**
+   * Whether the server handles this value like an earlier filling once it is validated, so that a dry run is enough.
+   */
   readonly isAlike?: boolean
   text(bytes: number): string
 }
 
-/** As many repetitions as fit. */
+/** Repeats `part` as often as it fits into `bytes`, and at least once. */
 export function repeated(part: string, bytes: number): string {
   return part.repeat(Math.max(1, Math.floor(bytes / part.length)))
 }
 
-/** What `item` makes of 0, 1, …, until it is long enough. */
+/** Joins `item(0)`, `item(1)` and so on, until the string is about `bytes` long. */
 export function joined(bytes: number, separator: string, item: (index: number) => string): string {
   const parts: string[] = []
   for (let length = 0; length < bytes; length += parts.at(-1)!.length + separator.length) parts.push(item(parts.length))
   return parts.join(separator)
 }
 
-/** Texts that a careless loop or expression trips over: what nearly fits, again and again, and then does not. */
+/** Strings that slow down a careless loop or regular expression, for example by matching until the last character. */
 const TEXTS: readonly (readonly [string, (bytes: number) => string])[] = [
   ['letters', (bytes) => repeated('a', bytes)],
   ['letters, then !', (bytes) => `${repeated('a', bytes)}!`],
@@ -41,7 +43,7 @@ const TEXTS: readonly (readonly [string, (bytes: number) => string])[] = [
   ['colour', (bytes) => `1${repeated('0', bytes)}Ki`],
 ]
 
-/** An item with a name of its own: `keys` differ, or every text where there are none. */
+/** Makes a list item unique by adding `index` to the fields in `keys`, or to every string if `keys` is undefined. */
 function numbered(value: unknown, index: number, keys: readonly string[] | undefined): unknown {
   if (typeof value === 'string') return `${value}${index}`
   if (Array.isArray(value)) return value.map((item) => numbered(item, index, keys))
@@ -55,7 +57,7 @@ function numbered(value: unknown, index: number, keys: readonly string[] | undef
   )
 }
 
-/** The ways to make a value of this schema large. `value` is what the field is in an object that is taken. */
+/** Lists the ways to make a value of this schema large. `value` is the field's value in a valid object. */
 export function fillings(given: Schema, value: unknown): readonly Filling[] {
   const schema = resolve(given)
   if (schema.type === 'array') return listFillings(schema, value)

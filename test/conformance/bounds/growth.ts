@@ -1,19 +1,19 @@
-/** What something of some size cost. */
+/** The time that a request of a given size took. */
 export interface Measured {
   readonly bytes: number
   readonly ms: number
 }
 
-/** From this power of the size on, cost grows faster than what is sent; below it is noise. */
-const FASTER = 1.25
+/** Growth counts as superlinear if its exponent exceeds this value. A smaller excess over 1 is measurement noise. */
+const SUPERLINEAR_EXPONENT = 1.25
 
 /**
- * What it would cost at another size: as much more as it grew between the two that were measured, by their difference
- * or, where that grows too, by its power.
+ * Extrapolates the cost at size `bytes` from two measurements. The estimate is linear, or follows a power law if the
+ * measured growth is superlinear.
  */
 export function projected(before: Measured, last: Measured, bytes: number): number {
   const perByte = Math.max(0, (last.ms - before.ms) / (last.bytes - before.bytes))
   const steady = last.ms + perByte * (bytes - last.bytes)
   const power = Math.log(last.ms / Math.max(before.ms, 1)) / Math.log(last.bytes / before.bytes)
-  return power > FASTER ? Math.max(steady, last.ms * (bytes / last.bytes) ** power) : steady
+  return power > SUPERLINEAR_EXPONENT ? Math.max(steady, last.ms * (bytes / last.bytes) ** power) : steady
 }

@@ -20,7 +20,7 @@ function patches(type: string, path: string, texts: Readonly<Record<string, (byt
   }))
 }
 
-/** So many operations; no more than 10 000 are taken. */
+/** Builds a JSON Patch with as many operations as fit into `bytes`. The server accepts at most 10,000. */
 const operations = (item: (i: number) => object) => (bytes: number) =>
   `[${joined(bytes, ',', (i) => JSON.stringify(item(i)))}]`
 
@@ -77,7 +77,7 @@ const MERGE_PATCHES: Readonly<Record<string, (bytes: number) => string>> = {
   nested: (bytes) => `${repeated('{"a":', bytes / 6)}1${repeated('}', bytes / 6)}`,
 }
 
-/** Managers of many fields of one object, then one more. */
+/** Gives an object 20 field managers that each own many fields, and then applies it as a new manager. */
 const managed: Case = {
   name: 'apply: many managers',
   before,
@@ -99,7 +99,7 @@ const managed: Case = {
   },
 }
 
-/** Every kind of patch with what it has that others have not. */
+/** Returns the cases for the features that are specific to each patch type. */
 export function patchCases(): readonly Case[] {
   return [
     ...patches('application/json-patch+json', `${configMaps}/a`, JSON_PATCHES),

@@ -5,7 +5,7 @@ const json = { 'content-type': 'application/json' }
 const configMaps = '/api/v1/namespaces/default/configmaps'
 const labels = Object.fromEntries(Array.from({ length: 20 }, (_, i) => [`k${i}`, `v${i}`]))
 
-/** Some objects for selectors to look at. */
+/** Creates 50 labelled ConfigMaps, so that selectors have objects to match. */
 const before: readonly SentRequest[] = Array.from({ length: 50 }, (_, i) => ({
   method: 'POST',
   path: configMaps,
@@ -80,14 +80,14 @@ const HEADERS = [
   'traceparent',
 ]
 
-/** Bytes that the headers of a request may have, with its first line. */
-const MOST_BYTES = 1024 * 1024
+/** The size limit for the request line and headers together. */
+const MAX_HEADER_BYTES = 1024 * 1024
 
 function cases(name: string, texts: typeof TEXTS, request: (text: string) => SentRequest): readonly Case[] {
   return Object.entries(texts).map(([what, text]) => ({
     name: `${name}: ${what}`,
     before,
-    make: (bytes) => [request(text(Math.min(bytes, MOST_BYTES)))],
+    make: (bytes) => [request(text(Math.min(bytes, MAX_HEADER_BYTES)))],
   }))
 }
 
@@ -96,7 +96,7 @@ const list = (parameter: string) => (text: string) => ({
   path: `${configMaps}?${parameter}=${encodeURIComponent(text)}`,
 })
 
-/** Every parameter and header, and the path itself. */
+/** Returns the cases that make a query parameter, a header or the URL path large. */
 export function queryCases(): readonly Case[] {
   const body = JSON.stringify({ metadata: { name: 'b' } })
   return [

@@ -1,17 +1,20 @@
-/** A request of a case, sent in one piece. */
+/** A request that a case sends. Its body is not streamed. */
 export interface SentRequest {
   readonly method: string
-  /** With the query. */
+  /** The URL path, including the query string. */
   readonly path: string
   readonly headers?: Readonly<Record<string, string>>
   readonly body?: string
 }
 
-/** Something that a client may make as large as it likes. */
+/** A test case for one part of a request that a client can make arbitrarily large. */
 export interface Case {
   readonly name: string
-  /** What must be there before; not measured. */
+  /** Set-up requests, which are not measured. */
   readonly before?: readonly SentRequest[] | undefined
-  /** Requests of about so many bytes. Each is held to the budget by itself; one that is refused ends the row. */
+  /**
+   * Builds requests of about `bytes` bytes. The budget applies to each one. A rejected POST skips the remaining
+   * requests.
+   */
   make(bytes: number): readonly SentRequest[]
 }

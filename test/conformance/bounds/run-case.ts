@@ -1,32 +1,34 @@
 import { createKubeServer, type KubeResponse, type KubeServer } from '@freshread/mock-server'
 import type { Case, SentRequest } from './request.ts'
 
-/** What a request cost. */
+/** The measured cost of one request. */
 export interface Cost {
   readonly method: string
-  /** The beginning of its path, and the type of its body. */
+  /** The start of the request's path, followed by its Content-Type or Accept header. */
   readonly target: string
   readonly status: number
-  /** The server did not know what to do. */
+  /** Whether the response is a 5xx that was caused by a JavaScript error in the server. */
   readonly isFault: boolean
-  /** Time of the processor, in milliseconds. */
+  /** The CPU time, in milliseconds. */
   readonly cpuMs: number
-  /** The longest of it during which nothing else could be answered, in milliseconds. */
+  /** The longest time for which the request blocked the event loop, in milliseconds of CPU time. */
   readonly heldMs: number
-  /** Bytes of the answer. */
+  /** The size of the response body, in bytes. */
   readonly answered: number
 }
 
 const WIDGETS = '/apis/example.com/v1/widgets'
 
-/** What JavaScript says of a mistake in the server: other errors 500 the real one has, too. */
+/**
+ * Matches JavaScript errors, which indicate a bug in the mock. A 500 alone does not: the real server returns some too.
+ */
 const FAULT =
   /Cannot (read|set|convert|mix)|is not (a function|iterable|defined)|call stack|Invalid (array|string) length/
 
 const encoder = new TextEncoder()
 const decoder = new TextDecoder()
 
-/** How many bytes an answer has; a stream is read to its end, a chunk in each turn of the event loop as by a connection. */
+/** Counts the bytes of a response body. A stream is read at one chunk per event loop turn, to imitate a socket. */
 async function lengthOf({ body }: KubeResponse): Promise<number> {
   if (body === undefined) return 0
   if (body instanceof Uint8Array) return body.length
@@ -46,10 +48,10 @@ async function lengthOf({ body }: KubeResponse): Promise<number> {
   return length
 }
 
-/** Bytes after which a server is made anew: it remembers what was written. */
-const FULL = 30_000_000
+/** The server is replaced after this many bytes have been written to it, because it keeps past writes in memory. */
+const MAX_WRITTEN_BYTES = 30_000_000
 
-/** A server to which cases are sent. */
+/** Sends cases to an in-process mock server, and measures each request. */
 export class CaseRunner {
   #server: KubeServer | undefined
   #sent = 0
@@ -78,7 +80,7 @@ export class CaseRunner {
     await this.#server.ready()
   }
 
-  /** Waits until the kind of the cases' definitions is served. */
+  /** Waits until the server serves the Widget resource, which the cases' CRDs define. */
   async #served(): Promise<void> {
     for (let tries = 0; tries < 100; tries++) {
       const { status } = await this.#send({ method: 'GET', path: WIDGETS })
@@ -88,34 +90,40 @@ export class CaseRunner {
     throw new Error(`${WIDGETS} is not served`)
   }
 
-  /** Sends a case's requests of one size and says what each costs. */
+  /** Sends a case's requests at the given size, and returns the cost of each. */
   async run({ before, make }: Case, bytes: number): Promise<readonly Cost[]> {
-    if (this.#server === undefined || before !== undefined || this.#sent > FULL) await this.#renew()
+    if (this.#server === undefined || before !== undefined || this.#sent > MAX_WRITTEN_BYTES) await this.#renew()
     for (const request of before ?? []) await this.#send(request)
     if (before?.some(({ path }) => path.endsWith('/customresourcedefinitions'))) await this.#served()
     const costs: Cost[] = []
     for (const request of make(bytes)) {
       let cost = await this.#measure(request)
       if (request.method === 'POST' && cost.status === 409) {
-        // An earlier case has left something behind.
+        // An earlier case left an object with this name, so retry on a new server.
         await this.#renew()
         cost = await this.#measure(request)
       }
       costs.push(cost)
-      // What was not created cannot be changed.
+      // If the create failed, skip the requests that would read or change the object.
       if (request.method === 'POST' && cost.status >= 400) break
     }
     return costs
   }
 
   async #measure(request: SentRequest): Promise<Cost> {
-    const lap = startLaps()
+    const stopMeasuring = measureBlocking()
     const cpu = process.cpuUsage()
     const answer = await this.#send(request)
     const { user, system } = process.cpuUsage(cpu)
     const { method, path, headers } = request
     const type = headers?.['content-type'] ?? headers?.['accept'] ?? ''
-    return { ...answer, method, target: `${path.slice(0, 80)} ${type}`, cpuMs: (user + system) / 1000, heldMs: lap() }
+    return {
+      ...answer,
+      method,
+      target: `${path.slice(0, 80)} ${type}`,
+      cpuMs: (user + system) / 1000,
+      heldMs: stopMeasuring(),
+    }
   }
 
   async close(): Promise<void> {
@@ -124,8 +132,10 @@ export class CaseRunner {
   }
 }
 
-/** Measures the longest time of this thread between two turns of its event loop, until it is asked. */
-function startLaps(): () => number {
+/**
+ * Measures the CPU time between event loop turns. The returned function stops measuring and returns the longest time.
+ */
+function measureBlocking(): () => number {
   const time = (): number => {
     const { user, system } = process.threadCpuUsage()
     return (user + system) / 1000

@@ -2,7 +2,7 @@ import { LARGEST, textOf, type Budget, type Finding } from './survey.ts'
 
 const SHOWN = 10
 
-/** What was found, as Markdown: how many cases, what is too dear, and what comes next to it. */
+/** Formats the findings as Markdown: the number of cases, the failed cases, and the most expensive requests. */
 export function summary(findings: readonly Finding[], budget: Budget): string {
   const over = findings.filter(({ complaint }) => complaint !== undefined)
   const whole = findings.filter(({ bytes }) => bytes === LARGEST)

@@ -2,10 +2,12 @@ import { fork, type ChildProcess } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import type { Cost } from './run-case.ts'
 
-/** How a case ended that was given only so much time and memory. */
+/** The costs of a case's requests, or the reason why the case failed, such as exceeding its time or memory limit. */
 export type Outcome = { readonly costs: readonly Cost[] } | { readonly failed: string }
 
-/** Runs cases in a process that ends, and is made anew, when one takes too much. */
+/**
+ * Runs cases in a child process. The process exits if a case exceeds its time or memory limit, and is then replaced.
+ */
 export class SupervisedRunner {
   readonly #heapMiB: number
   #child: ChildProcess | undefined
@@ -29,7 +31,9 @@ export class SupervisedRunner {
     return child
   }
 
-  /** The next message of the process; it is gone when none comes. */
+  /**
+   * Sends `message`, if given, and resolves with the child's next message, or with a failure if the child exits first.
+   */
   #ask(child: ChildProcess, message?: object): Promise<Outcome> {
     return new Promise((resolve) => {
       const end = (outcome: Outcome): void => {

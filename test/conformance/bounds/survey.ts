@@ -2,32 +2,32 @@ import { projected } from './growth.ts'
 import type { Cost } from './run-case.ts'
 import type { Outcome } from './supervised.ts'
 
-/** Bytes that still fit into the largest request that is taken, which has 3 MiB. */
+/** The largest input size, which is just below the server's request limit of 3 MiB. */
 export const LARGEST = 3_000_000
-/** Bytes of the largest object that is stored: what is larger is refused late, and is never shown or changed. */
-const STORED = 1_450_000
+/** About the size of the largest storable object. Larger objects are rejected, so they cannot test reads or updates. */
+const MAX_STORED_BYTES = 1_450_000
 /** Every case is tried at this size. */
-const TRIED = 200_000
-/** What is dear there shows by this size how it grows. */
-const SMALLER = 50_000
+const INITIAL_BYTES = 200_000
+/** An expensive case also runs at this smaller size, to estimate how its cost grows. */
+const SMALLER_BYTES = 50_000
 
-/** What a request may cost, whatever it is. */
+/** The cost limits that apply to every request. */
 export interface Budget {
-  /** Milliseconds of the processor. */
+  /** The CPU time limit, in milliseconds. */
   readonly cpuMs: number
   /** Milliseconds for which a read may block other requests. A write may block them for all of `cpuMs`. */
   readonly heldMs: number
 }
 
-/** What is known of a case. */
+/** The result of measuring one case. */
 export interface Finding {
   readonly name: string
-  /** The size at which this was found. */
+  /** The input size at which the case was measured. */
   readonly bytes: number
-  /** The request that cost most, and the one that held others up longest. */
+  /** The request that used the most CPU time. `longest` is the read that blocked other requests longest. */
   readonly dearest?: Cost | undefined
   readonly longest?: Cost | undefined
-  /** What is wrong, if anything is. */
+  /** Why the case failed, or `undefined` if it passed. */
   readonly complaint?: string | undefined
 }
 
@@ -35,40 +35,43 @@ export interface Finding {
 export type Run = (name: string, bytes: number) => Promise<Outcome>
 
 /**
- * Says whether a case keeps to the budget at any size. What costs so little at the first size that it may grow with the
- * square of it is done with. Of the others, those that grow too fast are run at the largest sizes.
+ * Checks that a case stays within the budget at every size. The case passes at once if its first run is so cheap that
+ * even quadratic growth would fit. Otherwise its cost is extrapolated, and it runs at the largest sizes only if that
+ * estimate exceeds the budget.
  */
 export async function examine(name: string, budget: Budget, run: Run): Promise<Finding> {
-  const tried = await leastOf(name, TRIED, run, (costs) => costs.every((cost) => isWithin(cost, budget, TIMES ** 2)))
-  if ('failed' in tried) return { name, bytes: TRIED, complaint: tried.failed }
-  const finding = judge(name, TRIED, tried.costs, budget)
+  const tried = await lowestCosts(name, INITIAL_BYTES, run, (costs) =>
+    costs.every((cost) => isWithin(cost, budget, TIMES ** 2)),
+  )
+  if ('failed' in tried) return { name, bytes: INITIAL_BYTES, complaint: tried.failed }
+  const finding = judge(name, INITIAL_BYTES, tried.costs, budget)
   if (finding.complaint !== undefined || tried.costs.every((cost) => isWithin(cost, budget, TIMES ** 2))) return finding
 
-  const smaller = await run(name, SMALLER)
+  const smaller = await run(name, SMALLER_BYTES)
   const before = 'failed' in smaller ? [] : smaller.costs
   const grown = tried.costs.map((cost, i): Pick<Cost, 'method' | 'cpuMs' | 'heldMs'> => {
     const at = (ms: 'cpuMs' | 'heldMs'): number =>
-      projected({ bytes: SMALLER, ms: before[i]?.[ms] ?? 0 }, { bytes: TRIED, ms: cost[ms] }, LARGEST)
+      projected({ bytes: SMALLER_BYTES, ms: before[i]?.[ms] ?? 0 }, { bytes: INITIAL_BYTES, ms: cost[ms] }, LARGEST)
     return { method: cost.method, cpuMs: at('cpuMs'), heldMs: at('heldMs') }
   })
   if (grown.every((cost) => isWithin(cost, budget, 1))) return finding
 
   const whole: Cost[] = []
-  for (const bytes of [STORED, LARGEST]) {
-    const outcome = await leastOf(name, bytes, run, (costs) => costs.every((cost) => isWithin(cost, budget, 1)))
+  for (const bytes of [MAX_STORED_BYTES, LARGEST]) {
+    const outcome = await lowestCosts(name, bytes, run, (costs) => costs.every((cost) => isWithin(cost, budget, 1)))
     if ('failed' in outcome) return { name, bytes, complaint: outcome.failed }
     whole.push(...outcome.costs)
   }
   return judge(name, LARGEST, whole, budget)
 }
 
-const TIMES = LARGEST / TRIED
+const TIMES = LARGEST / INITIAL_BYTES
 
 /**
- * The least that a case's requests cost in a few tries, until that is `enough`: the first of its kind is compiled
- * meanwhile, and now and then one meets a collection of garbage.
+ * Runs a case up to three times, until `enough` accepts the costs, and returns each request's lowest cost. A single run
+ * can be slowed by JIT compilation or garbage collection.
  */
-async function leastOf(
+async function lowestCosts(
   name: string,
   bytes: number,
   run: Run,
@@ -88,16 +91,16 @@ async function leastOf(
   return least
 }
 
-/** Whether a request that becomes so many times as dear still keeps to the budget. */
+/** Whether a request would still be within the budget if its cost were multiplied by `times`. */
 function isWithin(
   { method, cpuMs, heldMs }: Pick<Cost, 'method' | 'cpuMs' | 'heldMs'>,
   budget: Budget,
   times: number,
 ): boolean {
-  return cpuMs * times <= budget.cpuMs && (isHelped(method) || heldMs * times <= budget.heldMs)
+  return cpuMs * times <= budget.cpuMs && (isWrite(method) || heldMs * times <= budget.heldMs)
 }
 
-function isHelped(method: string): boolean {
+function isWrite(method: string): boolean {
   return method !== 'GET'
 }
 
@@ -110,14 +113,14 @@ function judge(name: string, bytes: number, costs: readonly Cost[], budget: Budg
     bytes,
     dearest: most(costs, 'cpuMs'),
     longest: most(
-      costs.filter(({ method }) => !isHelped(method)),
+      costs.filter(({ method }) => !isWrite(method)),
       'heldMs',
     ),
     complaint: wrong && textOf(wrong),
   }
 }
 
-/** `POST /api/v1/… 422: 310 ms, held 300 ms, 120 bytes answered` */
+/** Formats a cost, for example as `POST /api/v1/… 422: 310 ms, held 300 ms, 120 bytes answered`. */
 export function textOf({ method, target, status, cpuMs, heldMs, answered }: Cost): string {
   return `${method} ${target} ${status}: ${cpuMs.toFixed()} ms, held ${heldMs.toFixed()} ms, ${answered} bytes answered`
 }

@@ -1,7 +1,7 @@
 import { joined, repeated } from './fill.ts'
 import type { Case, SentRequest } from './request.ts'
 
-/** Texts of about so many bytes that are hard on a reader of YAML. */
+/** Builders of YAML documents that are expensive to parse. Each returns about `bytes` bytes. */
 const YAML: Readonly<Record<string, (bytes: number) => string>> = {
   aliases: (bytes) => `a: &a x\n${joined(bytes, '\n', (i) => `k${i}: *a`)}`,
   'chained merges': (bytes) =>
@@ -57,7 +57,7 @@ const JSON_TEXTS: Readonly<Record<string, (bytes: number) => string>> = {
   'a key of 1 MB': (bytes) => `{"${repeated('a', bytes)}":{"a":1}}`,
 }
 
-/** Of the owners of an object only one may control it. */
+/** Builds an invalid object in which many owner references set `controller: true`. At most one may do so. */
 const owners = (bytes: number): string =>
   `{"metadata":{"name":"a","ownerReferences":[${joined(bytes, ',', (i) => `{"apiVersion":"v1","kind":"Node","name":"a${i}","uid":"${i}","controller":true}`)}]}}`
 
@@ -77,7 +77,7 @@ function bodies(name: string, type: string, texts: typeof YAML, method = 'POST')
   }))
 }
 
-/** Bodies that never become an object, or are all there is to it. */
+/** Returns the cases that stress the YAML, JSON and protobuf parsers with a whole request body. */
 export function textCases(): readonly Case[] {
   return [
     ...bodies('body in YAML', 'application/yaml', YAML),

@@ -1,8 +1,8 @@
 import { parentPort, workerData } from 'node:worker_threads'
 
 /*
- * Ends the process when what it does takes too much of the processor: its own thread may be busy for ever, and how long
- * that lasts says nothing on a machine that others use.
+ * Kills the process when a case uses too much CPU time. This runs in a worker, because the main thread may be stuck. It
+ * measures CPU time, because elapsed time is unreliable on a shared machine.
  */
 const limitMs = workerData as number
 

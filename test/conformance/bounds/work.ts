@@ -7,7 +7,9 @@ interface Coverage {
   }[]
 }
 
-/** Counts what the packages do: how often their functions and the blocks in them run. It is the same on every machine. */
+/**
+ * Counts how often the packages' functions and code blocks run. Unlike time, the count is the same on every machine.
+ */
 export class WorkCounter {
   readonly #session = new Session()
 
@@ -17,7 +19,7 @@ export class WorkCounter {
     await this.#session.post('Profiler.startPreciseCoverage', { callCount: true, detailed: true })
   }
 
-  /** What has been done since it was last asked. */
+  /** Returns the number of executions since the last call. */
   async take(): Promise<number> {
     const { result } = (await this.#session.post('Profiler.takePreciseCoverage')) as Coverage
     let work = 0

@@ -21,7 +21,7 @@ const DROPPED_FIELDS = new Set([
   'managedFields',
   'creationTimestamp',
   'namespace',
-  // Not written by the simulation: it only serves latency metrics.
+  // The simulated cluster omits this annotation, which is only used for latency metrics.
   'endpoints.kubernetes.io/last-change-trigger-time',
 ])
 const UNORDERED_FIELDS = new Set(['conditions', 'endpoints', 'addresses', 'notReadyAddresses', 'subsets', 'ports'])
@@ -34,7 +34,11 @@ const VARIABLE_TEXT: readonly (readonly [RegExp, string])[] = [
   [/(?<=-)[bcdfghjklmnpqrstvwxz24-9]{5}\b/g, '<random>'],
 ]
 
-/** @param aliases names for template hashes, which last for the scenario */
+/**
+ * Converts listed objects to a snapshot that is the same in every run.
+ *
+ * @param aliases maps template hashes to stable names. Pass the same map throughout a scenario
+ */
 export function normalize(listed: readonly object[], aliases: Map<string, string>): Snapshot {
   const all = listed as readonly ApiObject[]
   for (const { kind, metadata, ...content } of all) {
@@ -51,7 +55,7 @@ export function normalize(listed: readonly object[], aliases: Map<string, string
     .map((object): unknown => JSON.parse(mask(JSON.stringify(sortedThroughout(comparedPart(object)))), canonicalField))
   const events = all
     .filter((object): object is Event => object.kind === 'Event')
-    // Both sides run the same kubelet.
+    // Skip the kubelet's Events, because the recording and the replay both use our simulated kubelet.
     .filter(({ reportingComponent }) => reportingComponent !== 'kubelet')
     .map(({ involvedObject: { kind, name }, type, reason }) => mask(`${kind}/${name} ${type} ${reason}`))
   return { objects: objects.sort(byJson), events: [...new Set(events)].sort() }
@@ -65,7 +69,7 @@ function comparedPart(object: ApiObject): object {
     ...rest
   } = object as ApiObject & { status?: { observedGeneration?: number } }
   if (object.kind === 'Pod') return { kind: 'Pod', metadata, ...podSummary(object as Pod) }
-  // The number of intermediate writes depends on timing.
+  // Compare only whether observedGeneration is current, because the number of generations depends on timing.
   const observedGeneration =
     status?.observedGeneration && (status.observedGeneration === generation ? 'current' : 'behind')
   return { ...rest, metadata, status: status && { ...status, observedGeneration } }

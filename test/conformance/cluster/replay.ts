@@ -16,7 +16,7 @@ after(() => kube.close().then(checkWarnings))
 
 async function settle(_namespace: string, seconds: number): Promise<void> {
   await kube.cluster.settled()
-  // At least one second, so that objects of successive steps differ in age as they did in the recording.
+  // Advance by at least one second, so that objects of successive steps differ in age as they did in the recording.
   for (let elapsed = 0; elapsed <= seconds; elapsed++) {
     await clock.step(1000)
     await kube.cluster.settled()

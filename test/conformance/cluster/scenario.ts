@@ -101,7 +101,7 @@ export class ScenarioRun {
     return this.#target.settle(this.namespace, seconds)
   }
 
-  /** Settles, and adds the state to the recording. */
+  /** Waits for the cluster to settle, and adds a snapshot to the recording under `label`. */
   async check(label: string, { afterSeconds = 0 } = {}): Promise<void> {
     await this.settle(afterSeconds)
     const lists = await Promise.all([...COMPARED, 'events' as const].map((resource) => this.api(resource).list().all()))

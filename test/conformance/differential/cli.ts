@@ -1,15 +1,15 @@
-// Asks a real server and ours the same and groups what differs by the rule that is broken.
-//   pnpm suite differential [--only text]     every field of every kind, with right and wrong values
+// Sends the same requests to a real server and to the mock, and groups similar differences into "rules".
+//   pnpm suite differential [--only text]     every field of every kind, with valid and invalid values
 //   pnpm suite differential --patches         every field, changed by each kind of patch, by several managers
-//   pnpm suite differential --definitions     every keyword of schemas of custom resources, with right and wrong values
+//   pnpm suite differential --definitions     every CRD schema keyword, with valid and invalid values
 //   pnpm suite differential FILE...           the manifests in these files: each is created, read, changed and deleted
-// --server names the real one, with nothing stored: pnpm oracle start. --show N prints so many rules.
+// --server is the URL of an empty real server (see pnpm oracle start). --show N prints at most N rules.
 import { readFileSync } from 'node:fs'
 import { compareDefinitions } from './definitions.ts'
 import { compareFields } from './fields.ts'
 import { compareManifests, manifestsIn } from './manifests.ts'
 import { comparePatches } from './patches.ts'
-import { Pair, type Told } from './pair.ts'
+import { Pair, type ServerReply } from './pair.ts'
 import { Rules } from './rules.ts'
 import { readOptions } from '../../../scripts/options.ts'
 
@@ -26,7 +26,7 @@ const { values, positionals } = readOptions({
 })
 
 const rules = new Rules()
-// Stopped before the end, it tells what it has found.
+// On Ctrl-C, print the differences found so far.
 process.once('SIGINT', () => {
   printRules()
   process.exit()
@@ -43,12 +43,12 @@ function shorten(text: string, most = 500): string {
   return text.length > most ? `${text.slice(0, most)}…` : text
 }
 
-/** A Status by its message, an object as it is. */
-function told({ status, text, warnings }: Told): string {
+/** Formats a response for printing. A failure Status is shortened to its message. */
+function formatReply({ status, text, warnings }: ServerReply): string {
   return `${status} ${/"status":"Failure","message":"(.*?)","(?:reason|details|code)":/.exec(text)?.[1] ?? text} ${warnings.join()}`
 }
 
-/** Two answers from a little before the place where they part. */
+/** Returns an excerpt of each response, starting shortly before their first difference. */
 function partsThatDiffer(real: string, ours: string): readonly [string, string] {
   let at = 0
   while (at < real.length && real[at] === ours[at]) at++
@@ -62,7 +62,7 @@ function printRules(): void {
     console.log(`\n${count} × ${shorten(name)}`)
     for (const place of [...where].slice(0, 4)) console.log(`    ${place}`)
     const { asked, real, ours } = examples[0]!
-    const [right, wrong] = partsThatDiffer(told(real), told(ours))
+    const [right, wrong] = partsThatDiffer(formatReply(real), formatReply(ours))
     console.log(`  ${asked.method} ${asked.path}\n  real ${right}\n  ours ${wrong}`)
   }
   console.log(`\n${rules.asked} answers, ${rules.different} differ by ${rules.all.length} rules`)

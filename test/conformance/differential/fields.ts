@@ -1,17 +1,17 @@
 import { allFields, type Field, type JsonObject } from '../bounds/fields.ts'
 import type { Pair } from './pair.ts'
-import { valueAt, withValue } from './place.ts'
+import { valueAt, withValue } from './field-path.ts'
 import type { Rules } from './rules.ts'
 import { ABSENT, valuesFor } from './values.ts'
 
-/** Requests that are under way at once. */
+/** The number of concurrent requests. */
 const PARALLEL = 8
 
 /**
- * Gives every field of every built-in kind right and wrong values, in an object that is created and in one that is
- * changed. Nothing is kept of it: all are dry runs, but for one object of each kind.
+ * Compares how both servers handle valid and invalid values in every field of every built-in kind, on create and on
+ * update. These writes are dry runs. Only the objects that the updates start from are stored.
  *
- * @param only a part of the fields' names or of their collections
+ * @param only selects the fields whose name or collection path contains this string
  */
 export async function compareFields(pair: Pair, rules: Rules, only: string): Promise<void> {
   const fields = allFields().filter(({ name, collection }) => `${collection} ${name}`.includes(only))
@@ -20,7 +20,7 @@ export async function compareFields(pair: Pair, rules: Rules, only: string): Pro
     await inParallel(tries, async ({ field, value }) => {
       const body = withValue(named(field.object), field.path, value)
       const path = `${collection}?dryRun=All`
-      rules.add(labelOf(field, value), await pair.ask({ method: 'POST', path, body }))
+      rules.add(labelOf(field, value), await pair.send({ method: 'POST', path, body }))
     })
     for (const [object, sameObject] of Map.groupBy(tries, ({ field }) => field.object)) {
       await compareChanges(pair, rules, collection, named(object), sameObject)
@@ -33,7 +33,7 @@ interface Try {
   readonly value: unknown
 }
 
-/** Changes one object in every way, and deletes it. */
+/** Creates an object, compares a dry-run update for each field value, and then deletes the object. */
 async function compareChanges(
   pair: Pair,
   rules: Rules,
@@ -41,7 +41,7 @@ async function compareChanges(
   object: JsonObject,
   tries: readonly Try[],
 ): Promise<void> {
-  const created = await pair.ask({ method: 'POST', path: collection, body: object })
+  const created = await pair.send({ method: 'POST', path: collection, body: object })
   rules.add(`${collection} create`, created)
   const { metadata } = JSON.parse(created.real.text) as { readonly metadata?: { readonly name?: string } }
   if (created.real.status !== 201 || created.ours.status !== 201 || metadata?.name === undefined) return
@@ -50,11 +50,11 @@ async function compareChanges(
   await inParallel(tries, async ({ field, value }) => {
     const path = `${place}${field.path[0] === 'status' ? '/status' : ''}?dryRun=All`
     const change = (stored: JsonObject): JsonObject => withValue(stored, field.path, value)
-    rules.add(`change ${labelOf(field, value)}`, await pair.askChanged({ method: 'PUT', path }, held, change))
+    rules.add(`change ${labelOf(field, value)}`, await pair.sendChanged({ method: 'PUT', path }, held, change))
   })
-  const unhold = { metadata: { finalizers: null } }
-  await pair.ask({ method: 'PATCH', path: place, type: 'application/merge-patch+json', body: unhold })
-  await pair.ask({ method: 'DELETE', path: `${place}?gracePeriodSeconds=0` })
+  const removeFinalizers = { metadata: { finalizers: null } }
+  await pair.send({ method: 'PATCH', path: place, type: 'application/merge-patch+json', body: removeFinalizers })
+  await pair.send({ method: 'DELETE', path: `${place}?gracePeriodSeconds=0` })
 }
 
 export function named(object: JsonObject): JsonObject {

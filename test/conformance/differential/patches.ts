@@ -1,18 +1,18 @@
 import { allFields, type Field, type JsonObject } from '../bounds/fields.ts'
 import { inParallel, named } from './fields.ts'
-import type { Asked, Pair } from './pair.ts'
-import { valueAt, withValue } from './place.ts'
+import type { PairRequest, Pair } from './pair.ts'
+import { valueAt, withValue } from './field-path.ts'
 import type { Rules } from './rules.ts'
 import { ABSENT, valuesFor } from './values.ts'
 
-/** Values that each field gets; which ones differ from field to field. */
+/** How many values are tried in each field. The choice of values rotates from field to field. */
 const VALUES = 3
 
 /**
- * Changes every field of every built-in kind by merge, strategic and JSON patches and by server-side apply, in an object
- * that two managers have applied. Nothing is kept of it.
+ * Compares merge, strategic and JSON patches and server-side apply for every field of every built-in kind. Each patch
+ * is a dry run on an object that has two field managers.
  *
- * @param only a part of the fields' names or of their collections
+ * @param only selects the fields whose name or collection path contains this string
  */
 export async function comparePatches(pair: Pair, rules: Rules, only: string): Promise<void> {
   const fields = allFields().filter(({ name, collection }) => `${collection} ${name}`.includes(only))
@@ -22,21 +22,24 @@ export async function comparePatches(pair: Pair, rules: Rules, only: string): Pr
     if (stored === undefined) continue
     const { place, whole } = stored
     const patches = ofObject.flatMap((field, i) => [...patchesOf(field, i, place, whole)])
-    await inParallel(patches, async ({ label, ...asked }) => rules.add(label, await pair.ask(asked)))
-    const unhold = { metadata: { finalizers: null } }
-    await pair.ask({ method: 'PATCH', path: place, type: 'application/merge-patch+json', body: unhold })
-    await pair.ask({ method: 'DELETE', path: `${place}?gracePeriodSeconds=0` })
+    await inParallel(patches, async ({ label, ...asked }) => rules.add(label, await pair.send(asked)))
+    const removeFinalizers = { metadata: { finalizers: null } }
+    await pair.send({ method: 'PATCH', path: place, type: 'application/merge-patch+json', body: removeFinalizers })
+    await pair.send({ method: 'DELETE', path: `${place}?gracePeriodSeconds=0` })
   }
 }
 
-/** Creates an object, and lets a manager apply the same; gives it with its place where both servers take it. */
+/**
+ * Creates an object, and applies it again as the manager `first`. Returns its URL path and manifest, or `undefined` if
+ * either server rejects the create.
+ */
 async function applied(
   pair: Pair,
   rules: Rules,
   collection: string,
   object: JsonObject,
 ): Promise<{ readonly place: string; readonly whole: JsonObject } | undefined> {
-  const created = await pair.ask({ method: 'POST', path: collection, body: object })
+  const created = await pair.send({ method: 'POST', path: collection, body: object })
   if (created.real.status !== 201 || created.ours.status !== 201) return undefined
   const { apiVersion, kind, metadata } = JSON.parse(created.real.text) as JsonObject
   const { name } = metadata as { readonly name: string }
@@ -48,11 +51,11 @@ async function applied(
     path: `${place}?fieldManager=first&force=true`,
     type: 'application/apply-patch+yaml',
   }
-  rules.add(`${collection} applied`, await pair.ask({ ...asked, body: whole }))
+  rules.add(`${collection} applied`, await pair.send({ ...asked, body: whole }))
   return { place, whole }
 }
 
-interface Patch extends Asked {
+interface Patch extends PairRequest {
   readonly label: string
 }
 

@@ -4,7 +4,7 @@ export interface Schema {
 
 const TYPES = ['string', 'integer', 'number', 'boolean', 'object', 'array']
 
-/** What fields of custom resources are given. */
+/** The values to try in each field of a custom resource. */
 export const VALUES: readonly unknown[] = [
   'a',
   '',
@@ -36,7 +36,7 @@ const ITEM: Schema = {
   required: ['k'],
 }
 
-/** Keywords with values, of which not all are right. */
+/** The values to try for each schema keyword. Some are invalid on purpose. */
 const KEYWORDS: Schema = {
   nullable: [true, false],
   default: [null, 'a', 1, 1.5, true, {}, { a: 1 }, { a: 'b' }, [], ['a'], [1]],
@@ -108,8 +108,8 @@ const KEYWORDS: Schema = {
   ].map((rule) => [{ rule }]),
 }
 
-/** Schemas in which several keywords play together. */
-const WHOLE: readonly Schema[] = [
+/** Schemas that test how several keywords interact. */
+const COMBINED_SCHEMAS: readonly Schema[] = [
   {},
   { 'x-kubernetes-preserve-unknown-fields': true },
   { 'x-kubernetes-int-or-string': true },
@@ -191,7 +191,7 @@ function list(items: Schema, more: Schema): Schema {
   return { type: 'array', items, ...more }
 }
 
-/** Each type with each keyword, and some that are made by hand. */
+/** Returns a schema for each combination of type, keyword and value, followed by the schemas with several keywords. */
 export function propertySchemas(): readonly Schema[] {
   const schemas = TYPES.flatMap((type) => {
     const base = type === 'array' ? { type, items: { type: 'string' } } : { type }
@@ -200,5 +200,5 @@ export function propertySchemas(): readonly Schema[] {
     )
     return [{ type }, base, ...one]
   })
-  return [...schemas, ...WHOLE]
+  return [...schemas, ...COMBINED_SCHEMAS]
 }

@@ -1,7 +1,7 @@
 import { exactDifferences } from '../engine/compare.ts'
-import type { Answers, Told } from './pair.ts'
+import type { Answers, ServerReply } from './pair.ts'
 
-/** Answers that differ in the same way: one rule, as a rule. */
+/** A group of responses that differ in the same way, usually because the mock gets one rule wrong. */
 export interface Rule {
   readonly name: string
   readonly examples: Answers[]
@@ -14,15 +14,17 @@ interface StatusBody {
   readonly message?: string
 }
 
-/** Groups answers by what differs in them. */
+/** Groups pairs of responses by how the mock differs from the real server. */
 export class Rules {
   readonly #rules = new Map<string, Rule>()
   asked = 0
   different = 0
 
   /**
-   * @param where the field or object that the request was about
-   * @param anyOrder errors and warnings stand in no order: upstream finds them in Go's maps
+   * Records the difference between two responses, if there is one.
+   *
+   * @param where the field or object that the request tested
+   * @param anyOrder ignores the order of errors and warnings, for those that upstream collects from Go maps
    */
   add(where: string, answers: Answers, anyOrder = false): void {
     this.asked++
@@ -36,13 +38,13 @@ export class Rules {
     rule.where.add(where)
   }
 
-  /** Those that most answers break first. */
+  /** All groups of differences, most frequent first. */
   get all(): readonly Rule[] {
     return [...this.#rules.values()].sort((a, b) => b.count - a.count)
   }
 }
 
-/** What is left of a text when names and numbers are taken out. */
+/** Replaces quoted strings, objects and numbers with placeholders, so that similar messages become equal. */
 function template(text: string): string {
   return text
     .replace(/"(?:[^"\\]|\\.)*"/g, '"…"')
@@ -50,7 +52,7 @@ function template(text: string): string {
     .replace(/\d+/g, 'N')
 }
 
-/** The errors of a message: `a.b[0].c: Required value` is that of `b.c`. */
+/** Splits a message into its field errors, and shortens each path to its last two names: `a.b[0].c` becomes `b.c`. */
 function errorsOf(message: string): string[] {
   const list = / is invalid: \[?([^]*?)\]?$/.exec(message)?.[1]
   if (list === undefined) return [template(message)]
@@ -84,7 +86,7 @@ function differenceOf({ real, ours }: Answers, anyOrder: boolean): string | unde
   return `${codes}details of [${right.join(' | ')}]`
 }
 
-/** An object whose managers stand in one order: theirs depends on the second in which they wrote. */
+/** Serializes an object with `managedFields` sorted, because the server's order depends on the timing of the writes. */
 function byManager(object: unknown): string {
   return JSON.stringify(object, (key, value: unknown) => {
     if (key !== 'managedFields' || !Array.isArray(value)) return value
@@ -92,7 +94,7 @@ function byManager(object: unknown): string {
   })
 }
 
-function warningsDiffer(real: Told, ours: Told): string {
+function warningsDiffer(real: ServerReply, ours: ServerReply): string {
   const missing = real.warnings.filter((text) => !ours.warnings.includes(text))
   const extra = ours.warnings.filter((text) => !real.warnings.includes(text))
   return `warnings missing [${missing.map(template).join(' | ')}] extra [${extra.map(template).join(' | ')}]`

@@ -1,6 +1,6 @@
 import { resolve, smallest, type Schema } from '../bounds/fields.ts'
 
-/** Takes a field away. */
+/** A special value that removes the field from the object. */
 export const ABSENT: unique symbol = Symbol('absent')
 
 const TEXTS: readonly string[] = [
@@ -18,12 +18,12 @@ const TEXTS: readonly string[] = [
 const AMOUNTS: readonly unknown[] = ['1', '-1', '1.5', '0', '01', '1Ki', '1Ei', 'a', '', '80%', '101%', 5, 70_000]
 const NUMBERS: readonly unknown[] = [0, -1, 1, 3, 65_536, 2_147_483_647, 2_147_483_648, 1.5, '1']
 
-/** Words that a field's description names as its values. */
+/** Returns the quoted words in a field's description, which are usually its allowed values. */
 function wordsOf({ description = '' }: { readonly description?: string }): string[] {
   return [...description.matchAll(/`?["`“]([A-Za-z][\w./-]{0,60})["`”]`?/g)].map((match) => match[1]!)
 }
 
-/** Values to try in a field: right ones, wrong ones, and those that stand for nothing. */
+/** Returns valid, invalid and empty values to try in a field. */
 export function valuesFor(given: Schema & { readonly description?: string }, current: unknown): readonly unknown[] {
   const schema = resolve(given)
   const none = [ABSENT, null]

@@ -1,16 +1,16 @@
-/** One place where an answer is not the wanted one. */
+/** A path at which a response differs from the expected response. */
 export interface Difference {
   readonly path: string
   readonly want: unknown
   readonly got: unknown
 }
 
-/** The differences between two answers in the normal form, at most some 200. */
+/** Returns up to about 200 differences between two normalized responses, ignoring implementation details. */
 export function differences(want: unknown, got: unknown): Difference[] {
   return exactDifferences(tidy(want), tidy(got))
 }
 
-/** The differences between two values, at most some 200; of managers of fields the order does not count. */
+/** Returns up to about 200 differences between two values. The order of `managedFields` is ignored. */
 export function exactDifferences(want: unknown, got: unknown): Difference[] {
   const found: Difference[] = []
   compare(want, got, '', found)
@@ -19,20 +19,20 @@ export function exactDifferences(want: unknown, got: unknown): Difference[] {
 
 type Fields = Readonly<Record<string, unknown>>
 
-const MOST = 200
+const MAX_DIFFERENCES = 200
 const BUILD_DETAILS = new Set(['goVersion', 'compiler', 'platform', 'gitCommit', 'gitTreeState', 'buildDate'])
 
-/** Takes out what tells nothing about behaviour and a correct server cannot know: Go's own names, hashes, build details. */
+/** Removes implementation details that the mock need not reproduce, such as Go type names, hashes and build details. */
 function tidy(value: unknown, key?: string): unknown {
   if (typeof value === 'string') return tidyText(value)
   if (Array.isArray(value)) {
-    const kept = key === 'paths' ? value.filter((path) => !isCheck(path)) : value
+    const kept = key === 'paths' ? value.filter((path) => !isHealthCheck(path)) : value
     return kept.map((item) => tidy(item))
   }
   if (value === null || typeof value !== 'object') return value
   const isVersion = Boolean((value as Fields)['goVersion'])
   const kept = Object.entries(value).filter(
-    ([name]) => !(isVersion && BUILD_DETAILS.has(name)) && !(key === 'changed' && isExactWait(name)),
+    ([name]) => !(isVersion && BUILD_DETAILS.has(name)) && !(key === 'changed' && isTimingSensitiveBucket(name)),
   )
   return Object.fromEntries(kept.map(([name, item]) => [name, tidy(item, name)]))
 }
@@ -44,11 +44,14 @@ function tidyText(text: string): string {
     .replace(/\?hash=[0-9A-Fa-f]+/g, '')
 }
 
-/** The real server's own parts have paths of their own. */
-const isCheck = (path: unknown): boolean => /\/poststarthook\/|^\/(healthz|livez|readyz)\//.test(String(path))
+/** Whether a path is the health check of one of the real server's internal components. */
+const isHealthCheck = (path: unknown): boolean => /\/poststarthook\/|^\/(healthz|livez|readyz)\//.test(String(path))
 
-/** How many waits fell into a bucket is not comparable but for the widest apart. */
-const isExactWait = (sample: string): boolean => /_bucket\{/.test(sample) && !/le="(0\.005|2|\+Inf)"/.test(sample)
+/**
+ * Whether a histogram bucket depends too much on timing to compare. Only the 5 ms, 2 s and +Inf buckets are compared.
+ */
+const isTimingSensitiveBucket = (sample: string): boolean =>
+  /_bucket\{/.test(sample) && !/le="(0\.005|2|\+Inf)"/.test(sample)
 
 const kindOf = (value: unknown): string => {
   if (Array.isArray(value)) return 'array'
@@ -56,7 +59,7 @@ const kindOf = (value: unknown): string => {
 }
 
 function compare(want: unknown, got: unknown, path: string, found: Difference[]): void {
-  if (found.length > MOST || want === got) return
+  if (found.length > MAX_DIFFERENCES || want === got) return
   const kind = kindOf(want)
   if (kind !== kindOf(got) || (kind !== 'object' && kind !== 'array')) {
     found.push({ path, want, got })
@@ -82,8 +85,8 @@ interface Manager {
 }
 
 /**
- * Managers of one operation are listed by the second they wrote in, then by name: whether a second passed between two
- * steps is chance.
+ * Sorts `managedFields` entries without regard to time. The server sorts them by a timestamp in seconds, so its order
+ * depends on whether two steps ran in the same second.
  */
 function byManager(managers: readonly Manager[]): Manager[] {
   const order = ({ operation, manager, subresource = '', apiVersion }: Manager): string =>

@@ -1,9 +1,9 @@
 import type { MetricsStep } from './scenario.ts'
 
-/** Values of samples, by name and sorted labels: `name{a="b"}`. */
+/** Metric values, keyed by the metric's name and sorted labels, such as `name{a="b"}`. */
 export type Samples = Readonly<Record<string, number>>
 
-/** The samples that a step asks for, of Prometheus' text. */
+/** Parses the Prometheus text format, and returns the samples that a step selects. */
 export function readMetrics(text: string, { metrics, where = {} }: Pick<MetricsStep, 'metrics' | 'where'>): Samples {
   const samples: Record<string, number> = {}
   for (const line of text.split('\n')) {
@@ -20,7 +20,7 @@ export function readMetrics(text: string, { metrics, where = {} }: Pick<MetricsS
   return samples
 }
 
-/** How much each sample has grown; those that have not are left out. */
+/** Returns each sample's increase since `before`, omitting unchanged samples. */
 export function growth(now: Samples, before: Samples): Samples {
   const grown = Object.entries(now).map(([name, value]) => [name, value - (before[name] ?? 0)] as const)
   return Object.fromEntries(grown.filter(([, by]) => by !== 0))

@@ -5,13 +5,13 @@ const body = (value: unknown, generatedNames: readonly string[] = []): unknown =
   normalise([{ id: 'a', body: value }], { generatedNames })[0]!.body
 
 describe('normalise', () => {
-  it('keeps the order of resource versions over all answers', () => {
+  it('keeps the order of resource versions across all responses', () => {
     const at = (resourceVersion: string): object => ({ metadata: { resourceVersion } })
     const answers = normalise(['9', '1000', '9', '42'].map((rv, i) => ({ id: String(i), body: at(rv) })))
     expect(answers.map((answer) => answer.body)).toEqual(['$rv1', '$rv3', '$rv1', '$rv2'].map(at))
   })
 
-  it('shows what a continue token holds', () => {
+  it('decodes continue tokens', () => {
     const token = (rv: number): string =>
       Buffer.from(JSON.stringify({ v: 'meta.k8s.io/v1', rv, start: 'a' })).toString('base64url')
     expect(body({ metadata: { resourceVersion: '7', continue: token(5) } })).toEqual({
@@ -20,7 +20,7 @@ describe('normalise', () => {
     expect(body({ continue: 'not a token' })).toEqual({ continue: '$token1' })
   })
 
-  it('gives equal uids and generated names equal symbols, in texts and names of fields too', () => {
+  it('gives equal uids and generated names equal placeholders, also inside strings and keys', () => {
     const [x, y] = ['11111111-2222-3333-4444-555555555555', '99999999-2222-3333-4444-555555555555']
     expect(body([`uid ${x}`, { [y]: 'web-bcdfg' }, `${x}/web-bcdfg`], ['web-'])).toEqual([
       'uid $uid1',
@@ -29,7 +29,7 @@ describe('normalise', () => {
     ])
   })
 
-  it('takes times, ages of cells and versions in messages for chance', () => {
+  it('masks timestamps, ages in Table cells and resource versions in messages', () => {
     expect(body({ a: '2026-01-02T03:04:05Z', b: '2026-01-02T03:04:05.678901Z' })).toEqual({
       a: '$time',
       b: '$microtime',
@@ -38,7 +38,7 @@ describe('normalise', () => {
     expect(body('Too large resource version: 9, current: 7')).toBe('Too large resource version: $rv, current: $rv')
   })
 
-  it('puts the causes of a refusal in one order', () => {
+  it('sorts the causes of a Status', () => {
     const status = (...fields: readonly string[]): object => ({
       kind: 'Status',
       message: `x is invalid: [${fields.join(', ')}]`,
@@ -52,7 +52,7 @@ describe('normalise', () => {
     expect(JSON.stringify(body(JSON.parse('{"__proto__":"x"}')))).toBe('{"__proto__":"x"}')
   })
 
-  it('leaves out bookmarks but for the one after the initial events, and counts that once', () => {
+  it('keeps only the bookmark that ends the initial events, without duplicates', () => {
     const bookmark = (annotations?: object): object => ({ type: 'BOOKMARK', object: { metadata: { annotations } } })
     const end = bookmark({ 'k8s.io/initial-events-end': 'true' })
     const events = [{ type: 'ADDED', object: {} }, bookmark(), end, end]
@@ -66,7 +66,7 @@ describe('normalise', () => {
     [2900, '3s'],
     [4499, '3s'],
     [4500, 'long'],
-  ])('says of %d ms that it waited: %s', (elapsedMs, waited) => {
+  ])('classifies a wait of %d ms as %s', (elapsedMs, waited) => {
     expect(normalise([{ id: 'a', elapsedMs }])).toEqual([{ id: 'a', waited }])
   })
 })

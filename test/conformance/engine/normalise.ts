@@ -1,8 +1,8 @@
 import type { Answer, RawAnswer, Scenario } from './scenario.ts'
 
 /**
- * Replaces what two correct servers may differ in by symbols: resource versions by their rank, so that equal and greater
- * stay so; uids, times, tokens and generated names, so that equal ones stay equal.
+ * Replaces values that vary between correct servers with placeholders. Resource versions become their rank, which
+ * preserves their order. Equal uids, timestamps, tokens and generated names get equal placeholders.
  */
 export function normalise(
   answers: readonly RawAnswer[],
@@ -15,7 +15,7 @@ export function normalise(
     ...(raw.status === undefined ? {} : { status: raw.status }),
     ...(raw.headers ? { headers: symbols.value(raw.headers) } : {}),
     ...(raw.streams ? { streams: true } : {}),
-    ...(raw.elapsedMs === undefined ? {} : { waited: coarsely(raw.elapsedMs) }),
+    ...(raw.elapsedMs === undefined ? {} : { waited: classifyWait(raw.elapsedMs) }),
     ...('body' in raw ? { body: symbols.value(raw.body) } : {}),
     ...(raw.changed ? { changed: raw.changed } : {}),
     ...(raw.events ? { events: symbols.events(raw.events as readonly WatchEvent[], keepBookmarks) } : {}),
@@ -28,8 +28,8 @@ interface WatchEvent {
   readonly object?: { readonly metadata?: { readonly annotations?: Readonly<Record<string, string>> } }
 }
 
-/** A cache that does not catch up gives a read up after three seconds. */
-function coarsely(ms: number): NonNullable<Answer['waited']> {
+/** Classifies a response time. `3s` means that the read waited for the watch cache's three-second timeout. */
+function classifyWait(ms: number): NonNullable<Answer['waited']> {
   if (ms < 2900) return 'no'
   return ms < 4500 ? '3s' : 'long'
 }
@@ -37,7 +37,7 @@ function coarsely(ms: number): NonNullable<Answer['waited']> {
 const UUID = /[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}/g
 const TIME = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g
 
-/** What stands for a resource version, a token, an age inside a longer text. */
+/** Placeholders for resource versions, tokens and ages that appear inside longer strings. */
 const TEXT_RULES: readonly (readonly [RegExp, string])[] = [
   [/(Too large resource version: )(\d+)(, current: )(\d+)/g, '$1$$rv$3$$rv'],
   [/(too old resource version: )(\d+)( \()(\d+)(\))/g, '$1$$rv$3$$rv$5'],
@@ -68,7 +68,7 @@ class Symbols {
         type !== 'BOOKMARK' || keepBookmarks || object?.metadata?.annotations?.['k8s.io/initial-events-end'],
     )
     const named = kept.map((event) => this.value(event) as WatchEvent)
-    // The same bookmark once or twice is chance: a jittered timer sends it.
+    // Drop repeated bookmarks. A timer with jitter sends them, so their number varies.
     return named.filter(
       (event, i) => event.type !== 'BOOKMARK' || JSON.stringify(event) !== JSON.stringify(named[i - 1]),
     )
@@ -88,14 +88,14 @@ class Symbols {
 
   #object(object: Readonly<Record<string, unknown>>, key: string | undefined): unknown {
     const names = Object.keys(object).sort()
-    // An entry, not an assignment: a field may be called `__proto__`.
+    // Use Object.fromEntries, because an assignment would lose a field named `__proto__`.
     const out = Object.fromEntries(names.map((name) => [this.#text(name), this.value(object[name], name)]))
     if (object['kind'] === 'Status') sortCauses(out as StatusLike)
     if (object['kind'] === 'SelfSubjectRulesReview') sortRules(out['status'])
-    // Where a request came from, and what took long on its way.
+    // Drop an audit event's source IPs and latency annotations, which vary between runs.
     if (object['apiVersion'] === 'audit.k8s.io/v1') delete out['sourceIPs']
     for (const name of names) if (name.startsWith('apiserver.latency.k8s.io/')) delete out[name]
-    // Prose that says nothing about behaviour.
+    // Drop the descriptions of Table columns, which do not affect behaviour.
     if (key === 'columnDefinitions') delete out['description']
     return out
   }
@@ -135,7 +135,7 @@ function nameIn(names: Map<string, string>, value: string, prefix: string): stri
 
 const isAge = (cell: unknown): boolean => typeof cell === 'string' && /^(\d+[smhdy])+$/.test(cell)
 
-/** A name for every resource version in the answers, by its rank. */
+/** Maps every resource version in the responses to `$rv1`, `$rv2` and so on, in ascending order. */
 function ranksOf(answers: readonly RawAnswer[]): ReadonlyMap<string, string> {
   const versions = new Set<string>()
   visit(answers, (text, key) => {
@@ -169,7 +169,7 @@ interface StatusLike {
   details?: { causes?: { field?: string; message?: string }[] }
 }
 
-/** Several causes come in no fixed order, in the list and in the message. */
+/** Sorts a Status's causes and masks their list in its message, because their order varies. */
 function sortCauses(status: StatusLike): void {
   const causes = status.details?.causes
   if (!causes || causes.length < 2) return
@@ -178,7 +178,7 @@ function sortCauses(status: StatusLike): void {
   if (status.message) status.message = status.message.replace(/ is invalid: \[[^]*\]$/, ' is invalid: [$causes]')
 }
 
-/** Rules come in the order of their bindings, which is chance. */
+/** Sorts the rules of a SelfSubjectRulesReview, which the server returns in the random order of their bindings. */
 function sortRules(status: unknown): void {
   for (const rules of Object.values(Object(status) as object)) {
     if (!Array.isArray(rules)) continue

@@ -1,6 +1,6 @@
 import type { CollectStep, TargetClock } from './scenario.ts'
 
-/** A watch whose events are gathered while the scenario goes on. */
+/** A watch that collects events in the background while the scenario continues. */
 export class OpenWatch {
   readonly events: unknown[] = []
   /** Whether the stream has ended. */
@@ -16,18 +16,21 @@ export class OpenWatch {
     try {
       for await (const event of jsonLines(body)) this.events.push(event)
     } catch {
-      // Aborted: what has come counts.
+      // The watch was aborted. Keep the events received so far.
     }
     this.ended = true
   }
 
-  /** Waits until the watch has brought what the step is after. */
+  /**
+   * Waits for `step.count` events, or for a quiet period if no count is set. A timeout or the stream's end also ends
+   * the wait.
+   */
   async gather(step: CollectStep, { now, sleep }: Pick<TargetClock, 'now' | 'sleep'>): Promise<void> {
     const deadline = now() + (step.timeoutMs ?? 5000)
     let seen = -1
     for (;;) {
       if (step.count !== undefined && this.events.length >= step.count) {
-        // One too many would still be seen.
+        // Wait a little longer, so that an unexpected extra event is collected too.
         await sleep(150)
         return
       }

@@ -1,9 +1,9 @@
 /*
- * The webhooks of scenarios: the path of their URL says what they answer. A real server calls them on a port, ours as a
- * function.
+ * The webhooks that scenarios use. The URL path selects the response. A real server calls them over HTTPS, and the mock
+ * calls them as a function.
  */
 
-/** Where they are, for scenarios. */
+/** The base URL of the scenarios' webhooks. */
 export const RESPONDER = 'https://127.0.0.1:21790'
 
 type Fields = Readonly<Record<string, unknown>>
@@ -15,7 +15,7 @@ export interface Review {
   readonly request?: Fields & { readonly uid: string }
 }
 
-/** Answers of admission webhooks by the first part of the path, which gives them the others. */
+/** Admission webhooks, keyed by the first segment of the URL path. The remaining segments are their arguments. */
 const ADMISSION: Readonly<Record<string, (request: Fields, ...args: readonly string[]) => Fields>> = {
   allow: () => ({ allowed: true }),
   deny: (_request, message, reason, code) => ({
@@ -23,9 +23,9 @@ const ADMISSION: Readonly<Record<string, (request: Fields, ...args: readonly str
     status: { ...(message && { message }), ...(reason && { reason }), ...(code && { code: Number(code) }) },
   }),
   warn: (_request, ...warnings) => ({ allowed: true, warnings }),
-  /** Says something in the audit log. */
+  /** Allows the write, and adds an audit annotation. */
   note: (_request, key = '', value) => ({ allowed: true, auditAnnotations: { [key]: value } }),
-  /** Sets a label, and tells in an annotation which labels there were. */
+  /** Adds a label, and lists the previous label keys in an annotation. */
   label: ({ object }, name = '') => {
     const { labels, annotations } = (object as { metadata: Record<string, Fields | undefined> }).metadata
     const seen = Object.keys(labels ?? {})
@@ -36,13 +36,13 @@ const ADMISSION: Readonly<Record<string, (request: Fields, ...args: readonly str
       { op: 'add', path: '/metadata/annotations', value: { ...annotations, [name]: seen } },
     ])
   },
-  /** A patch as it stands in the path: operation, place and value. */
+  /** Returns a JSON Patch whose operation, path and value come from the webhook's URL. */
   patch: (_request, op, path, value) =>
     patched([{ op, path, ...(value !== undefined && { value: JSON.parse(value) }) }]),
   /** Adds a JSON value. The field's path has dots, because a real server unescapes the slashes in a webhook's URL. */
   add: (_request, path = '', value = '') =>
     patched([{ op: 'add', path: `/${path.replaceAll('.', '/')}`, value: JSON.parse(value) }]),
-  /** Refuses with all that it was asked, but for what differs from time to time. */
+  /** Denies the write, and echoes the admission request in the message, without the values that vary between runs. */
   tell: ({ uid: _uid, object, oldObject, ...request }) => ({
     allowed: false,
     status: { message: JSON.stringify(sorted({ ...request, object: outline(object), oldObject: outline(oldObject) })) },
@@ -76,8 +76,8 @@ const ADMISSION: Readonly<Record<string, (request: Fields, ...args: readonly str
   'other-uid': () => ({ allowed: true, uid: 'x' }),
 }
 
-/** Answers that are no reviews, or not those that were asked for. */
-const NONSENSE: Readonly<Record<string, unknown>> = {
+/** Invalid webhook responses, whose kind or API version is missing or wrong. */
+const INVALID_RESPONSES: Readonly<Record<string, unknown>> = {
   empty: {},
   'other-kind': { kind: 'Review', apiVersion: 'admission.k8s.io/v1', response: { allowed: true } },
   'other-version': { kind: 'AdmissionReview', apiVersion: 'admission.k8s.io/v1beta1', response: { allowed: true } },
@@ -85,7 +85,7 @@ const NONSENSE: Readonly<Record<string, unknown>> = {
 
 type Spec = Readonly<Record<string, string>>
 
-/** Versions of the documentation's CronTab: `v1` has `hostPort`, `v2` has `host` and `port`. */
+/** Converts the CronTab from the Kubernetes documentation. `v1` has `hostPort`, and `v2` has `host` and `port`. */
 function converted(object: Fields, desiredAPIVersion: string): Fields {
   const { hostPort, host, port, ...spec } = (object['spec'] ?? {}) as Spec
   const [name, number] = hostPort === undefined ? [host, port] : hostPort.split(':')
@@ -101,13 +101,13 @@ function relabelled(object: Fields, desiredAPIVersion: string): Fields {
   return { ...converted(object, desiredAPIVersion), metadata: { ...metadata, labels } }
 }
 
-/** The bug of a conversion that forgets a field. */
+/** Drops `spec.cron`, to imitate a conversion that loses a field. */
 function withoutCron(object: Fields): Fields {
   const { cron: _cron, ...spec } = object['spec'] as Spec
   return { ...object, spec }
 }
 
-/** Answers of conversion webhooks, and what is wrong with most of them. */
+/** Conversion webhooks, keyed by URL path. Most of them are faulty on purpose. */
 const CONVERSION: Readonly<Record<string, (objects: readonly Fields[], to: string) => Fields>> = {
   convert: (objects, to) => success(objects.map((object) => converted(object, to))),
   relabel: (objects, to) => success(objects.map((object) => relabelled(object, to))),
@@ -134,7 +134,7 @@ function patched(operations: readonly object[]): Fields {
   return { allowed: true, patchType: 'JSONPatch', patch: btoa(JSON.stringify(operations)) }
 }
 
-/** The kind and name of an object, and what it has. */
+/** Summarizes an object as its kind, API version, name and other top-level keys. */
 function outline(object: unknown): unknown {
   if (typeof object !== 'object' || object === null) return object
   const { kind, apiVersion, metadata, ...fields } = object as Record<string, Fields | undefined>
@@ -154,10 +154,10 @@ function sorted(value: unknown): unknown {
   return Object.fromEntries(entries.map(([name, part]) => [name, sorted(part)]))
 }
 
-/** What the webhook at a path answers. */
+/** Returns the response of the webhook at `path`. */
 export function respond({ kind, apiVersion, request }: Review, path: string): unknown {
   const [name = '', ...args] = path.split('/').slice(1).map(decodeURIComponent)
-  if (Object.hasOwn(NONSENSE, name)) return NONSENSE[name]
+  if (Object.hasOwn(INVALID_RESPONSES, name)) return INVALID_RESPONSES[name]
   if (kind === 'ConversionReview') {
     const { uid, objects, desiredAPIVersion } = request!
     return { kind, apiVersion, response: { uid, ...CONVERSION[name]!(objects as Fields[], String(desiredAPIVersion)) } }

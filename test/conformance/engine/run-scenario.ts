@@ -17,7 +17,7 @@ import { fill } from './template.ts'
 
 const KEPT_HEADERS = new Set(['content-type', 'retry-after', 'warning', 'cache-control', 'location', 'allow'])
 
-/** Managed fields are named after it. */
+/** The server derives the default field manager's name from this User-Agent. */
 const USER_AGENT = 'golden/1.0'
 
 const realClock: TargetClock = {
@@ -28,8 +28,8 @@ const realClock: TargetClock = {
 }
 
 /**
- * Sends the steps of a scenario to a server and returns its answers in the normal form: docs/reference/conformance.md says what
- * is compared. Uses nothing but the platform's fetch.
+ * Runs a scenario's steps against a server, using only the platform's fetch, and returns the normalized responses.
+ * docs/reference/conformance.md describes the comparison.
  */
 export async function runScenario(scenario: Scenario, target: Target): Promise<Answer[]> {
   const run = new Run(target)
@@ -152,7 +152,7 @@ class Run {
   }
 }
 
-/** Why a request got no answer: `ECONNREFUSED`, `AbortError`. */
+/** Returns the code or name of a fetch error, such as `ECONNREFUSED` or `AbortError`. */
 function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error)
   const { code } = (error.cause ?? {}) as { code?: string }

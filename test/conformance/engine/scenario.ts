@@ -3,17 +3,17 @@ import type { AuditPolicy } from '@freshread/mock-server'
 /** A list of steps that are sent to a Kubernetes API server one after the other. */
 export interface Scenario {
   readonly name: string
-  /** What it checks. */
+  /** Describes the behaviour that the scenario checks. */
   readonly about?: string
   /** Feature gates the server must have been started with. */
   readonly gates?: Readonly<Record<string, boolean>>
-  /** Admission plugins that are on or off against the recordings' defaults. */
+  /** Admission plugins to enable or disable, overriding the recordings' defaults. */
   readonly admissionPlugins?: Readonly<Record<string, boolean>>
-  /** How the server decides what is allowed. Default: everything is; then nobody is asked who they are, either. */
+  /** The authorization mode. By default, every request is allowed and needs no credentials. */
   readonly authorization?: 'RBAC'
-  /** What the server keeps in its audit log (`audit.k8s.io/v1: Policy`). Default: nothing. */
+  /** The audit policy (`audit.k8s.io/v1`). By default, nothing is audited. */
   readonly auditPolicy?: AuditPolicy
-  /** `--allow-privileged`. Default false, as for the bare binary. */
+  /** The value of `--allow-privileged`. Default: false, as in kube-apiserver. */
   readonly allowPrivileged?: boolean
   /** The contents of `--client-ca-file`. */
   readonly clientCA?: string
@@ -21,9 +21,9 @@ export interface Scenario {
   readonly coldCaches?: boolean
   /** `--service-cluster-ip-range`. Default `10.0.0.0/24`. */
   readonly serviceClusterIPRange?: string
-  /** Whether every bookmark counts, not only the one that ends the initial events. */
+  /** Whether to compare every bookmark. By default, only the bookmark that ends the initial events is compared. */
   readonly keepBookmarks?: boolean
-  /** Prefixes of names that the server completes with five random letters. */
+  /** The `generateName` prefixes that the scenario uses, so that their random suffixes can be masked. */
   readonly generatedNames?: readonly string[]
   readonly steps: readonly Step[]
 }
@@ -31,47 +31,48 @@ export interface Scenario {
 export type Step = RequestStep | CollectStep | SleepStep | ControlStep | MetricsStep | AuditStep
 
 /**
- * A request. Path, headers and body may hold `${step:path}`, a value of an earlier answer (`|add:N` and `|uri` work on
- * it), and `${repeat:x:N}`, N times the letter x.
+ * A step that sends a request. Its path, headers and body may contain these templates:
+ * - `${step:path}` inserts a value from an earlier step's response. It supports the filters `|add:N` and `|uri`.
+ * - `${repeat:x:N}` inserts the character x, N times.
  */
 export interface RequestStep {
   readonly id: string
   readonly method: string
   readonly path: string
   readonly headers?: Readonly<Record<string, string>>
-  /** Sent as JSON. */
+  /** A body that is serialized as JSON. */
   readonly body?: unknown
-  /** Sent as it is. */
+  /** A body that is sent without serialization. */
   readonly rawBody?: string
-  /** Whether the answer is a stream of events, for a later `collect`. */
+  /** Whether the request opens a watch, whose events a later `collect` step reads. */
   readonly watch?: boolean
-  /** When to give up, in milliseconds; 30 000 by default. */
+  /** The request timeout, in milliseconds. Default: 30,000. */
   readonly timeoutMs?: number
 }
 
-/** Takes what a watch has brought. */
+/** A step that collects the events of an open watch. */
 export interface CollectStep {
   /** The step that opened the watch. */
   readonly collect: string
-  /** Of its answer; `<collect>-events` by default. */
+  /** The ID of this step's result. Default: `<collect>-events`. */
   readonly id?: string
-  /** How many events to wait for; without it, until none has come for `quietMs` (400 by default). */
+  /** How many events to wait for. If unset, the step waits until no event has arrived for `quietMs` (default: 400). */
   readonly count?: number
   readonly quietMs?: number
-  /** When to take what is there, in milliseconds; 5 000 by default. */
+  /** How long to wait before returning the events received so far, in milliseconds. Default: 5,000. */
   readonly timeoutMs?: number
-  /** How many events to leave out: an earlier step has them. */
+  /** How many events to skip, because an earlier step has collected them. */
   readonly from?: number
-  /** Whether the watch goes on. */
+  /** Whether the watch stays open after this step. */
   readonly keepOpen?: boolean
 }
 
 export interface SleepStep {
-  /** Milliseconds. */
+  /** How long to wait, in milliseconds. */
   readonly sleep: number
 }
 
-/** Something done to the server from behind: freeze, thaw, lag, compact, restart. */
+/** A step that controls the server outside the Kubernetes API: freeze, thaw, lag, compact or restart. */
 export interface ControlStep {
   readonly control: string
   readonly args?: Readonly<Record<string, string | number>>
@@ -84,17 +85,17 @@ export interface MetricsStep {
   readonly metrics: readonly string[]
   /** Labels that a sample must have. */
   readonly where?: Readonly<Record<string, string>>
-  /** An earlier such step: what has changed since is the answer. */
+  /** The ID of an earlier metrics step. This step's result is the change in each sample since then. */
   readonly since?: string
 }
 
-/** Reads what the audit log has of the requests of the scenario. */
+/** A step that reads the audit events of the scenario's requests. */
 export interface AuditStep {
   readonly id: string
   readonly audit: true
 }
 
-/** Where a scenario is run. */
+/** The real or mock server that a scenario runs against. */
 export interface Target {
   readonly base: string
   readonly fetch?: typeof fetch
@@ -103,11 +104,11 @@ export interface Target {
   readonly control: (name: string, args: Readonly<Record<string, string>>) => Promise<void> | void
   /** All events of the audit log. */
   readonly audit?: () => Promise<readonly unknown[]>
-  /** Time to step instead of the machine's. */
+  /** A fake clock to use instead of real time. */
   readonly clock?: TargetClock
 }
 
-/** Time as a scenario needs it, in milliseconds. */
+/** The clock functions that a scenario uses. All times are in milliseconds. */
 export interface TargetClock {
   now(): number
   sleep(ms: number): Promise<void>
@@ -115,32 +116,32 @@ export interface TargetClock {
   clearTimeout(handle: unknown): void
 }
 
-/** An answer as it came. */
+/** A step's result before normalization. */
 export interface RawAnswer {
   readonly id: string
-  /** Why there was none. */
+  /** Why the request received no response. */
   readonly failed?: string
   readonly status?: number
   readonly headers?: Readonly<Record<string, string>>
-  /** Whether the answer had not ended when its time was over. */
+  /** Whether the response body was still streaming when the step timed out. */
   readonly streams?: boolean
   readonly body?: unknown
   readonly elapsedMs?: number
-  /** Of a watch. */
+  /** The events that a watch received. */
   readonly events?: readonly unknown[]
   readonly ended?: boolean
   /** How much each sample of a metric grew. */
   readonly changed?: Readonly<Record<string, number>>
 }
 
-/** An answer in a form in which those of two servers can be compared. */
+/** A step's result, normalized so that it can be compared between servers. */
 export interface Answer {
   readonly id: string
   readonly failed?: string
   readonly status?: number
   readonly headers?: unknown
   readonly streams?: boolean
-  /** How long it took, coarsely. */
+  /** Whether the response was immediate, waited for the watch cache's three-second timeout, or took longer. */
   readonly waited?: 'no' | '3s' | 'long'
   readonly body?: unknown
   readonly changed?: Readonly<Record<string, number>>

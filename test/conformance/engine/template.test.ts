@@ -4,7 +4,7 @@ import { fill } from './template.ts'
 const bodies = { made: { metadata: { resourceVersion: '41', name: 'a/b' }, items: [{ n: 5 }] } }
 
 describe('fill', () => {
-  it('takes values of earlier answers, whole or within a text', () => {
+  it('inserts values from earlier responses, alone or within a string', () => {
     const template = {
       n: '${made:items.0.n}',
       path: ['/x/${made:metadata.name|uri}?rv=${made:metadata.resourceVersion}'],
@@ -17,7 +17,7 @@ describe('fill', () => {
     expect(fill('${repeat:x:3}!', bodies)).toBe('xxx!')
   })
 
-  it('refuses what no answer has, and operations that it does not know', () => {
+  it('throws for a missing value or an unknown operation', () => {
     expect(() => fill('${made:metadata.uid}', bodies)).toThrow('no value for ${made:metadata.uid}')
     expect(() => fill('${made:metadata.name|upper}', bodies)).toThrow('unknown operation upper')
   })

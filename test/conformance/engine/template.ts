@@ -1,7 +1,7 @@
-/** Bodies of earlier answers, by the ids of their steps. */
+/** The bodies of earlier responses, by step ID. */
 export type Bodies = Readonly<Record<string, unknown>>
 
-/** Fills the `${…}` of all strings in a template (`RequestStep` says what may stand there). */
+/** Expands the `${…}` expressions in every string of `template`. `RequestStep` documents the syntax. */
 export function fill<T>(template: T, bodies: Bodies): T
 export function fill(template: unknown, bodies: Bodies): unknown {
   if (typeof template === 'string') return fillText(template, bodies)
@@ -12,7 +12,7 @@ export function fill(template: unknown, bodies: Bodies): unknown {
 }
 
 function fillText(text: string, bodies: Bodies): unknown {
-  // One expression alone keeps the type of its value.
+  // If the whole string is one expression, return its value without converting it to a string.
   const whole = /^\$\{([^}]+)\}$/.exec(text)
   if (whole) return evaluate(whole[1]!, bodies)
   return text.replace(/\$\{([^}]+)\}/g, (_, expression: string) => String(evaluate(expression, bodies)))
@@ -34,7 +34,7 @@ function evaluate(expression: string, bodies: Bodies): unknown {
   return value
 }
 
-/** Value at a dotted path of a body: `items.0.metadata.name`. */
+/** Returns the value at a dotted path, such as `items.0.metadata.name`. */
 function at(body: unknown, path: string): unknown {
   let value = body
   for (const key of path.split('.')) value = (value as Record<string, unknown> | null | undefined)?.[key]

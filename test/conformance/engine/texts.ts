@@ -1,16 +1,18 @@
-/** A request, and its answer as text: the order of keys, escapes and numbers, which are lost once JSON is parsed. */
+/**
+ * A request with its raw response. The raw text preserves key order, escapes and number formats, which parsing loses.
+ */
 export interface TextCase {
   /** Method and path. */
   readonly send: string
   readonly body?: string
-  /** Content-Type of the body; JSON without it. */
+  /** The Content-Type of the body. Default: JSON. */
   readonly type?: string
   readonly accept?: string
-  /** Status and body; what each server gives anew is a symbol. */
+  /** The response's status code and body, with placeholders for generated values such as uids. */
   readonly answer: string
 }
 
-/** Sends the requests one after the other and returns them with their answers. */
+/** Sends the requests in order, and returns each one with its response. */
 export async function answerTexts(
   cases: readonly TextCase[],
   base: string,
@@ -26,12 +28,12 @@ export async function answerTexts(
       ...(body !== undefined && { body }),
     }
     let response = await ask(base + path, init)
-    // The kind of a definition is served once the server has heard of it.
+    // Retry a plain-text 404, because the server takes a moment to start serving a new CRD.
     for (let tries = 0; tries < 100 && isNotServed(response); tries++) {
       await new Promise((resolve) => setTimeout(resolve, 50))
       response = await ask(base + path, init)
     }
-    answered.push({ ...request, answer: `${response.status} ${settled(await response.text())}` })
+    answered.push({ ...request, answer: `${response.status} ${maskVariableValues(await response.text())}` })
   }
   return answered
 }
@@ -40,14 +42,14 @@ function isNotServed({ status, headers }: Response): boolean {
   return status === 404 && headers.get('content-type')?.startsWith('text/plain') === true
 }
 
-/** What two correct servers differ in. */
-const OWN: readonly (readonly [RegExp, string])[] = [
+/** Placeholders for the values that vary between correct servers. */
+const VARIABLE_VALUES: readonly (readonly [RegExp, string])[] = [
   [/[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}/g, '$uid'],
   [/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g, '$time'],
   [/(resourceVersion\\*"?: ?\\*")\d+/g, '$1$$rv'],
   [/"\d+s"/g, '"$age"'],
 ]
 
-function settled(text: string): string {
-  return OWN.reduce((rest, [pattern, symbol]) => rest.replace(pattern, symbol), text)
+function maskVariableValues(text: string): string {
+  return VARIABLE_VALUES.reduce((rest, [pattern, symbol]) => rest.replace(pattern, symbol), text)
 }

@@ -1,7 +1,7 @@
-/** The token that requests come with which name no other: its bearer may do everything. */
+/** The cluster admin's bearer token. Requests use it unless they set another token. */
 export const adminToken = 'oracle'
 
-/** Whose tokens the servers of scenarios know. */
+/** The users that the test servers authenticate, by bearer token. */
 export const users: Readonly<
   Record<string, { readonly username: string; readonly uid: string; readonly groups: readonly string[] }>
 > = {

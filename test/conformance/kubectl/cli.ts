@@ -1,4 +1,4 @@
-// Runs kubectl sessions against a server that runs, and records or checks what kubectl says.
+// Runs kubectl sessions against a running server, and records or checks kubectl's output.
 //   node --conditions=@freshread/source test/conformance/kubectl/cli.ts record|check --server URL [--only REGEX] [--jobs N] [--golden FOLDER]
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { compare } from './compare.ts'
@@ -22,8 +22,8 @@ if ((mode !== 'record' && mode !== 'check') || values.server === undefined) {
 }
 const server = values.server.replace(/\/$/, '')
 
-/** Runs one session; says how it went, and whether well. */
-async function take(session: NamedSession): Promise<boolean> {
+/** Records or checks one session, prints the result, and returns whether it succeeded. */
+async function recordOrCheck(session: NamedSession): Promise<boolean> {
   const { name, topic } = session
   const file = `${values.golden}/${name}.json`
   const started = Date.now()
@@ -51,7 +51,7 @@ const queue = [...sessions]
 let failed = 0
 await Promise.all(
   Array.from({ length: Number(values.jobs) }, async () => {
-    for (let session = queue.shift(); session; session = queue.shift()) if (!(await take(session))) failed++
+    for (let session = queue.shift(); session; session = queue.shift()) if (!(await recordOrCheck(session))) failed++
   }),
 )
 console.log(`${sessions.length} sessions, ${failed} failed`)

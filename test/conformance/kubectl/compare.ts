@@ -1,6 +1,6 @@
 import type { SessionAnswer } from './session.ts'
 
-/** The differences between what a session said and what it should say, one text each. */
+/** Returns one message for each difference between a session's output and the recorded output. */
 export function compare(got: readonly SessionAnswer[], want: readonly SessionAnswer[]): string[] {
   const lengths = got.length === want.length ? [] : [`steps: ${got.length} instead of ${want.length}`]
   return [...lengths, ...got.flatMap((answer, i) => compareStep(answer, want[i], i))]

@@ -10,19 +10,22 @@ const kubectl = externalTool('kubectl')
 if (kubectl !== undefined) process.env['KUBECTL'] = kubectl
 
 const sessions = await loadSessions()
-/** Sessions that do not yet say what they say against a real server. It may only shrink. */
+/** The sessions whose output still differs from that with a real server. Do not add entries. */
 const knownGaps = new Set(JSON.parse(readFileSync(new URL('known-gaps.json', import.meta.url), 'utf8')) as string[])
 
-// Most of a session is kubectl starting up: several run at a time.
-describe.skipIf(kubectl === undefined).concurrent('kubectl says what it says against a real kube-apiserver', () => {
-  it.each(sessions)('$name: $topic', { timeout: 300_000 }, async (session) => {
-    const served = await serve()
-    try {
-      const differences = compare(await runSession(session, served.url), loadGolden(session.name))
-      if (knownGaps.has(session.name)) expect(differences, 'equal now: take it out of known-gaps.json').not.toEqual([])
-      else expect(differences).toEqual([])
-    } finally {
-      await served.close()
-    }
+// Run sessions concurrently, because they spend most of their time starting kubectl.
+describe
+  .skipIf(kubectl === undefined)
+  .concurrent('kubectl prints the same output as with a real kube-apiserver', () => {
+    it.each(sessions)('$name: $topic', { timeout: 300_000 }, async (session) => {
+      const served = await serve()
+      try {
+        const differences = compare(await runSession(session, served.url), loadGolden(session.name))
+        if (knownGaps.has(session.name))
+          expect(differences, 'equal now: take it out of known-gaps.json').not.toEqual([])
+        else expect(differences).toEqual([])
+      } finally {
+        await served.close()
+      }
+    })
   })
-})

@@ -1,19 +1,19 @@
 import type { Rule } from './session.ts'
 
-/** Where a session ran, and what else is special about a text. */
-export interface Place {
+/** The server URL and temporary folder to mask in kubectl's output, and further normalization options. */
+export interface NormaliseOptions {
   readonly server: string
   readonly dir: string
-  /** The session's own. */
+  /** Additional replacements that the session defines. */
   readonly rules: readonly Rule[]
-  /** Whether lines come in no fixed order. */
+  /** Whether to sort the lines, because their order varies. */
   readonly sort: boolean
-  /** Whether lines hold ages without a header that says so. */
+  /** Whether to mask ages even without an AGE header, as in the output of `--no-headers`. */
   readonly timed: boolean
 }
 
-/** Replaces what differs from run to run in kubectl's output by placeholders. */
-export function normalise(text: string, { server, dir, rules, sort, timed }: Place): string {
+/** Replaces the values in kubectl's output that vary between runs with placeholders. */
+export function normalise(text: string, { server, dir, rules, sort, timed }: NormaliseOptions): string {
   const { host } = new URL(server)
   let out = text.replaceAll(server, '<server>').replaceAll(host, '<host>').replaceAll(dir, '<tmp>')
   for (const [from, to] of [...rules, ...RULES]) out = out.replace(from, to)
@@ -39,7 +39,7 @@ const RULES: readonly Rule[] = [
 const TIMED = /\b(AGE|LAST SEEN|FIRST SEEN|DURATION|AGO)\b/
 const DURATION = /(?<![\w.<-])(\d+y\d+d|\d+d\d+h|\d+h\d+m|\d+m\d+s|\d+(?:ms|[smhdy]))(?![\w.])/g
 
-/** Ages in lines below a header that has a column of ages; runs of blanks become three. */
+/** Masks the ages in tables that have an age column, and normalizes the gaps between columns to three spaces. */
 function tables(text: string, always: boolean): string {
   let timed = always
   return text

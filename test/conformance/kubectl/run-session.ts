@@ -7,8 +7,8 @@ import type { SessionAnswer, SessionStep } from './session.ts'
 import type { NamedSession } from './sessions.ts'
 
 /**
- * Runs a session against the server at this URL, with kubectl from `$KUBECTL` or else from PATH; answers with one entry
- * for each step that is not `quiet`.
+ * Runs a session against the URL `server`, and returns the output of each step that is not `quiet`. It uses the kubectl
+ * in `$KUBECTL`, or else the one on PATH.
  */
 export async function runSession(session: NamedSession, server: string): Promise<SessionAnswer[]> {
   const dir = mkdtempSync(join(tmpdir(), 'kubectl-session-'))
@@ -83,7 +83,7 @@ function environment(dir: string, namespace: string, env: NodeJS.ProcessEnv = {}
     // kubectl exits within moments, so collecting its garbage only costs time.
     GOGC: 'off',
     GOMEMLIMIT: '512MiB',
-    // Sessions already run in parallel, and Go's idle threads spin.
+    // Use one thread, because sessions already run in parallel and Go's idle threads waste CPU.
     GOMAXPROCS: '1',
     LANG: 'C',
     TZ: 'UTC',
@@ -112,7 +112,7 @@ function bash(
         resolve({ stdout, stderr, code: error ? exitCode(error) : 0 })
       },
     )
-    // A line that does not read its input may be gone before it is written.
+    // Ignore write errors, because a command that does not read stdin may already have exited.
     child.stdin?.on('error', () => undefined)
     child.stdin?.end(stdin)
   })

@@ -1,35 +1,35 @@
-/** Command lines of kubectl that are run one after the other against one server, in a namespace of their own. */
+/** A sequence of kubectl commands that runs against one server, in its own namespace. */
 export interface Session {
-  /** What it is about. */
+  /** Describes the behaviour that the session tests. */
   readonly topic: string
-  /** Files in the folder it runs in. */
+  /** The files to create in the working directory, by name. */
   readonly files?: Readonly<Record<string, string>>
   readonly env?: Readonly<Record<string, string>>
-  /** What else differs from run to run in what kubectl prints, and what stands for it. */
+  /** Additional replacements for output that varies between runs. */
   readonly normalise?: readonly Rule[]
   readonly steps: readonly (string | SessionStep)[]
 }
 
-/** A pattern and what it is replaced by. */
+/** A pattern and its replacement. */
 export type Rule = readonly [RegExp, string]
 
 export interface SessionStep {
   /** A line of bash. */
   readonly run: string
   readonly stdin?: string
-  /** Must succeed and is not compared. */
+  /** Marks a set-up step, which must succeed but whose output is not compared. */
   readonly quiet?: boolean
-  /** Whether the lines come in no fixed order. */
+  /** Whether to sort the lines of stdout, because their order varies. */
   readonly sort?: boolean
   readonly sortStderr?: boolean
-  /** When to kill it, in milliseconds; 30 000 by default. */
+  /** The command is killed after this many milliseconds. Default: 30,000. */
   readonly timeoutMs?: number
 }
 
-/** What a step printed and returned, without what differs from run to run. */
+/** A step's exit code and normalized output. */
 export interface SessionAnswer {
   readonly run: string
-  /** Its exit code; `killed` when its time was over. */
+  /** The exit code, or `killed` if the command timed out. */
   readonly code: number | string
   readonly stdout: string
   readonly stderr: string

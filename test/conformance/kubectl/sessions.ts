@@ -6,10 +6,10 @@ export type NamedSession = Session & { readonly name: string }
 
 const sessionsFolder = new URL('sessions/', import.meta.url)
 
-/** Where the answers of a real server are, by the session's name. */
+/** The folder of the output recorded with a real server. It has one file per session. */
 export const goldenFolder: string = fileURLToPath(new URL('golden/', import.meta.url))
 
-/** All sessions, by name. */
+/** Loads all sessions, sorted by name. */
 export async function loadSessions(): Promise<NamedSession[]> {
   const files = readdirSync(sessionsFolder).filter((file) => file.endsWith('.ts'))
   return Promise.all(
@@ -20,7 +20,7 @@ export async function loadSessions(): Promise<NamedSession[]> {
   )
 }
 
-/** What a real server made kubectl say in a session. */
+/** Loads the output that kubectl printed for a session against a real server. */
 export function loadGolden(name: string, folder: string = goldenFolder): readonly SessionAnswer[] {
   const { steps } = JSON.parse(readFileSync(`${folder}/${name}.json`, 'utf8')) as { steps: SessionAnswer[] }
   return steps

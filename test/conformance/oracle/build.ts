@@ -3,7 +3,7 @@ import { existsSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { binFolder, goModule, kubernetesVersion, repository } from './files.ts'
 
-/** A program and the package of `server/` that it is built from. */
+/** Maps each program to its Go package in `server/`. */
 const PACKAGES = {
   'kube-apiserver': 'apiserver',
   lagproxy: 'lagproxy',
@@ -18,9 +18,10 @@ const PACKAGES = {
 export type Program = keyof typeof PACKAGES
 
 /**
- * Builds a program where Go finds it changed. The first of them takes minutes: it compiles Kubernetes.
+ * Builds a program unless it is up to date, and returns its path. The first build compiles Kubernetes, which takes
+ * minutes.
  *
- * @throws when Go is missing or does not compile it; what it says is printed
+ * @throws if Go is missing or the build fails. Go's output is printed
  */
 export function build(program: Program): string {
   mkdirSync(binFolder, { recursive: true })
@@ -36,7 +37,7 @@ export function build(program: Program): string {
 }
 
 /**
- * Where a program is.
+ * Returns the path of a program's binary.
  *
  * @throws when it has not been built
  */
@@ -46,7 +47,7 @@ export function built(program: Program): string {
   return path
 }
 
-/** Where etcd is: the one of the tests, built now if it is not there. */
+/** Returns the path of the etcd binary that the tests use, and builds it if it is missing. */
 export function etcd(): string {
   const installer = join(repository, '.ci', 'install-etcd')
   return execFileSync(installer, { encoding: 'utf8', stdio: ['ignore', 'pipe', 'inherit'] }).trim()

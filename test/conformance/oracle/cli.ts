@@ -1,14 +1,14 @@
-// The real thing, to compare with: README.md says what each of these does.
+// Manages the oracle, a real kube-apiserver that the mock is compared with. README.md describes each command.
 //   pnpm oracle build [--controllers] [--node]      builds the programs
 //   pnpm oracle start [--gates A=true] [--rbac] [-- FLAG...]
 //                                                   starts kube-apiserver with nothing stored
 //   pnpm oracle start --node [--before-1.36] [--controllers]
 //                                                   also starts a node that runs pods as local processes
 //   pnpm oracle node CONTROL [JSON]                 injects a fault into the node
-//   pnpm oracle restart [the same]                  starts kube-apiserver anew on what is stored
+//   pnpm oracle restart [OPTIONS OF start]          restarts kube-apiserver and keeps the stored data
 //   pnpm oracle stop
-//   pnpm oracle generate [FILE...]                  makes the data and fixtures anew
-//   pnpm oracle verify [FILE...]                    says where what is checked in differs from what would be made
+//   pnpm oracle generate [FILE...]                  regenerates the data files and fixtures
+//   pnpm oracle verify [FILE...]                    compares the committed files with regenerated ones
 //   pnpm oracle controllers URL FOLDER              runs controllers and scheduler against any server
 //   pnpm oracle stop-controllers FOLDER
 //   pnpm oracle record-cluster [PREFIX...]          records the scenarios of test/conformance/cluster

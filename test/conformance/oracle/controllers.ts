@@ -26,7 +26,10 @@ export function adminKubeconfig(cluster: Cluster): string {
   return JSON.stringify(config)
 }
 
-/** Runs kube-controller-manager and kube-scheduler against any API server, ours too; logs and ids are in the folder. */
+/**
+ * Runs kube-controller-manager and kube-scheduler against a real or mock server, with logs and PID files in the given
+ * folder.
+ */
 export async function startControllers(
   server: string | Cluster,
   given: string,

@@ -6,18 +6,18 @@ import { fileURLToPath } from 'node:url'
 /** Folder of this repository. */
 export const repository: string = fileURLToPath(new URL('../../..', import.meta.url))
 
-/** The Go module that everything real is built from. */
+/** The folder of the Go module from which kube-apiserver and the oracle's other programs are built. */
 export const goModule: string = fileURLToPath(new URL('server', import.meta.url))
 
-/** The version of Kubernetes that all of it is made with, as go.mod names it: `v1.37.2`. */
+/** The Kubernetes version that go.mod requires, such as `v1.37.2`. */
 export const kubernetesVersion: string = versionOf('k8s.io/kubernetes')
 
 const cache = join(process.env['XDG_CACHE_HOME'] ?? join(homedir(), '.cache'), 'freshread')
 
-/** Where the programs are built; `ORACLE_BIN` names another folder. */
+/** The folder of the built programs. `ORACLE_BIN` overrides it. */
 export const binFolder: string = process.env['ORACLE_BIN'] ?? join(cache, `kubernetes-${kubernetesVersion}`)
 
-/** Where the server at a port keeps its data and writes its logs. */
+/** Returns the folder for the data and logs of the server on `port`. */
 export function runFolder(port: number): string {
   return join(cache, 'oracle', String(port))
 }

@@ -9,23 +9,23 @@ import { generated, type Generated } from './generated.ts'
 import { RealServer } from './real-server.ts'
 import { Sources } from './sources.ts'
 
-/** Makes generated files anew, in their place. */
+/** Regenerates the selected files, and overwrites them in the repository. */
 export async function generate(only: readonly string[]): Promise<void> {
-  for await (const { file, text } of made(only)) {
+  for await (const { file, text } of generateFiles(only)) {
     writeFileSync(join(repository, file), text)
     console.log(file)
   }
 }
 
 /**
- * Makes generated files anew in a folder of their own and prints where what is checked in differs.
+ * Regenerates the selected files in a temporary folder, and prints how they differ from the committed files.
  *
- * @returns whether nothing does
+ * @returns whether all files are up to date
  */
 export async function verify(only: readonly string[]): Promise<boolean> {
   const folder = mkdtempSync(join(tmpdir(), 'oracle-'))
   let differing = 0
-  for await (const { file, text } of made(only)) {
+  for await (const { file, text } of generateFiles(only)) {
     const path = join(folder, file)
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, text)
@@ -49,8 +49,10 @@ const cut = (value: unknown): string => JSON.stringify(value)?.slice(0, 200) ?? 
 
 const read = (file: string): string => readFileSync(join(repository, file), 'utf8')
 
-/** The files whose paths contain one of the texts, or all, as a fresh server has them. */
-async function* made(only: readonly string[]): AsyncGenerator<{ file: string; text: string }> {
+/**
+ * Generates files from a new real server. `only` selects files by a part of their path, and an empty list selects all.
+ */
+async function* generateFiles(only: readonly string[]): AsyncGenerator<{ file: string; text: string }> {
   const wanted = generated.filter(({ file }) => only.length === 0 || only.some((text) => file.includes(text)))
   const facts = build('facts')
   for (const authorization of [undefined, 'RBAC'] as const) {

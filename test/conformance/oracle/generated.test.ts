@@ -4,6 +4,6 @@ import { expect, it } from 'vitest'
 import { repository } from './files.ts'
 import { generated } from './generated.ts'
 
-it('knows where each file is that it makes', () => {
+it('lists only generated files that exist', () => {
   expect(generated.filter(({ file }) => !existsSync(join(repository, file)))).toEqual([])
 })

@@ -9,12 +9,12 @@ import { tables } from './generators/tables.ts'
 import { goTypes, internalTypes, protobufMessages, unservedKinds } from './generators/types.ts'
 import type { Sources } from './sources.ts'
 
-/** A file that is made from the real server or its code. */
+/** A file that is generated from the real server or from its source code. */
 export interface Generated {
-  /** Its path from the root of the repository. */
+  /** The path, relative to the repository's root. */
   readonly file: string
   readonly make: (sources: Sources, known: unknown) => unknown
-  /** How the server decides what is allowed. Default: everything is. */
+  /** The authorization mode that the real server needs for this file. By default, every request is allowed. */
   readonly authorization?: 'RBAC'
   readonly format: 'compact' | 'line for each item' | 'indented' | 'formatted'
 }
@@ -22,12 +22,12 @@ export interface Generated {
 const data = 'packages/mock-server/data'
 const source = 'packages/mock-server/src'
 
-/** A generator that begins with what the file holds: its inputs, or an order that is chance. */
+/** Wraps a generator that reads the file's current contents, to reuse its inputs or to keep its order stable. */
 function from<T>(make: (sources: Sources, known: T) => unknown): Generated['make'] {
   return (sources, known) => make(sources, known as T)
 }
 
-/** Every file that is generated, and where it is. */
+/** Lists every generated file with its generator. */
 export const generated: readonly Generated[] = [
   { file: `${data}/resources.json`, make: resources, format: 'compact' },
   { file: `${data}/schemas.json`, make: schemas, format: 'compact' },
@@ -65,6 +65,6 @@ export const generated: readonly Generated[] = [
     make: from(openapiHashes),
     format: 'indented',
   },
-  // Last, since it leaves what it makes.
+  // This generator must run last, because it leaves its objects on the server.
   { file: 'test/conformance/recorded-texts.json', make: from(texts), format: 'line for each item' },
 ]

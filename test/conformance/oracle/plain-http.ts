@@ -1,11 +1,11 @@
-// Plain HTTP on a port of loopback, forwarded as the cluster's admin to kube-apiserver's TLS port.
+// A plain HTTP proxy on loopback, which forwards requests to kube-apiserver's TLS port as the cluster admin.
 //   node plain-http.ts PORT TLS-PORT
 import { createServer } from 'node:http'
 import { Agent, request } from 'node:https'
 import { adminToken } from '../engine/users.ts'
 
 const [port, tls] = process.argv.slice(2).map(Number)
-// Its certificate is its own.
+// Skip verification, because kube-apiserver's certificate is self-signed.
 const agent = new Agent({ keepAlive: true, rejectUnauthorized: false })
 
 createServer((incoming, outgoing) => {
@@ -21,7 +21,7 @@ createServer((incoming, outgoing) => {
   })
   forwarded.on('response', (response) => {
     outgoing.writeHead(response.statusCode!, response.headers)
-    // Sends the headers as they came; flushHeaders would take their bytes for characters.
+    // Flush the headers with an empty write. flushHeaders() would re-encode their non-ASCII bytes.
     outgoing.write(new Uint8Array(0))
     response.pipe(outgoing)
   })

@@ -1,11 +1,11 @@
-// Builders of admission's objects, for scenarios.
+// Builds admission policies and webhook configurations for scenarios.
 import type { RequestStep, SleepStep } from '../engine/scenario.ts'
 import { RESPONDER } from '../engine/responder.ts'
 import { post } from './steps.ts'
 
 export const ADMISSION = '/apis/admissionregistration.k8s.io/v1'
 
-/** A real server looks for changed policies every second. */
+/** Waits for a policy change to take effect. A real server reloads its policies every second. */
 export const settled: SleepStep = { sleep: 2500 }
 
 export const rule = (more: object = {}): object => ({
@@ -34,7 +34,7 @@ interface Bound {
   readonly binding?: object
 }
 
-/** A policy and its binding, which denies unless it says something else. */
+/** Creates a ValidatingAdmissionPolicy and its binding, whose default action is Deny. */
 export const validating = (name: string, { spec, rules = [rule()], binding }: Bound): RequestStep[] => [
   post(name, `${ADMISSION}/validatingadmissionpolicies`, {
     metadata: { name },
@@ -48,7 +48,7 @@ export const validating = (name: string, { spec, rules = [rule()], binding }: Bo
 
 const WRITES = { operations: ['CREATE', 'UPDATE'] }
 
-/** A policy that changes objects, and its binding. */
+/** Creates a MutatingAdmissionPolicy and its binding. */
 export const mutating = (name: string, { spec, rules = [rule(WRITES)], binding }: Bound): RequestStep[] => [
   post(name, `${ADMISSION}/mutatingadmissionpolicies`, {
     metadata: { name },
@@ -67,7 +67,7 @@ export const applying = (expression: string): object => ({
 
 export const patching = (expression: string): object => ({ patchType: 'JSONPatch', jsonPatch: { expression } })
 
-/** The webhook that answers as the path says: `test/conformance/engine/responder.ts`. */
+/** Builds a webhook entry. `path` selects its response in `test/conformance/engine/responder.ts`. */
 export const webhook = (name: string, path: string, more: object = {}): object => ({
   name: `${name}.example.com`,
   clientConfig: { url: `${RESPONDER}/${path}` },
@@ -83,5 +83,5 @@ export const webhooks = (kind: 'Validating' | 'Mutating', name: string, ...hooks
     webhooks: hooks,
   })
 
-/** Only for objects that are labelled for it. */
+/** Restricts a webhook or policy to objects with the label `for: <name>`. */
 export const only = (name: string): object => ({ objectSelector: { matchLabels: { for: name } } })

@@ -3,10 +3,10 @@ import { existsSync, openSync, closeSync, readFileSync, rmSync, writeFileSync } 
 import { basename, join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 
-/** A program that goes on after the one that started it: its id and its output are files in a folder. */
+/** A detached process, which outlives its parent. Its PID file and log file are in `folder`. */
 export interface Started {
   readonly folder: string
-  /** What the files are called. */
+  /** The base name of the `.pid` and `.log` files. */
   readonly name: string
 }
 
@@ -24,7 +24,7 @@ export function isRunning(started: Started): boolean {
   return runningPid(started) !== undefined
 }
 
-/** Ends a program and waits until it has; does nothing where none runs. */
+/** Stops a process, and waits until it has exited. The process need not be running. */
 export async function stop(started: Started, signal?: NodeJS.Signals): Promise<void> {
   const pid = runningPid(started)
   if (pid !== undefined) {
@@ -34,7 +34,7 @@ export async function stop(started: Started, signal?: NodeJS.Signals): Promise<v
   rmSync(pidFile(started), { force: true })
 }
 
-/** The last lines of what a program wrote. */
+/** Returns the last lines of a process's log. */
 export function lastOutput({ folder, name }: Started): string {
   return readFileSync(join(folder, `${name}.log`), 'utf8')
     .split('\n')
@@ -46,11 +46,11 @@ function pidFile({ folder, name }: Started): string {
   return join(folder, `${name}.pid`)
 }
 
-/** The id of a program that was started, while it runs. */
+/** Returns the PID of a started process, or `undefined` if it is not running. */
 export function runningPid(started: Started): number | undefined {
   if (!existsSync(pidFile(started))) return undefined
   const [pid, program] = readFileSync(pidFile(started), 'utf8').split(' ')
-  // The id may have become another program's.
+  // Check the command line, because the PID may have been reused by another program.
   return commandOf(pid!)?.includes(program!) ? Number(pid) : undefined
 }
 

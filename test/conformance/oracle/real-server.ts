@@ -9,16 +9,16 @@ import { runFolder } from './files.ts'
 import { isRunning, lastOutput, runningPid, start, stop, type Started } from './processes.ts'
 
 export interface RealServerOptions {
-  /** The first of six ports on loopback: `ports` says which is what. Default: `$ORACLE_PORT` or 18080. */
+  /** The first of six consecutive loopback ports, which `ports()` assigns. Default: `$ORACLE_PORT` or 18080. */
   readonly port?: number
-  /** Uses that server's etcd, through a lag proxy of its own. Start that server first. Default: a new etcd. */
+  /** A running server whose etcd this server shares, through its own lag proxy. Default: a new etcd. */
   readonly etcdOf?: Pick<RealServer, 'etcdBase'>
   readonly gates?: Readonly<Record<string, boolean>>
-  /** Admission plugins against the recordings' defaults: a real server's, without ServiceAccount. */
+  /** Admission plugins to enable or disable. The defaults are kube-apiserver's, except that ServiceAccount is off. */
   readonly admissionPlugins?: Readonly<Record<string, boolean>>
-  /** How it decides what is allowed. Default: everything is. */
+  /** The authorization mode. By default, every request is allowed. */
   readonly authorization?: 'RBAC' | undefined
-  /** What it keeps in its audit log. Default: nothing. */
+  /** The audit policy. By default, nothing is audited. */
   readonly auditPolicy?: object | undefined
   readonly allowPrivileged?: boolean
   /** The contents of `--client-ca-file`. */
@@ -40,12 +40,12 @@ interface RestartOptions {
 export const defaultPort: number = Number(process.env['ORACLE_PORT'] ?? 18080)
 
 interface Ports {
-  /** Plain HTTP, as the cluster's admin. */
+  /** The plain HTTP proxy, which authenticates requests as the cluster admin. */
   readonly http: number
   readonly tls: number
   readonly etcd: number
   readonly etcdPeers: number
-  /** Between kube-apiserver and etcd. */
+  /** The proxy that delays watch events between etcd and kube-apiserver. */
   readonly lagproxy: number
   readonly lagControl: number
 }
@@ -64,17 +64,19 @@ function ports(first: number): Ports {
 const url = (port: number): string => `http://127.0.0.1:${port}`
 
 /**
- * An unmodified kube-apiserver on an etcd of its own, with a proxy between them that can hold back what its caches
- * hear. It goes on when this process ends, until it is stopped.
+ * An unmodified kube-apiserver and its etcd, with a proxy between them that can delay the watch caches' events. The
+ * processes outlive this one, and run until `stop()` is called.
  */
 export class RealServer {
-  /** Plain HTTP, by a proxy in front of it. */
+  /** The URL of the plain HTTP proxy in front of kube-apiserver. */
   readonly base: string
-  /** Its own port, for bearers of `adminToken`. */
+  /** The HTTPS URL of kube-apiserver itself. Requests need a bearer token, such as `adminToken`. */
   readonly secureBase: string
-  /** Where a POST to `/freeze` and `/thaw` holds back what its caches hear. */
+  /**
+   * The lag proxy's control URL. A POST to `/freeze` holds back the watch caches' events, and `/thaw` releases them.
+   */
   readonly controlBase: string
-  /** Its etcd, without the lag proxy. */
+  /** The URL of etcd, bypassing the lag proxy. */
   readonly etcdBase: string
   readonly #hasOwnEtcd: boolean
   readonly #ports: Ports
@@ -110,7 +112,7 @@ export class RealServer {
   }
 
   /**
-   * Starts it with nothing stored, in place of one that may run at its ports.
+   * Starts the server with empty storage, after stopping any earlier instance on the same ports.
    *
    * @throws when a program has not been built or ends at once
    */
@@ -159,15 +161,15 @@ export class RealServer {
     for (const name of ['plain-http', 'kube-apiserver', 'lagproxy', 'etcd'] as const) await stop(this.#process(name))
   }
 
-  /** The processes that a cluster has too: kube-apiserver and etcd. */
+  /** Returns the PIDs of kube-apiserver and etcd. The proxies are omitted, because a real cluster has none. */
   processIds(): number[] {
     return ['kube-apiserver', 'etcd'].flatMap((name) => runningPid(this.#process(name)) ?? [])
   }
 
   /**
-   * What a scenario does to a server from behind.
+   * Runs a scenario's control step.
    *
-   * @param name `freeze`, `thaw`, `lag` by `ms`, `compact` at `revision`, `restart`
+   * @param name `freeze`, `thaw`, `lag` (needs `args.ms`), `compact` (needs `args.revision`) or `restart`
    */
   async control(name: string, args: Readonly<Record<string, string>>): Promise<void> {
     if (name === 'restart') return this.restart()
@@ -178,9 +180,9 @@ export class RealServer {
     return post(`${this.controlBase}/${name}?${new URLSearchParams(args)}`)
   }
 
-  /** The events of its audit log. */
+  /** Reads all events from the audit log. */
   async audit(): Promise<readonly unknown[]> {
-    // An answer may come before the event that tells of it.
+    // Wait first, because the server may send a response before it logs the audit event.
     await sleep(500)
     const lines = readFileSync(this.#auditLog, 'utf8').split('\n')
     return lines.filter((line) => line !== '').map((line) => JSON.parse(line) as unknown)
@@ -190,7 +192,7 @@ export class RealServer {
     return join(this.#folder, 'audit.log')
   }
 
-  /** Flags for the audit log. */
+  /** Writes the audit policy to a file, and returns the flags that enable auditing. */
   #auditFlags(): string[] {
     if (this.#auditPolicy === undefined) return []
     const file = join(this.#folder, 'audit-policy.json')
@@ -233,7 +235,7 @@ export class RealServer {
       `--enable-admission-plugins=${this.#pluginNames(true)}`,
       `--disable-admission-plugins=${this.#pluginNames(false)}`,
       '--endpoint-reconciler-type=none',
-      // Compaction is a step of a scenario, nothing that happens by itself.
+      // Disable automatic compaction, so that only a scenario's `compact` step compacts etcd.
       '--etcd-compaction-interval=0',
       '--profiling=false',
       `--feature-gates=${Object.entries(gates)
@@ -256,7 +258,7 @@ export class RealServer {
   }
 }
 
-/** The users as `--token-auth-file` has them. */
+/** Returns the test users in the CSV format of `--token-auth-file`. */
 function tokenFile(): string {
   const lines = Object.entries(users).map(([token, { username, uid, groups }]) => {
     const last = groups.length === 0 ? [] : [`"${groups.join(',')}"`]
@@ -280,7 +282,7 @@ async function isOk(address: string): Promise<boolean> {
   }
 }
 
-/** Makes the key that service accounts' tokens are signed with, if there is none. */
+/** Generates the signing key for service account tokens, unless the file exists. */
 export function writeSigningKey(file: string): void {
   if (existsSync(file)) return
   const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })

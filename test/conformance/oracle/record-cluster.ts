@@ -20,7 +20,10 @@ const CONCURRENCY = 20
 /** A namespace has settled after this long without a change. Upstream's controllers batch for up to a second. */
 const QUIET_MS = 5000
 const STARTUP_SECONDS = 120
-/** Our kubelet renews no Lease, and the default rate limit would pause scenarios for longer than `QUIET_MS`. */
+/**
+ * Extends the nodes' grace period, because our kubelet renews no Lease. Raises the rate limit, because the default
+ * would pause scenarios for longer than `QUIET_MS`.
+ */
 const MANAGER_FLAGS = ['--node-monitor-grace-period=24h', '--kube-api-qps=500', '--kube-api-burst=500']
 
 /** Records the scenarios whose names start with one of `prefixes`, or all of them, on one real control plane. */
@@ -66,7 +69,7 @@ async function recordEach(target: Target, names: Iterable<string>): Promise<void
   }
 }
 
-/** New nodes keep the not-ready taint until kube-controller-manager runs. */
+/** Waits until kube-controller-manager has started, which shows when it removes the nodes' not-ready taint. */
 async function waitForControllers({ client }: Target, folder: string): Promise<void> {
   for (let seconds = 0; seconds < STARTUP_SECONDS; seconds++) {
     const { items } = await client.resource<Node>('v1', 'nodes', { namespace: '' }).list().all()

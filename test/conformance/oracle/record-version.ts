@@ -7,7 +7,9 @@ import type { Recording } from '../scenarios.ts'
 import { cacheScenarios, loadVersion, versionFile, withOverrides } from '../versions/recordings.ts'
 import { RealServer } from './real-server.ts'
 
-/** A response counts once it has been seen twice. Timing noise gets this many passes to go away. */
+/**
+ * The maximum number of runs of a scenario. Timing varies, so responses are recorded only after they are seen twice.
+ */
 const MAX_PASSES = 4
 
 /**
@@ -47,7 +49,7 @@ export async function recordVersion(apiServer: string, names: readonly string[])
   return pending.size === 0
 }
 
-/** Starting a server takes longer than most scenarios, so those that keep to their own namespace share one. */
+/** Runs the scenarios. Those that stay in their own namespace share a server, because starting one is slow. */
 async function* runAll(apiServer: string, scenarios: readonly Recording[]): AsyncGenerator<[Recording, Answer[]]> {
   const batches = Map.groupBy(scenarios, (one) => (needsOwnServer(one) ? one.name : JSON.stringify(one.gates)))
   for (const batch of batches.values()) {

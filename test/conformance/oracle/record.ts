@@ -11,21 +11,21 @@ import { startResponder } from './responder.ts'
 import { writtenScenarios } from './scenarios.ts'
 
 export interface RecordOptions {
-  /** Groups or scenarios; `all` for all. */
+  /** The names of the groups or scenarios to record, or `all`. */
   readonly names: readonly string[]
-  /** Folder of the recordings: what is recorded goes there. */
+  /** The folder in which recordings are read and written. */
   readonly dir: string
-  /** Where real servers run, one after the other, in place of one that may run there. */
+  /** The URL at which to start each real server. An oracle that already runs there is stopped. */
   readonly base: string | undefined
-  /** How much of the noise of a scenario is printed. */
+  /** The maximum number of differences to print for a scenario. */
   readonly show: number
 }
 
 /**
- * Records what real servers answer to scenarios: those that are written as programs, and those whose steps stand in
- * their recordings only. What is recorded already and comes again is left as it is.
+ * Records a real server's responses to scenarios, whether they are defined in code or only in a recording. A recording
+ * that still matches is not rewritten.
  *
- * @returns whether each had answers that come again
+ * @returns whether every scenario was reproducible
  */
 export async function recordAll({ names, dir, base, show }: RecordOptions): Promise<boolean> {
   const recordings = new Map(loadScenarios(dir).map((recording) => [recording.name, recording]))
@@ -37,7 +37,8 @@ export async function recordAll({ names, dir, base, show }: RecordOptions): Prom
   const port = base === undefined ? defaultPort : Number(new URL(base).port)
   const folder = runFolder(port)
   mkdirSync(folder, { recursive: true })
-  // It has one port, which several recordings at a time would fight for.
+  // Start the webhook server only if a scenario needs it, because concurrent recordings would compete for its fixed
+  // port.
   await using responder = JSON.stringify(scenarios).includes(RESPONDER) ? await startResponder(folder) : undefined
   if (responder !== undefined) process.env['SSL_CERT_FILE'] = responder.authority
   let unstable = 0
@@ -71,21 +72,21 @@ type Answers = readonly Answer[]
 interface Recorded {
   /** Undefined when no two runs were equal. */
   readonly answers: Answers | undefined
-  /** What differed from one run to the next, by step: it says nothing about the server. */
+  /** The differences between consecutive runs, by step. They are random, and do not describe the server's behaviour. */
   readonly noise: readonly Difference[]
 }
 
-/** Two runs that are equal are wanted; noise is given this many chances to be absent. */
+/** The maximum number of runs in which to get the same responses twice in a row. */
 const RUNS = 4
 
-/** Runs a scenario on servers with nothing stored until two runs are equal, or one is what is known. */
+/** Repeats a scenario on empty servers until a run matches the previous run or the existing recording, `known`. */
 async function record(scenario: Scenario, known: Answers | undefined, port: number): Promise<Recorded> {
   const noise: Difference[] = []
   let before: Answers | undefined
   for (let run = 0; run < RUNS; run++) {
     const answers = await answersOf(scenario, port).catch((error: unknown) => String(error))
     if (typeof answers === 'string') {
-      // A step that rests on an answer which came too early or too late.
+      // The run threw, which happens if a step depends on a response that came too early or too late. Try again.
       noise.push({ path: '', want: 'answers', got: answers })
       continue
     }
@@ -109,7 +110,7 @@ async function answersOf(scenario: Scenario, port: number): Promise<Answers> {
       control: (name, args) => server.control(name, args),
       audit: () => server.audit(),
     })
-    // As a file would hold them.
+    // Round-trip through JSON, so that the responses can be compared with those read from a file.
     return JSON.parse(JSON.stringify(answers)) as Answers
   } finally {
     await server.stop()

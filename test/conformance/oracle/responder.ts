@@ -5,8 +5,8 @@ import { respond, RESPONDER, type Review } from '../engine/responder.ts'
 import { makeCertificate } from '../../../packages/mock-server/src/hosts/node/certificate.ts'
 
 /**
- * Serves the webhooks of scenarios until it is disposed of. `authority` is the file of who has signed their certificate,
- * for `SSL_CERT_FILE` of the server that calls them.
+ * Serves the scenarios' webhooks until the result is disposed of. `authority` is the path of their CA certificate,
+ * which kube-apiserver needs in `SSL_CERT_FILE`.
  */
 export async function startResponder(folder: string): Promise<{ readonly authority: string } & AsyncDisposable> {
   const { hostname, port } = new URL(RESPONDER)

@@ -4,7 +4,7 @@ import type { Scenario } from '../engine/scenario.ts'
 
 const folder = new URL('scenarios/', import.meta.url)
 
-/** The scenarios that are written as programs, with their groups: the names of their files. */
+/** Loads the scenarios that are defined in code. A scenario's group is the name of its file. */
 export async function writtenScenarios(): Promise<(Scenario & { readonly group: string })[]> {
   const groups = await Promise.all(
     readdirSync(folder)

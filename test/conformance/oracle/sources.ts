@@ -1,22 +1,22 @@
 import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 
-/** Where facts come from: a running server, and the code it was built from. */
+/** Gives the generators access to a running real server and to upstream's Go code. */
 export class Sources {
   readonly base: string
   readonly #answers = new Map<string, Promise<unknown>>()
   readonly #facts: string
 
   /**
-   * @param base of a server with nothing stored
-   * @param facts the program of that name
+   * @param base the URL of a real server with empty storage
+   * @param facts the path of the `facts` binary
    */
   constructor(base: string, facts: string) {
     this.base = base
     this.#facts = facts
   }
 
-  /** What the server answers to a GET, asked once. */
+  /** Returns the JSON response to a GET, and caches it. */
   get<T>(path: string, accept = 'application/json'): Promise<T> {
     const key = `${accept} ${path}`
     let answer = this.#answers.get(key)
@@ -27,14 +27,14 @@ export class Sources {
     return answer as Promise<T>
   }
 
-  /** What it answers now. */
+  /** Returns the JSON response to a GET, bypassing the cache. */
   async fresh<T>(path: string, accept = 'application/json'): Promise<T> {
     const response = await fetch(this.base + path, { headers: { accept } })
     if (!response.ok) throw new Error(`${path}: ${response.status} ${await response.text()}`)
     return (await response.json()) as T
   }
 
-  /** What the program `server/facts` prints: its first lines say what it knows. */
+  /** Runs a subcommand of `facts`, and parses its output. `server/facts/main.go` lists the subcommands. */
   async facts<T>(what: string, { names = [], input }: { names?: readonly string[]; input?: unknown } = {}): Promise<T> {
     const asked = promisify(execFile)(this.#facts, [what, ...names], { maxBuffer: 64 << 20 })
     asked.child.stdin!.end(JSON.stringify(input ?? null))

@@ -26,7 +26,7 @@ export interface NodeFaults {
 }
 
 const STARTUP_MS = 120_000
-/** The node renews no Lease. */
+/** Extends the grace period, because the node renews no Lease and would otherwise be marked as unreachable. */
 const MANAGER_FLAGS = ['--node-monitor-grace-period=24h']
 
 /**
@@ -34,7 +34,7 @@ const MANAGER_FLAGS = ['--node-monitor-grace-period=24h']
  * processes without isolation. Everything runs until `stop()`, and any instance with the same port controls it.
  */
 export class StandInNode {
-  /** For `spec.nodeName`. */
+  /** The Node's name, for a pod's `spec.nodeName`. */
   readonly name: string = 'stand-in'
   readonly server: RealServer
   /** The path of an admin's kubeconfig for `server.secureBase`. `server.base` does not forward WebSockets. */
@@ -72,7 +72,10 @@ export class StandInNode {
     ]
   }
 
-  /** Starts an empty server and the node, in place of any at the same ports. Resolves when pods can run. */
+  /**
+   * Starts an empty server and the node, after stopping earlier instances on the same ports. Resolves when pods can
+   * run.
+   */
   async start(): Promise<void> {
     const program = built('stand-in-node')
     const { folder } = this.#process

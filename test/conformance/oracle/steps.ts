@@ -89,7 +89,7 @@ export const RBAC = '/apis/rbac.authorization.k8s.io/v1'
 
 type Rule = Readonly<Record<string, readonly string[]>>
 
-/** What may be done with resources, each `group/resource` or `resource`. */
+/** Builds an RBAC rule from space-separated verbs and resources. A resource is `group:resource` or `resource`. */
 export const may = (verbs: string, resources: string, more: Rule = {}): Rule => ({
   verbs: verbs.split(' '),
   apiGroups: [...new Set(resources.split(' ').map((one) => (one.includes(':') ? one.split(':')[0]! : '')))],
@@ -97,14 +97,17 @@ export const may = (verbs: string, resources: string, more: Rule = {}): Rule => 
   ...more,
 })
 
-/** Makes a ClusterRole, or the Role of a namespace. */
+/** Creates a ClusterRole, or a Role if `namespace` is set. */
 export const role = (name: string, rules: readonly Rule[], namespace = ''): RequestStep =>
   post(`role-${name}`, `${RBAC}${namespace && `/namespaces/${namespace}`}/${namespace ? 'roles' : 'clusterroles'}`, {
     metadata: { name },
     rules,
   })
 
-/** Binds a ClusterRole, or `Role/name`, to users, `Group/name` or `ServiceAccount/namespace:name`; servers notice it a little later. */
+/**
+ * Creates a role binding, and waits for it to take effect. `to` is a ClusterRole's name or `Role/name`. Each of the
+ * space-separated `subjects` is a user name, `Group/name` or `ServiceAccount/namespace:name`.
+ */
 export const bind = (name: string, to: string, subjects: string, namespace = ''): (RequestStep | SleepStep)[] => {
   const path = `${RBAC}${namespace && `/namespaces/${namespace}`}/${namespace ? 'rolebindings' : 'clusterrolebindings'}`
   const [role, kind = 'ClusterRole'] = to.split('/').toReversed()
@@ -120,7 +123,7 @@ export const bind = (name: string, to: string, subjects: string, namespace = '')
   return [post(`bind-${name}`, path, body), { sleep: 300 }]
 }
 
-/** Sends a step as the bearer of a token. */
+/** Adds a bearer token to a request. */
 export const as = (token: string, step: RequestStep): RequestStep => ({
   ...step,
   headers: { ...step.headers, authorization: `Bearer ${token}` },

@@ -20,7 +20,7 @@ after(() => served.close().finally(() => rmSync(cwd, { recursive: true })))
 writeFileSync(join(cwd, 'kubeconfig'), served.kubeconfig, { mode: 0o600 })
 
 async function helm(line: string): Promise<string> {
-  // HELM_* variables could name another cluster.
+  // Use a minimal environment, because inherited HELM_* variables could point to another cluster.
   const env = { PATH: process.env['PATH'], HOME: cwd, KUBECONFIG: 'kubeconfig' }
   return (await promisify(execFile)('helm', line.split(' '), { cwd, env })).stdout
 }
@@ -55,7 +55,7 @@ async function runningImages(): Promise<string[]> {
 before(async () => {
   await helm('create web')
   addHook('Job', 'migrate.yaml', 'pre-install,pre-upgrade')
-  // The generated test calls the Service with wget, which needs pod networking.
+  // Replace the chart's default test, which calls the Service with wget and so needs pod networking.
   addHook('Pod', 'tests/test-connection.yaml', 'test')
 })
 

@@ -17,7 +17,8 @@ export function cacheScenarios(version: string): Recording[] {
   return (
     groups
       .flatMap((group) => loadScenarios(join(recordingsFolder, group)).map((one) => ({ ...one, group })))
-      // This one enumerates the kinds of 1.37, which do not follow the emulated version.
+      // Skip this scenario, because it lists the kinds of 1.37, and the mock's kinds do not follow the emulated
+      // version.
       .filter(({ name }) => name !== 'bookmarks-of-kinds')
   )
 }
@@ -31,7 +32,7 @@ export function loadVersion(version: string): VersionRecording | undefined {
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as VersionRecording) : undefined
 }
 
-/** The responses of a main recording, with those of another version in their place. */
+/** Returns a recording's responses, replacing each one that has an override with the same step ID. */
 export function withOverrides({ expect }: Recording, overrides: readonly Answer[] = []): Answer[] {
   return expect.map((response) => overrides.find(({ id }) => id === response.id) ?? response)
 }

@@ -1,7 +1,7 @@
 import type { ScenarioRun, Scenarios } from '../scenario.ts'
 import { job, labels } from './specs.ts'
 
-/** Makes one run overdue, whatever the date is. */
+/** Makes one run of the CronJob overdue, regardless of today's date. */
 async function missRun(run: ScenarioRun, month: number): Promise<void> {
   await run.patchSpec('cronjobs', 'task', { schedule: `0 0 2 ${month} *`, suspend: true })
   await run.api('cronjobs').status.patch('task', { status: { lastScheduleTime: '2020-01-01T00:00:00Z' } })

@@ -1,6 +1,6 @@
 import type { Session } from '../session.ts'
 
-/** One kind of each group; what is said of all their fields is compared by its sum. */
+/** One kind from each API group. The `kubectl explain` output for all their fields is compared by checksum. */
 const KINDS = [
   'pods',
   'deployments',

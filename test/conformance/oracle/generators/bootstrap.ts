@@ -15,14 +15,14 @@ interface StoredObject {
 }
 
 /**
- * The objects that a new server holds, without what each server gives them anew. `$now` and `$today` stand for the time
- * of its start. Several of its parts write them at once, so their order is chance: those of `known` keep theirs.
+ * Returns the objects that a new server creates, without generated values such as uids. `$now` and `$today` replace the
+ * start time. The server creates the objects in a random order, so the result keeps the order of `known`.
  */
 export async function bootstrap(sources: Sources, known: readonly StoredObject[]): Promise<StoredObject[]> {
   return inOrderOf(known, await settled(sources))
 }
 
-/** The roles and bindings that a new server holds, where they decide what is allowed. */
+/** Returns the default roles and bindings of a new server with RBAC enabled. */
 export async function rbacPolicy(sources: Sources, known: readonly StoredObject[]): Promise<StoredObject[]> {
   const found = await settled(sources)
   return inOrderOf(
@@ -33,13 +33,15 @@ export async function rbacPolicy(sources: Sources, known: readonly StoredObject[
 
 function inOrderOf(known: readonly StoredObject[], found: readonly StoredObject[]): StoredObject[] {
   const rank = new Map(known.map((object, i) => [idOf(object), i]))
-  return found.map(withoutOwn).sort((a, b) => (rank.get(idOf(a)) ?? Infinity) - (rank.get(idOf(b)) ?? Infinity) || 0)
+  return found
+    .map(withoutGeneratedFields)
+    .sort((a, b) => (rank.get(idOf(a)) ?? Infinity) - (rank.get(idOf(b)) ?? Infinity) || 0)
 }
 
 const idOf = ({ apiVersion, kind, metadata: { namespace = '', name } }: StoredObject): string =>
   `${apiVersion} ${kind} ${namespace} ${name}`
 
-/** All stored objects, once the server has written them all. */
+/** Returns all stored objects, once they have not changed for a second. */
 async function settled(sources: Sources): Promise<StoredObject[]> {
   let before: StoredObject[] = []
   for (;;) {
@@ -50,14 +52,14 @@ async function settled(sources: Sources): Promise<StoredObject[]> {
   }
 }
 
-/** Each object once, in the first version that has it. */
+/** Lists all stored objects. An object that is served in several API versions appears only in the first. */
 async function stored(sources: Sources): Promise<StoredObject[]> {
   const byUid = new Map<string, StoredObject>()
   for (const { path, apiVersion, kind } of await listable(sources)) {
     const { items } = await sources.fresh<{ items: StoredObject[] | null }>(path)
     for (const item of items ?? []) {
       const uid = item.metadata.uid
-      // Component statuses are made when they are asked for.
+      // Skip objects without a uid: ComponentStatuses are computed for each request and never stored.
       if (uid !== undefined && !byUid.has(uid)) byUid.set(uid, { ...item, apiVersion, kind })
     }
   }
@@ -65,11 +67,11 @@ async function stored(sources: Sources): Promise<StoredObject[]> {
   return [...byUid.values()].sort((a, b) => rv(a) - rv(b))
 }
 
-const OWN = new Set(['uid', 'resourceVersion', 'creationTimestamp', 'time'])
+const GENERATED_FIELDS = new Set(['uid', 'resourceVersion', 'creationTimestamp', 'time'])
 const TIME = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ$/
 const DAY = /^\d{4}-\d\d-\d\d$/
 
-function withoutOwn(object: StoredObject): StoredObject {
+function withoutGeneratedFields(object: StoredObject): StoredObject {
   const { apiVersion, kind, ...rest } = object
   return { apiVersion, kind, ...(clean(rest) as Omit<StoredObject, 'apiVersion' | 'kind'>) }
 }
@@ -77,10 +79,10 @@ function withoutOwn(object: StoredObject): StoredObject {
 function clean(value: unknown, key?: string): unknown {
   if (Array.isArray(value)) return value.map((item) => clean(item))
   if (value !== null && typeof value === 'object') {
-    const kept = Object.entries(value).filter(([name]) => !OWN.has(name))
+    const kept = Object.entries(value).filter(([name]) => !GENERATED_FIELDS.has(name))
     return Object.fromEntries(kept.map(([name, item]) => [name, clean(item, name)]))
   }
-  // Where the API server itself listens: the port that it has by default.
+  // Replace the oracle's port in the `kubernetes` Service with kube-apiserver's default port.
   if (key === 'targetPort') return 6443
   if (typeof value !== 'string') return value
   if (TIME.test(value)) return '$now'

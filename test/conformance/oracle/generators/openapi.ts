@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto'
 import type { Sources } from '../sources.ts'
 
-/** A part of a document: a plain value, or where in `nodes` it stands. */
+/** A value in a deduplicated document: either a primitive, or `[index]`, which refers to an entry of `nodes`. */
 type Part = string | number | boolean | null | readonly [number]
 
-/** Documents that have most of their parts in common: each part stands once. */
+/** Deduplicated JSON documents. Each distinct subtree is stored once in `nodes`. */
 interface Interned {
   readonly roots: Readonly<Record<string, Part>>
   readonly nodes: readonly (string | readonly Part[] | Readonly<Record<string, Part>>)[]
@@ -20,11 +20,11 @@ interface V3 {
   readonly components: { readonly schemas: Readonly<Record<string, unknown>> }
 }
 
-// Names that occur nowhere else, so that those of any custom resource can be put in their place.
+// The template CRDs use a unique group and version, so that the mock can replace them with those of any CRD.
 const group = 'openapi.freshread'
 const version = 'v9alpha9'
 
-/** Names and hashes of the documents of OpenAPI v3. */
+/** Returns the hash of each OpenAPI v3 document, by name. */
 export async function openapiIndex(sources: Sources): Promise<Record<string, string>> {
   const { paths } = await sources.get<{ paths: Record<string, { serverRelativeURL: string }> }>('/openapi/v3')
   return Object.fromEntries(
@@ -32,7 +32,7 @@ export async function openapiIndex(sources: Sources): Promise<Record<string, str
   )
 }
 
-/** Everything that the server publishes of its API: the documents of OpenAPI v3 and v2, and what custom resources add. */
+/** Returns the server's OpenAPI v3 and v2 documents, and templates for the entries that a CRD adds. */
 export async function openapi(sources: Sources): Promise<Interned> {
   const v3: Record<string, unknown> = {}
   for (const name of Object.keys(await openapiIndex(sources))) v3[name] = await sources.fresh(`/openapi/v3/${name}`)
@@ -40,7 +40,7 @@ export async function openapi(sources: Sources): Promise<Interned> {
   return intern({ v3, v2, ...(await ofCustomResources(sources, v2)) })
 }
 
-/** What two custom resources add, one in namespaces and one beside them. */
+/** Returns the OpenAPI entries that a namespaced CRD and a cluster-scoped CRD add. */
 async function ofCustomResources(sources: Sources, before: V2): Promise<Record<string, unknown>> {
   const definitions = [definition('NamespacedTemplate', 'Namespaced'), definition('ClusterTemplate', 'Cluster')]
   const url = `${sources.base}/apis/apiextensions.k8s.io/v1/customresourcedefinitions`
@@ -67,19 +67,19 @@ async function ofCustomResources(sources: Sources, before: V2): Promise<Record<s
   }
 }
 
-/** Documents of a server that has some custom resources, by the hashes of their bytes. */
+/** CRDs, and the hashes of the OpenAPI documents that a server publishes when they are installed. */
 interface Hashes {
   readonly definitions: readonly { readonly metadata: { readonly name: string } }[]
   readonly documents: readonly { readonly path: string; readonly accept: string; readonly sha512?: string }[]
 }
 
-/** Publishes the definitions again, and hashes the documents. */
+/** Installs the fixture's CRDs, and hashes the resulting OpenAPI documents. */
 export async function openapiHashes(sources: Sources, { definitions, documents }: Hashes): Promise<Hashes> {
   const url = `${sources.base}/apis/apiextensions.k8s.io/v1/customresourcedefinitions`
   for (const body of definitions) {
     await fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(body) })
   }
-  // Documents follow the definitions within some seconds.
+  // The server takes a few seconds to add new CRDs to its OpenAPI documents.
   await new Promise((resolve) => setTimeout(resolve, 5_000))
   const hashed: Hashes['documents'][number][] = []
   for (const { path, accept } of documents) {

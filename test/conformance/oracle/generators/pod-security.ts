@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { readDocuments } from '../../../../packages/core/src/apimachinery/yaml/index.ts'
 
-/** A pod, and what the standards of which minor versions say of it. */
+/** A pod, with the minor versions in which it passes or fails each Pod Security Standard. */
 export interface Judged {
   readonly annotations?: Readonly<Record<string, string>>
   readonly spec: object

@@ -17,13 +17,13 @@ export interface ResourceList {
 }
 
 export interface Resources {
-  /** As `/apis` lists them. */
+  /** The API groups, as `/apis` lists them. */
   readonly groups: readonly Group[]
   /** Every list of resources, by its path. */
   readonly lists: Readonly<Record<string, ResourceList>>
 }
 
-/** What is served: groups, versions and resources. */
+/** Reads the served groups, versions and resources from discovery. */
 export async function resources(sources: Sources): Promise<Resources> {
   const { groups } = await sources.get<{ groups: readonly Group[] }>('/apis')
   const versions = groups.flatMap((group) => group.versions.map(({ groupVersion }) => `/apis/${groupVersion}`))

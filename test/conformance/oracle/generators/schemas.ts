@@ -12,7 +12,7 @@ export async function schemas(sources: Sources): Promise<Record<string, unknown>
   return found
 }
 
-/** A field that is called `description` is an object; prose is a string. */
+/** Removes `description` strings. A property named `description` stays, because its value is a schema object. */
 function withoutDescriptions(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(withoutDescriptions)
   if (value === null || typeof value !== 'object') return value

@@ -5,13 +5,13 @@ import { schemas } from './schemas.ts'
 const PREFIX = 'io.k8s.'
 const META = 'apimachinery.pkg.apis.meta.v1'
 
-/** Components of OpenAPI that no typed decoder reads. */
+/** OpenAPI components that the server never decodes into a Go type. */
 const NEVER_DECODED = new Set([`${META}.Patch`, `${META}.WatchEvent`])
 
-/** Query parameters of writes: read as objects, and no components. */
+/** The option types of writes. The server decodes them from the query string, and they are not OpenAPI components. */
 const OPTIONS = ['CreateOptions', 'UpdateOptions', 'PatchOptions'].map((name) => `${META}.${name}`)
 
-/** How Go's JSON decoder sees the types of everything served. */
+/** Describes the Go types of all served kinds, as the JSON decoder sees them. */
 export async function goTypes(sources: Sources): Promise<unknown> {
   const components = Object.keys(await schemas(sources))
     .filter((name) => name.startsWith(PREFIX))
@@ -20,7 +20,7 @@ export async function goTypes(sources: Sources): Promise<unknown> {
   return sources.facts('types', { names: [...components, ...OPTIONS] })
 }
 
-/** The types of the server's internal version whose values appear whole in its errors. */
+/** The server's internal Go types whose values are printed in full in error messages. */
 const SHOWN_IN_ERRORS = [
   'apps.DaemonSetUpdateStrategy',
   'apps.DeploymentStrategy',
@@ -56,7 +56,7 @@ export function internalTypes(sources: Sources): Promise<unknown> {
   return sources.facts('internal', { names: SHOWN_IN_ERRORS })
 }
 
-/** Kinds of versions that the server still knows and serves no more. */
+/** Returns the kinds of the API versions that the server still registers but does not serve. */
 export async function unservedKinds(sources: Sources): Promise<unknown> {
   const { lists } = await resources(sources)
   const served = new Set(Object.values(lists).map(({ groupVersion }) => groupVersion))

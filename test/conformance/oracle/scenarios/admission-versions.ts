@@ -38,7 +38,7 @@ const version = (name: string, stored: string, fields: object, served = true): o
 
 const kindOf = (plural: string): string => `${plural[0]!.toUpperCase()}${plural.slice(1, -1)}`
 
-/** Each version has fields of its own, one of them with a default. `v1alpha1` is not served. */
+/** Creates a CRD whose versions have different fields, including one with a default. `v1alpha1` is not served. */
 const crd = (plural: string, stored: string, converter?: string): RequestStep =>
   post(`crd-${plural}`, '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
     metadata: { name: `${plural}.${GROUP}` },
@@ -298,7 +298,8 @@ export default [
       ...changing('again.b', 'v1', [setting('/metadata/labels/second', "'x'")]),
       schemasLoaded,
       ...writeEach('all'),
-      // An apply configuration refuses fields that its version lacks, and names a random one, so there is at most one.
+      // Send at most one field that the policy's version lacks. With several, the ApplyConfiguration's error would name
+      // a random one.
       ...PLURALS.flatMap((plural) => [
         post(`${plural}-applied`, at(plural, 'v3'), body(plural, 'applied', { host: 'example.com' }, 'v3')),
         post(`${plural}-converted`, at(plural, 'v3'), body(plural, 'converted', { cron: '*' }, 'v3')),

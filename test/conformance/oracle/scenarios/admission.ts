@@ -29,8 +29,8 @@ const conditions = (entries: Readonly<Record<string, string>>): object => ({
 
 const params = { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } }
 
-/** Policies that are good or bad by what is in them; nothing is stored. */
-const written: Readonly<Record<string, object>> = {
+/** Valid and invalid policy specs, which test the validation of the policy itself. None is stored. */
+const policySpecs: Readonly<Record<string, object>> = {
   undeclared: validations('nope', 'params.x == 1', 'variables.a', 'object.x == 1'),
   types: validations('1', 'object.x', '[object.x]', '{"a": 1}', 'optional.of(1)', 'type(1)', 'request'),
   operators: validations('!', '!!!!', '-', '-- )', 'a && (!)', '[! ]', '!!true', '--1 == 1'),
@@ -135,7 +135,7 @@ interface Bound {
   readonly binding?: object
 }
 
-/** A policy and its binding, which denies unless it says something else. */
+/** Creates a ValidatingAdmissionPolicy and its binding, whose default action is Deny. */
 const bound = (name: string, { policy: spec, resources, binding }: Bound): RequestStep[] => [
   post(name, `${API}/validatingadmissionpolicies`, policy(name, spec, resources)),
   post(`${name}-binding`, `${API}/validatingadmissionpolicybindings`, {
@@ -146,13 +146,13 @@ const bound = (name: string, { policy: spec, resources, binding }: Bound): Reque
   }),
 ]
 
-/** A real server looks for changed policies every second. */
+/** Waits for a policy change to take effect. A real server reloads its policies every second. */
 const settled: SleepStep = { sleep: 2500 }
 
 const maps = (namespace: string): string => `/api/v1/namespaces/${namespace}/configmaps`
 
-/** Tells what an expression says, as a warning. */
-const told = (...expressions: readonly string[]): object => ({
+/** Builds validations that always fail, so that each expression's value appears in a warning. */
+const reporting = (...expressions: readonly string[]): object => ({
   validations: expressions.map((messageExpression) => ({ expression: 'false', messageExpression })),
 })
 
@@ -176,8 +176,11 @@ const deployment = {
   },
 }
 
-/** A policy a map: what it says of the request stands in the answer. */
-const judged: Readonly<Record<string, object>> = {
+/**
+ * Policy specs, each of which applies to the ConfigMap of the same name. The write's response shows the policy's
+ * verdict.
+ */
+const policiesByConfigMap: Readonly<Record<string, object>> = {
   plain: validations('object.data.k == "x"'),
   message: { validations: [{ expression: 'false', message: ' not so ' }] },
   expression: {
@@ -229,7 +232,7 @@ const judged: Readonly<Record<string, object>> = {
   'annotation-fine': { auditAnnotations: [{ key: 'a', valueExpression: 'object.metadata.name' }] },
 }
 
-/** A request that only the policy of its name is about. */
+/** Restricts a policy spec to the ConfigMap called `name`. */
 const named = (name: string, spec: object): object => ({
   ...spec,
   matchConstraints: {
@@ -239,7 +242,7 @@ const named = (name: string, spec: object): object => ({
   },
 })
 
-/** The writes a policy is about: those of all objects that are labelled for it, or of maps of a name. */
+/** Builds a policy's `matchConstraints`, which select creates by label or by resource name. */
 const about = (match: object = {}): object => ({
   matchConstraints: {
     resourceRules: [
@@ -333,7 +336,7 @@ const privileged = (name: string): { readonly spec: object } => ({
   },
 })
 
-/** Webhooks that are not there, by what is said of them. */
+/** Configuration variants for a webhook whose endpoint does not exist. */
 const missing: Readonly<Record<string, object>> = {
   fail: {},
   ignore: { failurePolicy: 'Ignore' },
@@ -348,7 +351,7 @@ export default [
     name: 'admission-expressions',
     about: 'expressions in policies and webhooks are compiled when they are written',
     steps: [
-      ...Object.entries(written).map(dryPolicy),
+      ...Object.entries(policySpecs).map(dryPolicy),
       hooks('ValidatingWebhookConfiguration', hook(badConditions)),
       hooks('MutatingWebhookConfiguration', hook(badConditions)),
     ],
@@ -359,7 +362,7 @@ export default [
     steps: [
       ...bound('show', {
         resources: ['*/*'],
-        policy: told(
+        policy: reporting(
           'request.operation + " " + request.namespace + "/" + request.name + " dry " + string(request.dryRun)',
           '"resource " + request.resource.group + "/" + request.resource.version + "/" + request.resource.resource',
           '"kind " + request.kind.group + "/" + request.kind.version + "/" + request.kind.kind',
@@ -412,9 +415,9 @@ export default [
     about: 'how a write is refused by each way that a policy can fail',
     steps: [
       ns('g-b'),
-      ...Object.entries(judged).flatMap(([name, spec]) => bound(name, { policy: named(name, spec) })),
+      ...Object.entries(policiesByConfigMap).flatMap(([name, spec]) => bound(name, { policy: named(name, spec) })),
       settled,
-      ...Object.keys(judged).map((name) => post(`create-${name}`, maps('g-b'), cmBody(name))),
+      ...Object.keys(policiesByConfigMap).map((name) => post(`create-${name}`, maps('g-b'), cmBody(name))),
     ],
   },
   {
@@ -446,7 +449,7 @@ export default [
     about: 'which writes a policy and its binding are about',
     steps: [
       ...bound('shown', {
-        policy: { ...told('"versions " + request.kind.version + " " + request.requestKind.version'), ...about() },
+        policy: { ...reporting('"versions " + request.kind.version + " " + request.requestKind.version'), ...about() },
         binding: { validationActions: ['Warn'] },
       }),
       ...Object.entries(aimed).flatMap(([name, { match, binding }]) =>

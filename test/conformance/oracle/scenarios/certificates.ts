@@ -1,8 +1,8 @@
-// What must be a certificate, a key or a request, and what is said of that which is none.
+// Tests the validation of fields that must hold a certificate, a key or a certificate request.
 import type { RequestStep, Scenario } from '../../engine/scenario.ts'
 import { get, patch, post } from '../steps.ts'
 
-/** An authority of a hundred years that signed itself, its key, a request for that key, and another key. */
+/** A self-signed CA certificate, valid for 100 years. Below are its key, a CSR for that key, and an unrelated key. */
 const AUTHORITY =
   'MIIBLjCB4aADAgECAhRPU2TuYZfAwswoNg3U0/IUK1KG2jAFBgMrZXAwDDEKMAgGA1UEAwwBYTAgFw0yNjEyMjIwNTAzMDVaGA8yMTI2MTEyODA1MDMwNVowDDEKMAgGA1UEAwwBYTAqMAUGAytlcAMhAKMQivphHzjZ2Ez2deC+8v0DOLEifBrRnbs8dIEdkPngo1MwUTAdBgNVHQ4EFgQUWVH6T3VZaaoeYnt6QJX4xDWZFhwwHwYDVR0jBBgwFoAUWVH6T3VZaaoeYnt6QJX4xDWZFhwwDwYDVR0TAQH/BAUwAwEB/zAFBgMrZXADQQBwz0orHsJp89bcrBLubuCFGys3rji7q6BkOtkJzGMIkz+Vpv709iRM5D2lPCnm7TVmcU9vfeNeuJ2kTzYm4EED'
 const KEY = 'MC4CAQAwBQYDK2VwBCIEII2scRjcFg2Q3k5dmjSfNnECcnWmCackbVFfjmA53xGY'

@@ -37,7 +37,7 @@ const by = (path: string): object => ({
   webhook: { clientConfig: { url: `${RESPONDER}/${path}` }, conversionReviewVersions: ['v1'] },
 })
 
-/** The CronTab of the documentation, converted by a webhook. */
+/** Creates the CronTab CRD from the Kubernetes documentation, with the conversion webhook at `path`. */
 const definition = (plural: string, path: string, spec: object = {}): RequestStep =>
   post(`definition-${plural}`, CRDS, {
     metadata: { name: `${plural}.${GROUP}` },

@@ -80,7 +80,7 @@ const wrapSchema = {
 
 const owner = { apiVersion: 'v1', kind: 'ConfigMap', name: 'a', uid: 'u' }
 
-/** Metadata of an embedded object, by what is to be seen. */
+/** Valid and invalid `metadata` values for an embedded object, by case name. */
 const embeddedMetadata: Readonly<Record<string, unknown>> = {
   none: null,
   empty: {},
@@ -408,7 +408,7 @@ const scenarios: readonly Scenario[] = [
   },
 ]
 
-/** A group of its own for each. */
+/** Gives each scenario its own API group, so that their CRDs do not collide. */
 export default scenarios.map((scenario, i) => {
   const text = JSON.stringify(scenario).replaceAll('gold.example.com', `gold${i + 1}.example.com`)
   return JSON.parse(text) as Scenario

@@ -3,7 +3,7 @@ import { ns, cmBody, get, post, put, del, patch } from '../steps.ts'
 
 const base = (n: string): string => `/api/v1/namespaces/${n}/configmaps`
 
-/** A bell, a quote, a backslash, what HTML escapes, letters of two and four bytes, and a space that cannot be seen. */
+/** Characters that test escaping: BEL, a quote, a backslash, `<`, `&`, multi-byte characters and a zero-width space. */
 const ODD = '\u0007"\\<&é😀\u200b'
 
 export default [

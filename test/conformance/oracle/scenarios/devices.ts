@@ -1,4 +1,4 @@
-// What the scheduler and drivers say of devices, and who may have which.
+// Tests Dynamic Resource Allocation: the device data that the scheduler and drivers write, and access to devices.
 import type { RequestStep, Scenario } from '../../engine/scenario.ts'
 import { del, get, ns, patch, post, put } from '../steps.ts'
 
@@ -30,7 +30,7 @@ const many = <T>(count: number, make: (index: number) => T): T[] => Array.from({
 const allocated = (result: object = {}, more: object = {}): object => ({
   allocation: { devices: { results: [{ request: 'r', ...device, ...result }], ...more } },
 })
-const told = (more: object): object => ({ ...allocated(), devices: [{ ...device, ...more }] })
+const withDeviceStatus = (more: object): object => ({ ...allocated(), devices: [{ ...device, ...more }] })
 const pod = { resource: 'pods', name: 'a', uid: '1' }
 const condition = (type: string): object => ({
   type,
@@ -70,21 +70,21 @@ const statuses: Readonly<Record<string, object>> = {
   'node-selector': { allocation: { devices: {}, nodeSelector: { nodeSelectorTerms: [] } } },
   'told-unallocated': { devices: [device] },
   'told-twice': { ...allocated(), devices: [device, device] },
-  'told-other': told({ device: 'e', shareID: 'q' }),
-  'told-nameless': told({ driver: '', pool: '', device: '' }),
-  'told-conditions': told({ conditions: [{ type: 'a' }, condition('a')] }),
-  'told-many-conditions': told({ conditions: many(9, (i) => condition(`a${i}`)) }),
-  'told-data': told({ data: { a: 'b' } }),
-  'told-data-form': told({ data: [1] }),
-  'told-data-long': told({ data: { a: 'b'.repeat(11_000) } }),
-  'told-network': told({
+  'told-other': withDeviceStatus({ device: 'e', shareID: 'q' }),
+  'told-nameless': withDeviceStatus({ driver: '', pool: '', device: '' }),
+  'told-conditions': withDeviceStatus({ conditions: [{ type: 'a' }, condition('a')] }),
+  'told-many-conditions': withDeviceStatus({ conditions: many(9, (i) => condition(`a${i}`)) }),
+  'told-data': withDeviceStatus({ data: { a: 'b' } }),
+  'told-data-form': withDeviceStatus({ data: [1] }),
+  'told-data-long': withDeviceStatus({ data: { a: 'b'.repeat(11_000) } }),
+  'told-network': withDeviceStatus({
     networkData: {
       interfaceName: 'a'.repeat(257),
       hardwareAddress: 'a'.repeat(129),
       ips: ['1.2.3.4', '1.2.3.4/24', '1.2.3.4/24', 'fd00:0::1/64'],
     },
   }),
-  'told-many-addresses': told({ networkData: { ips: many(17, (i) => `1.2.3.${i}/24`) } }),
+  'told-many-addresses': withDeviceStatus({ networkData: { ips: many(17, (i) => `1.2.3.${i}/24`) } }),
 }
 
 const slice = (spec: object): object =>
@@ -142,7 +142,7 @@ export default [
       ns('devices'),
       post('claim', CLAIMS, object('ResourceClaim', 'claim', requests())),
       ...Object.entries(statuses).map(([id, value]) => status(id, value, '?dryRun=All')),
-      status('allocate', { ...told({ conditions: [condition('Ready')] }), reservedFor: [pod] }),
+      status('allocate', { ...withDeviceStatus({ conditions: [condition('Ready')] }), reservedFor: [pod] }),
       status('other-device', allocated({ device: 'e' })),
       status('deallocate', { allocation: null, reservedFor: null }),
       post('claim-for-admins', CLAIMS, object('ResourceClaim', 'admins', requests({ adminAccess: true }))),

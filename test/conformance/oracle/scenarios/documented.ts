@@ -3,8 +3,8 @@ import { conditions, rule, settled, validating, validations, variables } from '.
 import { ns, patch, post } from '../steps.ts'
 
 /*
- * Examples of https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/, on writes that they
- * are about.
+ * Runs the example policies from this page against writes that they match:
+ * https://kubernetes.io/docs/reference/access-authn-authz/validating-admission-policy/
  */
 
 const deployments = rule({

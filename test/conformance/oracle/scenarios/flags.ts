@@ -1,4 +1,4 @@
-// Flags that kubeadm, envtest or OpenShift pass and that the bare binary leaves off.
+// Tests kube-apiserver flags that are off by default, but that kubeadm, envtest or OpenShift set.
 import type { RequestStep, Scenario } from '../../engine/scenario.ts'
 import { as, bind, cmBody, del, get, may, ns, patch, post, role } from '../steps.ts'
 

@@ -37,7 +37,7 @@ const pod = (name: string, meta: object = {}, spec: object = {}) => ({
 
 const JOBS = '/apis/batch/v1/namespaces/k-jobs/jobs'
 const jobTemplate = { spec: { restartPolicy: 'Never', containers: [{ name: 'c', image: 'i' }] } }
-/** More indexes than may fail one by one without a bound. */
+/** A Job with so many completions that `backoffLimitPerIndex` also requires `maxFailedIndexes`. */
 const manyIndexes = { completionMode: 'Indexed', completions: 100_001, backoffLimitPerIndex: 1 }
 
 const PODS = '/api/v1/namespaces/k-diff/pods'

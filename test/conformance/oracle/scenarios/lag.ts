@@ -1,6 +1,5 @@
-// The watch cache is made to lag: `freeze` holds back every event and progress
-// notification on its way from the store to the cache, `thaw` lets them go,
-// `lag {ms}` delays each of them. Writes and direct store reads are unaffected.
+// Tests a lagging watch cache. `freeze` holds back all events and progress notifications between storage and the cache,
+// `thaw` releases them, and `lag {ms}` delays each one. Writes and direct storage reads are unaffected.
 import type { Scenario, Step } from '../../engine/scenario.ts'
 import { ns, cmBody, get, post, put, del, patch, watch, collect } from '../steps.ts'
 
@@ -10,14 +9,15 @@ const thaw: Step = { control: 'thaw' }
 const lag = (ms: number): Step => ({ control: 'lag', args: { ms } })
 const CR = 'apiserver_watch_cache_consistent_read_total'
 const WAIT = ['apiserver_watch_cache_read_wait_seconds_count', 'apiserver_watch_cache_read_wait_seconds_bucket', CR]
-// The server's own informers read configmaps too: only consistent reads are counted there, waits on a quieter kind.
-const m = (id: string, since?: string): Step => ({
+// For ConfigMaps, count only consistent reads, because the server's own informers also read them. Cache waits are
+// measured on ControllerRevisions, which have less background traffic.
+const consistentReadMetrics = (id: string, since?: string): Step => ({
   id,
   metrics: [CR],
   where: { resource: 'configmaps' },
   ...(since ? { since } : {}),
 })
-const mw = (id: string, since?: string): Step => ({
+const waitMetrics = (id: string, since?: string): Step => ({
   id,
   metrics: WAIT,
   where: { resource: 'controllerrevisions' },
@@ -42,25 +42,25 @@ const behind = (n: string): Step[] => [
   freeze,
   post('c2', base(n), cmBody('b', { k: '2' }, { labels: { app: 'x' } })),
 ]
-/** The scenarios on a server with these gates. */
+/** Returns the lag scenarios for a server with the given feature gates. */
 export const lagScenarios = (gates?: Readonly<Record<string, boolean>>): Scenario[] => [
   {
     name: 'lag-get',
     ...(gates ? { gates } : {}),
     steps: [
       ...behind('g-lg1'),
-      m('m0'),
+      consistentReadMetrics('m0'),
       get('unset', `${base('g-lg1')}/b`),
       get('rv0', `${base('g-lg1')}/b?resourceVersion=0`),
       get('old-pin', `${base('g-lg1')}/a?resourceVersion=\${c1:metadata.resourceVersion}`),
       get('pinned', `${base('g-lg1')}/b?resourceVersion=${pin}`),
       get('pinned-other-object', `${base('g-lg1')}/a?resourceVersion=${pin}`),
       get('pinned-missing', `${base('g-lg1')}/zzz?resourceVersion=${pin}`),
-      m('m1', 'm0'),
+      consistentReadMetrics('m1', 'm0'),
       thaw,
       get('pinned-after', `${base('g-lg1')}/b?resourceVersion=${pin}`),
       get('rv0-after', `${base('g-lg1')}/b?resourceVersion=0`),
-      m('m2', 'm1'),
+      consistentReadMetrics('m2', 'm1'),
     ],
   },
   {
@@ -68,20 +68,20 @@ export const lagScenarios = (gates?: Readonly<Record<string, boolean>>): Scenari
     ...(gates ? { gates } : {}),
     steps: [
       ...behind('g-lg2'),
-      m('m0'),
+      consistentReadMetrics('m0'),
       get('rv0', `${base('g-lg2')}?resourceVersion=0`),
-      m('m-rv0', 'm0'),
+      consistentReadMetrics('m-rv0', 'm0'),
       get('old-pin', `${base('g-lg2')}?resourceVersion=\${c1:metadata.resourceVersion}`),
-      m('m-old', 'm-rv0'),
+      consistentReadMetrics('m-old', 'm-rv0'),
       get('pinned', `${base('g-lg2')}?resourceVersion=${pin}`),
-      m('m-pinned', 'm-old'),
+      consistentReadMetrics('m-pinned', 'm-old'),
       get('not-older', `${base('g-lg2')}?resourceVersion=${pin}&resourceVersionMatch=NotOlderThan`),
-      m('m-not-older', 'm-pinned'),
+      consistentReadMetrics('m-not-older', 'm-pinned'),
       get('exact', `${base('g-lg2')}?resourceVersion=${pin}&resourceVersionMatch=Exact`),
-      m('m-exact', 'm-not-older'),
+      consistentReadMetrics('m-exact', 'm-not-older'),
       thaw,
       get('pinned-after', `${base('g-lg2')}?resourceVersion=${pin}`),
-      m('m-after', 'm-exact'),
+      consistentReadMetrics('m-after', 'm-exact'),
     ],
   },
   {
@@ -89,16 +89,16 @@ export const lagScenarios = (gates?: Readonly<Record<string, boolean>>): Scenari
     ...(gates ? { gates } : {}),
     steps: [
       ...behind('g-lg3'),
-      m('m0'),
+      consistentReadMetrics('m0'),
       get('unset', base('g-lg3')),
-      m('m-unset', 'm0'),
+      consistentReadMetrics('m-unset', 'm0'),
       get('unset-selector', `${base('g-lg3')}?labelSelector=app%3Dx`),
-      m('m-sel', 'm-unset'),
+      consistentReadMetrics('m-sel', 'm-unset'),
       get('unset-limit', `${base('g-lg3')}?limit=1`),
-      m('m-limit', 'm-sel'),
+      consistentReadMetrics('m-limit', 'm-sel'),
       thaw,
       get('unset-after', base('g-lg3')),
-      m('m-after', 'm-limit'),
+      consistentReadMetrics('m-after', 'm-limit'),
     ],
   },
   {
@@ -106,12 +106,12 @@ export const lagScenarios = (gates?: Readonly<Record<string, boolean>>): Scenari
     ...(gates ? { gates } : {}),
     steps: [
       ...behind('g-lg4'),
-      m('m0'),
+      consistentReadMetrics('m0'),
       get('rv0', `${base('g-lg4')}?limit=1&resourceVersion=0`),
       get('pinned-legacy', `${base('g-lg4')}?limit=1&resourceVersion=${pin}`),
-      m('m-legacy', 'm0'),
+      consistentReadMetrics('m-legacy', 'm0'),
       get('pinned-not-older', `${base('g-lg4')}?limit=1&resourceVersion=${pin}&resourceVersionMatch=NotOlderThan`),
-      m('m-not-older', 'm-legacy'),
+      consistentReadMetrics('m-not-older', 'm-legacy'),
       thaw,
     ],
   },
@@ -120,15 +120,15 @@ export const lagScenarios = (gates?: Readonly<Record<string, boolean>>): Scenari
     ...(gates ? { gates } : {}),
     steps: [
       ...behind('g-lg5'),
-      m('m0'),
+      consistentReadMetrics('m0'),
       get(
         'pinned',
         `/api/v1/configmaps?labelSelector=app%3Dx&fieldSelector=metadata.namespace%3Dg-lg5&resourceVersion=${pin}`,
       ),
       get('unset', '/api/v1/configmaps?labelSelector=app%3Dx&fieldSelector=metadata.namespace%3Dg-lg5'),
-      m('m1', 'm0'),
+      consistentReadMetrics('m1', 'm0'),
       get('name-selector', `${base('g-lg5')}?fieldSelector=metadata.name%3Db&resourceVersion=${pin}`),
-      m('m2', 'm1'),
+      consistentReadMetrics('m2', 'm1'),
       thaw,
     ],
   },
@@ -156,13 +156,13 @@ export const lagScenarios = (gates?: Readonly<Record<string, boolean>>): Scenari
     ...(gates ? { gates } : {}),
     steps: [
       ...behind('g-lg7'),
-      m('m0'),
+      consistentReadMetrics('m0'),
       watch(
         'wl',
         `${base('g-lg7')}?watch=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true&resourceVersion=${pin}`,
       ),
       collect('wl', { count: 1, timeoutMs: 6000 }),
-      m('m1', 'm0'),
+      consistentReadMetrics('m1', 'm0'),
       thaw,
       watch(
         'wl2',
@@ -176,13 +176,13 @@ export const lagScenarios = (gates?: Readonly<Record<string, boolean>>): Scenari
     ...(gates ? { gates } : {}),
     steps: [
       ...behind('g-lg8'),
-      m('m0'),
+      consistentReadMetrics('m0'),
       watch(
         'wl',
         `${base('g-lg8')}?watch=true&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true`,
       ),
       collect('wl', { count: 1, timeoutMs: 6000 }),
-      m('m1', 'm0'),
+      consistentReadMetrics('m1', 'm0'),
       thaw,
     ],
   },
@@ -233,17 +233,17 @@ export const lagScenarios = (gates?: Readonly<Record<string, boolean>>): Scenari
     ...(gates ? { gates } : {}),
     steps: [
       ...seed('g-lg11'),
-      m('m0'),
+      consistentReadMetrics('m0'),
       lag(900),
       post('c2', base('g-lg11'), cmBody('b')),
       get('pinned', `${base('g-lg11')}/b?resourceVersion=${pin}`),
-      m('m1', 'm0'),
+      consistentReadMetrics('m1', 'm0'),
       post('c3', base('g-lg11'), cmBody('c')),
       get('list-pinned', `${base('g-lg11')}?resourceVersion=\${c3:metadata.resourceVersion}`),
-      m('m2', 'm1'),
+      consistentReadMetrics('m2', 'm1'),
       post('c4', base('g-lg11'), cmBody('d')),
       get('list-unset', base('g-lg11')),
-      m('m3', 'm2'),
+      consistentReadMetrics('m3', 'm2'),
       lag(0),
     ],
   },
@@ -254,25 +254,25 @@ export const lagScenarios = (gates?: Readonly<Record<string, boolean>>): Scenari
       ns('g-lg12'),
       post('c1', crs, cr('a', 1)),
       get('warm', `${crs}?resourceVersion=\${c1:metadata.resourceVersion}&resourceVersionMatch=NotOlderThan`),
-      mw('m0'),
+      waitMetrics('m0'),
       get('rv0', `${crs}?resourceVersion=0`),
       get('satisfied', `${crs}/a?resourceVersion=\${c1:metadata.resourceVersion}`),
       get('unset', `${crs}/a`),
       get('consistent', crs),
-      mw('m1', 'm0'),
+      waitMetrics('m1', 'm0'),
       freeze,
       post('c2', crs, cr('b', 2)),
       get('pinned-get', `${crs}/b?resourceVersion=${pin}`),
-      mw('m2', 'm1'),
+      waitMetrics('m2', 'm1'),
       get('pinned-list', `${crs}?resourceVersion=${pin}`),
-      mw('m3', 'm2'),
+      waitMetrics('m3', 'm2'),
       get('consistent-late', crs),
-      mw('m4', 'm3'),
+      waitMetrics('m4', 'm3'),
       thaw,
       lag(700),
       post('c3', crs, cr('c', 3)),
       get('short', `${crs}/c?resourceVersion=\${c3:metadata.resourceVersion}`),
-      mw('m5', 'm4'),
+      waitMetrics('m5', 'm4'),
       lag(0),
     ],
   },

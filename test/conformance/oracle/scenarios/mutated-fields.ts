@@ -46,7 +46,7 @@ const crd = post('crd', CRDS, {
   spec: { group: GROUP, names: { plural: 'things', kind: 'Thing' }, scope: 'Namespaced', versions: versions() },
 })
 
-/** A mutation's path, with dots, and its value, by the label that selects it. */
+/** Maps the label that selects a mutation to the dotted path and the value that the mutation sets. */
 type Mutations = Readonly<Record<string, readonly [path: string, value: unknown]>>
 
 const SPEC_MUTATIONS: Mutations = {
@@ -220,7 +220,7 @@ function otherWrites({ path, content }: Target, name: string): RequestStep[] {
 const writes = (target: Target, mutations: Mutations): RequestStep[] =>
   Object.keys(mutations).flatMap((name) => commonWrites(target, name))
 
-/** The label stays, so only the mutation distinguishes these patches from ones that change nothing. */
+/** Writes an object repeatedly. The later patches are no-ops, so any change comes from the mutation. */
 function rewrites({ path, content }: Target, name: string): RequestStep[] {
   const labels = { for: name }
   const one = `${path}/${name}`
@@ -240,7 +240,10 @@ const statusWrite = ({ path }: Target, name: string): RequestStep =>
     status: { plain: 'a' },
   })
 
-/** Without the webhook, the first patch that changes nothing replaces the raw value, and the second is skipped. */
+/**
+ * Sends two empty patches after the webhook is removed. The first normalizes the stored value, and the second writes
+ * nothing.
+ */
 const afterRemoval = ({ path }: Target, names: readonly string[]): RequestStep[] =>
   names.flatMap((name) => [1, 2].map((count) => patch(`${name}-unmutated-${count}`, `${path}/${name}`, 'merge', {})))
 

@@ -15,7 +15,7 @@ import { cmBody, ns, patch, post, put } from '../steps.ts'
 
 const maps = (namespace: string): string => `/api/v1/namespaces/${namespace}/configmaps`
 
-/** Writes of the map of one name. */
+/** Builds a rule that matches creates and updates of the ConfigMap called `name`. */
 const named = (name: string): object =>
   rule({ operations: ['CREATE', 'UPDATE'], resources: ['configmaps'], resourceNames: [name] })
 
@@ -27,8 +27,8 @@ const pod = (name: string, more: object = {}): object => ({
   spec: { containers: [{ name: 'a', image: 'a' }], ...more },
 })
 
-/** Mutations that are good or bad by what is in them; nothing is stored. */
-const written: Readonly<Record<string, object>> = {
+/** Valid and invalid mutations, which test the validation of the policy itself. None is stored. */
+const policySpecs: Readonly<Record<string, object>> = {
   types: { mutations: [{}, { patchType: 'X' }, { patchType: 'JSONPatch' }, { patchType: 'ApplyConfiguration' }] },
   both: {
     mutations: [
@@ -72,8 +72,8 @@ const dry = ([name, spec]: readonly [string, object]): RequestStep =>
     },
   })
 
-/** A policy a map: what it makes of it stands in the answer. */
-const changed: Readonly<Record<string, object>> = {
+/** Policy specs, each of which mutates the ConfigMap of the same name. The write's response shows the result. */
+const policiesByConfigMap: Readonly<Record<string, object>> = {
   'apply-adds': { mutations: [applying('Object{data: {"a": "b"}}')] },
   'apply-twice': { mutations: [label('a', 'b'), label('c', 'd')] },
   'apply-sees': {
@@ -147,16 +147,16 @@ export default [
   {
     name: 'mutating-expressions',
     about: 'mutations are compiled when they are written',
-    steps: Object.entries(written).map(dry),
+    steps: Object.entries(policySpecs).map(dry),
   },
   {
     name: 'mutating-answers',
     about: 'what mutations make of a write, and how they fail',
     steps: [
       ns('m-a'),
-      ...Object.entries(changed).flatMap(([name, spec]) => mutating(name, { spec, rules: [named(name)] })),
+      ...Object.entries(policiesByConfigMap).flatMap(([name, spec]) => mutating(name, { spec, rules: [named(name)] })),
       settled,
-      ...Object.keys(changed).map((name) => post(`create-${name}`, maps('m-a'), cmBody(name))),
+      ...Object.keys(policiesByConfigMap).map((name) => post(`create-${name}`, maps('m-a'), cmBody(name))),
     ],
   },
   {

@@ -2,7 +2,7 @@ import type { Scenario } from '../../engine/scenario.ts'
 import { cmBody, del, get, ns, patch, post, put } from '../steps.ts'
 
 /*
- * What admission's own plugins make of writes, one or two to a scenario.
+ * Tests the built-in admission plugins. Each scenario covers one or two of them.
  */
 
 const pods = (namespace: string): string => `/api/v1/namespaces/${namespace}/pods`
@@ -14,7 +14,7 @@ const pod = (name: string, spec: object = {}, container: object = {}): object =>
 
 const resources = (requests?: object, limits?: object): object => ({ resources: { requests, limits } })
 
-/** A quota whose status says what is used, since nobody counts. */
+/** Creates a ResourceQuota and sets its status, because no quota controller is running. */
 const quota = (
   namespace: string,
   name: string,

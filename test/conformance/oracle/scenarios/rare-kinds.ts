@@ -1,7 +1,7 @@
 import type { RequestStep, Scenario } from '../../engine/scenario.ts'
 import { get, ns, patch, post, put } from '../steps.ts'
 
-/** Objects of one kind, made of what differs between them: a name, and the fields beside metadata. */
+/** Returns a kind's collection path, and a function that builds an object from a name and its top-level fields. */
 function kindOf(
   path: string,
   kind: string,
@@ -15,14 +15,14 @@ function kindOf(
 
 type Kind = ReturnType<typeof kindOf>
 
-/** Creates one object for each of the cases, whose names are theirs. */
+/** Creates one object for each case, named after the case. */
 const creates = ({ path, body }: Kind, cases: Readonly<Record<string, object>>): RequestStep[] =>
   Object.entries(cases).map(([name, fields]) => post(name, path, body(name, fields)))
 
 const specs = (cases: Readonly<Record<string, object>>): Record<string, object> =>
   Object.fromEntries(Object.entries(cases).map(([name, spec]) => [name, { spec }]))
 
-/** Changes an object in several ways, each from what it was. */
+/** Sends one merge patch for each case to the object called `name`. */
 const changes = ({ path }: Kind, name: string, cases: Readonly<Record<string, object>>): RequestStep[] =>
   Object.entries(cases).map(([id, change]) => patch(id, `${path}/${name}`, 'merge', change))
 
@@ -56,7 +56,7 @@ const driver = { name: 'csi.example.com', nodeID: 'n', topologyKeys: ['example.c
 const capacities = kindOf('/apis/storage.k8s.io/v1/namespaces/k-rare/csistoragecapacities', 'CSIStorageCapacity')
 const attachments = kindOf('/apis/storage.k8s.io/v1/volumeattachments', 'VolumeAttachment')
 const attachment = { attacher: 'csi.example.com', nodeName: 'n', source: { persistentVolumeName: 'v' } }
-/** An attachment of a volume that is no object of its own. */
+/** Builds a VolumeAttachment spec with an inline volume instead of a reference to a PersistentVolume. */
 const inline = (volume: object): object => ({
   ...attachment,
   source: {

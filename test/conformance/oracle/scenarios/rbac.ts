@@ -4,7 +4,7 @@ import { as, bind, cmBody, del, get, may, ns, patch, post, put, RBAC, role, watc
 const CONFIG_MAPS = '/api/v1/namespaces/a/configmaps'
 const REVIEWS = '/apis/authorization.k8s.io/v1'
 
-/** May somebody do something? */
+/** Creates a SubjectAccessReview. */
 const sar = (id: string, spec: object): RequestStep => post(id, `${REVIEWS}/subjectaccessreviews`, { spec })
 const ssar = (id: string, spec: object): RequestStep => post(id, `${REVIEWS}/selfsubjectaccessreviews`, { spec })
 const rulesOf = (id: string, namespace: string): RequestStep =>

@@ -1,5 +1,5 @@
-// `restart`: every watch cache starts anew from the store, as when an API server restarts: its history begins there.
-// `compact {revision}`: the store forgets what was before.
+// The `restart` step reloads every watch cache from storage, so the caches lose their event history.
+// The `compact {revision}` step discards the storage's history before that revision.
 import type { Scenario, Step } from '../../engine/scenario.ts'
 import { ns, cmBody, get, post, del, watch, collect, TABLE } from '../steps.ts'
 

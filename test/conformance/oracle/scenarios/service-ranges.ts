@@ -6,7 +6,7 @@ import { del, get, patch, post } from '../steps.ts'
 const SERVICES = '/api/v1/namespaces/default/services'
 const CIDRS = '/apis/networking.k8s.io/v1/servicecidrs'
 const ADDRESSES = '/apis/networking.k8s.io/v1/ipaddresses'
-/** The allocator reads from informers. */
+/** Waits for the IP allocator's informers to catch up. */
 const settle: Step = { sleep: 1000 }
 
 const service = (name: string, spec: object = {}, query = ''): Step =>

@@ -3,7 +3,7 @@ import { del, get, patch, post, TABLE } from '../steps.ts'
 
 const PODS = '/api/v1/namespaces/default/pods?dryRun=All'
 
-/** Fields that nobody knows, and some that are there twice, in an order that is not the alphabet's. */
+/** A Pod with unknown and duplicate fields, in non-alphabetical order. */
 const UNKNOWN =
   '{"apiVersion":"v1","zz":1,"kind":"Pod","metadata":{"name":"a","zz":1,"aa":2,"labels":{"a":"b","a":"c"}},' +
   '"spec":{"yy":1,"bb":2,"containers":[{"name":"c","image":"i","xx":1,"name":"d"}],"aa":3},"aa":1}'

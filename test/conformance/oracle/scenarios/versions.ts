@@ -54,7 +54,7 @@ function idleCache(): Scenario {
   return { name: 'versions-idle', about: 'Reads at a revision that no event of the resource has reached', steps }
 }
 
-/** Each request is the first one for a CRD of its own. */
+/** Tests cold watch caches. Each request uses a separate CRD, so that it is the first request to that CRD's cache. */
 function coldCaches(): Scenario {
   const requests = {
     list: '',

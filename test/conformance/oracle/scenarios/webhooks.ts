@@ -7,8 +7,8 @@ const maps = (namespace: string): string => `/api/v1/namespaces/${namespace}/con
 const create = (namespace: string, name: string): RequestStep =>
   post(`create-${name}`, maps(namespace), cmBody(name, { k: 'v' }, { labels: { for: name } }))
 
-/** What webhooks answer, one for maps of its name. */
-const judged: Readonly<Record<string, string>> = {
+/** Maps a ConfigMap's name to the URL path of its webhook, which selects the webhook's response. */
+const webhookPaths: Readonly<Record<string, string>> = {
   allow: 'allow',
   deny: 'deny',
   message: 'deny/not so',
@@ -33,7 +33,7 @@ const judged: Readonly<Record<string, string>> = {
   renames: 'patch/replace/metadata.name/"other"',
 }
 
-/** What webhooks make of managedFields. */
+/** The values that mutating webhooks write to `managedFields`, by case name. */
 const owners: Readonly<Record<string, readonly object[]>> = {
   nobody: [],
   empty: [{}],
@@ -47,7 +47,7 @@ const all = (kind: 'Validating' | 'Mutating'): RequestStep =>
   webhooks(
     kind,
     'all',
-    ...Object.entries(judged).map(([name, path]) =>
+    ...Object.entries(webhookPaths).map(([name, path]) =>
       webhook(`${name}.all`, path.split('/').map(encodeURIComponent).join('/'), only(name)),
     ),
   )
@@ -66,12 +66,12 @@ export default [
   {
     name: 'webhook-verdicts',
     about: 'what becomes of each answer of a validating webhook',
-    steps: [ns('w-a'), all('Validating'), settled, ...Object.keys(judged).map((name) => create('w-a', name))],
+    steps: [ns('w-a'), all('Validating'), settled, ...Object.keys(webhookPaths).map((name) => create('w-a', name))],
   },
   {
     name: 'webhook-patches',
     about: 'what becomes of each answer of a mutating webhook',
-    steps: [ns('w-b'), all('Mutating'), settled, ...Object.keys(judged).map((name) => create('w-b', name))],
+    steps: [ns('w-b'), all('Mutating'), settled, ...Object.keys(webhookPaths).map((name) => create('w-b', name))],
   },
   {
     name: 'webhook-requests',

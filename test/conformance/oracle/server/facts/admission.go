@@ -10,10 +10,10 @@ import (
 	"k8s.io/kubernetes/pkg/generated/openapi"
 )
 
-// objectType is the name that the checker makes for the type of a kind: its number is the time.
+// objectType matches the type names that the checker generates for kinds. Their numeric suffix is a timestamp.
 var objectType = regexp.MustCompile(`\b([A-Z][A-Za-z]+)\d+\b`)
 
-// typeWarnings says what the type checker of ValidatingAdmissionPolicies has against the expressions of each.
+// typeWarnings returns the type checker's warnings for each ValidatingAdmissionPolicy on stdin.
 func typeWarnings() ([][]v1.ExpressionWarning, error) {
 	var policies []v1.ValidatingAdmissionPolicySpec
 	if err := read(&policies); err != nil {

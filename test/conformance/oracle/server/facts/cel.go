@@ -18,10 +18,10 @@ import (
 	"k8s.io/apiserver/pkg/cel/environment"
 )
 
-// selfType is the name the compiler makes for the type of self: its number grows from one compilation to the next.
+// selfType matches the type name that the compiler generates for self. Its numeric suffix differs in each compilation.
 var selfType = regexp.MustCompile(`selfType\d+`)
 
-// compileRules says why each rule may not stand in a new definition; an empty text where it may.
+// compileRules returns the compile error that each rule would cause in a new CRD, or an empty string for a valid rule.
 func compileRules() (map[string]string, error) {
 	var given struct {
 		Schema v1.JSONSchemaProps `json:"schema"`
@@ -55,7 +55,7 @@ type outcome struct {
 	Error string  `json:"error,omitempty"`
 }
 
-// evaluate says what each expression makes of an object.
+// evaluate returns the value or the error of each CEL expression for the given object.
 func evaluate() (map[string]outcome, error) {
 	var given struct {
 		Schema      v1.JSONSchemaProps `json:"schema"`
@@ -65,7 +65,7 @@ func evaluate() (map[string]outcome, error) {
 	if err := read(&given); err != nil {
 		return nil, err
 	}
-	// Unlike Go's own, this decoder knows integers.
+	// Use apimachinery's decoder, because encoding/json would turn integers into floats.
 	var object map[string]any
 	if err := utiljson.Unmarshal(given.Object, &object); err != nil {
 		return nil, err
@@ -97,7 +97,7 @@ func evaluate() (map[string]outcome, error) {
 	return made, nil
 }
 
-// detailOf is what a rule says that an object does not keep.
+// detailOf returns the error detail of a rule that the object violates.
 func detailOf(props v1.JSONSchemaProps, object map[string]any, rule v1.ValidationRule) (string, error) {
 	schema, err := withRule(props, rule)
 	if err != nil {

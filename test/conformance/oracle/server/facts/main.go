@@ -1,16 +1,16 @@
-// facts prints as JSON what the code of Kubernetes, in the version that go.mod names, says about itself or makes of
-// what it is given:
+// facts describes the types of Kubernetes, or runs its code on JSON from stdin, and prints the result as JSON.
+// It uses the Kubernetes version in go.mod.
 //
-//	facts types NAME...        these types and all that they hold, as Go's JSON decoder sees them
-//	facts internal NAME...     the same of the server's internal versions
+//	facts types NAME...        these types and their nested types, as Go's JSON decoder sees them
+//	facts internal NAME...     like types, but for the server's internal API version
 //	facts kinds                the kinds of every group version, served or not
 //	facts protobuf VERSION...  the protobuf messages of the kinds of these group versions
 //	facts encode    <[object,...]                   objects in protobuf, as base64
-//	facts rows      <[{now,object},...]             the rows of a Table that show objects at these times
-//	facts rules     <{schema,rules}                 what the compiler of CEL says of rules
-//	facts values    <{schema,object,expressions}    what CEL makes of expressions
-//	facts warnings  <[spec,...]                     what the type checker says of ValidatingAdmissionPolicies
-//	facts yaml      <[text,...]                     the JSON of YAML texts, or what is wrong with them
+//	facts rows      <[{now,object},...]             the Table row of each object at the given time
+//	facts rules     <{schema,rules}                 the compile errors of CEL rules
+//	facts values    <{schema,object,expressions}    the results of CEL expressions
+//	facts warnings  <[spec,...]                     the type warnings of ValidatingAdmissionPolicies
+//	facts yaml      <[text,...]                     the JSON or the parse error of each YAML string
 //	facts quantities <[text,...]                    the amounts and canonical forms of quantities
 package main
 
@@ -63,7 +63,7 @@ func answer(what string, names []string) (any, error) {
 	return nil, fmt.Errorf("no facts about %q", what)
 }
 
-// read takes the question from the standard input.
+// read decodes the JSON input from stdin.
 func read(into any) error {
 	return json.NewDecoder(os.Stdin).Decode(into)
 }

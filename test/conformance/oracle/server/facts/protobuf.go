@@ -14,15 +14,14 @@ import (
 )
 
 type messages struct {
-	// Kinds has the name of the message of each `group/version Kind`.
+	// Kinds maps each `group/version Kind` to the name of its protobuf message.
 	Kinds map[string]string `json:"kinds"`
-	// Types has a line for each field of a message: `number name flags type`. The flags are * for a pointer, o for what
-	// JSON leaves out when empty, l for a list, m for a map, i for a message whose fields JSON shows in its place, - for
-	// none.
+	// Types has one line for each field of a message: `number name flags type`. The flags are * (pointer), o (omitted from
+	// JSON if empty), l (list), m (map), i (inlined in JSON) and - (no flags).
 	Types map[string][]string `json:"types"`
 }
 
-// protobufMessages describes the messages of all kinds of these group versions, and of the metadata of any kind.
+// protobufMessages describes the messages of all kinds in these group versions, and those of PartialObjectMetadata.
 func protobufMessages(versions []string) (messages, error) {
 	out := messages{map[string]string{}, map[string][]string{}}
 	for kind, t := range scheme.AllKnownTypes() {
@@ -79,7 +78,7 @@ func messageLine(f reflect.StructField, number int, repeated bool) string {
 	}
 	switch {
 	case t.Kind() == reflect.Slice && t.Elem().Kind() != reflect.Uint8 && (repeated || t.PkgPath() == ""):
-		// A named list that is not repeated is a message of its own.
+		// The condition excludes a named slice type without the "rep" tag, which protobuf encodes as a separate message.
 		flags, t = flags+"l", t.Elem()
 	case t.Kind() == reflect.Map:
 		flags, t = flags+"m", t.Elem()
@@ -106,7 +105,7 @@ func messageType(t reflect.Type) string {
 	return t.Kind().String()
 }
 
-// encodeAll writes objects as a server does that is asked for protobuf.
+// encodeAll encodes the objects on stdin as kube-apiserver does for a protobuf response.
 func encodeAll() ([][]byte, error) {
 	var objects []json.RawMessage
 	if err := read(&objects); err != nil {
@@ -115,7 +114,7 @@ func encodeAll() ([][]byte, error) {
 	serializer := protobuf.NewSerializer(scheme, scheme)
 	encoded := [][]byte{}
 	for _, raw := range objects {
-		// Free-form parts stay as they are written: without white space.
+		// Remove whitespace first, because free-form JSON fields are copied into the message byte for byte.
 		var compact bytes.Buffer
 		if err := json.Compact(&compact, raw); err != nil {
 			return nil, err

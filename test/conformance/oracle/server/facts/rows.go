@@ -19,7 +19,7 @@ import (
 )
 
 type shown struct {
-	// Now is when the object is shown, in milliseconds since 1970.
+	// Now is the time at which to compute the row, in Unix milliseconds.
 	Now    int64           `json:"now"`
 	Object json.RawMessage `json:"object"`
 }
@@ -35,8 +35,8 @@ var (
 	byName    = rest.NewDefaultTableConvertor(schema.GroupResource{})
 )
 
-// tableRows shows objects as a server's Tables do. Printers look at the clock themselves: the times in an object are
-// moved by whole seconds to be as old now as they were then, give or take a third of a second.
+// tableRows returns the Table row of each object. Upstream's printers read the real clock, so each object's timestamps
+// are shifted by whole seconds to give it the age that it had at Now. The error is at most a third of a second.
 func tableRows() ([]row, error) {
 	var given []shown
 	if err := read(&given); err != nil {
@@ -72,7 +72,8 @@ func tableRows() ([]row, error) {
 	return rows, nil
 }
 
-// listOf is a list, in the server's internal version, with this object alone: some cells need the whole list.
+// listOf wraps an object in a list of the server's internal version, because some cells are computed from the whole
+// list.
 func listOf(object json.RawMessage) (runtime.Object, error) {
 	var kind metav1.TypeMeta
 	if err := json.Unmarshal(object, &kind); err != nil {

@@ -15,7 +15,7 @@ import (
 	_ "k8s.io/kubernetes/pkg/controlplane"
 )
 
-// scheme knows every kind of a server, in all versions.
+// scheme registers every kind of kube-apiserver, in all versions.
 var scheme = legacyscheme.Scheme
 
 func init() {
@@ -25,8 +25,8 @@ func init() {
 	utilruntime.Must(metav1beta1.AddMetaToScheme(scheme))
 }
 
-// namedTypes calls visit with every named type that the kinds of the server hold, in its internal version or in all
-// others.
+// namedTypes calls visit for every named type that the server's kinds contain. It walks the internal version if
+// internal is set, and all external versions otherwise.
 func namedTypes(internal bool, visit func(reflect.Type)) {
 	seen := map[reflect.Type]bool{}
 	for kind, t := range scheme.AllKnownTypes() {
@@ -36,8 +36,8 @@ func namedTypes(internal bool, visit func(reflect.Type)) {
 	}
 }
 
-// knownKinds names the kinds of every version but the internal ones, by group version. What all versions have, such as
-// options, is left out.
+// knownKinds lists the kinds of each external group version. It omits the kinds that all versions share, such as
+// ListOptions.
 func knownKinds() map[string][]string {
 	kinds := map[string][]string{}
 	for kind, t := range scheme.AllKnownTypes() {

@@ -11,9 +11,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// A description of a struct is a list with a line for each field that JSON shows: `name flags type [embedded structs]`.
-// The flags are o for omitempty, z for omitzero, - for none. That of a type that reads JSON by itself is the text
-// `custom`, that of another named type what it is made of.
+// description describes a Go type. For a struct, it has one line per JSON field: `name flags type [embedded structs]`.
+// The flags are o (omitempty), z (omitzero) and - (no flags). For a type with its own UnmarshalJSON, it is the string
+// `custom`. For any other named type, it is the underlying type.
 type description any
 
 var (
@@ -71,14 +71,14 @@ func describe(roots []string, internal bool, name func(reflect.Type) string) (ma
 	return described, nil
 }
 
-// fieldsOf calls visit with every field that JSON shows of a struct, those of embedded ones in their place.
+// fieldsOf calls visit for every JSON field of a struct, including the fields of embedded structs.
 func fieldsOf(t reflect.Type, within []string, visit func(reflect.StructField, []string)) {
 	for i := range t.NumField() {
 		f := t.Field(i)
 		switch name := jsonName(f); {
 		case !f.IsExported() || name == "-":
 		case f.Anonymous && name == "" && f.Type == typeMeta:
-			// Errors tell of kind and apiVersion without the struct they are in.
+			// Leave TypeMeta out of the path, because the server's errors name kind and apiVersion without it.
 			fieldsOf(f.Type, within, visit)
 		case f.Anonymous && name == "":
 			fieldsOf(f.Type, append(within[:len(within):len(within)], f.Name), visit)
@@ -118,7 +118,7 @@ func line(f reflect.StructField, within []string, name func(reflect.Type) string
 	return strings.Join(parts, " ")
 }
 
-// textOf writes a type as Go does, with our names of named types.
+// textOf formats a type in Go syntax, and calls name to format named types.
 func textOf(t reflect.Type, name func(reflect.Type) string) string {
 	if t.PkgPath() != "" {
 		return name(t)
@@ -134,7 +134,7 @@ func textOf(t reflect.Type, name func(reflect.Type) string) string {
 	return t.Kind().String()
 }
 
-// unnamed is what a named type is made of.
+// unnamed returns the underlying type of a named type.
 func unnamed(t reflect.Type) reflect.Type {
 	switch t.Kind() {
 	case reflect.Slice:

@@ -3,9 +3,9 @@ package main
 import "sigs.k8s.io/yaml"
 
 type yamlText struct {
-	// JSON is a text, in which no reader rounds a number.
+	// JSON is the converted document. It is a string, so that parsing this output cannot round its numbers.
 	JSON string `json:"json,omitempty"`
-	// Strict is what strict reading has against a text that can be read.
+	// Strict is the error of strict parsing, for input that lenient parsing accepts.
 	Strict string `json:"strict,omitempty"`
 	Error  string `json:"error,omitempty"`
 }

@@ -7,10 +7,10 @@ import (
 )
 
 const (
-	// Both count from the exit: the status is terminated, then CrashLoopBackOff, then running.
+	// After an exit, a container is terminated until backOffAfter, and in CrashLoopBackOff until restartAfter.
 	backOffAfter = 250 * time.Millisecond
 	restartAfter = time.Second
-	// Followed by a container's name. The value is the reason that it waits with.
+	// The prefix of the annotation that keeps a container waiting. The suffix is its name, and the value is the reason.
 	waitingAnnotation = "waiting.freshread.dev/"
 )
 

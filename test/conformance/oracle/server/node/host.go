@@ -23,8 +23,8 @@ import (
 	"k8s.io/kubernetes/pkg/kubelet/server"
 )
 
-// Upstream's choice of the log to read, or of the error to return. The method is
-// private and ignores its receiver. The compiler cannot check this signature.
+// validateContainerLogStatus is upstream's private method that selects the log to read, or returns an error.
+// It ignores its receiver. The compiler cannot check this signature.
 //
 //go:linkname validateContainerLogStatus k8s.io/kubernetes/pkg/kubelet.(*Kubelet).validateContainerLogStatus
 func validateContainerLogStatus(_ *kubelet.Kubelet, _ klog.Logger, pod string, _ *v1.PodStatus, container string, previous bool) (kubecontainer.ContainerID, error)
@@ -76,7 +76,8 @@ func (h *host) GetKubeletContainerLogs(ctx context.Context, fullName, container 
 	}
 	err = logs.ReadLogs(ctx, logPath(id.ID), id.ID, options, runtimeService{runtime: h.node.runtime}, stdout, stderr)
 	if err == nil && watcherFails {
-		// Upstream creates its watcher at the end of the file, even for a terminated container.
+		// Fail only after the existing lines, because upstream creates its file watcher when it reaches the end of the log,
+		// even for a terminated container.
 		return fmt.Errorf("failed to create fsnotify watcher: %w", syscall.EMFILE)
 	}
 	return err

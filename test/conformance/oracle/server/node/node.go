@@ -16,7 +16,7 @@ import (
 
 const syncPeriod = 50 * time.Millisecond
 
-// node keeps one pod for each Pod that is bound to it.
+// node tracks the state of every Pod that is bound to it.
 type node struct {
 	name       string
 	podsFolder string
@@ -26,7 +26,7 @@ type node struct {
 
 	// Guards the pods and their containers.
 	mu sync.Mutex
-	// By the kubelet's full name, NAME_NAMESPACE.
+	// The key is the kubelet's full pod name, NAME_NAMESPACE.
 	pods map[string]*pod
 }
 
@@ -40,7 +40,7 @@ func (n *node) run(ctx context.Context) {
 	source := cache.NewListWatchFromClient(n.client.CoreV1().RESTClient(), "pods", v1.NamespaceAll, selector)
 	informer := cache.NewSharedInformer(source, &v1.Pod{}, 0)
 	go informer.RunWithContext(ctx)
-	// A separate loop, so that containers still restart while the API server is down.
+	// Report statuses in a separate loop, so that containers still restart while the API server is down.
 	go n.repeatWhileKubeletRuns(ctx, func() { n.reportPods(ctx) })
 	n.repeatWhileKubeletRuns(ctx, func() { n.sync(informer.GetStore().List()) })
 	n.sync(nil)

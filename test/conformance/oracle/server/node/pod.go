@@ -17,7 +17,7 @@ type pod struct {
 	object *v1.Pod
 	// The working directory of all its containers.
 	folder string
-	// In starting order.
+	// All containers, in the order in which they start.
 	containers []*container
 	// The kubelet's own view, which can be ahead of the API server's.
 	status v1.PodStatus

@@ -39,7 +39,7 @@ func (n *node) register(ctx context.Context, port int, webSockets bool) error {
 	return err
 }
 
-// reportPods leaves a failed write to its next call.
+// reportPods sends pod statuses to the API server. The next call retries any failed write.
 func (n *node) reportPods(ctx context.Context) {
 	n.mu.Lock()
 	pods := maps.Clone(n.pods)
@@ -70,7 +70,7 @@ func (n *node) reportPod(ctx context.Context, p *pod) error {
 	if due == 0 {
 		return nil
 	}
-	// The informer can be stale for many seconds after the API server restarts.
+	// Read the Pod from the API server, because the informer can be stale for many seconds after a server restart.
 	latest, err := api.Get(ctx, object.Name, metav1.GetOptions{})
 	if err != nil || latest.UID != object.UID {
 		return err

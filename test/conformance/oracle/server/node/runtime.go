@@ -16,7 +16,7 @@ import (
 
 var errNoTerminal = errors.New("the stand-in node does not support tty")
 
-// runtime gives upstream's code the processes by container ID, in place of containerd.
+// runtime replaces containerd. Upstream's code uses it to reach a container's process by ID.
 type runtime struct {
 	// Entries are never removed, so every ID that the node has issued is valid.
 	processes sync.Map

@@ -5,7 +5,7 @@ const json = { 'content-type': 'application/json' }
 const definitions = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
 const widgets = '/apis/example.com/v1/namespaces/default/widgets'
 
-/** A definition whose `spec` is held to `schema`, which is JSON. */
+/** Returns the JSON of a CRD that validates `spec` against `schema`, a JSON string. */
 function definition(schema: string, more = ''): string {
   const names = { plural: 'widgets', singular: 'widget', kind: 'Widget', listKind: 'WidgetList' }
   const properties = `{"spec":${schema}}`
@@ -16,7 +16,7 @@ const post = (path: string, body: string): SentRequest => ({ method: 'POST', pat
 const widget = (spec: string): SentRequest =>
   post(widgets, `{"apiVersion":"example.com/v1","kind":"Widget","metadata":{"name":"a"},"spec":${spec}}`)
 
-/** Expressions in CEL that are long, deep or dear. */
+/** CEL expressions that are long, deeply nested or expensive. */
 const EXPRESSIONS: Readonly<Record<string, (bytes: number) => string>> = {
   'and, and': (bytes) => joined(bytes, ' && ', () => 'true'),
   sums: (bytes) => `${joined(bytes, ' + ', () => '1')} > 0`,
@@ -71,7 +71,7 @@ const SCHEMAS: Readonly<Record<string, (bytes: number) => string>> = {
 
 const text = (value: string): string => JSON.stringify(value)
 
-/** Values that are dear to hold to a small schema. */
+/** Pairs of a small schema and a value that is expensive to validate against it. */
 const VALUES: Readonly<Record<string, readonly [schema: string, value: (bytes: number) => string]>> = {
   'a pattern that nearly fits': ['{"type":"string","pattern":"^(a+)+$"}', (bytes) => text(`${repeated('a', bytes)}!`)],
   'a pattern with many states': [
@@ -157,8 +157,8 @@ const update = (request: SentRequest): SentRequest => ({
   body: request.body!,
 })
 
-/** Definitions and what they define, with the patterns, formats and rules in them. */
-export function definitionCases(): readonly Case[] {
+/** Returns the cases for CRDs and custom resources, including patterns, formats and CEL rules. */
+export function crdCases(): readonly Case[] {
   return [
     ...Object.entries(EXPRESSIONS).map(([what, rule]) => ({
       name: `CEL: ${what}`,

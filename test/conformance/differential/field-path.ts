@@ -1,14 +1,14 @@
 import type { JsonObject } from '../bounds/fields.ts'
 import { ABSENT } from './values.ts'
 
-/** What stands at a path in an object. */
+/** Returns the value at `path`, or `undefined` if it is missing. */
 export function valueAt(object: unknown, path: readonly string[]): unknown {
   let value = object
   for (const key of path) value = (value as JsonObject | null | undefined)?.[key]
   return value
 }
 
-/** A copy of an object with another value at a path; what is missing on the way is made. */
+/** Returns a copy of `object` with `value` at `path`, creating any missing parents. */
 export function withValue(object: JsonObject, path: readonly string[], value: unknown): JsonObject {
   const copy = structuredClone(object)
   let at = copy
