@@ -3,7 +3,7 @@ import { join } from 'node:path'
 
 const folder = join(import.meta.dirname, 'releases')
 
-/** The commits of the releases that are named by version, oldest first. A clone may have no tags, so the checks use none. */
+/** The commit of each versioned release, oldest first. The checks use commits, because a clone may have no tags. */
 const COMMITS: Readonly<Record<string, string>> = {
   'v0.1.0': '524b3b8625a624430eaf72be8b758f42b4868fa4',
   'v0.2.0': 'c8c0f13adcb0755b2f6d9071d4e13c4c7e2c00e0',

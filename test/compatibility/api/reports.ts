@@ -24,7 +24,7 @@ function extract(entry: EntryPoint, folder: string, compilerState: CompilerState
     messageCallback: (message) => void (message.handled = message.logLevel !== 'error'),
   })
   if (!succeeded) throw new Error(`API Extractor failed on ${entry.name}`)
-  // Adding a doc comment is not an API change.
+  // Remove the "(undocumented)" markers, so that adding a doc comment does not change the report.
   return readFileSync(join(folder, reportName(entry)), 'utf8').replaceAll(
     /^ *\/\/ \(undocumented\)\n| \(undocumented\)/gm,
     '',

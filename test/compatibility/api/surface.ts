@@ -1,16 +1,22 @@
 import ts from 'typescript'
 import { compilerOptions, type EntryPoint } from './entry-points.ts'
 
-/** Types by the step that leads to them: `.member`, `(0)` for a parameter, `()` for a result, `"literal"`. */
+/**
+ * Maps a path segment to the types that it leads to. A segment is `.member`, `(0)` for a parameter, `()` for a return
+ * type, or `"literal"`.
+ */
 type Steps = Map<string, ts.Type[]>
 type Step = readonly [label: string, type: ts.Type]
 
-/** Steps listed below an export. Enough for a nested option of a method, and it ends recursive types. */
+/**
+ * The maximum number of path segments below an export. It reaches a method's nested options, and cuts off recursive
+ * types.
+ */
 const MAX_DEPTH = 4
 
 /**
- * Everything a program can name, as paths such as `core type:Cacher .get (1)`. Paths follow the structure of the types,
- * so moving a member to a base type or naming an anonymous type changes none.
+ * The public API as a set of paths, such as `core type:Cacher .get (1)`. Paths follow the structure of the types, so
+ * they do not change when a member moves to a base type or an anonymous type gets a name.
  */
 export class Surface {
   readonly #checker: ts.TypeChecker
@@ -29,7 +35,7 @@ export class Surface {
     }
   }
 
-  /** Lists the longest paths; each implies its prefixes. */
+  /** Lists the API's paths, omitting any that is a prefix of another. */
   paths(): string[] {
     return [...this.#exports]
       .flatMap(([entry, steps]) => [...steps].flatMap(([label, types]) => this.#list(`${entry} ${label}`, types, 0)))
@@ -42,9 +48,9 @@ export class Surface {
     for (const label of labels) {
       if (types === undefined) return false
       if (label.startsWith('"') && types.flatMap(unionMembers).includes(this.#checker.getStringType())) return true
-      // The shape of a generic type depends on its arguments, which are listed under their own names.
+      // Accept any path below a generic type. Its shape depends on its type arguments, which are checked separately.
       if (types.some(({ flags }) => flags & ts.TypeFlags.Instantiable)) return true
-      // A member that is now inherited from a library still exists.
+      // Include members that libraries declare, because a released member may now be inherited from one.
       types = group(types.flatMap((type) => this.#steps(type, isPublic))).get(label)
     }
     return types !== undefined
@@ -59,7 +65,10 @@ export class Surface {
       : [...steps].flatMap(([label, next]) => this.#list(`${path} ${label}`, next, depth + 1))
   }
 
-  /** Exported types and type arguments are listed under their own names, and unexported classes are internal. */
+  /**
+   * Whether to omit a type's members from the paths. Exported types and type arguments are listed under their own
+   * names, and unexported classes are internal.
+   */
   #isLeaf(type: ts.Type): boolean {
     if (type.flags & ts.TypeFlags.Instantiable) return true
     const defined = this.#checker.getNonNullableType(type)
@@ -71,7 +80,7 @@ export class Surface {
     )
   }
 
-  /** An export can be a value, a type, or both. */
+  /** Returns one step for an export's value and one for its type. An export can have either or both. */
   #meanings(exported: ts.Symbol): Step[] {
     const checker = this.#checker
     const symbol = exported.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(exported) : exported
@@ -118,7 +127,7 @@ function isOwnPublic(declaration: ts.Declaration): boolean {
   return isPublic(declaration) && !declaration.getSourceFile().fileName.includes('/node_modules/')
 }
 
-/** TypeScript calls `[Symbol.iterator]` `__@iterator@12`, with a number that varies. */
+/** Returns a stable member name. TypeScript names symbol keys like `__@iterator@12`, with a number that varies. */
 function memberName({ name }: ts.Symbol): string {
   return encodeURI(name.replace(/^__(@\w+)@\d+$/, '$1'))
 }

@@ -9,7 +9,7 @@ import { type Versions, dependenciesOf, extractRelease, install, writeFiles } fr
 import { commitOf } from '../releases.ts'
 
 const HARNESS = 'test/consistency/operations'
-/** Ends a build that loops without advancing the fake clock. */
+/** The real-time limit of a run, in case the tested code loops without advancing the fake clock. */
 const TIME_LIMIT_MS = 20 * 60_000
 
 const execute = promisify(execFile)

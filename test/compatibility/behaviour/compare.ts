@@ -3,27 +3,32 @@ import { NO_FAILURE, type Observation, caseName } from '../../consistency/operat
 
 export interface Difference {
   readonly case: Observation
-  /** Such as `error.code: 404 -> absent` or `requests: more`. */
+  /** Describes the change, such as `error.code: 404 -> absent` or `requests: more`. */
   readonly change: string
-  /** The two values of an amount. */
+  /** The old and new value of a duration or count, such as `300 -> 800`. */
   readonly detail?: string
 }
 
 export interface PermittedDifference {
-  /** Why the first promise in docs/reference/compatibility.md permits it. */
+  /** Why the change does not break the first promise in docs/reference/compatibility.md. */
   readonly kind: 'corrected result' | 'security fix' | 'new member or event' | 'other requests'
   readonly reason: string
   /** Matches the names of the cases. */
   readonly cases: RegExp
-  /** Exactly as the report prints them. Each must occur. */
+  /** The permitted changes, exactly as the report prints them. The check fails if one no longer occurs. */
   readonly changes: readonly string[]
 }
 
 type Change = Omit<Difference, 'case'>
 
-/** Any delay is more than twice as long as none. */
+/**
+ * Durations are not compared if both are below this limit. Otherwise, a change from 0 ms to 1 ms would count as
+ * doubling.
+ */
 const MIN_MS = 100
-/** Another result explains other events and amounts, but not these. */
+/**
+ * When a case's result changes, only these facts are reported. Other differences are assumed to follow from the result.
+ */
 const INDEPENDENT_OF_RESULT = /^(result|uncaught|stored)\b/
 
 const variantOf = ({ operation, settings }: Observation): string => `${operation}; ${settings}`
@@ -31,7 +36,10 @@ const isHealthy = ({ failure, facts }: Observation): boolean =>
   failure === NO_FAILURE && facts['result'] === 'succeeded'
 const byName = (all: readonly Observation[]) => new Map(all.map((each) => [caseName(each), each]))
 
-/** `skipped` has the operations and settings that work only in the later build, because they are new. */
+/**
+ * Compares the observations of two builds. `skipped` lists new operations and settings, which work only in the later
+ * build.
+ */
 export function compare(
   before: readonly Observation[],
   after: readonly Observation[],
@@ -48,11 +56,12 @@ export function compare(
 }
 
 function changesOf(before: Observation | undefined, after: Observation | undefined): Change[] {
-  // Failures begin at the requests that each build sends to a healthy server.
+  // Each case injects a failure at one request. If only one build has the case, only that build sends the request.
   if (!before || !after) return [{ change: `the failing request: ${before ? 'no longer sent' : 'new'}` }]
   if (before.failure === NO_FAILURE && !isHealthy(before)) return [{ change: 'result: succeeds in neither build' }]
   const facts = changedFacts(before.facts, after.facts)
-  // That exception would have ended the process, so no program relies on what followed it.
+  // If the earlier build had an uncaught exception, compare only that. It would have ended the process, so no program
+  // relies on later behaviour.
   if (before.facts['uncaught']) return facts.filter(({ change }) => change.startsWith('uncaught'))
   return before.facts['result'] === after.facts['result']
     ? [...facts, ...changedAmounts(before.amounts, after.amounts)]
@@ -68,7 +77,7 @@ function changedFacts(before: Observation['facts'], after: Observation['facts'])
     .map((path) => ({ change: `${path}: ${before[path] ?? 'absent'} -> ${after[path] ?? 'absent'}` }))
 }
 
-/** Jitter adds at most 50%, so only a factor of two counts. */
+/** Reports durations and counts that changed by a factor of two or more. Jitter alone can add up to 50%. */
 function changedAmounts(before: Observation['amounts'], after: Observation['amounts']): Change[] {
   return (['ms', 'requests', 'writes'] as const).flatMap((name) => {
     const [from, to] = [before[name], after[name]]

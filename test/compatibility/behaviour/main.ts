@@ -30,11 +30,11 @@ const runs = [
   observe(join(folder, 'earlier'), earlier, pattern.source),
   observe(join(folder, 'later'), later, pattern.source),
 ] as const
-// If one run fails, the other's process must not outlive this one.
+// Wait for both runs even if one fails, so that no child process is left running.
 await Promise.allSettled(runs)
 const { compared, skipped, differences } = compare(...(await Promise.all(runs)))
 
-// The cases without a failure always run, because the others start at their requests.
+// Filter by the pattern again. Cases without a failure always run, because failures are injected at their requests.
 const count = compared.filter((each) => pattern.test(caseName(each))).length
 const selected = differences.filter((each) => pattern.test(caseName(each.case)))
 const { unexplained, unused } = judge(selected, release === lastRelease && !to ? PERMITTED_DIFFERENCES : [])

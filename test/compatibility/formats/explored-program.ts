@@ -2,7 +2,10 @@ import type { ExploreOptions } from '../../../packages/mock-server/src/explore/e
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps'
 
-/** A program that fails on any unexpected response, and names it. A stored schedule must produce the same failure. */
+/**
+ * A program that fails on any unexpected response, and lists the responses in its error. Replaying a stored schedule
+ * must produce the same error.
+ */
 export function fragileProgram(): ExploreOptions {
   const seen: string[] = []
   return {

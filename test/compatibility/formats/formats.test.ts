@@ -18,7 +18,7 @@ function start(options?: KubeServerOptions) {
   return server
 }
 
-/** Resource versions belong to the storage that holds the objects. */
+/** Indexes objects by kind and name. It clears their resource versions, which differ from one storage to another. */
 function byName(objects: readonly KubeObject[]) {
   return Object.fromEntries(
     objects.map(({ metadata, ...rest }) => [

@@ -1,4 +1,5 @@
-// A cluster keeps a release's manifests while the operator's image is upgraded, and later receives today's.
+// Tests an operator's upgrade: today's code first runs with a release's manifests, and then with today's applied over
+// them.
 import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { rootCertificates } from 'node:tls'

@@ -1,7 +1,7 @@
 // The operator whose manifests are recorded. It runs on every release since 0.1.0, so do not change it.
 import type * as Extension from '../../../packages/client/src/extension.ts'
 
-/** A Standard JSON Schema of an object, so that no library's version affects the recording. */
+/** Builds an object's Standard JSON Schema without a schema library, whose version could affect the recording. */
 function objectSchema<T>(properties: Record<keyof T, object>, required: (keyof T)[]): ObjectSchema<T> {
   const toJsonSchema = (): Record<string, unknown> => ({ type: 'object', properties, required })
   return {
@@ -24,7 +24,10 @@ interface ObjectSchema<T> {
   }
 }
 
-/** Has a conversion webhook, and admission webhooks with default and explicit names for custom and built-in kinds. */
+/**
+ * Defines an operator with a conversion webhook and admission webhooks. The admission webhooks cover default and
+ * explicit names, and custom and built-in kinds.
+ */
 export function backupOperator({
   admissionWebhook,
   defineResource,

@@ -23,7 +23,10 @@ const widgetCrd = {
   },
 }
 
-/** Objects of every built-in kind that has a `-stored` recording, plus states that a plain create does not produce. */
+/**
+ * Returns writes that create every built-in kind with a `-stored` recording. Further writes add a custom resource with
+ * a status, an applied object and a terminating object.
+ */
 export function workload(): Write[] {
   const widgets = '/apis/example.com/v1/namespaces/default/widgets'
   const widget = { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'a' }, spec: { ratio: 0.5 } }

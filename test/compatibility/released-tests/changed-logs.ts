@@ -1,4 +1,4 @@
-// The released test that expects a false warning of loss.
+// Adjusts the released test that expects a false warning about lost log lines.
 import { type ExpectedDifference, since } from './difference.ts'
 
 export const changedLogs: readonly ExpectedDifference[] = [

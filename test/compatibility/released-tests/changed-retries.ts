@@ -1,4 +1,5 @@
-// The released tests that expect a repeated write, a lost result, a false warning or an unchanged retry.
+// Adjusts the released tests that expect old retry behaviour: a duplicated write, a lost result, a false warning, or a
+// retry with an unchanged query.
 import { type ExpectedDifference, since } from './difference.ts'
 
 const REFUSED_STREAM = 'haproxy sends REFUSED_STREAM after its backend has stored a write, which was then stored twice.'

@@ -1,4 +1,4 @@
-// The released tests that meet a new warning in a whole file, or that expect a warning which correct programs also got.
+// Adjusts released test files that now trigger a new warning, or that expect a false warning which has been removed.
 import type { ExpectedDifference } from './difference.ts'
 
 const CONTAINERS = 'A patch without a type silently erased the environment, limits and sidecars.'
@@ -14,7 +14,7 @@ function allowInFile(release: string, file: string, text: string, reason: string
   return { release, file: `packages/${file}`, kind: 'new warning', reason, before, after }
 }
 
-/** By default, the line that starts with `before` becomes a comment. */
+/** Removes a test's expectation of a false warning. By default, it comments out the line that starts with `before`. */
 function falseWarning(file: string, reason: string, before: string, after = `// ${before}`): ExpectedDifference {
   return { release: 'v0.3.0', file: `packages/${file}`, kind: 'corrected result', reason, before, after }
 }

@@ -1,9 +1,9 @@
 /** A changed expectation in a released test. The test still runs, with every `before` in its file replaced by `after`. */
 export interface ExpectedDifference {
   readonly release: string
-  /** The path in the release. */
+  /** The test file's path in the release. */
   readonly file: string
-  /** Any other change breaks the promise in docs/reference/compatibility.md. */
+  /** The kind of change. A change that fits none of these breaks the promise in docs/reference/compatibility.md. */
   readonly kind: 'corrected result' | 'security fix' | 'message wording' | 'request cost' | 'new warning'
   readonly reason: string
   readonly before: string
@@ -13,6 +13,8 @@ export interface ExpectedDifference {
 const RELEASES = ['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0', 'v0.4.0', 'v0.5.0']
 
 /**
+ * Applies the same changes to a test file in a range of releases.
+ *
  * @param releases the first and the last release with the expectation. The last is v0.4.0 by default
  * @param file relative to the client package. A folder in brackets exists only since v0.1.0
  */

@@ -1,7 +1,7 @@
 // Type-checks and runs the public-API tests of the releases against today's tarballs. Needs a build.
 //   pnpm check released-tests [--differing | --release NAME] [VITEST ARGUMENTS, such as cache/informer -t resync]
-// --differing checks only the newest release. It does not run the files that today's tests repeat unchanged, but still
-// type-checks them.
+// --differing checks only the newest release. Test files that have not changed since that release are type-checked,
+// but not run.
 import { globSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -27,14 +27,14 @@ if (selected.length === 0) {
 const folder = mkdtempSync(join(tmpdir(), 'released-'))
 const tarballs = packTarballs(folder)
 
-// The tests must not find a real cluster. The compile cache shortens the start of each file.
+// Hide any real cluster's configuration from the tests. The compile cache makes each test file start faster.
 const env = {
   HOME: folder,
   KUBECONFIG: join(folder, 'none'),
   KUBERNETES_SERVICE_HOST: undefined,
   KUBE_API: undefined,
   NODE_COMPILE_CACHE: join(folder, 'compile-cache'),
-  // The projects do not install the browser that the workspace uses on a machine without one.
+  // Pass on the workspace's browser, because the temporary projects do not install the fallback Chromium.
   FRESHREAD_CHROMIUM: (await findBrowser())?.executablePath,
 }
 const currentTests = globSync('packages/*/{src,test}/**/*.test.ts', { cwd: ROOT })
@@ -43,7 +43,7 @@ const failures: string[] = []
 for (const [index, selection] of selected.entries()) {
   const project = join(folder, selection.release)
   createProject(project, selection, tarballs, covered)
-  // Today's tests, or those of a later release, may cover every selected file.
+  // Allow a run without tests, because today's tests or a later release's may already cover every selected file.
   const allowNone = isDifferingOnly || (index > 0 && vitestArguments.length > 0) ? ['--passWithNoTests'] : []
   for (const command of [['tsc'], ['vitest', 'run', '--config', CONFIG_FILE, ...allowNone, ...vitestArguments]]) {
     if (!run(project, command, env)) failures.push(`${command[0]} of ${selection.release}`)

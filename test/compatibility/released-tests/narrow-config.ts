@@ -1,18 +1,20 @@
-// Runs in the temporary project.
+// This file is copied into the temporary project in which a release's tests run.
 import type { TestProjectInlineConfiguration, ViteUserConfig } from 'vitest/config'
 import type { SkippedTest } from './selection.ts'
 
 export interface TestFiles {
   readonly excluded: readonly string[]
   /**
-   * Files that each get a process, and Vite's module runner. A file with skipped tests imports missing names, which only
-   * that runner tolerates.
+   * Test files that each run in their own process, with Vite's module runner. A file with skipped tests imports names
+   * that the tarballs do not export, and only that runner tolerates such imports.
    */
   readonly partial: readonly string[]
   readonly skippedTests: readonly SkippedTest[]
 }
 
-/** Narrows a release's own vitest configuration, which knows the files that may share a process. */
+/**
+ * Restricts a release's vitest configuration to the selected files, keeping its choice of which files share a process.
+ */
 export function narrowConfig(config: ViteUserConfig, { excluded, partial, skippedTests }: TestFiles): ViteUserConfig {
   const projects = (config.test!.projects as TestProjectInlineConfiguration[]).map((project) => ({
     ...project,

@@ -13,7 +13,10 @@ import type { Selection } from './selection.ts'
 export const CONFIG_FILE = 'narrowed.config.js'
 const TEST_CODE = /\.test\.ts$|test-support\.ts$/
 
-/** `covered` holds the code of the tests that run elsewhere. Those are left out, and this release's are added. */
+/**
+ * Creates a project that runs a release's tests against the tarballs. `covered` holds the source code of test files
+ * that already run elsewhere. The project skips those files, and adds its own to the set.
+ */
 export function createProject(project: string, selection: Selection, tarballs: Versions, covered: Set<string>): void {
   const { release, supportPaths, excludedFiles, skippedTests, isolatedFiles = [], untypedFiles } = selection
   const paths = PUBLIC_PACKAGES.map((name) => `packages/${name}`)
@@ -48,7 +51,7 @@ export function createProject(project: string, selection: Selection, tarballs: V
   }
   const replacements = [...sources].map((file) => [relative(project, file), reexports(project, file, api, selection)])
 
-  // With its manifest in place, a package's own name would resolve to the release.
+  // Remove the packages' manifests, or a package's import of its own name would resolve to the release's code.
   for (const file of find('packages/*/{package,tsconfig}.json')) rmSync(join(project, file))
   cpSync(join(project, 'packages'), join(project, 'original'), { recursive: true })
   for (const file of find('original/*/src/**/*.ts')) removeGlobalTypes(join(project, file))
@@ -72,13 +75,19 @@ export function createProject(project: string, selection: Selection, tarballs: V
   install(project, dependencies)
 }
 
-/** A release's global types would conflict with the tarballs', or hide that one of those is missing. */
+/**
+ * Removes a release's `declare global` blocks, which would conflict with the tarballs' global types or hide a missing
+ * one.
+ */
 function removeGlobalTypes(file: string): void {
   const code = readFileSync(file, 'utf8')
   if (code.includes('declare global')) writeFileSync(file, code.replaceAll(/^declare global \{$[^]*?^\}$/gm, ''))
 }
 
-/** A test file and the test files that it repeats, without import paths, which change when files move. */
+/**
+ * Returns a test file's code for comparison, including any test files that it imports. Relative import paths are
+ * removed, because they change when files move.
+ */
 export function codeOf(test: string): string {
   return readFileSync(test, 'utf8')
     .replaceAll(/ from '\.[^']*'$/gm, '')
@@ -101,7 +110,10 @@ function isTestHelper({ testHelpers }: Selection, file: string, name: string): b
   return Object.entries(testHelpers).some(([path, names]) => file.endsWith(path) && names.includes(name))
 }
 
-/** The replacement of a source file. Its other internal values are left out, so no test can pass on released code. */
+/**
+ * Returns the module that replaces a release's source file. It omits internal values other than test helpers, so that
+ * no test can pass by running the release's own code.
+ */
 function reexports(project: string, file: string, api: PublicApi, selection: Selection): string {
   const entryPoint = api.entryPoints.get(file)
   if (entryPoint !== undefined) return `export * from '${entryPoint}'`

@@ -1,6 +1,9 @@
 // Every test file of a release runs if it imports only public values and test helpers. These lists adjust that rule.
 
-/** A test of internals, by a part of its full title. The other tests of its file run. */
+/**
+ * A test that is skipped because it uses internals. `title` is a part of its full title. The file's other tests still
+ * run.
+ */
 export type SkippedTest = readonly [file: string, title: string, reason: string]
 
 export interface Selection {
@@ -156,7 +159,7 @@ const release020: Selection = {
     [`${client}/protocol/request-path.test.ts`, 'asksForStream >', 'Calls asksForStream'],
     ['packages/mock-server/test/certificate-signer.test.ts', 'loads without Node', RELOADS_A_MODULE],
   ],
-  // It counts the global timers over two real seconds, in which the leftovers of other files can set some.
+  // This file counts global timers for two real seconds, and work left over from other files could set some.
   isolatedFiles: [`${client}/cache/wait/failure-cause.test.ts`],
   untypedFiles: [...release010.untypedFiles, /kind-preset|certificate-signer|lost-response/],
 }
@@ -213,7 +216,10 @@ const release050: Selection = {
   ]),
 }
 
-/** Newest first. A file that a later release has unchanged runs only there. */
+/**
+ * The tests to run for each release, newest first. A file that is identical in several releases runs only for the
+ * newest.
+ */
 export const selections: readonly Selection[] = [
   release050,
   release040,

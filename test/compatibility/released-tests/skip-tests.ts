@@ -1,4 +1,4 @@
-// A set-up file of the temporary project.
+// A vitest set-up file for the temporary project. It skips the tests that selection.ts lists in `skippedTests`.
 import { beforeEach, inject } from 'vitest'
 import type { SkippedTest } from './selection.ts'
 

@@ -9,13 +9,16 @@ import { run, treeOf } from '../project.ts'
 import { recentReleases, releases } from '../releases.ts'
 import { createProject } from './project.ts'
 
-/** Released tests that race real time, by file. Only these are retried; an incompatibility fails every attempt. */
+/**
+ * The titles of timing-dependent released tests, by file. Only these are retried. A real incompatibility fails every
+ * attempt.
+ */
 const RACING_TESTS = {
   // Expects a stale read within a lag of 500 ms.
   'examples/express/express.test.ts': 'shows an order that one process has taken',
   // Gives React one second to render.
   'examples/react-query/jsdom.test.ts': 'lists, adds and lists again in jsdom',
-  // In 3ce9822, it can find the button enabled before React has disabled it.
+  // In release 3ce9822, this test can find the button enabled before React has disabled it.
   'examples/react-query/react-query.test.ts': 'shows a note in the list at once',
 }
 
@@ -43,7 +46,7 @@ for (const release of positionals.length > 0 ? positionals : byDefault) {
 if (process.exitCode === 1) console.error(`The projects are kept in ${folder}`)
 else rmSync(folder, { recursive: true })
 
-/** The release's example folders that no other release has run unchanged. */
+/** Returns the release's example folders whose contents have not been tested yet, and marks them as tested. */
 function claimExamples(project: string, release: string): string[] {
   const examples = globSync('examples/*/', { cwd: project }).filter(
     (path) => !testedExamples.has(treeOf(release, path)),

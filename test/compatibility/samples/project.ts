@@ -2,10 +2,10 @@ import { appendFileSync, existsSync, mkdirSync, renameSync } from 'node:fs'
 import { basename, join } from 'node:path'
 import { dependenciesOf, extractRelease, install, mustRun, treeOf, writeFiles, type Versions } from '../project.ts'
 
-/** Taken from a release. Its packages' code is left out, so imports can only resolve to the tarballs. */
+/** The paths to copy from a release. The packages' code is left out, so imports can only resolve to the tarballs. */
 const SAMPLE_PATHS = ['examples', 'scripts', 'docs/*.md', 'README.md', 'packages/*/README.md']
 const CONFIG_PATHS = ['package.json', 'tsconfig.base.json', 'vitest.config.ts']
-/** Where a release's vitest.config.ts imports its set-up from, if not from scripts/. */
+/** The folder of vitest's set-up files. Releases without this folder keep them in scripts/. */
 const SETUP_PATH = 'test/setup'
 
 /** The new warning that a release's documentation samples may cause. Any other still fails them. */
@@ -16,7 +16,8 @@ const NEW_WARNINGS: Readonly<Record<string, string>> = {
 /** Creates a project with a release's samples, the library versions they were written for, and today's tarballs. */
 export function createProject(project: string, release: string, tarballs: Versions): void {
   mkdirSync(join(project, 'packages'), { recursive: true })
-  // A release's recipes pack packages/* themselves. Its READMEs are extracted over today's.
+  // Unpack today's tarballs into packages/, because a release's recipes pack those folders themselves. The release's
+  // READMEs then overwrite today's.
   for (const [name, tarball] of Object.entries(tarballs)) {
     mustRun(project, ['tar', '-xzf', tarball])
     renameSync(join(project, 'package'), join(project, 'packages', basename(name)))
