@@ -3,7 +3,7 @@ export const name = 'settings'
 export const COLLECTION: string = `/api/v1/namespaces/${namespace}/configmaps`
 
 export interface ConfigMap {
-  readonly metadata?: { readonly name?: string }
+  readonly metadata?: { readonly name?: string; readonly resourceVersion?: string }
   readonly data?: Record<string, string>
 }
 
@@ -13,8 +13,9 @@ export interface Cache extends AsyncDisposable {
 
 /** Writes and reads the namespace's only ConfigMap. */
 export interface Client {
-  readonly replace: (body: ConfigMap) => Promise<unknown>
+  readonly replace: (body: ConfigMap) => Promise<ConfigMap>
   readonly get: () => Promise<ConfigMap>
+  readonly list: () => Promise<readonly ConfigMap[]>
   readonly listAtVersion0: () => Promise<readonly ConfigMap[]>
   /** Resolves once the library's cache has loaded. */
   readonly startCache?: () => Promise<Cache>

@@ -1,7 +1,7 @@
 import type { Target } from '../target.ts'
 import type { Client } from './client.ts'
 
-/** Each imports only its own library, so that start-up times can be compared. */
+/** The compared clients. Each imports only its own library, so that start-up times can be compared. */
 export const CONTENDERS: Readonly<Record<string, (target: Target) => Promise<Client>>> = {
   'FreshRead, resilient': async (target) =>
     (await import('./clients/freshread.ts')).createClient(target, { resilient: true }),

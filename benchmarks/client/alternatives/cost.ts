@@ -13,7 +13,7 @@ const BATCH_SIZE = 300
 
 /** Each client's start-up time and CPU time per GET. The clients take turns, so they run under the same load. */
 export async function measureCosts(target: Target): Promise<object[]> {
-  // Here, the compiled program can resolve the benchmarks' dependencies.
+  // Compile into node_modules, so that the program can resolve the benchmarks' dependencies.
   using folder = mkdtempDisposableSync(join(import.meta.dirname, '../../node_modules/.alternatives-'))
   const program = compileChild(folder.path)
   // Without this process's --conditions, a child loads the built client.
@@ -45,7 +45,7 @@ export async function measureCosts(target: Target): Promise<object[]> {
   }))
 }
 
-/** Stripping types would add to every start-up time. The libraries stay unbundled. */
+/** Compiles child.ts, because stripping its types would add to the start-up time. The libraries stay unbundled. */
 function compileChild(outdir: string): string {
   buildSync({
     entryPoints: [join(import.meta.dirname, 'child.ts')],

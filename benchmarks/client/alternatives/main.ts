@@ -1,27 +1,45 @@
-// connect(), client-node and axios with axios-retry on a real kube-apiserver: stale reads, start-up and CPU per GET.
+// Compares connect(), client-node and axios with axios-retry on a real kube-apiserver: start-up, CPU per GET, stale reads,
+// and failed lists under a steady lag.
 //   pnpm build && pnpm oracle build && node benchmarks/client/alternatives/main.ts
 import { KubeClient } from '@freshread/client'
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer } from '../../../test/conformance/oracle/real-server.ts'
-import { targetOf } from '../target.ts'
+import { type Target, targetOf } from '../target.ts'
 import { namespace, nextConfigMap } from './client.ts'
 import { measureCosts } from './cost.ts'
 import { measureStaleReads } from './stale-reads.ts'
+import { measureFailedLists } from './steady-lag.ts'
 
 const LAGS_MS = [0, 20]
+/** This lag exceeds the three seconds for which the server waits for its cache. */
+const STEADY_LAG_MS = 4000
 
 readOptions({})
-const server = new RealServer()
-try {
-  await server.start()
-  await new KubeClient({ baseURL: server.base }).resource('v1', 'configmaps', { namespace }).create(nextConfigMap())
-  const target = targetOf(server)
+await withServer({}, async (server, target) => {
   console.table(await measureCosts(target))
   for (const lagMs of LAGS_MS) {
     await server.control('lag', { ms: String(lagMs) })
     console.log(`Stale reads and median latency, with ${lagMs} ms of injected lag`)
     console.table(await measureStaleReads(target))
   }
-} finally {
-  await server.stop()
+})
+await withServer({ ConsistentListFromCacheSkipTimeoutFallback: true }, async (server, target) => {
+  await server.control('lag', { ms: String(STEADY_LAG_MS) })
+  console.log(`Lists with the 429 gate and ${STEADY_LAG_MS} ms of injected lag`)
+  console.table(await measureFailedLists(target))
+})
+
+/** Runs `measure` on a new server that holds the ConfigMap. */
+async function withServer(
+  gates: Readonly<Record<string, boolean>>,
+  measure: (server: RealServer, target: Target) => Promise<void>,
+): Promise<void> {
+  const server = new RealServer({ gates })
+  try {
+    await server.start()
+    await new KubeClient({ baseURL: server.base }).resource('v1', 'configmaps', { namespace }).create(nextConfigMap())
+    await measure(server, targetOf(server))
+  } finally {
+    await server.stop()
+  }
 }

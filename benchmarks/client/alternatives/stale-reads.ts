@@ -5,7 +5,7 @@ import { type Client, type ConfigMap, nextConfigMap } from './client.ts'
 import { CONTENDERS } from './contenders.ts'
 
 const READS = 500
-/** Much longer than any lag that the benchmark injects. */
+/** The pause before the final read. It is much longer than the injected lag. */
 const SETTLE_MS = 300
 
 /** Counts each client's reads that miss the preceding write. */
@@ -14,9 +14,9 @@ export async function measureStaleReads(target: Target): Promise<object[]> {
   const rows: object[] = []
   for (const [title, createClient] of Object.entries(CONTENDERS)) {
     const { replace, get, listAtVersion0, startCache } = await createClient(target)
-    const replaceByBoth = async (body: ConfigMap): Promise<void> => {
+    const replaceByBoth = async (body: ConfigMap): Promise<ConfigMap> => {
       await replace(nextConfigMap())
-      await other.replace(body)
+      return other.replace(body)
     }
     const row = {
       client: title,
@@ -43,7 +43,7 @@ async function countStale(write: Client['replace'], read: () => Promise<ConfigMa
     if ((await readValue()) !== written) stale++
     latenciesMs.push(performance.now() - startedAt)
   }
-  // A broken watch must not pass for a slow one.
+  // Check that the last write arrives eventually, or a broken watch would be counted as a slow one.
   await sleep(SETTLE_MS)
   if ((await readValue()) !== written) throw new Error(`A read still missed the last write after ${SETTLE_MS} ms`)
   return `${stale} of ${READS}, ${median(latenciesMs).toFixed(1)} ms`

@@ -9,8 +9,9 @@ export function createClient({ url, ca, token }: Target): Client {
   const http = create({ baseURL: url, headers: { authorization: `Bearer ${token}` }, httpsAgent, proxy: false })
   axiosRetry(http, { retries: 9, retryDelay: exponentialDelay })
   return {
-    replace: (body) => http.put(`${COLLECTION}/${name}`, body),
+    replace: async (body) => (await http.put<ConfigMap>(`${COLLECTION}/${name}`, body)).data,
     get: async () => (await http.get<ConfigMap>(`${COLLECTION}/${name}`)).data,
+    list: async () => (await http.get<{ items: ConfigMap[] }>(COLLECTION)).data.items,
     listAtVersion0: async () => (await http.get<{ items: ConfigMap[] }>(`${COLLECTION}?resourceVersion=0`)).data.items,
   }
 }

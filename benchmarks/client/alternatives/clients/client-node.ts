@@ -20,6 +20,7 @@ export function createClient({ kubeconfig }: Target, options: { reuseConnection?
   return {
     replace: (body) => api.replaceNamespacedConfigMap({ namespace, name, body }),
     get: () => api.readNamespacedConfigMap({ namespace, name }),
+    list: async () => (await api.listNamespacedConfigMap({ namespace })).items,
     listAtVersion0: async () => (await api.listNamespacedConfigMap({ namespace, resourceVersion: '0' })).items,
     async startCache() {
       const informer = makeInformer(config, COLLECTION, () => api.listNamespacedConfigMap({ namespace }))

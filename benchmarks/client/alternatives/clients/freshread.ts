@@ -7,6 +7,7 @@ export function createClient({ kubeconfig }: Target, options: { resilient?: bool
   return {
     replace: (body) => configMaps.update(body),
     get: () => configMaps.get(name),
+    list: async () => (await configMaps.list().all()).items,
     listAtVersion0: async () => (await configMaps.list({ resourceVersion: '0' }).all()).items,
     async startCache() {
       // A program without a cache does not load this entry point.
