@@ -1,7 +1,11 @@
+import { readFileSync } from 'node:fs'
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it } from 'vitest'
 import { runDemo } from './demo.ts'
 import { Timeline } from './timeline.ts'
+
+const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
+const withoutTimes = (output: string) => output.replaceAll(/ *[\d.]+ m?s\b/g, '')
 
 it('shows stale data to a plain client, a 504 to a pinned one, and its own write to FreshRead', async () => {
   const clock = new FakeClock()
@@ -22,6 +26,8 @@ it('shows stale data to a plain client, a 504 to a pinned one, and its own write
   expect(text).toMatch(/FreshRead.*1 report/)
   expect(text).toMatch(/informer.*banner: none, stale/)
   expect(text.trim()).toMatch(/KubeCache.*banner: sale, its own write, 0 requests.*$/)
+  for (const quoted of /```text\n(.*?)\n```/s.exec(readme)![1]!.split('\n'))
+    expect(withoutTimes(text)).toContain(withoutTimes(quoted))
   expect(text).not.toContain('\u001b')
   expect(clock.pendingTimers).toBe(0)
 })

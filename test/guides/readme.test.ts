@@ -43,7 +43,7 @@ test.each(rowsOf(readme, '').map((row) => Object.values(row)))('"%s" is as in pe
 })
 
 test("the CPU time of client-node's reused connection is as in performance.md", () => {
-  const figure = /reuses one, it needs (\S+ ms)/
+  const figure = /reuse its connection, it needs (\S+ ms)/
   expect(figure.exec(readme)![1]).toBe(figure.exec(performance)![1])
 })
 
@@ -80,10 +80,5 @@ test('a misspelled image causes the quoted error', async () => {
   const message = waitForManifests(kube, applied, { timeoutMs }).catch((error) => error.message)
   await clock.step(2 * timeoutMs)
 
-  const quote = /```text\n(.*?)\n```/s.exec(readme)![1]!.replaceAll('\n', ' ')
-  expect(
-    String(await message)
-      .replace(/web-[\w-]+/, 'web-…')
-      .slice(0, quote.length),
-  ).toBe(quote)
+  expect(await message).toContain(/names its cause, such as `(.*?)`/.exec(readme)![1])
 })

@@ -80,7 +80,8 @@ function verifyGettingStarted(project: Project): void {
 function runAsDocumented(project: Project, page: string): string {
   const command = /^npx (freshread run .*)$/m.exec(readFileSync(join(ROOT, page), 'utf8'))![1]!
   const [program, ...args] = command.split(' ')
-  writeFileSync(join(project.directory, args.at(-1)!), samplesOf(page)[0]!.code)
+  const sample = samplesOf(page).find(({ code }) => code.includes('connect('))!
+  writeFileSync(join(project.directory, args.at(-1)!), sample.code)
   return project.run(program!, ...args)
 }
 
@@ -97,6 +98,16 @@ function verifyJest(project: Project, { tarballs }: Sources): void {
   project.run('npm', 'pkg', 'delete', 'jest.preset')
   project.run('jest')
   project.run('npm', 'run', 'build')
+}
+
+/** Installs the packages that the README names in an empty project, and runs its test. */
+function verifyReadmeTest(project: Project, { tarballs }: Sources): void {
+  const libraries = /^npm install \S+ (.*)$/m.exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))![1]!.split(' ')
+  removeFiles(project)
+  writeFileSync(join(project.directory, 'package.json'), '{}')
+  writeFileSync(join(project.directory, 'fresh.test.ts'), samplesOf('README.md')[0]!.code)
+  project.run('npm', 'install', ...tarballs, ...libraries)
+  project.run('vitest', 'run')
 }
 
 function removeFiles({ directory }: Project): void {
@@ -201,6 +212,7 @@ export const routes: readonly Route[] = [
     },
   },
   { name: 'bundlers: esbuild, Vite SSR and two copies', verify: verifyBundlers },
+  { name: 'axios-msw in the README, on Node 20', oldestNode: true, verify: verifyReadmeTest },
   { name: 'axios-msw on Node 20 with msw 2', oldestNode: true, verify: verifyAxiosMsw },
   {
     name: 'axios-msw on Node 24 with msw 3',
