@@ -61,6 +61,8 @@ export interface InformerInternals<T extends KubeObject> {
   readonly connection: WatchStatus
   /** Called after each batch of events, error and change of the connection state. */
   readonly observers: Set<() => void>
+  /** Set if the informer runs only for a wait such as `waitFor`. */
+  servesWait?: boolean
 }
 
 function internals(): WeakMap<object, unknown> {
@@ -368,12 +370,15 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   #createReflector(): Reflector<T> {
     const { progress } = this.#freshness
     const { client } = this.resource
+    const hasWaiter = (): boolean =>
+      internalsOf(this).servesWait || !this.#syncWaiters.isEmpty || this.#freshness.isAwaited
     return new Reflector({
       listWatch: this.#listWatch,
       store: this.#store,
       useWatchList: this.#useWatchList,
       settings: streamSettingsOf(client),
-      trySpendRetry: () => settingsOf(client).retryBudget.trySpend(waitersBucket(clusterKey(client))),
+      // The budget must not delay a waiting caller, whose timeout could pass.
+      trySpendRetry: () => hasWaiter() || settingsOf(client).retryBudget.trySpend(waitersBucket(clusterKey(client))),
       isAwaited: () => this.#freshness.isAwaited,
       onConnect: () => this.emit('connect'),
       onLoading: (isMostRecent) => progress.onLoading(isMostRecent),

@@ -4,10 +4,12 @@ import { configMap } from '../../../test/scripted.ts'
 import {
   EventRecorder,
   Informer,
+  KubeCache,
   KubeClient,
   LeaderElector,
   attachDebugLog,
   triesOf,
+  waitFor,
   waitForCondition,
 } from '../../index.ts'
 
@@ -90,6 +92,20 @@ describe('during an outage', () => {
     const error = maps.get('a').catch((thrown) => thrown)
     await clock.step(2000)
     expect(triesOf(await error)).toHaveLength(4)
+  })
+
+  it.each<[string, (context: ReturnType<typeof start>) => Promise<unknown>]>([
+    ['waitFor', ({ maps, signal }) => waitFor(maps, 'a', Boolean, { signal })],
+    ['whenSynced', ({ maps, signal }) => new Informer(maps, { signal }).start().whenSynced()],
+    ["a view's wait", ({ maps, signal }) => new KubeCache().of(maps).waitForSession({ signal })],
+  ])('an empty budget does not delay the retries of %s', async (_, wait) => {
+    const attemptTimes = async (capacity: number) => {
+      const context = start([UNAVAILABLE], { retryBudget: { capacity } })
+      wait(context).catch(ignore)
+      await context.clock.step(30_000)
+      return context.times()
+    }
+    expect(await attemptTimes(0)).toEqual(await attemptTimes(100))
   })
 
   it.each([

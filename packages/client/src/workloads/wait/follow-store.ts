@@ -1,4 +1,4 @@
-import type { Informer } from '../../cache/informer.ts'
+import { type Informer, internalsOf } from '../../cache/informer.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 
 /** Starts the informer, and calls `onChange` whenever its complete store has changed. The caller stops it. */
@@ -17,5 +17,6 @@ export function followStore<T extends KubeObject>(
   for (const event of ['synced', 'add', 'update', 'delete'] as const) informer.on(event, listener)
   // Only a closed client stops it before the wait has ended.
   informer.on('connection', (state) => state === 'stopped' && onError(informer.lastError as Error))
+  internalsOf(informer).servesWait = true
   informer.start()
 }
