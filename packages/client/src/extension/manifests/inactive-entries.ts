@@ -42,14 +42,15 @@ export function inactiveEntries(
 }
 
 /**
- * The usual versions up to the CRD's newest, which an earlier release may have had. The list only grows with later releases,
- * so an entry stays after its version has been removed.
+ * Lists the conventional version names (v1alpha1, v1beta1, v1, v2alpha1, ...) up to the CRD's newest version. An
+ * earlier release may have had any of them. The list never shrinks, so a webhook entry stays after its version is
+ * removed.
  */
 function usualVersions({ spec }: CustomResourceDefinition): string[] {
   const usual = Array.from({ length: 9 }, (_, index) =>
     ['alpha1', 'beta1', ''].map((level) => `v${index + 1}${level}`),
   ).flat()
-  // A version such as v20240101 is a date, and has no place in the list.
+  // An unconventional version, such as v20240101, gets the index -1 and does not extend the list.
   const places = spec.versions.map(({ name }) =>
     usual.indexOf(name.replace(/(alpha|beta)\d+$/, (_, level: string) => `${level}1`)),
   )

@@ -21,7 +21,7 @@ export type OperatorManifest = {
   [Kind in keyof Kinds]: Kinds[Kind] & { apiVersion: string; kind: Kind; metadata: types.ObjectMeta & { name: string } }
 }[keyof Kinds]
 
-/** The operator that the objects belong to. */
+/** The name and namespace of the operator that the manifests install. */
 export interface Installation {
   readonly name: string
   readonly namespace: string
@@ -35,7 +35,10 @@ export function namespacedMetadata(operator: Installation, name: string = operat
   return { name, namespace: operator.namespace, labels: labelsOf(operator) }
 }
 
-/** The name includes the namespace, so that it cannot collide with a built-in role or with a second installation. */
+/**
+ * Metadata for a cluster-scoped object. Its name includes the operator's namespace, so that it cannot collide with a
+ * built-in role or a second installation.
+ */
 export function clusterMetadata(operator: Installation): OperatorManifest['metadata'] {
   return { name: `${operator.name}.${operator.namespace}`, labels: labelsOf(operator) }
 }

@@ -32,12 +32,12 @@ export function operatorManifests(options: OperatorManifestsOptions): OperatorMa
     ...rbacOf(options),
     ...(hasWebhooks ? serviceWithCertificate(options) : []),
     deploymentOf(options),
-    // Last, because they can refuse requests until the operator runs.
+    // The webhook configurations come last, because they can make requests fail until the operator runs.
     ...(hasWebhooks ? configurationsOf(options) : []),
   ]
 }
 
-/** It has no labels, because a Pod Security level would also apply to other pods in the namespace. */
+/** The Namespace gets no Pod Security label, because the label would also apply to other pods in it. */
 function namespaceOf({ namespace: name, createNamespace = true }: OperatorManifestsOptions): OperatorManifest[] {
   const isBuiltIn = name === 'default' || name.startsWith('kube-')
   return createNamespace && !isBuiltIn ? [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }] : []

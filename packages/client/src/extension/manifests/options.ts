@@ -34,23 +34,23 @@ export interface OperatorManifestsOptions {
   readonly resources?: readonly { readonly crd: CustomResourceDefinition }[] | undefined
   /**
    * The admission and conversion webhooks that the operator serves. They need cert-manager in the cluster. Before
-   * version 1.19, it stops trusting the old certificate before the pods have the new one, so each renewal briefly
-   * fails requests.
+   * version 1.19, cert-manager stops trusting the old certificate before the pods have the new one, so requests fail
+   * briefly at each renewal.
    *
-   * While the operator is down, a webhook could block the objects that it needs to start again. A webhook on a built-in
-   * or cert-manager kind therefore skips `namespace` and `kube-system`, including those two Namespace objects. The
-   * exception is a namespace that the webhook's `namespaceSelector` selects by name. Kubernetes ignores namespace
+   * While the operator is down, its webhooks could block the objects that it needs to start again. A webhook on a
+   * built-in or cert-manager kind therefore skips `namespace` and `kube-system`, including those two Namespace objects.
+   * The exception is a namespace that the webhook's `namespaceSelector` selects by name. Kubernetes ignores namespace
    * selectors for other cluster-scoped kinds, so consider `failurePolicy: 'Ignore'` for them.
    */
   readonly webhooks?: readonly Webhook[] | undefined
   /**
-   * The names of admission webhooks that an earlier release had, or that the next one adds. Each keeps an entry without
-   * rules, so that cert-manager's CA is there before the webhook is called, and so that a
-   * server-side apply need not remove an entry of which cert-manager owns a part. A name that is in use is ignored.
+   * The names of admission webhooks that an earlier release had, or that the next release adds. Each name gets an entry
+   * without rules in the webhook configuration. cert-manager can then inject its CA before the webhook is called, and a
+   * server-side apply never has to remove an entry that cert-manager partly owns. An active webhook's name is ignored.
    *
-   * As long as the operator has any webhook, the default names of `resources` are included already, such as
-   * `mutate.widgets.v1.example.com`. That covers each major version with its `alpha1` and `beta1`. When you remove another
-   * version, such as `v1alpha2`, add the default names that had it.
+   * If the operator has any webhook, the default names for `resources` are included automatically, such as
+   * `mutate.widgets.v1.example.com`. They cover each major version with its `alpha1` and `beta1`. When you remove
+   * another version, such as `v1alpha2`, list the default names that contained that version.
    */
   readonly inactiveWebhooks?: Readonly<Partial<Record<'mutating' | 'validating', readonly string[]>>> | undefined
   /**
@@ -76,7 +76,7 @@ const webhookNames = {
   test: (names: unknown) => Array.isArray(names) && names.every((name) => WEBHOOK_NAME.test(String(name))),
 }
 
-// A function, so that a bundler can drop the rules from programs that only define a resource.
+// This is a function so that a bundler can drop the rules from programs that only define a resource.
 const optionRules = (): Rules<OperatorManifestsOptions> => ({
   name: matching(
     /^[a-z]([a-z\d-]{0,61}[a-z\d])?$/,
@@ -115,7 +115,7 @@ export function checkOptions(given: OperatorManifestsOptions): void {
   const options = validateOptions(OWNER, given, optionRules())
   requireOptions(OWNER, options, ['name', 'namespace', 'image'])
   for (const name of ['resources', 'webhooks', 'rules'] as const) {
-    // A resource without conversion functions has no conversionWebhook, and checkOption accepts undefined.
+    // Turn undefined into null, which checkOption rejects. A resource's conversionWebhook may be undefined.
     options[name]?.forEach((item, index) => checkOption(OWNER, `${name}[${index}]`, item ?? null, ITEM_RULES[name]))
   }
   validateOptions(`${OWNER}: inactiveWebhooks`, options.inactiveWebhooks, {

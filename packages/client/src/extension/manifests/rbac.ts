@@ -4,7 +4,7 @@ import { type OperatorManifestsOptions, usesWebhooks } from './options.ts'
 
 const RBAC_GROUP = 'rbac.authorization.k8s.io'
 const LEASE_GROUP = 'coordination.k8s.io'
-/** Only shards need `patch`, but it allows nothing that `update` does not. */
+/** Only sharding needs `patch`. It is always granted, because it allows no more than `update` does. */
 const ELECTION_VERBS = ['get', 'create', 'update', 'patch']
 
 /** The ServiceAccount, a Role for leader election, and a ClusterRole if any other rules remain. */
@@ -18,7 +18,7 @@ export function rbacOf(operator: OperatorManifestsOptions): OperatorManifest[] {
   ]
 }
 
-/** During a rollout, `runOperator` reads these objects to see how they differ from its own release. */
+/** Lets the operator read its CRDs and webhook configurations, to compare them with its own release in a rollout. */
 function ownRegistrations(operator: OperatorManifestsOptions): PolicyRule[] {
   const crds = (operator.resources ?? []).map(({ crd: { spec } }) => `${spec.names.plural}.${spec.group}`)
   const rules = [
@@ -49,11 +49,14 @@ function grant(operator: Installation, kind: 'Role' | 'ClusterRole', rules: Poli
   ]
 }
 
-/** Writing Leases in all namespaces would let the operator take over the control plane's elections. */
+/**
+ * Removes the Lease verbs of leader election from a cluster-wide rule. Writing Leases in all namespaces would let the
+ * operator take over the control plane's elections.
+ */
 function withoutElection(rule: PolicyRule): PolicyRule[] {
   const { apiGroups = [], resources = [] } = rule
   if (!apiGroups.includes(LEASE_GROUP) || !resources.includes('leases')) return [rule]
-  // A view of Leases falls back to `get`.
+  // Keep `get` if the rule lists or watches, because a view of Leases falls back to GET requests.
   const hasView = rule.verbs.includes('list') || rule.verbs.includes('watch')
   const verbs = rule.verbs.filter((verb) => !ELECTION_VERBS.includes(verb) || (hasView && verb === 'get'))
   return [

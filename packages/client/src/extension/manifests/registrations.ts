@@ -11,7 +11,7 @@ const CONFIGURATIONS = [
   ['validating', 'ValidatingWebhookConfiguration'],
 ] as const
 
-/** A copy of a CRD, whose conversion webhook is the operator's Service. */
+/** Copies a CRD, and points its conversion webhook at the operator's Service. */
 export function crdOf(operator: OperatorManifestsOptions, original: CustomResourceDefinition): OperatorManifest {
   const { metadata, spec } = structuredClone(original)
   const name = `${spec.names.plural}.${spec.group}`
@@ -26,9 +26,10 @@ export function crdOf(operator: OperatorManifestsOptions, original: CustomResour
     spec.versions.length === 1 &&
     (usesWebhooks(operator) || !/^v1(?!\d)/.test(spec.versions[0]!.name))
   ) {
-    // An apply cannot remove the caBundle that was injected while there were more versions, and the strategy None forbids
-    // it. The API server never calls the webhook of a CRD with one version, so the Service need not exist. A first
-    // version of an operator without webhooks has probably never been converted, and keeps its plain CRD.
+    // Name a conversion webhook even for a single version. If the CRD once had more versions, it still has an injected
+    // caBundle, which an apply cannot remove and the strategy None forbids. The API server never calls this webhook, so
+    // the Service need not exist. A v1 CRD of an operator without webhooks is exempt, as it probably never had a
+    // caBundle.
     const clientConfig = clientConfigOf(operator, `/convert/${name}`)
     spec.conversion = { strategy: 'Webhook', webhook: { conversionReviewVersions: ['v1'], clientConfig } }
     return crd
@@ -54,7 +55,7 @@ export function configurationsOf(operator: OperatorManifestsOptions): OperatorMa
     const active = (operator.webhooks ?? []).flatMap(({ path, registration }) => {
       if (registration.type !== type) return []
       const webhook = { ...structuredClone(registration.webhook), clientConfig: clientConfigOf(operator, path) }
-      // The server's default. Without it, kubectl sees a change or a conflict in the list each time.
+      // Spell out the server's default scope, or kubectl reports a change or a conflict on every apply.
       for (const rule of webhook.rules ?? []) rule.scope ??= '*'
       if (canBlockRecovery(webhook, operator)) {
         webhook.namespaceSelector = excluding([operator.namespace, 'kube-system'], webhook.namespaceSelector)

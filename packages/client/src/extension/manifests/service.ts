@@ -36,7 +36,7 @@ export function secretNameOf({ name }: Installation): string {
   return `${name}-webhook-tls`
 }
 
-/** It has no `caBundle`, so applying it again keeps the one that cert-manager has injected. */
+/** The result omits `caBundle`, so that applying it again keeps the bundle that cert-manager injected. */
 export function clientConfigOf({ name, namespace }: Installation, path: string): ClientConfig {
   return { service: { namespace, name, port: SERVICE_PORT, path } }
 }

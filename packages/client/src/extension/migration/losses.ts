@@ -10,8 +10,9 @@ import { unknownFields } from './owned-part.ts'
 import { type MigratedResource, schemaOf } from './resource.ts'
 
 /**
- * The server hides the stored fields that a version's schema lacks, and the next write erases them. That happens if a
- * version has been given the storage version's schema instead of conversion functions. Only `managedFields` shows it.
+ * Returns a message if rewriting the object could erase stored fields that its version's schema lacks. The server hides
+ * such fields, so only `managedFields` reveals them. They occur when an old version is given the storage version's
+ * schema instead of conversion functions.
  */
 export function hiddenFieldsProblem(resource: MigratedResource, { metadata }: KubeObject): string | undefined {
   for (const { apiVersion = '', fieldsV1 } of (metadata as ObjectMeta | undefined)?.managedFields ?? []) {
@@ -25,7 +26,7 @@ export function hiddenFieldsProblem(resource: MigratedResource, { metadata }: Ku
   return undefined
 }
 
-/** The values that only other versions show, such as `spec.note of v1`. */
+/** Names the values that the object holds in annotations for other versions, such as `spec.note of v1`. */
 export function valuesOfOtherVersions(object: KubeObject): string[] {
   const kept = [...keptValuesOf(object).values()].flatMap((one) =>
     one ? `the kept value "${one.name}" of ${one.from}` : [],
@@ -33,7 +34,7 @@ export function valuesOfOtherVersions(object: KubeObject): string[] {
   return [...savedFieldsOf(object), ...kept]
 }
 
-/** Whether those values were compressed to fit in the annotations. */
+/** Whether the values of other versions had to be compressed to fit in the object's annotations. */
 export function hasLargeValues(object: KubeObject): boolean {
   return PACKED in savedAnnotations(object)
 }
@@ -44,7 +45,10 @@ function savedFieldsOf(object: KubeObject): string[] {
   )
 }
 
-/** An object that is older than a required field may have values that the functions cannot convert without it. */
+/**
+ * Returns a message if the object lacks a required field and also has unconverted values. The conversion functions may
+ * need that field, which an old object can predate.
+ */
 export function incompleteProblem(resource: MigratedResource, object: KubeObject): string | undefined {
   const schema = schemaOf(resource, resource.storage)!
   const missing = missingFields(object, schema).filter(([part]) => part === 'spec')

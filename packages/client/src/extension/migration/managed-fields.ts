@@ -19,7 +19,8 @@ interface Parts {
 }
 
 /**
- * Returns the entries with those of other versions moved to the object's, or `undefined` if none has to move.
+ * Returns the object's `managedFields` with the entries of other versions converted to the object's version. Returns
+ * `undefined` if no entry needs converting.
  *
  * @param kept the API versions whose entries stay as they are
  */
@@ -37,13 +38,13 @@ export async function movedManagedFields(
       ? original
       : { ...original, apiVersion, fieldsV1: present(await withConverted(original, object, resource), object) }
     if (!entry.fieldsV1) continue
-    // Of two entries with this key, the server would keep only the last.
+    // Merge the entries that share this key, because the server would keep only the last.
     const key = JSON.stringify([entry.manager, entry.operation, entry.apiVersion, entry.subresource])
     const fieldsV1 = union((moved.get(key)?.fieldsV1 ?? {}) as FieldSet, entry.fieldsV1 as FieldSet)
     moved.set(key, { ...entry, fieldsV1 })
   }
   if (moved.size > 0) return [...moved.values()]
-  // Without any entry, the next apply would give every field to "before-first-apply", and then conflict with it.
+  // Keep a placeholder entry. Otherwise the next apply assigns every field to "before-first-apply" and conflicts.
   return [{ ...entries[0], apiVersion, fieldsV1: { 'f:metadata': { 'f:name': {} } } }]
 }
 
@@ -59,7 +60,7 @@ async function withConverted(
   const { convert } = (resource.conversionWebhook ?? {}) as Partial<ResourceConversion>
   const schema = schemaOf(resource, version)
   if (!convert || !schema) return fields
-  // The conversion webhook has logged these problems already.
+  // Ignore reported problems, because the conversion webhook has already logged them.
   const toVersion = (given: KubeObject, target: string): Promise<KubeObject> => convert(given, target, () => {})
   const view = withoutSavedFields(await toVersion(object, apiVersion))
   const convertPart = async (some: FieldSet): Promise<object> => {
@@ -67,7 +68,7 @@ async function withConverted(
     const { spec, status } = (await toVersion({ ...part, apiVersion, kind: view.kind! }, object.apiVersion!)) as Parts
     return { spec, status }
   }
-  // The functions may return some values for any object.
+  // Convert an empty object to find the values that the functions always return. The manager does not own them.
   const unowned = await convertPart(fields['f:status'] ? { 'f:status': {} } : {})
   return union(fields, fieldsOf(await convertPart(fields), unowned, schemaOf(resource, resource.storage)!) ?? {})
 }

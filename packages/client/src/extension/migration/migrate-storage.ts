@@ -2,7 +2,7 @@
  *   check the CRD -> wait until the server uses it -> list the objects -> rewrite each -> update storedVersions
  *
  * An object that is created after the list is in the storage version already. The last step requires that the CRD's spec
- * has not changed since the first, because the storage version could have been another one in between. No other state is
+ * is unchanged since the first step. Otherwise, objects may have been stored in another version. No other state is
  * kept, so a run can stop at any request.
  */
 import { outlast } from '../../api/transport/outlast.ts'
@@ -29,7 +29,7 @@ import { movedManagedFields } from './managed-fields.ts'
 import type { MigratedResource } from './resource.ts'
 
 interface MigrateStorageOptions {
-  /** Called before the first object, and after each one. It starts at zero again if the CRD changes meanwhile. */
+  /** Called before the first object and after each one. `done` restarts at zero if the CRD changes during the run. */
   readonly onProgress?: ((progress: { readonly done: number; readonly total: number }) => void) | undefined
   /** Stops the migration, which then rejects with the signal's reason. */
   readonly signal?: CallLimits['signal']
@@ -54,7 +54,7 @@ const MAX_PASSES = 3
 const CONFLICT_TRIES = 10
 const DISCOVERY_TIMEOUT_MS = 30_000
 const DISCOVERY_POLL_MS = 250
-/** More failures than this probably have a common cause, such as a webhook that is down. */
+/** The migration stops after this many failures. They probably share a cause, such as a webhook that is down. */
 const MAX_FAILURES = 20
 
 /**
@@ -117,7 +117,7 @@ function checkCrd({ metadata, spec, status }: CustomResourceDefinition, { storag
     )
   }
   if (!current.served) throw new Error(`${subject} does not serve its storage version ${storage}; serve it first`)
-  // Such a version may have been given the storage version's schema, which removes its own fields from what is read.
+  // An unserved version without a conversion may have been given the storage version's schema, which hides its fields.
   const unconverted = spec.versions.find(
     ({ name, served }) =>
       !served &&
@@ -131,7 +131,7 @@ function checkCrd({ metadata, spec, status }: CustomResourceDefinition, { storag
   )
 }
 
-/** A server takes a moment to act on a changed CRD, and stores the previous version until then. */
+/** Waits until discovery shows the new storage version. After a CRD changes, the server briefly uses the old one. */
 async function waitForStorageVersion({ kube, crd: { spec }, resource: { storage }, signal }: Migration): Promise<void> {
   const { clock } = kube.session.options
   const apiVersion = `${spec.group}/${storage}`
@@ -170,7 +170,7 @@ async function rewriteAll(migration: Migration): Promise<void> {
   const failures: Error[] = []
   const kept = keptVersions(migration)
   onProgress?.({ done: 0, total: keys.length })
-  /** The first object that has each field. */
+  /** Maps each field that the storage version lacks to the first object that has it. */
   const unconverted = new Map<string, string>()
   for (const [index, { namespace, name, problem }] of keys.entries()) {
     const key = namespace ? `${namespace}/${name}` : name
@@ -187,7 +187,8 @@ async function rewriteAll(migration: Migration): Promise<void> {
       }
     } catch (cause) {
       if (!isKubeError(cause) && !(cause instanceof ObjectProblem)) throw cause
-      // An object whose namespace was removed by force is still stored, and also gets a 404.
+      // Check which kind the 404 names. An object whose namespace was force-deleted also gets a 404, but is still
+      // stored.
       const isDeleted = isKubeError(cause) && isNotFound(cause) && cause.status?.details?.kind === names.plural
       if (!isDeleted) failures.push(new Error(`${key}: ${messageOf(cause)}`, { cause }))
       if (failures.length === MAX_FAILURES) break
@@ -207,7 +208,10 @@ async function rewriteAll(migration: Migration): Promise<void> {
   throw new AggregateError(failures, message)
 }
 
-/** An empty patch cannot conflict or undo another write. The server stores its result if the stored version differs. */
+/**
+ * Rewrites an object with an empty patch, which cannot conflict with or undo another write. The server stores the
+ * result if the object was stored in another version.
+ */
 function rewrite(
   objects: ResourceClient,
   name: string,
@@ -232,9 +236,9 @@ function rewrite(
   })
 }
 
-/** The storage version, and the served versions that came after it. */
+/** The versions whose `managedFields` entries stay unchanged: the storage version, and newer served versions. */
 function keptVersions({ crd: { spec }, resource: { storage } }: Migration): Set<string> {
-  // "v2alpha1" < "v2beta1" < "v2z" < "v10alpha1"
+  // Append "z" so that a stable version sorts after its betas: "v2alpha1" < "v2beta1" < "v2z" < "v10alpha1".
   const rank = (version: string): string => version.replace(/^v\d+$/, '$&z')
   const isKept = (name: string): boolean => rank(name).localeCompare(rank(storage), 'en', { numeric: true }) >= 0
   return new Set(

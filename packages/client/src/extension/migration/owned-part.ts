@@ -19,7 +19,7 @@ export function childOf(value: unknown, key: string): unknown {
   return value.find((item) => Object.entries(wanted as object).every(([name, part]) => Object(item)[name] === part))
 }
 
-/** The part of `value` that `fields` lists, with the keys of its items. */
+/** Returns the part of `value` that `fields` lists. List items also keep their key fields. */
 export function ownedPart(fields: FieldSet, value: unknown, schema: Node): unknown {
   if (isLeaf(fields) && !hasParts(value, schema)) return value
   const children = Object.entries(fields).flatMap(([key, below]) => {
@@ -36,7 +36,7 @@ export function ownedPart(fields: FieldSet, value: unknown, schema: Node): unkno
   )
 }
 
-/** Lists the values of `part` that `unowned` lacks. A null stands for an unknown value, and is left out. */
+/** Returns the FieldsV1 set of the values in `part` that differ from `unowned`. Nulls mean "unknown" and are skipped. */
 export function fieldsOf(part: unknown, unowned: unknown, schema: Node): FieldSet | undefined {
   if (part === undefined || part === null || deepEqual(part, unowned)) return undefined
   if (!hasParts(part, schema)) return {}
@@ -67,7 +67,7 @@ export function unknownFields(fields: FieldSet, schema: Node, path: string): str
   })
 }
 
-/** Whether the fields or items of a value have their own owners. */
+/** Whether server-side apply tracks each field or item of the value separately, rather than as one atomic value. */
 function hasParts(value: unknown, schema: Node): boolean {
   if (Array.isArray(value)) return (schema['x-kubernetes-list-type'] ?? 'atomic') !== 'atomic'
   return isRecord(value) && schema['x-kubernetes-map-type'] !== 'atomic'

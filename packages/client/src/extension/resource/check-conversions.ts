@@ -12,7 +12,7 @@ import { describe, misfitsOf } from './step.ts'
 import { unsetFields } from './unset-fields.ts'
 
 interface Example {
-  /** Such as `example.com/v1`. @default the storage version */
+  /** The example's API version, such as `example.com/v1`. @default the storage version */
   readonly apiVersion?: string | undefined
   readonly kind?: string | undefined
   readonly metadata?: ObjectMeta | undefined
@@ -24,8 +24,8 @@ type Resource = Pick<DefinedResource, 'group' | 'kind' | 'storage' | 'versions' 
 
 interface CheckOptions {
   /**
-   * Fields that need no example, as the warning names them, such as `spec.template` or `spec.ports[*].name`. Each covers the
-   * fields below it. A value that an example does set is still compared.
+   * Fields to leave out of the warning about unset fields, such as `spec.template` or `spec.ports[*].name`. Each name
+   * also covers its nested fields. If an example does set such a field, its value is still compared.
    */
   readonly ignoreUnset?: readonly string[] | undefined
 }
@@ -37,7 +37,7 @@ const RULES: Rules<CheckOptions> = {
   },
 }
 
-/** An embedded built-in type has hundreds of fields. */
+/** The warning names at most this many fields, because an embedded built-in type has hundreds. */
 const MAX_NAMED_FIELDS = 20
 const OWNER = 'checkConversions'
 const COMPARED: readonly Path[] = [['spec'], ['status'], ['metadata', 'labels'], ['metadata', 'annotations']]
@@ -106,7 +106,7 @@ function warnOfUnsetFields(
   )
 }
 
-/** Returns an example as the server would have it, and the name of its version. */
+/** Validates an example and applies its defaults. Returns the object and the name of its version. */
 function objectOf(
   { group, kind, storage, versions, crd }: Resource,
   example: Example,
@@ -130,7 +130,7 @@ function objectOf(
 
 async function problemsOfTrip(resource: Resource, original: KubeObject, route: readonly string[]): Promise<string[]> {
   const logged: string[] = []
-  // A converter logs each error only once, so each trip needs its own.
+  // Each round trip needs a new converter, because a converter logs each error only once.
   const convert = createConverter(resource, resource.crd, { keepsWrongTypes: false, warn() {} })
   let object = original
   try {
@@ -163,7 +163,7 @@ function changes(before: unknown, after: unknown, path: Path): string[] {
   return [`${name} changed from ${stringifyJSON(before)} to ${stringifyJSON(after)}`]
 }
 
-/** The API server sends JSON, and sorts its keys. */
+/** Returns the object as the API server would send it: as JSON with sorted keys. */
 function asSent(object: object): KubeObject {
   return withSortedKeys(parseJSON(stringifyJSON(object)) as KubeObject)
 }

@@ -156,12 +156,14 @@ export function createConverter(
     const context = { report, warn: (message: string) => warn(message, given, session), now: undefined }
     const [from, to] = [nameOf(given.apiVersion), nameOf(toApiVersion)]
     const opened = await unpacked(given, from === storage, context.warn)
-    // Release 0.2.0 returns compressed fields without restoring them. The step would discard them as outdated.
+    // Release 0.2.0 returns compressed fields without restoring them. Leave such fields compressed, or the conversion
+    // would discard them as outdated.
     const isUnrestored =
       from !== storage && PACKED in savedAnnotations(given) && versionsWithSavedFields(opened).includes(from)
     const object = isUnrestored ? given : opened
     let stored = await runStep(object, storage, { ...context, now })
-    // An earlier storage version may have lacked fields of a third version that this one can hold.
+    // Make a round trip through each version that has saved fields. The current storage version may be able to hold
+    // fields that an earlier one lacked.
     const third = from === storage ? [] : versionsWithSavedFields(object)
     for (const name of third.filter((one) => names.includes(one) && one !== storage)) {
       stored = await runStep(await runStep(stored, name, context), storage, context)

@@ -18,11 +18,14 @@ export function buildCrd(resource: ValidResource): DefinedResource['crd'] {
     metadata: { name: `${plural}.${group}` },
     spec: { group, names, scope, versions },
   }
-  // The copy has no undefined fields, and shares no object with the options or between its parts.
+  // Copy through JSON to drop undefined fields, and so that no object is shared with the options or within the CRD.
   return JSON.parse(JSON.stringify(crd)) as DefinedResource['crd']
 }
 
-/** Only the cluster knows the version's earlier schema and whether objects are stored in it, so this cannot be an error. */
+/**
+ * Warns about unserved versions without conversion functions. This cannot be an error, because only the cluster knows a
+ * version's earlier schema and whether objects are stored in it.
+ */
 function warnOfUnconverted({ kind, storage, versions }: ValidResource): void {
   for (const [name, version] of Object.entries(versions)) {
     if (version.served !== false || hasConversion(version) || name === storage) continue

@@ -1,8 +1,9 @@
 /*
- * A step with the functions of `convert`. It calls one function once, and keeps only the values that the function asks for.
+ * Converts an object with a version's `convert` option. It calls one function once, and keeps only the values that the
+ * function passes to `kept.set`.
  *
  * Two cases need further calls. If the function throws after it has read a kept value, which any client can edit, it runs
- * again without that. If the object has annotations of the automatic form, restoring them needs the opposite function.
+ * again without that value. If an automatic conversion left annotations, restoring them calls the opposite function.
  */
 import { copyJSON, deepEqual, parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
@@ -16,7 +17,7 @@ import { type KeptValue, formatKept, keptValuesOf, keyOf } from './kept.ts'
 import { leavesOf, valueAt, withValue } from './paths.ts'
 import type { Kept, Version } from './resource-types.ts'
 import { withoutNulls } from './schema/misfits.ts'
-import { type Step, complainIn, fitted, isAtStorage, misfitsOf, resultOf } from './step.ts'
+import { type Step, errorHandlerFor, checkAndPrune, isAtStorage, misfitsOf, resultOf } from './step.ts'
 
 type Functions = NonNullable<Version['convert']>
 
@@ -35,7 +36,8 @@ async function convert(source: KubeObject, functions: Functions, step: Step): Pr
   try {
     return await call(source, functions, step, values, read)
   } catch (cause) {
-    // After the storage version has changed, a step in either direction may be a read, which must not fail.
+    // Retry without the kept values that the function read. Do so in both directions: after the storage version has
+    // changed, either may be part of a read, which must not fail.
     const suspects = [...read].filter((key) => values.get(key))
     if (suspects.length === 0) throw cause
     const others = new Map([...values].filter(([key]) => !suspects.includes(key)))
@@ -45,7 +47,7 @@ async function convert(source: KubeObject, functions: Functions, step: Step): Pr
   }
 }
 
-/** @param read receives the key of each value that the function reads */
+/** Calls the user's conversion function once. Adds the key of each kept value that it reads to `read`. */
 async function call(
   source: KubeObject,
   functions: Functions,
@@ -74,8 +76,9 @@ async function call(
 
   if (!hasSpec && isBlank(valueAt(result, ['spec']))) result = withValue(result, ['spec'], undefined)
   const usesStored = [...read].some((key) => values.get(key) && (!isToStorage || values.get(key)!.stored))
-  result = fitted(result, source, step, usesStored ? step.report : complainIn(step))
-  // An edited annotation must not give a client a value that it cannot decode. Later items go first, to keep the indexes.
+  result = checkAndPrune(result, source, step, usesStored ? step.report : errorHandlerFor(step))
+  // Remove values of the wrong type, which an edited annotation can cause and a client could not decode. Go in reverse
+  // order, so that list indexes stay valid.
   for (const { path, type } of usesStored && !keepsWrongTypes ? misfitsOf(result, to).toReversed() : []) {
     if (type) result = withValue(result, path, undefined)
   }
@@ -98,7 +101,8 @@ function annotationChanges(
     if (isConsumed || isBackInOwnVersion) changes[key] = undefined
   }
   const discarded = Object.keys(changes).find((key) => !read.has(key))
-  // A part of an apply may lack the field for which the function would read the value.
+  // Warn only for a complete object. An apply's partial object may lack the field that makes the function read the
+  // value.
   if (discarded && isAtStorage(source)) warn(`${from.label} did not read the value in ${discarded}, so it is dropped`)
   for (const [key, kept] of written) {
     const unread = key in changes ? undefined : values.get(key)
@@ -127,14 +131,14 @@ function annotationChanges(
 /** What a `kept.set` does to its annotation. */
 type WriteCase =
   | 'set'
-  /** The annotation has another value, which no function has read. */
+  /** Overwrites a different value, which no conversion function has read. */
   | 'replace'
   | 'clear'
-  /** A client has copied the annotation into the storage version, whose own field is the current one. */
+  /** Removes an annotation that a client copied into the storage version, where the real field takes precedence. */
   | 'clear-client-copy'
-  /** A replica without `convert` has left the value in the annotation. The next `get` can still restore it. */
+  /** Keeps a value that a replica without `convert` did not restore. The next `kept.get` can still restore it. */
   | 'keep-unrestored'
-  /** The annotation belongs to a version outside this step. */
+  /** Keeps an annotation that belongs to neither of the two versions being converted. */
   | 'keep-third-version'
 
 /** @param unread the annotation's value, if this step has neither read nor removed it */
@@ -145,14 +149,14 @@ function classifyWrite(written: KeptValue, unread: KeptValue | undefined, isSetB
   return !unread.stored && !written.stored && isSetByClient() ? 'clear-client-copy' : 'keep-unrestored'
 }
 
-/** Whether a client has written an annotation through a version. */
+/** Whether `managedFields` shows that a client wrote the annotation `key` through `apiVersion`. */
 function isSetThrough({ metadata }: KubeObject, key: string, apiVersion: string): boolean {
   const path = ['fieldsV1', 'f:metadata', 'f:annotations', `f:${key}`]
   const entries = (metadata as ObjectMeta | undefined)?.managedFields ?? []
   return entries.some((entry) => entry.apiVersion === apiVersion && valueAt(entry, path) !== undefined)
 }
 
-/** A copy as JSON, because the function may edit the value later. */
+/** Copies a kept value through JSON, because the conversion function may mutate it later. */
 function snapshot(name: string, value: unknown): unknown {
   try {
     return value === undefined ? undefined : parseJSON(stringifyJSON(value))

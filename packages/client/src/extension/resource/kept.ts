@@ -36,7 +36,7 @@ export function formatKept({ name, from, stored, value }: KeptValue): string {
   return stringifyJSON(content)
 }
 
-/** An object's kept values by the keys of their annotations. A damaged one is `undefined`. */
+/** Returns an object's kept values by annotation key. A damaged annotation maps to `undefined`. */
 export function keptValuesOf({ metadata }: KubeObject): Map<string, KeptValue | undefined> {
   const annotations = Object.entries(metadata?.annotations ?? {}).filter(([key]) => key.startsWith(KEPT_VALUES))
   return new Map(annotations.map(([key, text]) => [key, parseKept(key, text)]))

@@ -25,12 +25,12 @@ const text = ofType('string')
 const record: Rule = { expected: 'an object', test: isRecord }
 const label = matching(/^[a-z]([-a-z\d]{0,61}[a-z\d])?$/, 'a name of lower-case letters, digits and hyphens')
 const jsonPath = matching(/^\./, 'a JSONPath that starts with a dot, such as ".spec.replicas"')
-/** `readSchema` explains what a schema lacks. */
+/** Accepts anything, because `readSchema` checks schemas later with better messages. */
 const schema: Rule = { expected: 'a schema', test: () => true }
 
 const RESOURCE: Rules<ResourceOptions> = {
   group: matching(/^[a-z\d]([-a-z\d]*[a-z\d])?(\.[a-z\d]([-a-z\d]*[a-z\d])?)+$/, 'a domain name such as "example.com"'),
-  // The list's kind, which is four characters longer, may have 63.
+  // A kind may have 59 characters, because the limit of 63 also applies with the suffix "List".
   kind: matching(/^[a-z]([-a-z\d]{0,57}[a-z\d])?$/i, 'a name such as "CronJob"'),
   plural: label,
   singular: label,

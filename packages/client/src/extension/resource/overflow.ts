@@ -4,8 +4,8 @@
  *
  *     packed.conversion.freshread.dev/annotations: {"format":1,"gzip":"BASE64"}
  *
- * If they still do not fit, a write fails. A read leaves them out and gets a label, which has no such limit, so that writing
- * the object back fails instead of losing them.
+ * If they still do not fit, a write fails. A read omits them and marks the object with a label, which does not count
+ * toward the limit. Writing the marked object back then fails instead of losing the values.
  */
 import { parseJSON } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
@@ -14,7 +14,7 @@ import { withValue } from './paths.ts'
 
 const FORMAT = 1
 const MAX_ANNOTATION_BYTES = 256 * 1024
-/** Any client can write the annotation, and gzip can expand it a thousandfold. No stored object is this large. */
+/** Guards against a gzip bomb, because any client can write the annotation. No stored object is this large. */
 const MAX_UNPACKED_BYTES = 4 * 2 ** 20
 const INCOMPLETE = 'conversion.freshread.dev/incomplete'
 
@@ -25,7 +25,10 @@ export function annotationsFit({ metadata }: KubeObject): boolean {
   return new TextEncoder().encode(text).length <= MAX_ANNOTATION_BYTES
 }
 
-/** @throws Error if an object of the storage version cannot hold its annotations */
+/**
+ * Compresses the conversion annotations if they exceed the size limit.
+ * @throws Error if they still do not fit, and the object is in the storage version
+ */
 export async function packed(object: KubeObject, isStored: boolean): Promise<KubeObject> {
   const annotations = savedAnnotations(object)
   if (Object.keys(annotations).length === 0 || annotationsFit(object)) return object
@@ -42,7 +45,10 @@ export async function packed(object: KubeObject, isStored: boolean): Promise<Kub
   )
 }
 
-/** @throws Error if an object that was read without its annotations is converted to the storage version */
+/**
+ * Decompresses the conversion annotations.
+ * @throws Error if a client writes back an object whose annotations were too large to include when it was read
+ */
 export async function unpacked(
   given: KubeObject,
   isStored: boolean,
@@ -78,7 +84,7 @@ async function decompress(text: string): Promise<Record<string, string>> {
   })
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip')).pipeThrough(limit)
   const entries = Object.entries((await new Response(stream).json()) as Record<string, string>)
-  // The API server would fail the read for an invalid key.
+  // Check the annotation keys, because an invalid key would make the API server fail the read.
   const isValid = (key: string): boolean =>
     key.includes(SAVED_FIELDS) &&
     /^([a-z\d]([-a-z\d]{0,61}[a-z\d])?\.){3}dev\/[a-zA-Z\d]([-\w.]{0,61}[a-zA-Z\d])?$/.test(key)

@@ -16,7 +16,7 @@ export function schemaAt(root: Node, path: Path): Node {
   return path.reduce((node, step) => (typeof step === 'number' ? (node.items ?? {}) : schemaOfField(node, step)), root)
 }
 
-/** Sets a field, or removes it for `undefined`. Without the field's parent, the result equals `root`. */
+/** Returns a copy with the field set, or removed if `value` is undefined. A missing parent is not created. */
 export function withValue<T>(root: T, [step, ...rest]: Path, value: unknown): T {
   if (step === undefined) return value as T
   const child = withValue(valueAt(root, [step]), rest, value)
@@ -38,7 +38,7 @@ export function stepsOf(value: unknown): Path {
   return isRecord(value) ? Object.keys(value).filter((name) => valueAt(value, [name]) !== undefined) : []
 }
 
-/** The paths of the values that have no {@link stepsOf steps}. */
+/** The paths of all leaf values, for which {@link stepsOf} finds no children. */
 export function leavesOf(value: unknown, path: Path = []): Path[] {
   const steps = stepsOf(value)
   return steps.length === 0 ? [path] : steps.flatMap((step) => leavesOf(valueAt(value, [step]), [...path, step]))
@@ -68,7 +68,7 @@ export function missingFields(value: unknown, schema: Node, path: Path = []): Pa
   ]
 }
 
-/** Names a field, whichever item of a list has it: `spec.ports[*].name`. */
+/** Formats a path with `[*]` in place of each list index, such as `spec.ports[*].name`. */
 export function fieldName(path: readonly unknown[]): string {
   return path
     .map((step) => (typeof step === 'string' ? `.${step}` : '[*]'))

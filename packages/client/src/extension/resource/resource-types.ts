@@ -14,7 +14,7 @@ export interface ResourceNames {
   /** A domain name, such as `batch.example.com`. */
   readonly group: string
   readonly kind: string
-  /** In lower case, as in URLs. */
+  /** The lower-case plural that appears in URLs, such as `cronjobs`. */
   readonly plural: string
   /** @default the kind in lower case */
   readonly singular?: string
@@ -40,11 +40,11 @@ export interface VersionSettings {
   readonly selectableFields?: readonly string[]
   /** @default true */
   readonly served?: boolean
-  /** The server warns the clients of this version. A string replaces its standard warning. */
+  /** Makes the server send a deprecation warning to clients of this version. A string replaces the standard text. */
   readonly deprecated?: boolean | string
 }
 
-/** A version whose object types are not known. */
+/** The options of a version, without inferred object types. */
 export interface Version extends VersionSettings {
   readonly spec: StandardJSONSchema
   readonly status?: StandardJSONSchema
@@ -53,7 +53,7 @@ export interface Version extends VersionSettings {
   readonly fromStorage?: (object: never) => unknown
 }
 
-/** The options of `defineResource`, whose object types are not known. */
+/** The options of `defineResource`, without inferred object types. */
 export interface ResourceOptions extends ResourceNames {
   readonly storage?: string
   readonly versions: Readonly<Record<string, Version>>
@@ -76,9 +76,9 @@ type Written<V> = KubeObject & Content<V, 'input'>
 
 type StatusOf<V> = Stored<V> extends { status?: infer Status } ? Status : undefined
 
-/** What a conversion function returns. It may leave out a status that needs no conversion. */
+/** The result of a conversion function. It may omit a status that needs no conversion. */
 type Converted<From, To, Result = Content<To, 'output'>> = Result & {
-  /** Merged into the object's own. The value `undefined` removes a label or an annotation. */
+  /** Labels and annotations to merge into the object's metadata. The value `undefined` removes an entry. */
   metadata?: Partial<Record<'labels' | 'annotations', Record<string, string | undefined> | undefined>>
 } & (To extends { readonly status: unknown }
     ? From extends { readonly status: unknown }
@@ -125,14 +125,15 @@ type ConvertFunction<From, To> = (
  */
 export interface Kept {
   /**
-   * Returns the value that came with the object, and removes its annotation from the result. It returns `undefined` if the
-   * annotation is missing or damaged.
+   * Returns the value kept under `name`, and removes its annotation from the converted object. Returns `undefined` if
+   * the annotation is missing or damaged.
    *
    * Any client that may write the object can edit the value, so its type is not guaranteed. If your function throws
-   * after it has read values, it runs again without them, and the error is logged. Discarding an unread value logs a warning.
+   * after it has read values, it runs again without them, and the error is logged. Discarding an unread value logs a
+   * warning.
    */
   get<T = unknown>(name: string): T | undefined
-  /** Adds a JSON value to the result, where every reader of the object can see it. `undefined` keeps nothing. */
+  /** Keeps a JSON value in an annotation of the converted object, visible to every reader. `undefined` keeps nothing. */
   set(name: string, value: unknown): void
 }
 
@@ -191,13 +192,15 @@ export interface VersionOptions<V, Storage> extends VersionSettings {
   /**
    * Converts between this version and the storage version. Required if their schemas differ.
    *
-   * A conversion calls one function once. Any field may be missing, because a server-side apply converts parts of an object.
-   * Return `undefined` for a field whose source is missing, or an apply cannot remove it. A missing spec arrives as `{}`.
-   * A value that the function neither returns nor passes to `kept.set` is lost.
+   * A conversion calls one function once. Any field may be missing, because a server-side apply converts partial
+   * objects. If an input field is missing, return `undefined` for its output field, or an apply cannot remove it. A
+   * missing spec arrives as `{}`. A value that the function neither returns nor passes to `kept.set` is lost.
    *
-   * An apply cannot remove a field that is an item of an atomic list in another manager's version, so give such a list keys.
+   * If a field becomes a list item in another version, give that list keys. An apply cannot remove the field while
+   * another manager uses a version in which the list is atomic.
    *
-   * One object for which a function throws fails every list, so `fromStorage` must accept whatever `toStorage` returns.
+   * If a function throws for one object, every list request fails. `fromStorage` must therefore accept whatever
+   * `toStorage` returns.
    */
   readonly convert?: {
     readonly toStorage: ConvertFunction<V, Storage>
@@ -206,22 +209,26 @@ export interface VersionOptions<V, Storage> extends VersionSettings {
   /**
    * The automatic form of `convert.toStorage`, which guesses what to keep. Prefer `convert`.
    *
-   * An object that lacks fields gets defaults or empty values, and the fields that derive from those are left out. If the
-   * function throws for them, it gets the real object. To supply another value, use `.meta({ examples: ['5s'] })`.
+   * Missing fields are filled with defaults or empty values, and output fields that derive from them are left out. If
+   * the function throws for the filled object, it gets the real object. To choose the filler, use
+   * `.meta({ examples: ['5s'] })`.
    *
-   * Both functions must be pure, because one conversion calls each of them, and calls them repeatedly for an object that
-   * lacks fields. The values that they lose or change are kept in annotations, **in clear text**. Beyond 256 KiB, they are
-   * compressed or the write fails. In a list without keys, such a value follows the item with the same content, else the same
-   * `name`, else the item that was edited in place; a write fails if that is unclear. If an item is removed and added again
-   * through the storage version, its saved values return.
+   * Both functions must be pure. One conversion calls each of them, and does so repeatedly if the object lacks fields.
+   * The values that they lose or change are saved in annotations, **in clear text**. Beyond 256 KiB, the values are
+   * compressed or the write fails.
    *
-   * An optional field or a field of the status is not saved if `toStorage` ignores it and `fromStorage` computes it.
-   * A boolean of the status also counts as computed once the webhook has seen it change with the stored status.
+   * In a list without keys, a saved value is matched to its item by content, then by `name`, then by position. A write
+   * fails if the match is ambiguous. If an item is removed and added again through the storage version, its saved
+   * values return.
    *
-   * A write is refused with 500 if `fromStorage` rejects its result, or if it would lose a `kept` value. Admission runs first,
-   * except that `validate` does not see such a create. Only an object's timestamps distinguish a write from a read, which has two
-   * effects. After the storage version has changed, reading such an object can fail until two minutes after its last write.
-   * A write that only removes fields updates no timestamp, so it is not refused for an older object.
+   * An optional field or a status field is not saved if `toStorage` ignores it and `fromStorage` computes it. A boolean
+   * in the status also counts as computed once the webhook has seen it change with the stored status.
+   *
+   * A write is refused with 500 if `fromStorage` rejects its result, or if it would lose a `kept` value. Admission runs
+   * first, except that `validate` does not see such a create. The webhook can distinguish a write from a read only by
+   * the object's timestamps, which has two effects:
+   * - After the storage version has changed, reading such an object can fail until two minutes after its last write.
+   * - A write that only removes fields updates no timestamp, so it is not refused for an older object.
    */
   readonly toStorage?: (object: Stored<V>) => Converted<V, Storage> | Promise<Converted<V, Storage>>
   /** The automatic form of `convert.fromStorage`. Prefer `convert`. */
@@ -252,7 +259,7 @@ export interface DefinedResource<Versions = Record<string, Version>, Storage ext
   readonly scope: 'Namespaced' | 'Cluster'
   /** The name of the storage version. */
   readonly storage: Storage & string
-  /** The versions, as they were given. */
+  /** The `versions` option that was passed to `defineResource`. */
   readonly versions: {
     readonly [Name in keyof Versions]: Version & Pick<Versions[Name], keyof Versions[Name] & ('spec' | 'status')>
   }

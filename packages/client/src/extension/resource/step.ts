@@ -1,4 +1,4 @@
-// One step of a conversion, to or from the storage version: what the explicit form and the automatic form share.
+// Code that explicit and automatic conversions share. A step is one conversion to or from the storage version.
 import { deepEqual } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
 import { convertedObject } from '../webhooks/conversion.ts'
@@ -6,16 +6,16 @@ import { fieldName, missingFields, schemaAt, valueAt, withValue } from './paths.
 import { type Misfit, misfits } from './schema/misfits.ts'
 import type { Node } from './schema/nodes.ts'
 
-/** One of the two versions of a step. */
+/** The source or target version of a conversion step. */
 export interface StepVersion {
   readonly name: string
   readonly apiVersion: string
   readonly schema: Node
-  /** The versions with the same schemas, which share the fields that the automatic form saves. */
+  /** The versions under whose names this version's fields may be saved: itself, and those with the same schemas. */
   readonly savedAs: readonly string[]
   /** The function that converts an object of this version to the other one. */
   readonly direction: 'toStorage' | 'fromStorage'
-  /** Names that function in errors. */
+  /** The conversion function's name in error messages, such as "v1's toStorage". */
   readonly label: string
   /** Describes the values of an object that its schema library rejects. */
   readonly problemsOf: (object: KubeObject) => Promise<string[]>
@@ -29,23 +29,26 @@ export interface Step {
   readonly report: (error: Error) => void
   /** Logs a warning about the object, once for each message. */
   readonly warn: (message: string) => void
-  /** For an object that is only validated, and never returned. */
+  /** Leaves values of the wrong type in the result. Set when the result is only validated, and never returned. */
   readonly keepsWrongTypes: boolean
   /** The current time, if the API server has asked for the conversion and may store its result. */
   readonly now: number | undefined
 }
 
-export type Complain = (error: Error, mayFail: boolean) => void
+export type ErrorHandler = (error: Error, mayFail: boolean) => void
 
-/** Refusing a write loses nothing, but refusing a read fails every list. Only a step to the storage version may fail. */
-export function complainIn({ isToStorage, report }: Step): Complain {
+/**
+ * Returns an error handler that may throw only in a conversion to the storage version, and otherwise logs. A refused
+ * write loses nothing, whereas a refused read fails every list.
+ */
+export function errorHandlerFor({ isToStorage, report }: Step): ErrorHandler {
   return (error, mayFail) => {
     if (isToStorage && mayFail) throw error
     report(error)
   }
 }
 
-/** Builds the whole object from what the function of `from` has returned for `argument`. */
+/** Builds the whole converted object from a conversion function's argument and return value. */
 export function resultOf(argument: KubeObject, returned: unknown, from: StepVersion, to: StepVersion): KubeObject {
   const { spec, status } = argument as { spec?: unknown; status?: unknown }
   const converted = convertedObject(argument, returned, to.apiVersion)
@@ -54,24 +57,24 @@ export function resultOf(argument: KubeObject, returned: unknown, from: StepVers
   return { status, ...converted } as KubeObject
 }
 
-/** Complains of the values in a function's result that do not fit their version, and removes the unknown fields. */
-export function fitted(
+/** Reports the values in a conversion's result that do not match the target schema, and removes unknown fields. */
+export function checkAndPrune(
   converted: KubeObject,
   source: KubeObject,
   { from, to }: Pick<Step, 'from' | 'to'>,
-  complain: Complain,
+  onError: ErrorHandler,
 ): KubeObject {
   const inResult = misfitsOf(converted, to)
   if (inResult.length === 0) return converted
   let result = converted
-  // The source itself may have a field that only a newer CRD knows, or may not have been validated yet.
+  // Ignore mismatches that the source already had. It may come from a newer CRD, or may not have been validated yet.
   const inSource = new Set(misfitsOf(source, from).map(describe))
   for (const misfit of inResult.filter((found) => !inSource.has(describe(found)))) {
     const problem = `the result of ${from.label} does not fit ${to.name}: ${describe(misfit)}`
-    // A function that copies the other fields, as with `...rest`, also copies one that only its source has.
+    // A function that spreads `...rest` also copies the fields that exist only in the source version.
     const isCopy = !misfit.type && deepEqual(valueAt(result, misfit.path), valueAt(source, misfit.path))
     const isHarmless = isCopy && (!lacksRequired(result, to) || lacksRequired(source, from))
-    complain(new TypeError(`${problem}; convert that field, or leave it out`), !isHarmless)
+    onError(new TypeError(`${problem}; convert that field, or leave it out`), !isHarmless)
     // The server would drop the field, so a round trip must count it as lost.
     if (!misfit.type) result = withValue(result, misfit.path, undefined)
   }
@@ -91,8 +94,8 @@ export function describe({ path, type }: Misfit): string {
 }
 
 /**
- * Whether the API server has just read the object from storage, or is about to store it. Admission and the parts of an apply
- * have a resourceVersion or lack a UID, except for the validating admission of a new object.
+ * Whether the API server has just read the object from storage, or is about to store it. Such an object has a UID but
+ * no resourceVersion. In admission and in an apply, that combination occurs only when a new object is validated.
  */
 export function isAtStorage({ metadata }: KubeObject): boolean {
   return Boolean(metadata?.uid) && !metadata?.resourceVersion

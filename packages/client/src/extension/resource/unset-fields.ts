@@ -25,7 +25,10 @@ export function unsetFields(objects: readonly unknown[], schema: Node, ignored: 
   return ['spec', 'status'].flatMap((part) => (schema.properties?.[part] ? inField(objects, schema, [], part) : []))
 }
 
-/** The server fills in a default again, which would hide its loss. An object is judged by its fields instead. */
+/**
+ * A value that equals its default counts as unset, because defaulting would hide its loss. An object always counts as
+ * set, because its fields are checked separately.
+ */
 function isSet(value: unknown, node: Node): boolean {
   if (value === undefined || value === null) return false
   return !deepEqual(value, node.default) || node.enum?.length === 1 || node.properties !== undefined

@@ -28,7 +28,7 @@ type ObjectOfTarget<Target> = Target extends NamedResource
   ? ResourceType<Target['apiVersion'], Target['resource']>
   : NonNullable<Target['~object' & keyof Target]>
 
-/** The API server accepts a webhook for a resource that does not exist, and never calls it. */
+/** Makes an unknown built-in resource a type error. The API server would accept its webhook, and never call it. */
 type KnownResource<Target> = Target extends {
   readonly apiVersion: infer ApiVersion extends string
   readonly resource: infer Plural
@@ -69,9 +69,9 @@ export interface AdmissionContext<T = KubeObject> {
   readonly oldObject: T | undefined
   /** The user who sent the request. */
   readonly userInfo: UserInfo
-  /** Nothing will be stored, so the function must have no side effects. */
+  /** Whether the request is a dry run. If so, your function must have no side effects. */
   readonly dryRun: boolean
-  /** Aborts when the time is up or the API server disconnects. */
+  /** Aborts when the review times out or the API server disconnects. */
   readonly signal: AbortSignal
   /** Adds a warning, which kubectl prints whether or not the request is admitted. */
   readonly warn: (message: string) => void
@@ -85,18 +85,19 @@ export interface MutationContext<T = KubeObject> extends AdmissionContext<T> {
 
 type Callback<T, Result, Context = AdmissionContext<T>> = (object: T, context: Context) => Result | Promise<Result>
 
-/** TypeScript compares a method's parameters in both directions, and a function's in only one. */
+/** Declared as a method, because TypeScript checks a method's parameters bivariantly. */
 type Method<T, Context> = { method(object: T, context: Context): void | Promise<void> }['method']
 
 /**
- * A `mutate` that uses `deny` must fit options whose type omits it, which is safe because the webhook always passes it.
- * With this alias, TypeScript compares `T` and `Extras` separately, so it also fits the options of a wider target.
+ * The type of `mutate`. A function that uses `deny` stays assignable to options whose type omits `deny`, which is safe
+ * because the webhook always passes it. The alias makes TypeScript compare `T` and `Extras` separately, so the function
+ * is also assignable to the options of a wider target.
  */
 type Mutate<T, Extras> = Method<T, AdmissionContext<T> & Extras>
 
 /**
  * Options of {@link admissionWebhook}. To use `deny` in options that you declare with this type, pass
- * `{ deny: (message: string) => never }` as `MutateExtras`. Options that you write in the call have it already.
+ * `{ deny: (message: string) => never }` as `MutateExtras`. Inline options have `deny` already.
  *
  * To check other objects without a request for each review, read them from a view of a `KubeCache`. It can lag behind
  * other clients' writes, and needs permission to `get`, `list` and `watch`.
@@ -122,7 +123,8 @@ export interface AdmissionWebhookOptions<
    * A new rule must not trap objects that are already stored, which is why an unchanged spec is not checked. An object
    * that is being deleted can also lose its finalizers, even if one of its fields already fails `validate`.
    *
-   * The API server converts a write to the storage version first, so the schemas of its own version check its round trip.
+   * The API server converts a write to the storage version first, so the webhook converts it back before it runs the
+   * schemas of the version that the client wrote.
    * If `convert.toStorage` cannot represent a value, it must keep it or throw. A throw gives 500 instead of 422.
    */
   readonly for: Target & NoInfer<KnownResource<Target>>
@@ -135,9 +137,9 @@ export interface AdmissionWebhookOptions<
    * Returns the reasons to deny the request. An empty array or no value admits it. For a DELETE, it receives the object
    * that would be deleted. Changes to the object have no effect.
    *
-   * A new rule must not keep an old object from being deleted. If an update only removes finalizers from an object that
-   * is being deleted, the function is therefore also called with the old object, and a problem of both is ignored if it
-   * has a `field`. To deny a user whatever the object's state, return a problem without one.
+   * A new rule must not block the deletion of an old object. If an update only removes finalizers from an object that
+   * is being deleted, the function is therefore also called with the old object. A problem with a `field` is ignored if
+   * both calls return it. To deny a user whatever the object's state, return a problem without a `field`.
    */
   readonly validate?: Callback<Admitted<Target, Subresource>, readonly AdmissionProblem[] | void> | undefined
   /**
@@ -151,8 +153,8 @@ export interface AdmissionWebhookOptions<
    */
   readonly mutate?: Mutate<Admitted<Target, Subresource>, MutateExtras> | undefined
   /**
-   * Appears in denials, and is also the URL path. Two `validate` or two `mutate` webhooks for one resource need names.
-   * Default: a name such as `validate.deployments.v1.apps`.
+   * The webhook's name, which appears in denials and is also its URL path. Required if a resource has two `validate` or
+   * two `mutate` webhooks. Default: a name such as `validate.deployments.v1.apps`.
    */
   readonly name?: string | undefined
   /** Default: CREATE and UPDATE, or CONNECT for the subresources `exec`, `attach`, `portforward` and `proxy`. */
@@ -163,7 +165,8 @@ export interface AdmissionWebhookOptions<
    */
   readonly failurePolicy?: 'Fail' | 'Ignore' | undefined
   /**
-   * How long the API server waits, from 1 to 30. The function gets up to a second less, so that a denial arrives in time.
+   * How many seconds the API server waits, from 1 to 30. Your function times out up to a second earlier, so that the
+   * denial arrives in time.
    * @default 10
    */
   readonly timeoutSeconds?: number | undefined
@@ -194,7 +197,7 @@ const OWNER = 'admissionWebhook'
 const CONNECT_SUBRESOURCES = new Set<string | undefined>(['exec', 'attach', 'portforward', 'proxy'])
 const LABEL = String.raw`[a-z\d]([a-z\d-]*[a-z\d])?`
 
-// The API server would drop any other key, and then select everything.
+// Reject unknown keys. The API server would drop them, and the empty selector would match everything.
 const SELECTOR: Rule = {
   expected: "a label selector, such as { matchLabels: { tier: 'web' } }",
   test: (value) =>

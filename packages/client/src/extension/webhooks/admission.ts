@@ -128,14 +128,14 @@ interface Outcome {
 async function runValidate(review: Review, given: AdmissionContext): Promise<Outcome> {
   const { validate, request } = review
   const invalidFields = await schemaProblems(review)
-  // The function may rely on the schemas.
+  // Skip `validate` if the schemas reject the object, because it may assume valid input.
   if (invalidFields.length > 0 || !validate) return { problems: invalidFields }
   const { object, oldObject } = argumentsOf(await inVersion(review, review.defined?.storage)).value
   const context = { ...given, oldObject }
   const problems = checkProblems(await validate(object ?? oldObject!, context))
   if (problems.length === 0 || !onlyRemovesFinalizers(request)) return { problems }
   const oldProblems = checkProblems(await validate(copyJSON(oldObject!), { ...context, warn: () => {} }))
-  // A problem without a field may concern the user instead of the object.
+  // Ignore problems that the old object also had. Keep those without a field, which may concern the user instead.
   return {
     problems: problems.filter((problem) => !problem.field || !oldProblems.some((old) => deepEqual(old, problem))),
   }
@@ -143,7 +143,7 @@ async function runValidate(review: Review, given: AdmissionContext): Promise<Out
 
 async function runMutate(review: Review, context: AdmissionContext): Promise<Outcome> {
   const { mutate, request } = review
-  // A denial holds even if the function catches its error.
+  // Record denials here, so that they apply even if `mutate` catches the error that `deny` throws.
   const denials: AdmissionProblem[] = []
   const deny = (message: string): never => {
     if (typeof message !== 'string')
@@ -174,7 +174,7 @@ async function runMutate(review: Review, context: AdmissionContext): Promise<Out
   }
 }
 
-/** Copies for a user's function. They lack the saved fields of other versions, which a function could reject or drop. */
+/** Copies the objects for `validate` or `mutate`. Hides the conversion annotations, which they could reject or drop. */
 function argumentsOf({ object, oldObject }: Objects): Rounded<Objects> {
   return roundLargeIntegers({
     object: object && withoutSavedFields(object),
@@ -193,13 +193,16 @@ function checkProblems(result: unknown = []): readonly AdmissionProblem[] {
   return result as AdmissionProblem[]
 }
 
-/** The API server does not allow adding a finalizer to an object that is being deleted. */
+/** On an object that is being deleted, any change to finalizers is a removal: the API server forbids adding one. */
 function onlyRemovesFinalizers({ object, oldObject }: AdmissionRequest): boolean {
   if (!object || !oldObject?.metadata?.deletionTimestamp) return false
   return jsonPatch(oldObject, object).every(({ path }) => /^\/metadata\/(finalizers|managedFields)(\/|$)/.test(path))
 }
 
-/** For the reason Invalid, kubectl prints the causes instead of the message, and each of them needs a field. */
+/**
+ * Returns a 422 if every problem has a field, and otherwise a 403. For a 422, kubectl prints the causes instead of the
+ * message, and each cause needs a field.
+ */
 function denial(problems: readonly AdmissionProblem[], kind: string | undefined, name: string): Status {
   const message = problems.map((problem) => [problem.field, problem.message].filter(Boolean).join(': ')).join('; ')
   if (!problems.every(({ field }) => field)) return { code: 403, reason: 'Forbidden', message }

@@ -6,11 +6,11 @@ import type { WarningSession } from '../../lib/warnings.ts'
 import { type ReviewContext, reviewHandler } from './review.ts'
 import type { Webhook } from './webhook.ts'
 
-/** Follows a version's name in the keys of the annotations that hold its fields. */
+/** The annotations that hold a version's saved fields start with the version's name, followed by this string. */
 export const SAVED_FIELDS = '.conversion.freshread.dev/'
-/** Starts the keys of the annotations behind `kept`. Release 0.2.0 takes them for another version's, and passes them on. */
+/** The annotation prefix for `kept` values. Release 0.2.0 reads "kept" as a version's name, and so preserves them. */
 export const KEPT_VALUES = 'kept.conversion.freshread.dev/'
-/** The annotation that holds all others if they are too large. */
+/** The annotation into which the other conversion annotations are compressed if they are too large. */
 export const PACKED = 'packed.conversion.freshread.dev/annotations'
 
 /**
@@ -28,7 +28,7 @@ export type Convert = (
 /** A defined resource's conversion webhook, with the members that its admission webhooks call in process. */
 export interface ResourceConversion extends Webhook {
   readonly convert: Convert
-  /** Also restores values of the wrong type, so its result is only for validation. */
+  /** Like `convert`, but also restores saved values of the wrong type. Use the result only for validation. */
   readonly convertAsWritten: Convert
   /** Returns a copy of an object with the defaults of its version. */
   readonly withDefaults: (object: KubeObject) => KubeObject
@@ -108,7 +108,7 @@ export function convertedObject(source: KubeObject, result: unknown, apiVersion:
   return { ...result, apiVersion, kind: source.kind!, metadata }
 }
 
-/** Whether a version of a defined resource has conversion functions, in either form. */
+/** Whether a version of a defined resource has conversion functions, inside or outside `convert`. */
 export function hasConversion(version: { readonly convert?: unknown; readonly toStorage?: unknown } = {}): boolean {
   return Boolean(version.convert ?? version.toStorage)
 }

@@ -12,13 +12,13 @@ interface Address {
   readonly resource: string
 }
 
-/** Released manifests and pods have these names as entries and as paths, so the format cannot change. */
+/** Do not change this format: deployed operators use these names in their webhook configurations and URL paths. */
 export function defaultName(verb: Verb, { group, version, resource }: Address): string {
   const [plural, subresource] = resource.split('/')
   return [verb, subresource, plural, version, group || 'core'].filter(Boolean).join('.')
 }
 
-/** The names that a webhook has when its resource is stored in other versions. A chosen name has none. */
+/** Returns the default names that a webhook would have with other storage versions, or `[]` if it has a custom name. */
 export function namesInVersions(
   verb: Verb,
   { name, rules = [] }: { readonly name: string; readonly rules?: readonly RuleWithOperations[] | undefined },

@@ -37,7 +37,7 @@ interface FieldProblem {
   readonly message: string
 }
 
-/** Checks an object against the schemas of the version `name`, which both objects must have. */
+/** Checks an object against the schemas of the version `name`. `object` and `oldObject` must be in that version. */
 export async function refinementProblems(
   { versions }: Pick<DefinedResource, 'versions'>,
   name: string,
@@ -48,7 +48,7 @@ export async function refinementProblems(
   const problems: FieldProblem[] = []
   for (const part of ['spec', 'status'] as const) {
     const [value, oldValue] = [object, oldObject].map((each) => (each as Record<string, unknown> | undefined)?.[part])
-    // An object that was stored before a rule existed must still accept changes to its metadata.
+    // Skip an unchanged spec or status, so that an object that predates a rule still accepts changes to its metadata.
     if (value === undefined || deepEqual(oldValue, value)) continue
     const result = await version[part]?.['~standard'].validate(value)
     for (const issue of result?.issues ?? []) problems.push({ field: part + pathOf(issue), message: issue.message })

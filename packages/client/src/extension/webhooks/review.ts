@@ -33,11 +33,11 @@ interface ReviewHandler<ReviewRequest> {
   readonly problemOf: (request: Partial<ReviewRequest>) => string | undefined
   /** Returns the review's `response`, without its UID. It must reject as soon as the signal aborts. */
   readonly respond: (request: ReviewRequest, context: ReviewContext) => Promise<object>
-  /** Returns the `response` for a `respond` that threw or timed out. */
+  /** Builds the review's `response` after `respond` has thrown or timed out. */
   readonly fail: (error: unknown, isTimeout: boolean) => object
 }
 
-/** The HTTP request is not a review. */
+/** Thrown for an HTTP request that is not a valid review. */
 class Refusal extends Error {
   readonly code: number
 
@@ -60,7 +60,7 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
         headers: { 'content-type': 'application/json' },
       })
     try {
-      // A webhook may pass its signal to work that outlasts the response.
+      // `isStream` keeps the signal connected after the response, because a webhook may pass it to longer work.
       const limits = { signal: request.signal, timeoutMs: timeoutOf(request, handler.timeoutSeconds), isStream: true }
       return await withDeadline(clock, limits, async (signal) => {
         deadline = ownSignal(signal!)
@@ -82,7 +82,7 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
   }
 }
 
-/** Ends early enough for the response to reach the API server before that gives up. */
+/** Returns a timeout slightly shorter than the API server's, so that the response still arrives in time. */
 function timeoutOf(request: Request, defaultSeconds: number): number {
   const seconds = /^(\d+)s$/.exec(new URL(request.url).searchParams.get('timeout') ?? '')?.[1]
   const timeoutMs = (Number(seconds) || defaultSeconds) * 1000
@@ -121,7 +121,7 @@ async function readText(request: Request, maxMebibytes: number, signal: AbortSig
   return text + decoder.decode()
 }
 
-/** It never cancels the body, because a host might then close the connection before it has sent the response. */
+/** Yields the request's body. Never cancels it, because the server might close the connection before responding. */
 async function* chunksOf(request: Request, signal: AbortSignal): AsyncGenerator<Uint8Array> {
   const body = requestBody(request)
   if (!body) return

@@ -3,7 +3,7 @@
  *
  * A webhook's rules list only the storage version, because during a rollout they also apply to replicas that know no other.
  * The API server therefore converts a write before it has validated it. Converting back gives the object that the client
- * will read, which is checked against the schemas of its version. If the conversion loses nothing, that is the written one.
+ * will read, which is checked against the schemas of its version. A lossless conversion gives the written object.
  *
  * After the storage version has changed, the deployed rules may list another one. An object of any defined version is
  * therefore converted here for the user's function, and the changes of `mutate` are converted back.
@@ -40,7 +40,7 @@ export interface Objects {
 type Problems = readonly AdmissionProblem[]
 type Method = 'convert' | 'convertAsWritten'
 
-/** The request's objects in a version of the defined resource. Without one, they stay as they are. */
+/** Converts the request's `object` and `oldObject` to `version`. Returns them unchanged if `version` is undefined. */
 export async function inVersion(
   review: Review,
   version: string | undefined,
@@ -51,7 +51,7 @@ export async function inVersion(
   return { object: await one(review.request.object), oldObject: await one(review.request.oldObject) }
 }
 
-/** An object without an apiVersion, as in a unit test, is left as it is. */
+/** Converts an object in process. An object without an apiVersion, as in a unit test, is returned unchanged. */
 export async function convert(
   review: Review,
   object: KubeObject,
@@ -67,11 +67,14 @@ export async function convert(
   )
 }
 
-/** Checks the version that the client wrote first, because the user knows its field paths, and `toStorage` may rely on it. */
+/**
+ * Validates the object against the resource's schemas. The version that the client wrote is checked first, because the
+ * user knows its field paths, and `toStorage` may assume valid input.
+ */
 export async function schemaProblems(review: Review): Promise<Problems> {
   const { defined, request } = review
   if (!defined || !request.object) return []
-  // A client can set the fields of any version by editing their annotations.
+  // Also check the versions with saved fields, because a client can set those fields by editing the annotations.
   const isEdited = !deepEqual(savedAnnotations(request.object), savedAnnotations(request.oldObject ?? {}))
   const isDirect = (request.requestKind?.version ?? defined.storage) === defined.storage
   const edited = isEdited && isDirect ? versionsWithSavedFields(request.object) : []
@@ -85,7 +88,7 @@ export async function schemaProblems(review: Review): Promise<Problems> {
   return keptValueProblems(review, request.object)
 }
 
-/** A kept value may belong to any version, so this checks each version in which its edit shows. */
+/** Validates edits to `kept` annotations. A kept value may belong to any version, so every version is checked. */
 async function keptValueProblems(review: Review, object: KubeObject): Promise<Problems> {
   const { defined, request } = review
   const [before, after] = [savedAnnotations(request.oldObject ?? {}), savedAnnotations(object)]
@@ -103,8 +106,8 @@ async function keptValueProblems(review: Review, object: KubeObject): Promise<Pr
 }
 
 /**
- * Finds the problems of a written object that the API server would no longer see after the webhook has changed it into
- * `patched`. Other problems are left to validation, because a later webhook may fix them.
+ * Finds the schema violations that later validation would miss once `mutate` has turned the object into `patched`.
+ * Other violations are not reported here, because a later webhook may fix them.
  */
 export async function problemsHiddenBy(review: Review, patched: KubeObject): Promise<Problems> {
   const { request } = review
@@ -118,9 +121,9 @@ export async function problemsHiddenBy(review: Review, patched: KubeObject): Pro
       problems.length > 0 ? await schemaProblems({ ...review, request: { ...request, object: other } }) : []
     return problems.filter(({ field }) => !remaining.some((one) => one.field === field))
   }
-  // The function never saw an invalid value that the conversion has replaced, so it cannot have meant to fix it.
+  // Report invalid values that the conversion replaced. `mutate` never saw them, so it cannot have meant to fix them.
   const replaced = await onlyIn(request.object!, withoutSavedFields(request.object!))
-  // The API server applies the defaults of the version that it sent, which must not supply a required field of another.
+  // Also report a required field that the client omitted, if the reviewed version's defaults would fill it in.
   return replaced.length > 0 ? replaced : onlyIn(patched, conversion.withDefaults(patched))
 }
 

@@ -1,10 +1,10 @@
 import type { Clock } from '../../index.ts'
 import type { MutatingWebhook } from '../../types.ts'
 
-/** What the server that hosts a webhook provides to it. */
+/** The options that a server passes to a webhook's `fetch`. */
 export interface WebhookHost {
   /**
-   * Receives the errors of your functions, which the response leaves out.
+   * Receives the errors that your webhook's functions throw. The response omits them.
    * @default console.error
    */
   readonly onError?: ((error: unknown) => void) | undefined
@@ -17,13 +17,16 @@ export interface WebhookHost {
 
 /** An admission or conversion webhook. `runOperator` serves it over TLS, and the mock server calls it in process. */
 export interface Webhook {
-  /** The URL path at which the API server calls it. */
+  /** The URL path at which the API server calls the webhook. */
   readonly path: string
-  /** Other paths to serve it at. A default name has the storage version in it, so another release may register one of these. */
+  /**
+   * Additional paths at which to serve the webhook. Its default name contains the storage version, so another release
+   * of the operator may register a different path.
+   */
   readonly aliases?: readonly string[] | undefined
   /** Responds to a review. A request that is not a valid review gets a 4xx response with a Status. */
   readonly fetch: (request: Request, host?: WebhookHost) => Promise<Response>
-  /** The configuration that `operatorManifests` writes for it. */
+  /** The configuration that `operatorManifests` writes for the webhook. */
   readonly registration:
     | { readonly type: 'conversion'; readonly crd: string }
     | { readonly type: 'mutating' | 'validating'; readonly webhook: Omit<MutatingWebhook, 'clientConfig'> }

@@ -1,12 +1,13 @@
 /*
- * A step with a version's own `toStorage` and `fromStorage`. This form is frozen: see docs/decisions/conversions.md.
+ * The automatic conversion, for a version that has `toStorage` and `fromStorage` outside `convert`. Its behaviour is
+ * frozen: see docs/decisions/conversions.md.
  *
  * 1. Run the user's function, also for an object that lacks fields (incomplete.ts).
  * 2. Check that the result fits its schema.
  * 3. Restore the fields that the opposite step saved, and save the fields that this step loses (round-trip.ts).
  *
- * After the storage version has changed, reading an old object is also a step to the storage version, so a problem that
- * loses nothing is only logged in both directions.
+ * A problem that loses no data is logged rather than thrown, because reads must not fail. That applies to `toStorage`
+ * too: after the storage version has changed, reading an old object calls it.
  */
 import type { KubeObject } from '../../../index.ts'
 import { messageOf } from '../../../lib/platform.ts'
@@ -17,11 +18,11 @@ import { withSortedKeys } from '../paths.ts'
 import type { Version } from '../resource-types.ts'
 import { withoutNulls } from '../schema/misfits.ts'
 import {
-  type Complain,
+  type ErrorHandler,
   type Step,
   type StepVersion,
-  complainIn,
-  fitted,
+  errorHandlerFor,
+  checkAndPrune,
   isAtStorage,
   lacksRequired,
   resultOf,
@@ -31,7 +32,7 @@ import { convertIncomplete } from './incomplete.ts'
 import type { Side } from './probes.ts'
 import { markUnsaved, restoreSaved, save, withoutSaved } from './round-trip.ts'
 
-/** Longer than a request may take, with room for clock skew. */
+/** A timestamp this recent suggests a write in progress. The window covers the longest request plus clock skew. */
 const WRITE_WINDOW_MS = 120_000
 
 export function createAutomaticStep(version: Version): (given: KubeObject, step: Step) => Promise<KubeObject> {
@@ -51,18 +52,18 @@ export function createAutomaticStep(version: Version): (given: KubeObject, step:
     const { isToStorage, report, warn } = step
     const [from, to] = [sideOf(step.from, step.to), sideOf(step.to, step.from)]
     const source = withoutSaved(withoutNulls({ metadata: {}, ...given }, from.schema) as KubeObject, from.savedAs)
-    // Only the timestamps distinguish the write of an object from its read in a new storage version.
+    // Guess from the timestamps whether this is a write. Reading an old object in a new storage version looks the same.
     const isStoring = version.served !== false && isAtStorage(source) && isRecent(source, step)
     if (isToStorage && (isStoring || !isAtStorage(source))) refuseKeptValues(source, to)
-    // The API server sorts the keys of a map, which matters if a function turns it into a list.
+    // Sort the keys as the API server does. Their order matters if a function turns a map into a list.
     const convertBack = (object: KubeObject): Promise<KubeObject> =>
       convertToFit(withSortedKeys(object), to, from, () => {})
 
-    const converted = await convertToFit(withoutSaved(source, to.savedAs), from, to, complainIn(step))
+    const converted = await convertToFit(withoutSaved(source, to.savedAs), from, to, errorHandlerFor(step))
     const result = await restoreSaved(converted, source, step, convertBack)
 
     const back = await convertBack(result).catch((cause: unknown) => {
-      // Before the object is stored, admission may still repair it, or reject it with a better message.
+      // Fail only when the object is about to be stored. Until then, admission may repair it or give a better message.
       if (!isToStorage || !isStoring || lacksRequired(source, from)) return undefined
       throw new Error(`${to.label} rejects the result, so it could not be read again: ${messageOf(cause)}`, { cause })
     })
@@ -99,13 +100,16 @@ async function convertToFit(
   given: KubeObject,
   from: StepVersion & Side,
   to: StepVersion & Side,
-  complain: Complain,
+  onError: ErrorHandler,
 ): Promise<KubeObject> {
   const source = withoutNulls(given, from.schema) as KubeObject
-  return fitted(await convertIncomplete(source, from, to), source, { from, to }, complain)
+  return checkAndPrune(await convertIncomplete(source, from, to), source, { from, to }, onError)
 }
 
-/** During a rollout, another replica may have used `convert` for the read. Only its function knows where a value belongs. */
+/**
+ * Throws if a write carries values from `kept.set`, which only the `convert` functions can restore. During a rollout,
+ * another replica may have served the read with `convert`.
+ */
 function refuseKeptValues(source: KubeObject, to: StepVersion): void {
   for (const [key, kept] of keptValuesOf(source)) {
     if (kept?.from !== to.name || kept.stored) continue

@@ -10,19 +10,21 @@ import { type Path, differences, leavesOf, schemaAt, valueAt, withValue } from '
 import type { Node } from '../schema/nodes.ts'
 import { type Side, byField, schemaName, variations, withStandIns } from './probes.ts'
 
-/** Objects with unknown fields could have any number of them. */
+/** Limits the remembered statuses, because a status that allows unknown fields can have any number of booleans. */
 const MAX_SAMPLES = 1000
 
 /**
- * Tells a computed field from a fallback, whose written value must be saved. Altering a plain string does not reveal a
- * comparison such as `phase === 'Running'`, so a boolean of the status is also tried with a status that has been converted
- * before. An update or a patch converts the stored object first, which supplies that status.
+ * Detects the fields that `fromStorage` computes, as opposed to fallbacks, whose written values must be saved.
+ *
+ * Varying a string does not reveal a comparison such as `phase === 'Running'`. A boolean in the status is therefore
+ * also tested against a status from an earlier conversion. Such a status is available because an update or a patch
+ * converts the stored object first.
  */
 export class ComputedFields {
-  /** For each boolean field of the status and each of its values, the last stored status that had this result. */
+  /** Maps a boolean result, such as `status.ready=true`, to the last stored status that produced it. */
   readonly #samples = new Map<string, unknown>()
 
-  /** Receives each argument and result of `fromStorage`. */
+  /** Records which status booleans a call of `fromStorage` produced from `stored`. */
   observe(stored: KubeObject, result: KubeObject, schema: Node): void {
     for (const path of leavesOf(valueAt(result, ['status']), ['status'])) {
       if (typeof valueAt(result, path) !== 'boolean') continue
@@ -33,9 +35,10 @@ export class ComputedFields {
   }
 
   /**
-   * Returns `written` with the values that `fromStorage` supplies or computes in `back`, the conversion of `stored`.
+   * Returns `written` with the fields that `fromStorage` supplies or computes taken from `back`. `back` is the result
+   * of `fromStorage(stored)`.
    *
-   * @param onDropped receives the name of each written list or object that is replaced, and of each such field of an item
+   * @param onDropped called with the name of each replaced list, object, or field of a list item
    */
   async replaceIn(
     { written, stored, back }: Record<'written' | 'stored' | 'back', KubeObject>,
@@ -61,7 +64,7 @@ export class ComputedFields {
     )
     for (const [name, field] of byField(candidates, version.schema)) {
       const path = field[0]!
-      // Nothing but a computation explains why the function fills in an optional field of the status.
+      // If `fromStorage` fills in an optional status field, assume that it computes the field.
       const needsProof = path[0] !== 'status' || !isOptional(path)
       const isFound = await isComputed(written, field, version, needsProof ? storage : undefined).catch(() => false)
       if (!isFound && !(await isOutdated(path))) continue
@@ -76,7 +79,7 @@ function sampleKey(object: KubeObject, path: Path, schema: Node): string {
   return `${schemaName(path, schema)}=${String(valueAt(object, path))}`
 }
 
-/** Whether `toStorage` ignores the field, and `fromStorage`, if `storage` is given, derives it from the stored values. */
+/** Whether `toStorage` ignores the field. If `storage` is given, `fromStorage` must also derive it from stored values. */
 async function isComputed(
   written: KubeObject,
   field: Path[],
@@ -94,7 +97,7 @@ async function isComputed(
     for await (const other of variations(stored, [[part]], storage)) {
       const value = valueAt(other, field[0]!)
       if (value === undefined || deepEqual(value, shown)) continue
-      // `toStorage` may read only certain items of a list, such as the one that `fromStorage` has just supplied.
+      // For a list, check that `toStorage` also ignores this new value, because it may read only certain items.
       return !Array.isArray(value) || deepEqual(await version.convert(withValue(complete, field[0]!, value)), converted)
     }
   }

@@ -48,7 +48,7 @@ export async function convertIncomplete(source: KubeObject, from: Side, to: Side
   try {
     converted = await from.convert(complete)
   } catch (cause) {
-    // An apply that replaces the whole spec needs nothing from this object.
+    // An object without a spec comes from an apply that replaces the whole spec, so the metadata is enough.
     if (lacksSpec) return { metadata: source.metadata! }
     const real = await from.convert(source).catch(() => undefined)
     if (real) return real
@@ -74,7 +74,7 @@ export async function convertIncomplete(source: KubeObject, from: Side, to: Side
   return result
 }
 
-/** Step 2. Returns the paths in `converted` that may come from a stand-in. */
+/** Returns the paths in `converted` whose values may derive from a stand-in (step 2 in the file header). */
 async function dependencies(
   source: KubeObject,
   missing: readonly Path[],
@@ -90,7 +90,7 @@ async function dependencies(
   const required = missing.filter((path) => !defaults.includes(path))
   const complete = withStandIns(source, from.schema, missing)
 
-  // Later findings replace earlier ones.
+  // The order of the `add` calls matters: the last dependency added for a path wins.
   const bare =
     required.length > 0 ? await from.convert(withStandIns(source, from.schema, defaults)).catch(() => {}) : converted
   if (!bare) add('unproven', notCopied)
@@ -114,7 +114,10 @@ async function dependencies(
   return new Map((['required', 'default', 'unproven'] as const).map((dependency) => [dependency, pathsOf(dependency)]))
 }
 
-/** Step 3. A field that cannot be varied may carry anything. */
+/**
+ * Whether varying `field` and converting back changes a value that `source` has (step 3 in the file header). Returns
+ * true if the field cannot be varied.
+ */
 async function carriesRealValue(source: KubeObject, converted: KubeObject, field: Path[], to: Side): Promise<boolean> {
   const complete = withStandIns(converted, to.schema)
   const back = await to.convert(complete).catch(() => undefined)
@@ -133,10 +136,13 @@ function isListKey(path: Path, schema: Node): boolean {
   return keys?.includes(path.at(-1) as string) ?? false
 }
 
-/** Removes a value. An object that had no other field becomes unknown, unless the source has it too. */
+/**
+ * Removes the value at `path`, or sets it to null if `isUnknown`. If that leaves the parent object empty, the parent is
+ * cleared too, unless `source` has it.
+ */
 function without(result: KubeObject, path: Path, isUnknown: boolean, source: KubeObject, schema: Node): KubeObject {
   const { type, nullable, 'x-kubernetes-int-or-string': isIntOrString } = schemaAt(schema, path)
-  // In any other field, the server would take null for a value.
+  // Null can mean "unknown" only in a typed, non-nullable field. Elsewhere the server treats it as a value.
   const isNull = isUnknown && (type || isIntOrString) && !nullable
   const rest = withValue(result, path, isNull ? null : undefined)
   const parent = path.slice(0, -1)

@@ -10,8 +10,8 @@ type List = readonly unknown[]
 /**
  * A three-way merge: the saved value replaces the parts of `current` that still equal `converted`.
  *
- * @param missingIsEmpty whether an object or a list that the edit has added or removed keeps its saved parts. Defaults alone
- * do not bring back a removed one
+ * @param missingIsEmpty treats a missing object or list as empty, so that its saved parts survive an edit that adds or
+ * removes it. A removed object stays removed if it would hold only defaults
  * @throws Error if it is unclear which item of an edited list a saved part belongs to
  */
 export function merge(
@@ -49,7 +49,7 @@ export function merge(
 }
 
 function mergeLists(saved: List, converted: List, current: List, itemSchema: Node, missingIsEmpty: boolean): List {
-  // The functions may reorder the items, or leave some out.
+  // Match items by content first, because the conversion functions may reorder or omit items.
   const sources = originsOf(converted, saved, saved.length === converted.length)
   const origins = originsOf(current, converted, false)
   const hasSavedPart = (at: number): boolean => sources[at]! >= 0 && !deepEqual(saved[sources[at]!], converted[at])
@@ -79,7 +79,7 @@ function originsOf(items: List, before: List, keepsPositions: boolean): number[]
   }
   match((index, at) => deepEqual(items[index], before[at]))
   match((index, at) => nameOf(items[index]) !== undefined && nameOf(items[index]) === nameOf(before[at]))
-  // An item without a name was edited in place if no other remaining item resembles either state as much.
+  // Match two unnamed items at the same index if each resembles the other more than any other unmatched item.
   match((index, at, taken) => {
     if (index !== at || nameOf(items[index]) !== undefined) return false
     const score = equalFields(items[index], before[at])

@@ -18,12 +18,12 @@ export function withStandIns(
   return missing.reduce((filled, path) => withValue(filled, path, standIn(schemaAt(schema, path))), object)
 }
 
-/** Names a field, whichever item of a list or key of a map has it. */
+/** Formats a path with `[*]` in place of each list index and map key. */
 export function schemaName(path: Path, schema: Node): string {
   return fieldName(path.map((step, at) => (schemaAt(schema, path.slice(0, at)).additionalProperties ? 0 : step)))
 }
 
-/** Groups the paths of one field in all items of a list or map, so that a long one needs no more conversions than a short one. */
+/** Groups paths that differ only in list indexes or map keys, so that a long list needs no extra conversions. */
 export function byField(paths: readonly Path[], schema: Node): Map<string, Path[]> {
   const groups = new Map<string, Path[]>()
   for (const path of paths) {

@@ -41,11 +41,14 @@ import { type Path, differences, fieldName, schemaAt, stepsOf, valueAt } from '.
 import { isDefaultField } from '../schema/fill.ts'
 import { misfits, withoutNulls } from '../schema/misfits.ts'
 import { type Node, VALIDATIONS } from '../schema/nodes.ts'
-import { type Step as ConversionStep, complainIn } from '../step.ts'
+import { type Step as ConversionStep, errorHandlerFor } from '../step.ts'
 import { merge } from './merge.ts'
 
 const FORMAT = 1
-/** The originals of converted values, such as a text before it was trimmed, must leave room for the object's own annotations. */
+/**
+ * The size limit for saved originals of values that a conversion changes, such as a string before it was trimmed. It
+ * leaves room for the object's own annotations.
+ */
 const MAX_ORIGINALS_LENGTH = 64 * 1024
 const RULES = [VALIDATIONS, 'oneOf', 'anyOf', 'not', 'minProperties', 'maxProperties']
 const PARTS = ['spec', 'status'] as const
@@ -74,19 +77,19 @@ interface SavedVersion {
 }
 
 interface Saving {
-  /** Whether `result` has the storage version. */
+  /** Whether the converted object is in the storage version. */
   readonly isStored: boolean
-  /** Whether this may be the read of an old object, which must not fail. overflow.ts then compresses the annotations. */
+  /** Lets the annotations exceed the size limit, because this may be a read. overflow.ts then compresses them. */
   readonly mayOverflow: boolean
   /** Receives the name of each field whose value is saved. */
   readonly onSaved: (name: string) => void
-  /** Receives the names of large fields that are not saved, because the functions convert them at least in part. */
+  /** Called with the names of converted fields whose original values are too large to save. */
   readonly onDropped: (names: string) => void
 }
 
 /**
- * Annotates `result` with the fields in which `source` differs from `back`, the conversion of `result`. Without `back`, it
- * saves every field.
+ * Saves the fields that a round trip loses or changes in the annotations of `result`. `back` is `result` converted back
+ * to the version of `source`. If `back` is undefined, every field is saved.
  *
  * @throws Error if the lost fields do not fit in the annotations
  */
@@ -128,7 +131,7 @@ export function save(
   if (!mayOverflow && !annotationsFit(saved)) {
     throw new Error(`the other version cannot hold ${namesOf(kept)}, which is too large for the 256 KiB of annotations`)
   }
-  // The annotations of another version exist only in a response.
+  // Report only the values that get stored. In other versions, the annotations exist only in a response.
   for (const { path, value } of kept) if (isStored && value !== undefined) onSaved(loggedName(version.schema, path))
   return saved
 }
@@ -156,7 +159,7 @@ export function markUnsaved(result: KubeObject, version: SavedVersion, reason: s
   return withAnnotations(result, { [keyOf(version)]: stringifyJSON({ format: FORMAT, unsaved: reason.slice(0, 500) }) })
 }
 
-/** Removes the annotations that hold the fields of some versions. */
+/** Removes the saved-field annotations of the named versions. */
 export function withoutSaved(object: KubeObject, names: readonly string[]): KubeObject {
   const keys = Object.keys(object.metadata?.annotations ?? {}).filter((key) =>
     names.some((name) => key.startsWith(name + SAVED_FIELDS)),
@@ -164,7 +167,7 @@ export function withoutSaved(object: KubeObject, names: readonly string[]): Kube
   return withAnnotations(object, Object.fromEntries(keys.map((key) => [key, undefined])))
 }
 
-/** Names the saved fields of a version for which the functions return no value. */
+/** Names the fields of version `name` that were saved because the conversion functions drop them. */
 export function lostFields(object: KubeObject, name: string): string[] {
   try {
     return savedFields(object, { name }).flatMap(({ path, lost }) => (lost ? fieldName(path) : []))
@@ -173,7 +176,7 @@ export function lostFields(object: KubeObject, name: string): string[] {
   }
 }
 
-/** Returns an empty object for an annotation that is not JSON. */
+/** Parses a version's saved-field annotation. Returns an empty object if it is not JSON. */
 function contentOf({ metadata }: KubeObject, version: Pick<SavedVersion, 'name'>): Content | undefined {
   const text = metadata?.annotations?.[keyOf(version)]
   try {
@@ -200,7 +203,10 @@ interface Edit {
   readonly isLost?: boolean
 }
 
-/** Puts the fields that `source` holds back into `result`, its conversion. `convertBack` is the opposite conversion. */
+/**
+ * Restores the fields saved in the annotations of `source` into `result`, the converted object. `convertBack` converts
+ * in the opposite direction.
+ */
 export async function restoreSaved(
   result: KubeObject,
   source: KubeObject,
@@ -225,18 +231,19 @@ async function restore(
   const locate = createLocator(version.schema)
   const isMarked = (path: readonly Step[]): boolean => markerOf(version, path) in source.metadata!.annotations!
   const remedy = `write the object as ${version.name}, or remove the annotation ${keyOf(version)} to accept the loss`
-  const orComplain = <T>(subject: string, action: () => T[]): T[] => {
+  const tryRestore = <T>(subject: string, action: () => T[]): T[] => {
     try {
       return action()
     } catch (cause) {
       const message = `cannot restore ${subject} of ${version.name}: ${messageOf(cause)}; ${remedy}`
-      complainIn(step)(new Error(message, { cause }), content.format !== undefined && !content.stored)
+      errorHandlerFor(step)(new Error(message, { cause }), content.format !== undefined && !content.stored)
       return []
     }
   }
   const savedOf = ({ path, value }: SavedField): unknown =>
     retain(value, schemaOfSteps(version.schema, path), path, isMarked)
-  // A field that the schema lacks may be in the CRD of a later release. Otherwise, the server removes it.
+  // Skip unchanged values and wrong types. Allow unknown fields: a later release's CRD may have them, and otherwise the
+  // server prunes them.
   const isUseful = ({ path, value }: Edit, object: KubeObject): boolean =>
     !deepEqual(value, valueAt(object, path)) &&
     (step.keepsWrongTypes || !misfits(value, schemaAt(version.schema, path), path).some(({ type }) => type))
@@ -249,12 +256,12 @@ async function restore(
     const value = field.converted ? merge(saved, field.converted, current, schema, false) : saved
     return [{ path, value, isLost: field.lost === true && path[0] === 'spec' && current === undefined }]
   }
-  const fields = orComplain('the fields', () => savedFields(source, version))
+  const fields = tryRestore('the fields', () => savedFields(source, version))
   const edits = fields
-    .flatMap((field) => orComplain(fieldName(field.path), () => editsFor(field)))
+    .flatMap((field) => tryRestore(fieldName(field.path), () => editsFor(field)))
     .filter((edit) => isUseful(edit, result))
 
-  // Lost fields come last, because they may add to what the edited version shows.
+  // Restore lost fields last, because they may add fields that are visible in the client's version.
   const [changed, lost] = [edits.filter(({ isLost }) => !isLost), edits.filter(({ isLost }) => isLost)]
   let restored = await applyInvisible(result, changed, { source, convertBack, mayAdd: false })
   restored = await applyInvisible(restored, lost, { source, convertBack, mayAdd: true })
@@ -263,8 +270,8 @@ async function restore(
     const path = locate(restored, field.path)
     return droppedParts(savedOf(field), field.converted, path && valueAt(restored, path), field.path)
   }
-  // The edit may have added or removed the object or list that holds a saved value.
-  const besideEdit = (field: SavedField): Edit[] => {
+  // Merges a dropped value again, in case the client added or removed the object or list that holds it.
+  const editsForDropped = (field: SavedField): Edit[] => {
     const path = locate(result, field.path, true)
     const dropped = path && (field.lost || field.converted) ? droppedOf(field) : []
     if (!path || dropped.length === 0 || dropped.some((steps) => isUnderRule(version.schema, steps))) return []
@@ -276,18 +283,18 @@ async function restore(
         },
       ]
     } catch {
-      // The first merge has already reported a list whose items are unclear.
+      // `editsFor` has already reported that the list's items cannot be matched.
       return []
     }
   }
-  const further = fields.flatMap(besideEdit).filter((edit) => isUseful(edit, restored))
+  const further = fields.flatMap(editsForDropped).filter((edit) => isUseful(edit, restored))
   if (further.length > 0) {
     const known = new Set(await step.to.problemsOf(restored))
     const ifValid: ConvertBack = async (object) => {
       if ((await step.to.problemsOf(object)).every((problem) => known.has(problem))) return convertBack(object)
       throw new Error('the saved value would make the object invalid')
     }
-    // The parent's presence may turn a feature on, so a default returns only once its parent exists.
+    // Never create a parent object just to restore a default, because the parent's presence may enable a feature.
     const mayRestore = ({ path, value }: Edit): boolean => {
       const parent = path.slice(0, -1)
       return (
@@ -314,13 +321,16 @@ async function restore(
   return restored
 }
 
-/** Whether a parent of a field has a rule that only the API server checks, and that may forbid the field beside another. */
+/**
+ * Whether an ancestor of the field has a rule, such as CEL or `oneOf`, that restoring the field could violate. Only the
+ * API server checks these rules.
+ */
 function isUnderRule(schema: Node, steps: readonly Step[]): boolean {
   const hasRule = (node: Node): boolean => RULES.some((keyword) => keyword in node) || (node.allOf ?? []).some(hasRule)
   return steps.some((_, at) => hasRule(schemaOfSteps(schema, steps.slice(0, at))))
 }
 
-/** The paths of the scalars that only `saved` has. Items may have moved, so their indexes do not count. */
+/** The paths of the scalars in `saved` that both `converted` and `restored` lack. Ignores indexes, as items may move. */
 function droppedParts(
   saved: unknown,
   converted: unknown,
@@ -343,7 +353,10 @@ function droppedParts(
   })
 }
 
-/** Applies the edits after which `object` still converts back to `source`. With `mayAdd`, it may gain fields. */
+/**
+ * Applies only those edits after which `object` still converts back to `source`. With `mayAdd`, the conversion may also
+ * return fields that `source` lacks.
+ */
 async function applyInvisible(
   object: KubeObject,
   edits: readonly Edit[],
@@ -360,14 +373,14 @@ async function applyInvisible(
       !(mayAdd && valueAt(source, path) === undefined)
     if (back && !differences(back, shown).some(isVisible)) return edited
     if (some.length === 1) return base
-    // Some values are outdated. Halving keeps neighbouring fields together, which may only be right together.
+    // Bisect to find the outdated edits. That keeps neighbouring fields together, which may depend on each other.
     const half = Math.ceil(some.length / 2)
     return attempt(await attempt(base, some.slice(0, half)), some.slice(half))
   }
   return attempt(object, edits)
 }
 
-/** Copies the object only once, because a large map may have an edit for each key. */
+/** Applies all edits to a single copy of the object, because a large map may have an edit for each key. */
 function withEdits(object: KubeObject, edits: readonly Edit[]): KubeObject {
   const copy = copyJSON(object)
   for (const { path, value } of edits) {
@@ -391,7 +404,10 @@ interface Part {
   readonly schema: Node
 }
 
-/** The parts of a value that an apply can own, by the JSON of their steps: an object's fields, or a keyed list's items. */
+/**
+ * Splits a value into the parts that server-side apply tracks: an object's fields, or a keyed list's items. The map's
+ * keys are the path steps as JSON.
+ */
 function partsOf(value: unknown, schema: Node): Map<string, Part> | undefined {
   const keys = Array.isArray(value) ? schema['x-kubernetes-list-map-keys'] : undefined
   if (!keys && !isRecord(value)) return undefined
@@ -421,14 +437,14 @@ function retain(
   return Array.isArray(value) ? kept.map(([, item]) => item) : Object.fromEntries(kept)
 }
 
-/** Finds a saved field in an object. Returns `undefined` if its parent is gone, unless `withEdits` may create that. */
+/** Finds a saved field's path in an object. Returns `undefined` if a parent is missing, unless `mayCreate` allows it. */
 type Locate = (object: KubeObject, steps: readonly Step[], mayCreate?: boolean) => Path | undefined
 
-/** Indexes each list only once, because every item may have a saved field. The lists must not change afterwards. */
+/** The locator caches an index of each list, because every item may have a saved field. Do not mutate the lists. */
 function createLocator(schema: Node): Locate {
   const indexes = new Map<string, WeakMap<object, Map<string, Part> | undefined>>()
   const indexOf = (list: unknown[], path: Path, step: Step): Part['at'] | undefined => {
-    // A function may return one array for two fields that have different keys.
+    // Cache by field too, because a conversion may return the same array for two fields with different list keys.
     const field = fieldName(path)
     if (!indexes.has(field)) indexes.set(field, new WeakMap())
     const byList = indexes.get(field)!
@@ -453,7 +469,7 @@ function keyOf({ name }: Pick<SavedVersion, 'name'>): string {
   return `${name}${SAVED_FIELDS}fields`
 }
 
-/** An annotation's key must end with a letter or a digit. */
+/** Returns the key of a path's `has-` annotation. An annotation's key must end with a letter or a digit. */
 function markerOf({ name }: SavedVersion, path: readonly Step[]): string {
   return `${name}${SAVED_FIELDS}has-${digest(stringifyJSON(path)).replace(/[-_]$/, '0')}`
 }

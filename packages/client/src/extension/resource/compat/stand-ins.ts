@@ -1,4 +1,4 @@
-// The values with which probes.ts runs a conversion function.
+// Placeholder values that probes.ts passes to a conversion function.
 import { deepEqual } from '@freshread/core/apiserver'
 import { isRecord } from '../../../lib/validate.ts'
 import { fill } from '../schema/fill.ts'
@@ -12,17 +12,17 @@ const FORMATTED_VALUES: Readonly<Record<string, string>> = {
   'date-time': '2000-01-01T00:00:00Z',
 }
 
-/** Beyond any likely threshold or unit. */
+/** Larger than any threshold or unit that a conversion function is likely to use. */
 const LARGE_NUMBER = 1e12
 
-/** A complete value for a missing field. */
+/** Returns a placeholder for a missing field, including its required and defaulted subfields. */
 export function standIn(field: Node): unknown {
   const plain = EMPTY_VALUES[field.type ?? ''] ?? FORMATTED_VALUES[field.format ?? ''] ?? ''
   const value = field.default ?? field.example ?? field.enum?.[0] ?? plain
   return fill(value, field, (child, isRequired) => (isRequired || 'default' in child ? standIn(child) : undefined))
 }
 
-/** Other values for a field, such that each part of `value` differs in one of them. */
+/** Returns alternatives to `value`. Every part of `value` is changed in at least one alternative. */
 export function variantsOf(value: unknown, field: Node): unknown[] {
   return (field.enum ?? [standIn(field), ...alterations(value, field)]).filter((other) => !deepEqual(other, value))
 }
@@ -44,7 +44,7 @@ function alterations(value: unknown, field: Node): unknown[] {
   if (typeof value === 'number') return [value + 1, LARGE_NUMBER]
   if (typeof value === 'boolean') return [!value]
   if (typeof value !== 'string') return []
-  // One word or number at a time, so that a URL or a duration can still be parsed.
+  // Change one word or number at a time, so that a URL or a duration can still be parsed.
   const others = [...value.matchAll(/\p{L}+|\d+/gu)].map(({ 0: part, index }) => {
     const other = /^\d/.test(part) ? part.slice(0, -1) + (part.endsWith('1') ? '2' : '1') : `${part}x`
     return value.slice(0, index) + other + value.slice(index + part.length)

@@ -24,8 +24,8 @@ export function fill(value: unknown, schema: Node, valueFor: (field: Node, isReq
 }
 
 /**
- * Whether the server would fill in this value if the field were missing. A map's entry or an object without a default of
- * its own is the user's choice, even if it holds only defaults.
+ * Whether `value` equals the default that the server would give this field. A map entry, or an object with no default
+ * of its own, never counts: the user created it, even if it holds only defaults.
  */
 export function isDefaultField(parent: Node, name: string | number, value: unknown): boolean {
   const schema = parent.properties?.[name] ?? {}

@@ -6,7 +6,7 @@ const LIST_TYPE = 'x-kubernetes-list-type'
 const MAP_KEYS = 'x-kubernetes-list-map-keys'
 const MAP_TYPE = 'x-kubernetes-map-type'
 
-/** Checks what the API server would reject or ignore in a converted schema, and returns the schema for the CRD. */
+/** Returns the final schema for the CRD. Throws for anything that the API server would reject or ignore. */
 export function finish(converted: Node, path: string): Node {
   if (converted.default === null) {
     refuse(path, 'the API server ignores a default of null; make the field optional instead')
@@ -14,11 +14,11 @@ export function finish(converted: Node, path: string): Node {
   checkMergeType(converted, LIST_TYPE, 'array', ['atomic', 'set', 'map'], path)
   checkMergeType(converted, MAP_TYPE, 'object', ['atomic', 'granular'], path)
   checkListItems(converted, path)
-  // The server prunes unknown fields, and forbids `additionalProperties: false` beside `properties`.
+  // Drop `additionalProperties: false`. The server forbids it beside `properties`, and prunes unknown fields anyway.
   const node = converted.additionalProperties === false ? omit(converted, ['additionalProperties']) : converted
   const finished = mapChildren(nullSafe(node, node.nullable), (child, step) => finish(child, path + step))
   if (!('default' in node)) return finished
-  // The server checks a default against the CEL rules as it is written, before it adds the defaults of its fields.
+  // Fill in nested defaults, because the server checks a default against the CEL rules without adding them.
   return { ...finished, default: fill(node.default, finished, (field) => field.default) }
 }
 

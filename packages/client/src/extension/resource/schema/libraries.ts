@@ -31,19 +31,19 @@ function defaultProblem(getDefault: () => unknown, schema: Validator): string | 
   return 'the default does not satisfy its schema; correct it, or make the field optional'
 }
 
-/** Two readings of the clock are usually equal, so comparing them does not reveal a default such as `Date.now`. */
+/** Detects a default such as `Date.now`. Calling it twice is not enough, because both results are usually equal. */
 function isCurrentTime(value: unknown): boolean {
   const time = typeof value === 'string' ? Date.parse(value) : value
-  // A fake clock may start at 0, which is an ordinary default.
+  // Ignore small numbers: a fake clock may start at 0, which is also an ordinary default.
   return typeof time === 'number' && time > 1e12 && Math.abs(time - Date.now()) < 1000
 }
 
-/** A string with several patterns has them in `allOf`. */
+/** Finds the nodes that hold a pattern. A string with several patterns has them in `allOf`. */
 function nodesWithPattern(node: JsonNode, { source }: RegExp): JsonNode[] {
   return [node, ...((node['allOf'] ?? []) as JsonNode[])].filter((part) => part['pattern'] === source)
 }
 
-/** JSON Schema has no flags, but RE2 reads them from the pattern. */
+/** Writes a RegExp's flags into the pattern, as in `(?i)`. JSON Schema has no flags, but RE2 accepts inline ones. */
 function applyFlags(node: JsonNode, pattern: RegExp): void {
   const inline = pattern.flags.replaceAll(/[^ims]/g, '')
   if (inline) for (const part of nodesWithPattern(node, pattern)) part['pattern'] = `(?${inline})${pattern.source}`
@@ -71,7 +71,7 @@ interface ZodDefinition {
 
 interface ZodNode {
   readonly _zod: { readonly def: ZodDefinition }
-  /** zod/mini lacks it. */
+  /** Absent in zod/mini. */
   readonly meta?: () => JsonNode | undefined
 }
 
@@ -82,13 +82,13 @@ const ZOD_NOT_JSON = new Set('bigint date file function map nan promise set symb
 
 function markZod({ zodSchema, jsonSchema }: { zodSchema: ZodNode; jsonSchema: JsonNode }): void {
   const definition = definitionOf(zodSchema)
-  // A format such as z.email() is its own first check.
+  // Include the schema itself, because a format such as z.email() is both a schema and a check.
   for (const part of [definition, ...(definition.checks ?? []).map(definitionOf)]) {
     const problem = zodProblem(part, jsonSchema, part !== definition)
     if (problem) jsonSchema[UNSUPPORTED] = problem
     if (part.check === 'string_format') adjustZodFormat(part, jsonSchema)
   }
-  // The metadata of a wrapper such as .optional() replaces that of the schema inside it.
+  // Collect the CEL rules of every layer, because the metadata of a wrapper such as .optional() hides the inner rules.
   const rules = definition.innerType ? celRulesOf(zodSchema) : []
   if (rules.length > 1) jsonSchema[VALIDATIONS] = rules
 }
@@ -110,7 +110,7 @@ function zodProblem(part: ZodDefinition, node: JsonNode, isCheck: boolean): stri
   if (part.coerce || check === 'overwrite' || ['transform', 'pipe', 'catch', 'success'].includes(type)) return TRANSFORM
   const literal = part.values?.map((value) => typeof value).find((name) => ZOD_NOT_JSON.has(name))
   if (literal) return notJson(literal)
-  // The getter calls a default that is a function.
+  // `defaultValue` is a getter. If the default is a function, each read calls it again.
   if (type === 'default' || type === 'prefault') return defaultProblem(() => part.defaultValue, part.innerType!)
   if (type === 'custom' && !isCheck && !node['type'] && !node['x-kubernetes-int-or-string']) {
     return 'a custom type has no JSON Schema; use builtIn() for a Kubernetes type, or z.unknown() for any value'
@@ -126,11 +126,11 @@ function zodProblem(part: ZodDefinition, node: JsonNode, isCheck: boolean): stri
 }
 
 function adjustZodFormat({ format, pattern }: ZodDefinition, node: JsonNode): void {
-  // zod reports only a string's last format, and `startsWith` or `regex` counts as one.
+  // Restore the URL format. zod reports only a string's last format, which may be `startsWith` or `regex`.
   if (format === 'url') node['format'] = 'uri'
   if (!pattern) return
   applyFlags(node, pattern)
-  // The server's own format stands in for a pattern of zod's that RE2 cannot compile.
+  // RE2 cannot compile the lookaheads in zod's pattern, so use the API server's format check instead.
   if ((format === 'hostname' || format === 'email') && /\(\?[=!]/.test(pattern.source)) {
     node['format'] = format
     for (const part of nodesWithPattern(node, pattern)) delete part['pattern']
@@ -169,10 +169,11 @@ function markValibotSchema({
 
 function valibotProblem(schema: ValibotNode, errors: readonly string[] | undefined): string | undefined {
   const { type, default: value, wrapped } = schema
-  // The default of v.nullable() and v.nullish() replaces null.
+  // A fallback is a transform. So is the default of v.nullable() or v.nullish(), because it replaces null.
   if ('fallback' in schema || (value !== undefined && type.startsWith('null'))) return TRANSFORM
   if (value !== undefined) return defaultProblem(() => (typeof value === 'function' ? value() : value), wrapped!)
-  // A custom schema is a refinement of any value, and `recordKeys` checks the keys of a record.
+  // Ignore the converter's errors for a custom schema, which is only a refinement, and for a record, whose keys
+  // `recordKeys` checks.
   if (!errors || type === 'custom' || type === 'record') return undefined
   return REMEDIES.has(type) ? notJson(type) : errors.join(' ')
 }

@@ -3,13 +3,13 @@ import { type Node, mapValues, schemaOfField } from './nodes.ts'
 
 export interface Misfit {
   readonly path: readonly (string | number)[]
-  /** The type that the value should have. It is missing if the schema lacks the field. */
+  /** The expected type, or `undefined` if the field is not in the schema. */
   readonly type?: string
 }
 
 /**
- * Finds each field of a value that has the wrong type, or that the schema lacks. The API server checks neither in the
- * result of a conversion: it stores the former, and drops the latter.
+ * Finds the fields that have the wrong type or are not in the schema. The API server does not validate a conversion's
+ * result: it stores wrong types, and drops unknown fields.
  */
 export function misfits(value: unknown, schema: Node, path: Misfit['path']): Misfit[] {
   if (value === undefined || value === null || schema.type === undefined) return []
@@ -34,8 +34,8 @@ function hasType(value: unknown, type: string): boolean {
 }
 
 /**
- * Replaces the nulls that a schema does not allow. An apply leaves one where it has emptied an object or a list. Any other
- * becomes the field's default or is removed, as on the server.
+ * Replaces the nulls that a schema does not allow. A null object or list becomes empty, because an apply leaves null
+ * after emptying one. Any other null becomes the field's default or is removed, as on the server.
  */
 export function withoutNulls(value: unknown, schema: Node): unknown {
   if (schema.type === undefined) return value

@@ -1,11 +1,11 @@
-// What the steps from a JSON Schema to a structural schema share.
+// Shared types and helpers for converting a JSON Schema to a structural schema.
 import { deepEqual } from '@freshread/core/apiserver'
 import type { JSONSchemaProps } from '../../../types.ts'
 
 /** A node of a JSON Schema, as a library wrote it. */
 export type JsonNode = Record<string, unknown>
 
-/** A node of a structural schema. Until the last step, `additionalProperties: false` marks a strict object. */
+/** A node of a structural schema. `additionalProperties: false` marks a strict object until `finish` removes it. */
 export interface Node extends Omit<JSONSchemaProps, 'items' | 'properties' | 'additionalProperties' | 'allOf'> {
   items?: Node
   properties?: Record<string, Node>
@@ -23,7 +23,7 @@ export const SIZE_LIMITS: readonly string[] = [
   'maxProperties',
 ]
 
-/** The keywords that restrict one value, whatever its fields. */
+/** The keywords that restrict a value itself, rather than its fields. */
 export const VALUE_CONSTRAINTS: readonly string[] = [
   'enum',
   'format',
@@ -65,12 +65,12 @@ export function mapValues<T, U>(record: Record<string, T>, map: (value: T, key: 
   return Object.fromEntries(Object.entries(record).map(([key, value]) => [key, map(value, key)]))
 }
 
-/** The schema of an object's field or a map's value. It is empty if the node has neither. */
+/** Returns the schema of an object's field or a map's value, or `{}` if the field is unknown. */
 export function schemaOfField({ properties = {}, additionalProperties }: Node, name: string): Node {
   return properties[name] ?? (additionalProperties || {})
 }
 
-/** Replaces the schemas of a node's fields, items and map values. `step` continues the node's path. */
+/** Maps the schemas of a node's fields, items and map values. `step` is the child's path suffix, such as `.name`. */
 export function mapChildren(node: Node, map: (child: Node, step: string) => Node): Node {
   const { properties, items, additionalProperties } = node
   return {
@@ -91,7 +91,7 @@ export function childrenWithSteps(node: Node): [step: string, child: Node][] {
   return children
 }
 
-/** Adds constraints, whether or not the node already uses their keywords. */
+/** Adds constraints under `allOf`, so that they cannot overwrite the node's own keywords. */
 export function restrict(node: Node, ...constraints: Node[]): Node {
   return constraints.length > 0 ? { ...node, allOf: [...(node.allOf ?? []), ...constraints] } : node
 }
@@ -105,7 +105,10 @@ function meaningOf(node: Node): Node {
   return { ...mapChildren(omit(node, DOCUMENTATION), meaningOf), required: node.required?.toSorted() ?? [] }
 }
 
-/** The server finds null in no `enum`, not even in one that lists it, but it does not check null against `allOf`. */
+/**
+ * Moves a nullable node's `enum` into `allOf`. The server rejects null for any `enum`, even one that lists null, but
+ * does not check null against `allOf`.
+ */
 export function nullSafe(node: Node, isNullable: boolean | undefined): Node {
   return isNullable && node.enum ? restrict(omit(node, ['enum']), { enum: node.enum }) : node
 }

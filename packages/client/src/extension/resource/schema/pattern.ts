@@ -6,7 +6,8 @@ const TOKEN = /\\(?:[upP]\{[^}]*\}|u[\da-fA-F]{4}|x[\da-fA-F]{2}|.)|\(\?<?[=!]|\
 /** Rewrites a JavaScript regular expression in RE2's syntax, which the API server uses. */
 export function toRe2(pattern: string, path: string): string {
   let inClass = false
-  // RE2 limits the product of nested repetitions. This has the largest one in each open group, and in the last item.
+  // RE2 limits the product of nested repetition counts. `largest` holds the largest product in each open group, and
+  // `last` holds the product for the latest item.
   const largest = [1]
   let last = 1
   const unsupported = (construct: string): never =>

@@ -32,8 +32,8 @@ const CONVERTERS: ReadonlyMap<string, string> = new Map([
 ])
 
 /**
- * Returns the JSON Schema of the values that clients may write. A library without hooks reveals a transform only by its
- * result, so there is also the JSON Schema of the parsed values.
+ * Returns the JSON Schema of the values that clients may write. For libraries other than zod and valibot, it also
+ * returns the schema of the parsed values, because only comparing the two reveals a transform.
  */
 export function readSchema(schema: StandardJSONSchema, path: string): { input: JsonNode; output?: JsonNode } {
   const standard = (Object(schema) as Partial<StandardJSONSchema>)['~standard']
@@ -53,8 +53,8 @@ export function readSchema(schema: StandardJSONSchema, path: string): { input: J
   }
 }
 
-/** JSON Schema cannot say that its root is optional. */
+/** Asks the library whether a schema accepts `undefined`, because JSON Schema cannot mark its root as optional. */
 export function isOptional(schema: StandardJSONSchema): boolean {
-  // A schema from `builtIn` accepts even a symbol, without being optional.
+  // A schema that accepts even a symbol accepts anything, as `builtIn` does. That does not make it optional.
   return verdictOf(schema, undefined) === true && !verdictOf(schema, Symbol())
 }

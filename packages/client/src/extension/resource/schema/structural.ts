@@ -1,6 +1,6 @@
 // Turns a library's JSON Schema into the structural schema that a CRD needs, in three steps:
 //
-// 1. `conjuncts` follows references and flattens intersections, into a list of nodes that all apply to one value.
+// 1. `flattenAllOf` follows references and flattens intersections, into a list of nodes that all apply to one value.
 // 2. `convert` expands the unions among them, and merges the list into one node with one type.
 // 3. `finish` checks the Kubernetes extensions, and adapts the result to the API server.
 //
@@ -23,7 +23,7 @@ import {
   refuse,
 } from './nodes.ts'
 import { type StandardJSONSchema, readSchema } from './standard-schema.ts'
-import { unite } from './unions.ts'
+import { mergeUnion } from './unions.ts'
 import { VALUE_KEYWORDS, valueConstraints } from './values.ts'
 
 const PRESERVE = 'x-kubernetes-preserve-unknown-fields'
@@ -43,7 +43,7 @@ const ANNOTATIONS = [
   'x-kubernetes-map-type',
 ]
 
-/** The keywords that affect no value, and that a CRD has no place for. */
+/** These keywords are dropped: they do not affect validation, and a CRD does not support them. */
 const IGNORED = ['$schema', '$id', '$defs', '$comment', 'id', 'deprecated', 'readOnly', 'writeOnly']
 
 const KEYWORDS = [
@@ -68,7 +68,7 @@ interface Place {
   readonly path: string
 }
 
-/** @param path how errors name the schema */
+/** @param path the schema's name in error messages */
 export function structuralSchema(schema: StandardJSONSchema, path: string): Node {
   const { input, output } = readSchema(schema, path)
   const convertRoot = (root: JsonNode): Node => convert([{ node: root, refs: ['#'] }], { root, path })
@@ -83,7 +83,7 @@ function checkSameTypes(written: Node, parsed: Node | undefined, path: string): 
   for (const [step, child] of childrenWithSteps(written)) checkSameTypes(child, counterparts.get(step), path + step)
 }
 
-function conjuncts({ node: given, refs }: Part, place: Place): Part[] {
+function flattenAllOf({ node: given, refs }: Part, place: Place): Part[] {
   const { $ref, allOf = [], const: constant, examples, ...rest } = asNode(given)
   const node: JsonNode = omit(rest, IGNORED)
   if (constant !== undefined) node['enum'] = [constant]
@@ -96,7 +96,7 @@ function conjuncts({ node: given, refs }: Part, place: Place): Part[] {
     }
     others.push({ node: resolve($ref, place), refs: [...refs, $ref] })
   }
-  return [{ node, refs }, ...others.flatMap((part) => conjuncts(part, place))]
+  return [{ node, refs }, ...others.flatMap((part) => flattenAllOf(part, place))]
 }
 
 /** JSON Schema allows `true` for any value, and `false` for none. */
@@ -126,9 +126,9 @@ function convert(given: readonly Part[], place: Place): Node {
   return { ...node, ...(nullable && { nullable }) }
 }
 
-/** Returns `undefined` if null is the only value. */
+/** Converts a schema that may allow null. Returns `undefined` if it allows only null. */
 function convertNullable(given: readonly Part[], place: Place): Node | undefined {
-  const parts = given.flatMap((part) => conjuncts(part, place))
+  const parts = given.flatMap((part) => flattenAllOf(part, place))
   const bare = parts.map(({ node, refs }) => ({ node: omit(node, ANNOTATIONS), refs }))
   const annotations = annotationsOf(parts, place.path)
   const union = bare.find(({ node }) => alternativesOf(node))
@@ -138,7 +138,7 @@ function convertNullable(given: readonly Part[], place: Place): Node | undefined
   )
 }
 
-/** The outermost node wins, except that all CEL rules apply. */
+/** Merges the nodes' `ANNOTATIONS` keywords. The outermost node wins a conflict, but all CEL rules are kept. */
 function annotationsOf(parts: readonly Pick<Part, 'node'>[], path: string): Node {
   const all = parts.flatMap(({ node }) => {
     if (VALIDATIONS in node) validateCelRules(`${path}: ${VALIDATIONS}`, node[VALIDATIONS])
@@ -152,11 +152,11 @@ function annotationsOf(parts: readonly Pick<Part, 'node'>[], path: string): Node
 interface Alternatives {
   readonly keyword: 'anyOf' | 'oneOf'
   readonly branches: readonly JsonNode[]
-  /** What the node says besides. */
+  /** The node's other keywords, which apply to every branch. */
   readonly rest: JsonNode
 }
 
-/** A list of types is a union too, and so is an enum with values of several types. */
+/** Splits a union into its branches. A list of types and an enum of mixed types also count as unions. */
 function alternativesOf(node: JsonNode): Alternatives | undefined {
   for (const keyword of ['anyOf', 'oneOf'] as const) {
     if (keyword in node) return { keyword, branches: node[keyword] as JsonNode[], rest: omit(node, [keyword]) }
@@ -188,7 +188,7 @@ function convertUnion(union: Part, parts: readonly Part[], place: Place): Node |
   const alternatives = converted.filter((node) => node !== undefined).map((node) => omit(node, ['nullable']))
   if (alternatives.length === 0) return undefined
   const isNullable = converted.some((node) => node === undefined || node.nullable)
-  return { ...unite(alternatives, keyword, place.path), ...(isNullable && { nullable: true }) }
+  return { ...mergeUnion(alternatives, keyword, place.path), ...(isNullable && { nullable: true }) }
 }
 
 function convertSingle(parts: readonly Part[], annotations: Node, place: Place): Node | undefined {
@@ -256,7 +256,7 @@ function convertObject(parts: readonly Part[], place: Place): Node {
   return { ...object, additionalProperties: values }
 }
 
-/** The keys of a record, if it lists them. */
+/** Returns a record's allowed keys, if `propertyNames` is an enum. */
 function recordKeys(parts: readonly Part[], place: Place): string[] | undefined {
   const names = childrenOf(parts, (node) => node['propertyNames'])
   if (names.length === 0) return undefined
@@ -286,7 +286,7 @@ function convertItems(parts: readonly Part[], place: Place): Node {
   )
 }
 
-/** Some libraries close a tuple without stating its length. */
+/** Derives `maxItems` for a tuple, because some libraries set only `items: false`. */
 function tupleLimit(nodes: readonly JsonNode[], { maxItems = Infinity }: Node): Node {
   const items = nodes.find((node) => node['items'] === false)?.['prefixItems'] as unknown[] | undefined
   return items ? { maxItems: Math.min(maxItems, items.length) } : {}

@@ -18,16 +18,16 @@ const CHILDREN = ['properties', 'items', 'additionalProperties']
 const SEPARATE = 'give each alternative a field of its own'
 
 /** @param alternatives at least one structural schema, none of which is nullable */
-export function unite(alternatives: readonly Node[], keyword: 'anyOf' | 'oneOf', path: string): Node {
+export function mergeUnion(alternatives: readonly Node[], keyword: 'anyOf' | 'oneOf', path: string): Node {
   if (alternatives.length === 1) return alternatives[0]!
   const ofType = (type: string): Node[] => alternatives.filter((node) => node.type === type)
   const [integers, strings] = [ofType('integer'), ofType('string')]
   if (integers.length > 0 && strings.length > 0 && integers.length + strings.length === alternatives.length) {
-    return intOrString(unite(integers, keyword, path), unite(strings, keyword, path), path)
+    return intOrString(mergeUnion(integers, keyword, path), mergeUnion(strings, keyword, path), path)
   }
   const shape = commonShape(alternatives, path)
   const branches = alternatives.map((node) => constraintsBeyond(shape, node, path))
-  // The shape says it all if an alternative adds nothing to it, or if the alternatives only list values.
+  // The branches are redundant if one of them adds no constraint to the common shape, or if all are plain enums.
   const isCovered = branches.some(isEmpty) || branches.every((branch) => isEmpty(omit(branch, ['enum'])))
   return isCovered && (keyword === 'anyOf' || isDisjointEnum(alternatives, shape))
     ? shape
@@ -38,7 +38,10 @@ function isDisjointEnum(alternatives: readonly Node[], shape: Node): boolean {
   return alternatives.flatMap((node) => node.enum ?? []).length === shape.enum?.length
 }
 
-/** The server applies bounds only to numbers and patterns only to strings, but `enum` to both. */
+/**
+ * Merges an integer schema and a string schema into an int-or-string. The server applies bounds only to numbers and
+ * patterns only to strings, but applies `enum` to both.
+ */
 function intOrString(integer: Node, string: Node, path: string): Node {
   const isPlain = (node: Node): boolean => isEmpty(pick(node, ['anyOf', 'oneOf']))
   const hasEnums = integer.enum && string.enum
@@ -129,7 +132,7 @@ function commonFields(nodes: readonly Node[], path: string): Record<string, Node
   )
 }
 
-/** What `node` requires of a value that already fits `shape`. */
+/** Returns the constraints that the alternative `node` adds to the union's common `shape`. */
 function constraintsBeyond(shape: Node, node: Node, path: string): Node {
   if (haveSameMeaning(shape, node)) return {}
   const own = node.properties ?? {}

@@ -3,7 +3,7 @@ import { unknownFormat } from './libraries.ts'
 import { type JsonNode, type Node, SIZE_LIMITS, VALUE_CONSTRAINTS, pick, refuse, restrict } from './nodes.ts'
 import { toRe2 } from './pattern.ts'
 
-/** The string formats that the API server checks, without the hyphens that it ignores. It accepts any other silently. */
+/** The string formats that the API server checks. It ignores hyphens in their names, and ignores unknown formats. */
 const FORMATS = new Set(
   'bsonobjectid byte cidr creditcard date datetime duration email hexcolor hostname ipv4 ipv6 isbn isbn10 isbn13 k8slongname k8sshortname mac password rgbcolor ssn uri uuid uuid3 uuid4 uuid5'.split(
     ' ',
@@ -40,13 +40,13 @@ function formatOf(part: JsonNode, type: string | undefined, hasPattern: boolean,
   const { format = part['contentEncoding'] === 'base64' && !hasPattern ? 'byte' : undefined } = part
   if (typeof format !== 'string') return {}
   if (type === 'integer' || type === 'number' || FORMATS.has(format.replaceAll('-', ''))) return { format }
-  // A library describes its own formats with a pattern.
+  // An unknown format can be dropped if the library has also described it with a pattern.
   return hasPattern ? {} : refuse(path, unknownFormat(format))
 }
 
 /**
- * The server casts a bound to a 64-bit integer before it compares a whole number. 0 would therefore pass a minimum of 0.5,
- * and fail the maximum of z.float32(), which overflows. The constraints for such bounds make up for the cast.
+ * Returns the constraints for a minimum or maximum. They compensate for the server, which casts a bound to int64 before
+ * it compares a whole number. Otherwise 0 would pass a minimum of 0.5, and fail z.float32()'s maximum, which overflows.
  */
 function bound(side: 'minimum' | 'maximum', limit: unknown, isExclusive: boolean, type: string | undefined): Node[] {
   if (typeof limit !== 'number') return []
