@@ -9,12 +9,12 @@ interface WatchedController {
   readonly deniedKeys: DeniedKeys | undefined
 }
 
-/** A controller's problems, as they count for the operator whose client is `kube`. */
+/** Returns a controller's problems for the probes. `kube` is the operator's own client. */
 export function problemsOf({ name, run, deniedKeys }: WatchedController, kube: KubeClient): Problem[] {
   return [...run.problems(), ...(deniedKeys?.problems() ?? [])].map((problem) => ({
     ...problem,
     message: `controller ${name}: ${problem.message}`,
-    // One tenant's credentials must not take the operator out of service for the others.
+    // A tenant's 401 or 403 does not fail readiness, which would take the operator out of service for all tenants.
     fails: problem.fails.filter((probe) => probe !== 'readyz' || !isRefusalOfOther(problem.cause, kube)),
   }))
 }

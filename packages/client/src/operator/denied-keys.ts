@@ -13,15 +13,15 @@ interface DeniedKeysOptions {
 }
 
 /**
- * The keys whose last reconcile failed because the operator lacks a permission. They fail only readiness.
+ * Tracks the keys whose last reconcile failed because the operator lacks a permission. They fail only readiness.
  *
- * The `retry` of a permission's problem queues one of its keys. If that gets through, all are queued.
+ * A problem's `retry` queues one affected key. If the permission is no longer denied, the other keys are queued too.
  */
 export class DeniedKeys {
   readonly #options: DeniedKeysOptions
-  /** By key. The latest failure is last. */
+  /** The missing permission of each key, ordered from the oldest failure to the newest. */
   readonly #denied = new Map<string, { readonly permission: string; readonly error: KubeError }>()
-  /** By permission, the key that is being retried. */
+  /** Maps each permission to the key that is being retried to test it. */
   readonly #rechecks = new Map<string, string>()
 
   constructor(options: DeniedKeysOptions) {
@@ -29,7 +29,7 @@ export class DeniedKeys {
     options.controller.on('finished', (outcome) => this.#record(outcome))
   }
 
-  /** One for each permission. */
+  /** Returns one problem for each missing permission. */
   problems(): Problem[] {
     const { controller, isOurs } = this.#options
     for (const key of this.#denied.keys()) if (!isOurs(key)) this.#denied.delete(key)

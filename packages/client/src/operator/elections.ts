@@ -12,11 +12,11 @@ import type { OperatorSettings } from './options.ts'
 import { Rounds } from './rounds.ts'
 import { Transitions } from './transitions.ts'
 
-/** The time for which a replica holds a Lease. */
+/** A period during which this replica holds a Lease. */
 export interface Term {
   /** Aborts if the Lease is lost. */
   readonly lost: AbortSignal
-  /** Reads the clock, so that it is right after a pause of the process too. If it returns false, `lost` has aborted. */
+  /** Whether the Lease is still held. Checks the clock, in case the process was paused, and aborts `lost` if it is not. */
   isValid(): boolean
   /** Reports that the work has begun. */
   settle(): void
@@ -25,16 +25,16 @@ export interface Term {
 interface Candidacy extends Pick<ElectionHooks, 'members' | 'mayBeHeld' | 'labels'> {
   readonly name: string
   readonly identity: string
-  /** Ends the wait for the Lease. Once `work` has begun, only `work` ends the term. */
+  /** Stops waiting for the Lease. It has no effect once the Lease is acquired. */
   readonly signal: AbortSignal
   onHolder?(identity: string): void
 }
 
 /** Runs an operator's elections, and keeps their state for probes and metrics. */
 export class Elections {
-  /** Whether this replica holds each Lease for which it has stood, by name. */
+  /** Maps the name of each Lease that this replica has tried to acquire to whether it holds the Lease now. */
   readonly isHeld: Map<string, boolean> = new Map()
-  /** A candidacy's first attempt, and the start of each term's work. `whenIdle()` waits for them. */
+  /** Tracks each first attempt to acquire a Lease, and each start of a leader's work, so that `whenIdle()` can wait. */
   readonly transitions: Transitions = new Transitions()
   readonly rounds: Rounds
   readonly #kube: KubeClient
@@ -89,7 +89,7 @@ export class Elections {
       if (error === undefined) this.#errors.delete(name)
       else this.#errors.set(name, error)
       if (isPermanent(error) && !this.isHeld.get(name)) {
-        // The candidate's Role may not have been created yet.
+        // Give up only after `syncTimeoutMs`, because the operator's Role may not have been created yet.
         cancelTimer ??= startTimer(this.#kube.session.options.clock, giveUp, syncTimeoutMs)
       } else cancelTimer = void cancelTimer?.()
     }

@@ -18,8 +18,8 @@ interface LeadershipOptions {
 }
 
 /**
- * Obtains this replica's share of the work until the shutdown: all of it without an election, all of it as the leader,
- * or some shards. Returns the cause if the operator's Lease is lost first.
+ * Runs this replica's share of the work until shutdown. That is every key if it is the leader or the election is off,
+ * and some shards with sharding. If the operator's Lease is lost, it resolves with the cause.
  */
 export function lead(options: LeadershipOptions): Promise<unknown> {
   const { settings, kube, elections, workload, shutdown, onFailure } = options

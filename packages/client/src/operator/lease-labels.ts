@@ -8,7 +8,7 @@ export function leaseLabels(operator: string, shards?: number): Record<string, s
   return { 'freshread.dev/operator': labelValue(operator), ...(shards && { 'freshread.dev/shards': String(shards) }) }
 }
 
-/** A name may be longer than a label's value. */
+/** Shortens a name that is too long for a label value, and appends a hash to keep it unique. */
 function labelValue(name: string): string {
   if (name.length <= MAX_LABEL_LENGTH) return name
   const hash = createHash('sha256').update(name).digest('hex').slice(0, HASH_LENGTH)

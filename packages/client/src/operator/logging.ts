@@ -7,7 +7,10 @@ import type { SessionEvents } from '../session/session-events.ts'
 
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const
 
-/** Returns a logger that never throws, and neither do its children. The first failure goes to the `warn` function that the session has now. */
+/**
+ * Wraps a logger and its children so that they never throw. The first failure is reported through the session's `warn`,
+ * as it was at the time of this call.
+ */
 export function guardLogger(root: Logger, session: WarningSession): Logger {
   const fallback = { options: { ...session.options } }
   let hasFailed = false
@@ -56,7 +59,7 @@ export function redirectWarnings(session: FreshReadSession, logger: Logger): () 
   const options: { warn(message: string): void } = session.options
   const original = options.warn
   let isActive = true
-  // An elector or another operator may keep this function for longer.
+  // Fall back to the original after the redirect ends, because an elector or another operator may keep this function.
   const warn = (message: string): void => (isActive ? logger.warn({}, message) : original(message))
   const onServerWarning: SessionEvents['warning'] = ({ request: { verb, resource }, message }) => {
     const withFields = { options: { warn: (line: string) => logger.warn({ verb, resource }, line) } }
@@ -80,7 +83,7 @@ export function controllerLog(controller: string, logger: Logger | undefined): C
       if (logger) {
         logger.error({ err: error, controller, ...(key && { key }) }, warning ?? `a watch fails: ${messageOf(error)}`)
       } else if (warning && session) {
-        // A failure without a key concerns a source, not the user's code.
+        // A failure without a key comes from a watch, not from the user's code, so its stack is omitted.
         if (key) logWarning(session, 'failed reconcile', `FreshRead: ${warning} (controller ${controller})`, error)
         else logWarning(session, 'controller source', `FreshRead: ${warning}`)
       }

@@ -12,14 +12,14 @@ import type { ResponseEvent } from '../session/session-events.ts'
 interface MetricsOptions {
   readonly kube: KubeClient
   readonly cache: KubeCache
-  /** By the controller's name. */
+  /** The running controllers, by name. */
   readonly runs: ReadonlyMap<string, SupervisedRun>
   /** Whether this replica holds each Lease. */
   readonly leases: ReadonlyMap<string, boolean>
 }
 
 export interface WebhookObserver {
-  /** Returns a function that records the response. */
+  /** Records the start of a request. Returns a function that records its response. */
   onRequest(webhook: string): (code: number) => void
   onError(webhook: string): void
 }

@@ -11,7 +11,7 @@ import { lead } from './leadership.ts'
 import { controllerLog, logFailure } from './logging.ts'
 import type { OperatorMetrics } from './metrics.ts'
 import { type OperatorSettings, type WebhookSettings, nameControllers } from './options.ts'
-import { keepRechecking } from './permission-rechecks.ts'
+import { pollMissingPermissions } from './permission-rechecks.ts'
 import { ProbeCallbacks } from './probe-callbacks.ts'
 import { serveProbes } from './probe-server.ts'
 import { checkStoredVersions } from './stored-versions.ts'
@@ -71,12 +71,12 @@ export class Operator {
     let closeServer: (() => Promise<void>) | undefined
     let webhookServer: WebhookServer | undefined
     try {
-      // First, so that a replica whose probe responds can also be called.
+      // Open the webhook port before the probes, so that a replica that looks ready can serve webhooks.
       if (this.#settings.webhookServer) webhookServer = await this.#serveWebhooks(this.#settings.webhookServer, metrics)
       if (metrics) closeServer = await this.#serveProbes(port!, metrics)
       await this.#startControllers(metrics)
       void checkStoredVersions(this.#kube, this.#settings.webhooks ?? [], this.#shutdown.signal)
-      if (metrics) void keepRechecking(this.#kube, () => this.#problems(), this.#shutdown.signal)
+      if (metrics) void pollMissingPermissions(this.#kube, () => this.#problems(), this.#shutdown.signal)
       await this.#waitForSync()
       const leading = this.#lead()
       settle()
@@ -87,10 +87,10 @@ export class Operator {
     }
     settle()
     this.#runsEnded.abort()
-    // A reconcile that ignores its signal has caused a failure, and must not delay it.
+    // Do not wait for a reconcile that ignores its signal. It has already failed the operator, and may never end.
     const runs = [...this.#runs.values()].filter((run) => run.active().length === 0)
     await Promise.allSettled(runs.map(({ ended }) => ended))
-    // A webhook may read from the cache.
+    // Close the webhook server before the cache, which a webhook may read.
     await webhookServer?.close(this.#failure !== undefined)
     await this.#cache.close()
     await closeServer?.()
@@ -117,7 +117,7 @@ export class Operator {
     this.stop()
   }
 
-  /** Loaded on demand, because most programs import this entry point only for `connect()`. */
+  /** Imports the metrics on demand, because most programs import this entry point only for `connect()`. */
   async #createMetrics(): Promise<OperatorMetrics> {
     const { OperatorMetrics } = await import('./metrics.ts')
     return new OperatorMetrics({
@@ -180,7 +180,7 @@ export class Operator {
       const log = controllerLog(name, this.#settings.logger)
       const supervision = { defaults: CONTROLLER_DEFAULTS, observer, log, shutdown: signal, admit, transitions }
       const run = controller[SUPERVISE](supervision, this.#runsEnded.signal)
-      // Only the probes need this.
+      // Track denied keys only if the probes are served, which is when `metrics` exists.
       const deniedKeys = metrics && new DeniedKeys({ controller, kube: this.#kube, isOurs })
       run.ended.catch((error: unknown) => this.#fail(error))
       this.#runs.set(name, run)
@@ -232,7 +232,8 @@ export class Operator {
   }
 
   #problemsForProbes(): Problem[] {
-    // The API server calls only ready pods, and a source may need a webhook in order to recover.
+    // With webhooks, stay ready despite problems: the API server calls only ready pods, and a watch may need a webhook
+    // to recover.
     const problems = this.#settings.webhookServer ? this.#problems().map(withoutReadiness) : this.#problems()
     if (this.#shutdown.signal.aborted) problems.push({ message: 'shutting down', fails: ['readyz'] })
     return problems

@@ -40,8 +40,8 @@ export interface ServedWebhook {
  * A new leader also reconciles the objects that were deleted while it was a standby, and remembers at least the last
  * 10,000 of them. `reconcileMissing` may therefore run again for an object that its predecessor has handled.
  *
- * At start-up, the operator reads the CRD of each defined resource that its webhooks or its client use, if it may. It warns of a
- * version that is still stored, but that the definition lacks.
+ * At start-up, the operator reads the CRD of each defined resource that its webhooks or its client use, if RBAC
+ * allows. It warns if objects are still stored in a version that the definition lacks.
  *
  * `runOperator` rejects after each of these failures:
  *
@@ -109,15 +109,16 @@ export interface OperatorOptions {
   /** The address on which `port` is opened, such as `127.0.0.1`. Default: all interfaces. */
   readonly host?: string | undefined
   /**
-   * Receives the lifecycle, the client's warnings, and each failure with the fields `err`, `controller` and `key`. A
-   * reconcile gets a child of it. While the operator runs, it replaces the `warn` function of the client's session.
+   * Logs lifecycle events, the client's warnings, and each failure with the fields `err`, `controller` and `key`. Each
+   * reconcile gets a child logger. While the operator runs, the logger replaces the `warn` function of the client's
+   * session.
    *
-   * The start, each change of a Lease's holder and the shutdown have the level `info`. The warnings of the client and the
-   * API server have `warn`, and failures have `error`. Each level receives `(fields, message)`. winston expects the
-   * opposite order, so it needs a wrapper.
+   * The start, each change of a Lease's holder and the shutdown are logged as `info`. Warnings from the client and the
+   * API server are logged as `warn`, and failures as `error`. Each method receives `(fields, message)`. winston expects
+   * the opposite order, so it needs a wrapper.
    *
-   * Default: only warnings are logged, through `warn`, and a reconcile's `logger` is `undefined`. Warnings about your own
-   * code include the stack.
+   * Default: only warnings are logged, through `warn`, and a reconcile's `logger` is `undefined`. Warnings about your
+   * own code include the stack.
    */
   readonly logger?: Logger | undefined
   /**
@@ -136,11 +137,11 @@ export interface OperatorOptions {
    */
   readonly readyChecks?: Readonly<Record<string, (signal: AbortSignal) => unknown>> | undefined
   /**
-   * The timing and namespace of the Leases. To outlast a restart of the API server, raise `renewDeadlineMs` above its
-   * duration, and `leaseDurationMs` further. A killed replica's work then also takes that long to move. While
+   * The timing and namespace of the Leases. To survive a restart of the API server, set `renewDeadlineMs` longer than
+   * the restart takes, and `leaseDurationMs` longer still. Failover from a killed replica then also takes that long. If
    * replicas differ in `retryPeriodMs` by a factor of three or more, shards may move back and forth.
    *
-   * `false` is for development: this process uses no Lease, ignores `shards`, and does all the work at once.
+   * `false` is for development: this process uses no Lease, ignores `shards`, and starts all the work immediately.
    */
   readonly leaderElection?:
     | false
@@ -157,8 +158,9 @@ export interface OperatorOptions {
     | undefined
   /**
    * Work that runs on only one replica at a time. It starts when this replica has become the leader and has caught up.
-   * Its signal aborts when the shutdown begins or the Lease is lost. It then has `gracePeriodMs` to end, and the Lease
-   * is not released before it has. If it returns early, the operator continues. If it throws, `runOperator` rejects.
+   * Its signal aborts when the shutdown begins or the Lease is lost. The function then has `gracePeriodMs` to finish,
+   * and the Lease is not released until it finishes. If it returns early, the operator continues. If it throws,
+   * `runOperator` rejects.
    *
    * With `shards`, the leader is the replica that holds shard 0. The signal also aborts when that shard moves, so one
    * process may call the function several times.
@@ -167,14 +169,16 @@ export interface OperatorOptions {
     | ((signal: AbortSignal, context: { readonly kube: KubeClient; readonly cache: KubeCache }) => unknown)
     | undefined
   /**
-   * Default: `connect()`. In a test, a controller's `whenIdle()` also waits until the replica has made its first attempt
-   * to become the leader.
+   * The operator's client. Default: `connect()`.
+   *
+   * In a test, a controller's `whenIdle()` also waits for the replica's first attempt to become the leader.
    */
   readonly client?: KubeClient | undefined
   /** Stops the operator, as SIGINT and SIGTERM do. */
   readonly signal?: AbortSignal | undefined
   /**
-   * Milliseconds that the sources may take to sync, and for which the server may refuse a candidate's Lease requests.
+   * Milliseconds that the controllers' sources may take to sync. The operator also fails if the server refuses its
+   * attempts to acquire a Lease for this long.
    * @default 120000
    */
   readonly syncTimeoutMs?: number | undefined
@@ -212,16 +216,17 @@ export interface OperatorOptions {
    */
   readonly shards?: number | undefined
   /**
-   * Admission and conversion webhooks, which every replica serves over TLS from its start until its end. Their errors
-   * are logged. An operator with only webhooks, and no `onLeader`, uses no Lease.
+   * Admission and conversion webhooks, which every replica serves over TLS for as long as it runs. Their errors are
+   * logged. An operator with only webhooks, and no `onLeader`, uses no Lease.
    *
    * A cache may need a conversion webhook in order to sync, and the API server calls only ready pods. With webhooks,
    * `/readyz` therefore fails only for `readyChecks` and during the shutdown. Its response still lists other problems.
    *
-   * During a rollout, the configurations from `operatorManifests` may list a webhook that this replica lacks. If it
-   * reviews the same requests as one that they do not list, it counts as renamed, and that one runs. If it is new or
-   * removed, the request is admitted, with a warning for the user and in the log. When in doubt, the request fails, as it
-   * does for a webhook that was passed to this release's `operatorManifests` but not to `runOperator`.
+   * During a rollout, the configurations from `operatorManifests` may list a webhook that this replica lacks:
+   * - If this replica has an unlisted webhook for the same requests, it assumes a rename and runs that webhook.
+   * - If the webhook is new or has been removed, the request is admitted, with a warning for the user and in the log.
+   * - When in doubt, the request fails. It also fails if you passed the webhook to this release's `operatorManifests`
+   *   but not to `runOperator`.
    */
   readonly webhooks?: readonly ServedWebhook[] | undefined
   /**
@@ -251,7 +256,7 @@ export interface OperatorOptions {
 type WebhookServerOptions = NonNullable<OperatorOptions['webhookServer']>
 
 export interface WebhookSettings {
-  /** By path and by alias. */
+  /** The webhooks by URL path, including their aliases. */
   readonly webhooks: ReadonlyMap<string, ServedWebhook>
   readonly port: number
   readonly host?: string | undefined
@@ -271,7 +276,7 @@ export interface OperatorSettings extends OperatorOptions {
   readonly gracePeriodMs: number
 }
 
-/** Each shard costs a write in every retry period. */
+/** The number of shards is limited because each costs a Lease write in every retry period. */
 const MAX_SHARDS = 128
 /** Leaves room for a shard's suffix within the 253 characters of a name. */
 const MAX_NAME_LENGTH = 240
@@ -290,7 +295,7 @@ const RULES: Rules<OperatorOptions> = {
   host: { expected: 'an address such as "127.0.0.1"', test: (value) => typeof value === 'string' && value !== '' },
   logger: {
     expected: `an object with the methods ${LOG_LEVELS.join(', ')} and child, which take (fields, message) as pino's do; wrap winston or console`,
-    // winston has the same methods, but would drop each message.
+    // Reject winston, recognized by `transports`. It has the same methods, but would drop every message.
     test: (value) => withMethods(...LOG_LEVELS, 'child').test(value) && !('transports' in (value as object)),
   },
   metrics: ofType('function'),

@@ -6,7 +6,7 @@
  * | Uncalled webhooks of the same type and resource | Meaning | Response |
  * |---|---|---|
  * | None | The webhook was added or removed | Admits, with a warning to the user and in the log |
- * | They review the same requests as the entry | It was renamed | That webhook's |
+ * | They review the same requests as the entry | It was renamed | Runs the matching webhook |
  * | Any other | Unknown: admitting could skip a policy that both releases have | 404 |
  *
  * A path without an entry also gets 404, as does every path if the operator may not read its configurations. So does a
@@ -33,7 +33,7 @@ type Registered = ServedWebhook & { readonly registration: { readonly type: stri
 export class OtherReleases {
   readonly #settings: OperatorSettings
   readonly #kube: KubeClient
-  /** The last match for each entry. The API server still calls an entry for a moment after it has been removed. */
+  /** The webhook last chosen for each configuration entry. The API server briefly keeps calling a removed entry. */
   readonly #matches = new Map<string, ServedWebhook>()
 
   constructor(settings: OperatorSettings, kube: KubeClient) {
@@ -89,7 +89,7 @@ export class OtherReleases {
       (own) => !called.has(own) && own.registration?.type === type && overlaps(own.registration.webhook, entry),
     )
     if (uncalled.length === 0) return admitting(entry)
-    // Pairs the webhooks with the unknown entries in order, so that each of them runs once.
+    // Pair this replica's uncalled webhooks with the unknown entries in order, so that each webhook runs once.
     const unknown = entries.filter((one) => !served.has(pathOf(one)) && overlaps(one, entry))
     const isRenamed = uncalled.every(({ registration }, index) => covers(registration.webhook, unknown[index]))
     return isRenamed ? (uncalled[unknown.indexOf(entry)] ?? admitting(entry)) : undefined
@@ -113,7 +113,7 @@ function overlaps(a: Scope, b: Scope): boolean {
   return ofA!.some((resource) => ofB!.includes(resource))
 }
 
-/** Whether a webhook is meant to review every request that `entry` sends. The manifests may add conditions to an entry. */
+/** Whether `entry` has all of the webhook's rules and selectors. The manifests may have added further conditions. */
 function covers(own: Scope, entry: Scope | undefined): boolean {
   if (!entry) return false
   const conditions = conditionsOf(entry)
@@ -138,7 +138,7 @@ function admitting(entry: ValidatingWebhook): ServedWebhook {
   return {
     path: pathOf(entry),
     async fetch(request) {
-      // The server limits the size of a body by this header.
+      // Require Content-Length, because the webhook server uses it to limit the body's size.
       if (!request.headers.has('content-length'))
         return failureResponse({ code: 411, message: 'Send a Content-Length' })
       const review = (await request.json().catch(() => undefined)) as { request?: { uid?: unknown } } | undefined

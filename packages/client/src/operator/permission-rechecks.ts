@@ -9,10 +9,10 @@ import { isAllowedAgain, missingPermission } from './refusals.ts'
 const RECHECK_MS = 5000
 
 /**
- * The backoff of a refused watch or reconcile grows long, and would keep the operator unready after it has got the
- * permission. Until `shutdown`, this reviews each missing permission, and retries its problems once it is allowed.
+ * Polls each missing permission with an access review until `shutdown`, and retries the refused watch or reconcile once
+ * it is granted. Otherwise, a long backoff would keep the operator unready.
  */
-export async function keepRechecking(
+export async function pollMissingPermissions(
   kube: KubeClient,
   problems: () => readonly Problem[],
   shutdown: AbortSignal,
@@ -26,7 +26,7 @@ export async function keepRechecking(
     if (await withDeadline(clock, limits, (signal) => isAllowedAgain(reviewer, cause as KubeError, signal!))) retry()
   }
   while (!shutdown.aborted) {
-    // If a review fails, its problem remains until the usual retry.
+    // Ignore a failed access review. The refused request is still retried after its normal backoff.
     for (const problem of problems()) recheck(problem).catch(() => {})
     await delay(clock, RECHECK_MS, shutdown).catch(() => {})
   }

@@ -8,12 +8,12 @@ import type { OperatorOptions } from './options.ts'
 
 /** The default timeout of a kubelet's probe. */
 const CHECK_TIMEOUT_MS = 1000
-/** Well within Prometheus's default of ten seconds. */
+/** Well below Prometheus's default scrape timeout of ten seconds. */
 const METRICS_TIMEOUT_MS = 3000
 
 interface ProbeCallbacksOptions extends Pick<OperatorOptions, 'readyChecks' | 'metrics'> {
   readonly clock: Clock
-  /** Receives the first of a function's consecutive failures. */
+  /** Called when a callback fails, but not again until that callback has succeeded. */
   onFailure(message: string, error: unknown): void
 }
 
@@ -38,7 +38,7 @@ export class ProbeCallbacks {
     )
   }
 
-  /** Returns `''` if the function fails, so that the operator's own metrics are still served. */
+  /** Calls the `metrics` option. Returns `''` if it fails, so that the operator's own metrics are still served. */
   async metricsText(): Promise<string> {
     const { metrics } = this.#options
     if (!metrics) return ''

@@ -5,7 +5,7 @@ import { type Sender, senderOf } from '../api/transport/error-sender.ts'
 import { isIdentityHeader } from '../api/transport/identity-headers.ts'
 import { findTransport } from '../api/transport/transport.ts'
 
-/** Distinguishes a missing permission from the other causes of a 403, such as a quota, which concern one object. */
+/** Matches the 403 message for a missing permission. Other 403s, such as for a quota, concern only one object. */
 const DENIED = /\bcannot (?<verb>\w+) resource\b(?: "(?<resource>[^"/]*)\/?(?<subresource>[^"]*)")?/
 const SCOPE = /\bin API group "(?<group>[^"]*)"(?: in the namespace "(?<namespace>[^"]*)")?/
 
@@ -37,7 +37,7 @@ export function isRefusalOfOther(error: unknown, kube: KubeClient): boolean {
   return sender !== undefined && own !== undefined && !isDeepStrictEqual(userOf(sender), userOf(own))
 }
 
-/** Equal for clients with the same cluster and credentials, such as those from two calls of `connect()`. */
+/** Returns a value that is deeply equal for clients with the same cluster and credentials, even from two `connect()`s. */
 function userOf({ link, identity, cluster }: Sender): unknown {
   const headers = Object.entries(link.headerSource.current).filter(([name]) => isIdentityHeader(name))
   return [link.baseURL, cluster, link.user, Object.fromEntries(headers), identity?.key]

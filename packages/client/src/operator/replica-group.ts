@@ -4,9 +4,12 @@ import { type Clock, monotonicNow } from '../lib/clock.ts'
 
 /** Each replica has an annotation with a counter, which it increases whenever it renews the Lease. */
 const PREFIX = 'replica.freshread.dev/'
-/** Precedes the counter of a replica that is draining. Earlier releases treat it as live, which only delays a move. */
+/**
+ * A replica prefixes its counter with this while it shuts down. Earlier releases ignore the prefix, which only delays
+ * the handover of shards.
+ */
 const LEAVING = 'leaving-'
-/** After this many missed renewals, others stand for a replica's shards, whose own Leases still protect them. */
+/** After a replica misses this many renewals, the others try to acquire its shards. Each shard's Lease prevents overlap. */
 const SUSPECT_AFTER_RENEWALS = 3
 
 interface ReplicaGroupOptions {
@@ -20,7 +23,7 @@ interface ReplicaGroupOptions {
   onObserved(): void
 }
 
-/** Another replica, as its annotation was last seen. */
+/** The last observed state of another replica's annotation. */
 interface Member {
   readonly counter: string
   /** When the counter last changed, by this process's clock. */
@@ -29,11 +32,11 @@ interface Member {
   readonly leaseUid: string | undefined
 }
 
-/** The replicas of a sharded operator, as they record themselves in the Lease that they hold together. */
+/** Tracks the replicas of a sharded operator through their annotations on the Lease that they share. */
 export class ReplicaGroup implements LeaseMembers {
   readonly annotation: string
   readonly #options: ReplicaGroupOptions
-  /** By annotation. */
+  /** The other replicas, by annotation key. */
   readonly #others = new Map<string, Member>()
   #leaseUid: string | undefined
   #counter = 0
@@ -55,7 +58,7 @@ export class ReplicaGroup implements LeaseMembers {
     return [this.#options.self, ...others.map(([name]) => name.slice(PREFIX.length))]
   }
 
-  /** Lets the others stand for this replica's shards. It remains a member, so that the group keeps the Lease. */
+  /** Lets other replicas acquire this replica's shards. This replica keeps renewing, so that the group keeps the Lease. */
   leave(): void {
     this.#isLeaving = true
   }
@@ -67,11 +70,12 @@ export class ReplicaGroup implements LeaseMembers {
     const annotations = lease.metadata?.annotations ?? {}
     this.#leaseUid = leaseUid
     for (const [name, member] of this.#others) {
-      // A Lease that was deleted and created again lacks the annotations of replicas that are still working.
+      // If the Lease was recreated, a missing annotation does not mean that a replica has left, so wait until it
+      // expires.
       const isGone = member.leaseUid === leaseUid || this.#hasExpired(member)
       if (isGone && !(name in annotations)) this.#others.delete(name)
     }
-    // Under another holder, the annotations are left over from replicas that have stopped.
+    // If this group does not hold the Lease, treat the annotations as expired: their replicas have stopped.
     const now = lease.spec?.holderIdentity === holder ? monotonicNow(clock) : -Infinity
     for (const [name, counter] of Object.entries(annotations)) {
       if (!name.startsWith(PREFIX) || name === this.annotation) continue

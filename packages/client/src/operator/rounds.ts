@@ -2,7 +2,7 @@ import { type Clock, delay } from '../lib/clock.ts'
 import { SingleFlight } from '../lib/single-flight.ts'
 import { Transitions } from './transitions.ts'
 
-/** Keeps a replica's candidacies in step, so that it acquires all free shards at about the same time. */
+/** Synchronizes a replica's attempts to acquire Leases, so that it gets all free shards at about the same time. */
 export class Rounds {
   /** The attempts to acquire a Lease that are in flight. */
   readonly attempts: Transitions = new Transitions()
@@ -13,7 +13,7 @@ export class Rounds {
     this.#clock = clock
   }
 
-  /** Waits for the next round. The first candidate to wait schedules it, `ms` from now. */
+  /** Waits for the next round of attempts. The first caller schedules it `ms` from now, and later callers join it. */
   next(ms: number, signal: AbortSignal | undefined): Promise<void> {
     const round =
       this.#delays.find('') ?? this.#delays.start('', undefined, (all) => delay(this.#clock, ms, all.signal))

@@ -15,7 +15,7 @@ interface CertificateFiles {
   readonly keyFile: string
 }
 
-/** The last valid content of a certificate file and its key file. During a rotation, they may not be a pair. */
+/** Keeps the last valid certificate and key from two files. During a rotation, the files may briefly not match. */
 export class ServingCertificate {
   readonly #files: CertificateFiles
   readonly #warn: (message: string) => void
@@ -62,7 +62,7 @@ export class ServingCertificate {
 
   #validate(pair: KeyPair): KeyPair {
     try {
-      // The secure context accepts an empty file, and a key whose algorithm is not the certificate's.
+      // Check the pair explicitly, because `createSecureContext` accepts an empty file or a key of another algorithm.
       if (!new X509Certificate(pair.cert).checkPrivateKey(createPrivateKey(pair.key)))
         throw new Error('they do not match')
       createSecureContext(pair)

@@ -1,14 +1,14 @@
 // Replicas of different releases run side by side during an upgrade, so `shardOf` must never change.
 import { digest } from '../lib/digest.ts'
 
-/** The shard of a key, from 0. */
+/** Returns the zero-based shard of a key. */
 export function shardOf(key: string, shards: number): number {
   return shards === 1 ? 0 : hash(`key ${key}`) % shards
 }
 
 /**
- * The replica that should hold each shard. Their loads differ by one shard at most. This is rendezvous hashing with a
- * bound, so few shards move when a replica joins or leaves.
+ * Returns the replica that should hold each shard. The replicas' loads differ by at most one shard. This is rendezvous
+ * hashing with bounded loads, so few shards move when a replica joins or leaves.
  */
 export function assignShards(replicas: readonly string[], shards: number): (string | undefined)[] {
   const bids = replicas
@@ -20,7 +20,7 @@ export function assignShards(replicas: readonly string[], shards: number): (stri
   const holders = Array.from<string | undefined>({ length: shards })
   const loads = new Map<string, number>()
   const share = shards / replicas.length
-  // Every replica gets its minimum before any gets one of the remaining shards.
+  // The first pass gives every replica its minimum share. The second distributes the remaining shards.
   for (const limit of [Math.floor(share), Math.ceil(share)]) {
     for (const { replica, shard } of bids) {
       const load = loads.get(replica) ?? 0

@@ -1,11 +1,11 @@
 // Divides an operator's shards among its replicas, with two kinds of Lease.
 //
-// All replicas hold the operator's own Lease together, under an identity that names the number of shards. That keeps out
-// an unsharded replica, and one with another number. They also list themselves in it, and each derives the same
-// assignment from that list.
+// All replicas hold the operator's main Lease together, under an identity that contains the number of shards. This
+// excludes replicas that are unsharded or have a different number. The replicas also list themselves in that Lease, and
+// each derives the same assignment of shards from the list.
 //
-// Each shard has a Lease of its own, for which only the assigned replica stands. Only these Leases keep two replicas
-// apart, so replicas that briefly disagree about the assignment cause a delay and nothing worse.
+// Each shard has its own Lease, which only the assigned replica tries to acquire. These Leases alone provide mutual
+// exclusion, so replicas that briefly disagree about the assignment cause only a delay.
 import type { Durations } from '../controller/election/durations.ts'
 import type { Clock } from '../lib/clock.ts'
 import { onAbort } from '../lib/signal.ts'
@@ -18,9 +18,9 @@ import type { Workload } from './workload.ts'
 
 interface ShardsOptions {
   readonly name: string
-  /** Unique among the replicas, and valid as the name of an annotation. */
+  /** This replica's id. It must be unique, and valid as the name of an annotation. */
   readonly id: string
-  /** The holder of this replica's shards. */
+  /** The `holderIdentity` that this replica writes to its shards' Leases. */
   readonly identity: string
   readonly count: number
   readonly clock: Clock
@@ -33,7 +33,7 @@ interface ShardsOptions {
   onFailure(error: unknown): void
 }
 
-/** The holder of a sharded operator's own Lease. */
+/** The `holderIdentity` that all replicas of a sharded operator share on its main Lease. */
 export function groupIdentity(count: number): string {
   return `group-with-${count}-shards`
 }
@@ -45,9 +45,9 @@ export function isGroupIdentity(identity: string): boolean {
 export class Shards {
   readonly #options: ShardsOptions
   readonly #group: ReplicaGroup
-  /** The shards that this replica stands for, holds or is draining. */
+  /** The shards that this replica is trying to acquire, holds or is draining. */
   readonly #candidacies = new Map<number, { readonly handOver: AbortController; readonly ended: Promise<void> }>()
-  /** The group's term, while this replica takes shards. */
+  /** The term of the operator's main Lease. It is set only while this replica may acquire shards. */
   #term: Term | undefined
 
   constructor(options: ShardsOptions) {
@@ -57,7 +57,7 @@ export class Shards {
     this.#group = new ReplicaGroup({ holder: groupIdentity(count), self: id, clock, durations, onObserved })
   }
 
-  /** Works until the shutdown, and returns the cause if the operator's own Lease is lost first. */
+  /** Runs until shutdown. If the operator's main Lease is lost first, it resolves with the cause. */
   run(): Promise<unknown> {
     const { name, count, elections, shutdown, onHolder } = this.#options
     const candidacy = {
@@ -90,19 +90,21 @@ export class Shards {
     for (const [shard, holder] of assignShards(this.#group.live(), count).entries()) {
       const candidacy = this.#candidacies.get(shard)
       if (holder !== id) candidacy?.handOver.abort()
-      else if (!candidacy) this.#stand(shard, term)
+      else if (!candidacy) this.#acquireShard(shard, term)
     }
   }
 
-  #stand(shard: number, groupTerm: Term): void {
+  #acquireShard(shard: number, groupTerm: Term): void {
     const { name, identity, count, elections, workload, onFailure } = this.#options
     const handOver = new AbortController()
     const { signal } = handOver
     const serve = (term: Term): Promise<void> =>
-      withAnySignal([groupTerm.lost, term.lost], (lost) => workload.serve(shard, bothOf(groupTerm, term, lost), signal))
+      withAnySignal([groupTerm.lost, term.lost], (lost) =>
+        workload.serve(shard, combineTerms(groupTerm, term, lost), signal),
+      )
     // If the shard's Lease has been deleted, another replica may still be working under it.
     const mayBeHeld = (): boolean => this.#group.hasOthers()
-    // After a loss or a handover, the next renewal of the group's Lease decides whether to stand again.
+    // After the shard is lost or handed over, the next `#rebalance` decides whether to try to acquire it again.
     const ended = elections
       .lead(
         { name: `${name}.${shard}-of-${count}`, identity, labels: leaseLabels(name, count), signal, mayBeHeld },
@@ -114,7 +116,7 @@ export class Shards {
   }
 }
 
-function bothOf(group: Term, shard: Term, lost: AbortSignal): Term {
+function combineTerms(group: Term, shard: Term, lost: AbortSignal): Term {
   return {
     ...shard,
     lost,

@@ -1,5 +1,5 @@
-// The API server refuses a CRD that drops a stored version, but the Deployment beside it is applied all the same. Its new
-// replicas cannot convert the old objects, so they say so.
+// Warns at start-up if this release cannot convert a version in which objects are stored. The API server refuses a CRD
+// that drops a stored version, but the Deployment in the same manifests is still applied.
 import type { KubeClient } from '../api/kube-client.ts'
 import { isNotFound, isRefusal } from '../api/kube-error.ts'
 import { OPTIONAL_READ } from '../api/transport/optional-read.ts'
@@ -34,7 +34,7 @@ export async function checkStoredVersions(
       for (const message of warningsFor(crd, resource))
         logWarning(kube.session, 'stored version', `FreshRead: ${message}`)
     } catch (error) {
-      // The permission is optional, and a controller reports a missing CRD itself.
+      // Stay silent: permission to read the CRD is optional, and a controller reports a missing CRD itself.
       if (signal.aborted || isRefusal(error) || isNotFound(error)) continue
       logWarning(
         kube.session,

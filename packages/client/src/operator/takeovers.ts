@@ -6,7 +6,7 @@ import { findTracker } from '../session/tracker/version-tracker.ts'
 import type { Rounds } from './rounds.ts'
 import { shardOf } from './shard-assignment.ts'
 
-/** One slow request for a Lease must not hold up the shards that have been acquired. */
+/** How long a batch waits for Lease requests in flight, so that one slow request cannot delay the acquired shards. */
 const MAX_GATHER_MS = 2000
 
 export interface TakeoverOptions {
@@ -16,16 +16,19 @@ export interface TakeoverOptions {
   readonly rounds: Rounds
 }
 
-/** By shard, the function that admits its keys. It returns false if the replica has given the shard up again. */
+/** Maps each shard to a function that enables its reconciles, or returns false if the shard has been given up. */
 type Admissions = Map<number, () => boolean>
 
 /**
- * Starts the work on newly acquired shards. That costs a list of each source and a pass over all keys, so the shards
- * of one round share both.
+ * Starts the work on newly acquired shards. Shards that are acquired together form a batch, because each start costs a
+ * list of every source and a pass over all keys.
  */
 export class Takeovers {
   readonly #options: TakeoverOptions
-  /** The batch that has not begun to catch up. A later shard needs another, to see its predecessor's last writes. */
+  /**
+   * The batch that shards can still join. Once it starts to catch up, a later shard needs a new batch, or it could miss
+   * its previous holder's last writes.
+   */
   #open: { readonly admissions: Admissions; readonly done: Promise<void> } | undefined
 
   constructor(options: TakeoverOptions) {
@@ -55,7 +58,7 @@ export class Takeovers {
     await Promise.all([...runs.values()].map((run) => run.revisit(isTaken)))
   }
 
-  /** Makes every later read reflect the predecessor's writes, whether it uses a source, another view or the server. */
+  /** Makes all later reads, cached or not, reflect the writes of the Lease's previous holder. */
   async #catchUp(): Promise<void> {
     const runs = [...this.#options.runs.values()]
     for (const session of new Set([this.#options.kube.session, ...runs.flatMap((run) => run.sessions())])) {

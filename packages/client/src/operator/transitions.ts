@@ -1,8 +1,8 @@
-/** Tracks steps after which a replica may reconcile more keys, so that others can wait for them. */
+/** Tracks pending changes of leadership, such as an attempt to acquire a Lease, so that callers can wait for them. */
 export class Transitions {
   readonly #pending = new Set<Promise<void>>()
 
-  /** Returns an idempotent function that ends the step. */
+  /** Starts a transition, and returns an idempotent function that ends it. */
   begin(): () => void {
     let resolve: () => void
     const ended = new Promise<void>((given) => (resolve = given))

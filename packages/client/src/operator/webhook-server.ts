@@ -24,13 +24,13 @@ import type { WebhookObserver } from './metrics.ts'
 import type { ServedWebhook, WebhookSettings } from './options.ts'
 import { ServingCertificate } from './serving-certificate.ts'
 
-/** Longer than the API server's 90 seconds, so that this side never closes a connection that is about to be used. */
+/** Exceeds the API server's 90-second idle timeout, so that we never close a connection that it is about to use. */
 const KEEP_ALIVE_MS = 120_000
-/** For the reviews in flight after a failure. The process must end before another leader starts. */
+/** The grace period for reviews after the operator fails. The process must exit before another leader starts. */
 const FAILURE_GRACE_MS = 1000
 /** A review needs about ten times its size in memory. Without this limit, one large list would end the process. */
 const MAX_BODY_BYTES = Math.floor(getHeapStatistics().heap_size_limit * 0.04)
-/** Larger reviews run one at a time, for the same reason. */
+/** Reviews above this size run one at a time, to limit memory use. */
 const LARGE_BODY_BYTES = 2 ** 20
 
 interface WebhookServerOptions extends WebhookSettings {
@@ -47,7 +47,7 @@ interface WebhookServerOptions extends WebhookSettings {
 export class WebhookServer {
   readonly #options: WebhookServerOptions
   readonly #server: Server
-  /** Closing the server leaves a connection open if it has not yet sent a request. */
+  /** Tracked for `close` to destroy, because `server.close()` leaves connections open that have sent no request. */
   readonly #sockets = new Set<Socket>()
   readonly #inFlight = new Set<ServerResponse>()
   readonly #failed = new AbortController()
@@ -62,7 +62,8 @@ export class WebhookServer {
     )
     this.#server = createServer(certificate.pair, (request, response) => void this.#handle(request, response))
     this.#server.keepAliveTimeout = KEEP_ALIVE_MS
-    // Reading two files costs less than the handshake that follows, and cannot miss a change as a watcher can.
+    // Reload the certificate for each connection. That costs less than the handshake, and a file watcher can miss
+    // changes.
     this.#server.prependListener('connection', (socket: Socket) => {
       this.#sockets.add(socket.on('close', () => this.#sockets.delete(socket)))
       if (!certificate.reload()) return
@@ -79,7 +80,7 @@ export class WebhookServer {
     onAbort(shutdown, () => (this.#shutdownDelay = delay(clock, shutdownDelayMs, this.#failed.signal).catch(() => {})))
   }
 
-  /** @param hasFailed the pod is not terminating, so no endpoint is being removed */
+  /** @param hasFailed skips the shutdown delay, because the pod is not terminating and its endpoint is not being removed */
   async close(hasFailed: boolean): Promise<void> {
     const { clock, gracePeriodMs, session } = this.#options
     if (hasFailed) this.#failed.abort()
@@ -124,7 +125,7 @@ export class WebhookServer {
       await this.#send(response, failureResponse({ code: 500, message: 'The webhook failed; its log has the details' }))
     }
     onFinished?.(response.statusCode)
-    // A client that is still sending a refused body may not read the response until it has finished.
+    // Drain the unread body, because a client may not read the response until it has finished sending.
     await body.return?.()
     request.resume()
   }
@@ -163,7 +164,8 @@ export class WebhookServer {
     const body = Buffer.from(await result.arrayBuffer())
     const headers = { ...Object.fromEntries(result.headers), 'content-length': body.length }
     if (this.#options.shutdown.aborted) response.setHeader('connection', 'close')
-    // Closing the server would destroy the connection of a response that has ended but is still being sent.
+    // Call `end` only after the body is flushed, because `server.close()` destroys connections whose response has
+    // ended.
     response.writeHead(result.status, headers).write(body, () => response.end())
   }
 

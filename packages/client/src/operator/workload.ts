@@ -14,17 +14,17 @@ import type { Term } from './elections.ts'
 import { shardOf } from './shard-assignment.ts'
 import { type TakeoverOptions, Takeovers } from './takeovers.ts'
 
-/** For a reconcile to react to its signal. */
+/** How long an aborted reconcile gets to stop. */
 const ABORT_MS = 2000
-/** For the Events of the last reconciles. */
+/** How long the shutdown waits for the last reconciles' Events to be written. */
 const FLUSH_MS = 5000
-/** Its holder also runs `onLeader`. */
+/** The replica that holds this shard also runs `onLeader`. */
 const LEADER_SHARD = 0
 
 /** Work that must end before its shard can move. */
 interface Task {
   readonly description: string
-  /** Never rejects. */
+  /** Resolves when the task ends. Never rejects. */
   readonly ended: Promise<void>
 }
 
@@ -39,7 +39,7 @@ export class Workload {
   readonly #options: WorkloadOptions
   readonly #clock: Clock
   readonly #takeovers: Takeovers
-  /** The shards whose keys are admitted, each with the signal of its reconciles. */
+  /** The shards that this replica may reconcile now, each with the abort signal for its reconciles. */
   readonly #serving = new Map<number, { readonly term: Term; readonly signal: AbortSignal }>()
   /** The shards that cannot be handed over, because a task ignores its signal. */
   readonly #blocked = new Set<number>()
@@ -99,7 +99,7 @@ export class Workload {
     }
     work.abort(new DOMException('This replica no longer reconciles the key', 'AbortError'))
     await this.#until(drained, undefined, ABORT_MS)
-    // While the replica has the Lease and is staying, it can wait for as long as the reconciles take.
+    // Keep waiting for tasks that ignore their signal, until the Lease is lost or the shutdown begins.
     this.#blocked.add(shard)
     await withAnySignal([shutdown, term.lost], (leaving) => this.#until(drained, leaving))
     this.#blocked.delete(shard)
@@ -128,7 +128,7 @@ export class Workload {
     return [...runs.values()].flatMap((run) => run.active()).filter(({ key }) => shardOf(key, shards) === shard)
   }
 
-  /** Resolves when a promise that never rejects does, the signal aborts, or the time is up. */
+  /** Waits until `promise` settles, `signal` aborts or the timeout passes. Never rejects. */
   async #until(promise: Promise<unknown>, signal: AbortSignal | undefined, timeoutMs = Infinity): Promise<void> {
     await withDeadline(this.#clock, { signal, timeoutMs }, (limit) => abortable(promise, limit)).catch(() => {})
   }
