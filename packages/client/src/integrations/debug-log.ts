@@ -31,7 +31,7 @@ export function attachDebugLog(session: FreshReadSession, log: (line: string) =>
   checkSession('attachDebugLog', session)
   if (typeof log !== 'function') throw new TypeError('attachDebugLog: the second argument must be a function')
   const callNumbers = new WeakMap<RequestInfo, number>()
-  /** Explains a request's latest response, if that shows more than the reason of its wait. */
+  /** A description of each request's latest response, if it is more specific than the `reason` of the `wait` event. */
   const details = new WeakMap<RequestInfo, string | undefined>()
   let calls = 0
   const write = (request: RequestInfo, message: string): void => {
@@ -70,6 +70,6 @@ export function attachDebugLog(session: FreshReadSession, log: (line: string) =>
 function explainResponse(status: number, kind: Reason): string | undefined {
   if (kind === 'rejected') return 'the server rejected the version that it had named'
   if (kind !== 'failed' || status === 0) return undefined
-  // No other conflict is retried.
+  // The only 409 that is retried is a ResourceQuota conflict.
   return status === 409 ? 'a quota has just changed' : `the ${status} may be transient`
 }

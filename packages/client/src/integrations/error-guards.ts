@@ -1,4 +1,4 @@
-// These look at shape, because a process can hold two copies of the classes: the ES module and the CommonJS build.
+// These guards check an error's shape, because a process can load both the ES module and the CommonJS copy of a class.
 import type { ApplyError } from '../api/apply/apply-manifests.ts'
 import type { KubeError } from '../api/kube-error.ts'
 import type { JobFailedError } from '../workloads/wait/wait-for.ts'

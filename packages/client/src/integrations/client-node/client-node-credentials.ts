@@ -31,7 +31,7 @@ export class ClientNodeCredentials implements CredentialSource {
     }) as KubeConfig
   }
 
-  /** A custom authenticator may return different credentials for each caller. */
+  /** False with a custom authenticator, which may return different credentials for each caller. */
   get isShared(): boolean {
     return !hasCustomAuthenticator(this.#kubeConfig)
   }
@@ -39,7 +39,7 @@ export class ClientNodeCredentials implements CredentialSource {
   load(signal?: AbortSignal): Promise<Credentials> {
     const config = this.#configForServer()
     if (!config.getCurrentUser()?.exec) return abortable(this.#read(config), signal)
-    // client-node would start the plugin once for each concurrent request.
+    // Share one run of the exec plugin, or client-node would start it for each concurrent request.
     this.#runningPlugin ??= this.#read(config).finally(() => (this.#runningPlugin = undefined))
     return abortable(this.#runningPlugin, signal)
   }
@@ -49,7 +49,7 @@ export class ClientNodeCredentials implements CredentialSource {
       getCurrentUser: { value: () => ({ name: '' }) },
     }) as KubeConfig
     const { network } = await readCredentials(withoutIncompleteFiles(config, this.#pemFiles), this.#profile)
-    // A custom authenticator may apply to any user.
+    // Remove the headers and the certificate, because a custom authenticator may add them even for the empty user.
     return { headers: {}, network: { ...network, tls: withoutCertificate(network.tls) } }
   }
 
@@ -63,12 +63,12 @@ export class ClientNodeCredentials implements CredentialSource {
 
   async #read(config: KubeConfig): Promise<Credentials> {
     const credentials = await readCredentials(withoutIncompleteFiles(config, this.#pemFiles), this.#profile)
-    // With a custom authenticator, the previous certificate may be another caller's.
+    // With a custom authenticator, never fall back to the previous certificate, which may be another caller's.
     if (!this.isShared) return credentials
     return { ...credentials, network: { ...credentials.network, tls: this.#pemFiles.usable(credentials.network.tls) } }
   }
 
-  /** After `setCurrentContext()`, another cluster's credentials must not be sent to this server. */
+  /** Falls back to the initial context after `setCurrentContext()`, so that another cluster's credentials never leak. */
   #configForServer(): KubeConfig {
     const config = [this.#kubeConfig, this.#initialContext].find(
       (one) => one.getCurrentCluster()?.server === this.server,
@@ -117,7 +117,7 @@ async function readCredentials(kubeConfig: KubeConfig, profile: ConnectionProfil
   }
 }
 
-/** client-node passes on the errors of `spawn()`, which hold a plugin's arguments, and of parsing its output. */
+/** Removes secrets from client-node's errors: the plugin's arguments, and any output that a parse error quotes. */
 function withoutSecrets(error: unknown): unknown {
   Reflect.deleteProperty(Object(error) as object, 'spawnargs')
   if ((Object(error) as Error).name !== 'SyntaxError') return error
@@ -128,7 +128,7 @@ function normalizeHeaders(headers: Record<string, string>): Record<string, strin
   try {
     return Object.fromEntries(new Headers(headers))
   } catch {
-    // The platform's error quotes the value.
+    // Replace the error of `Headers`, because it quotes the token.
     throw new TypeError(
       "The KubeConfig's token cannot be sent in a header; remove line breaks and characters outside ASCII",
     )

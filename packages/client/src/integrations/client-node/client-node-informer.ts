@@ -21,7 +21,7 @@ type Verb = 'add' | 'update' | 'delete' | 'change' | 'connect' | 'error'
 
 const VERBS: readonly Verb[] = ['add', 'update', 'delete', 'change', 'connect', 'error']
 
-/** Completes a path so that it can be parsed. Nothing is sent to it. */
+/** Turns a path into a URL that can be parsed. No request is sent to this origin. */
 const PLACEHOLDER_ORIGIN = 'http://cluster'
 
 /** client-node's informer and cache interfaces, backed by an {@link Informer}. */
@@ -129,7 +129,7 @@ class ListFunctionResource<T extends KubernetesObject> extends ResourceClient<T>
   }
 
   override list(options: ListOptions = {}): Listing<T> {
-    // The reflector lists one object to find the server's current version.
+    // Bypass `listFn` when the reflector lists one object just to learn the server's current version.
     if (options.limit === 1) return super.list(options)
     const filter = ShardFilter.of(this, options.shardSelector)
     const all = async (): Promise<KubeList<T>> => {

@@ -9,7 +9,7 @@ import { ClientNodeCredentials } from './client-node-credentials.ts'
 /**
  * Returns a {@link KubeClient} with the server, certificates and credentials of a KubeConfig's current context.
  *
- * Its connections are those of `connect()`, with client-node's limits:
+ * It connects as `connect()` does, but inherits these limitations from client-node:
  *
  * - `HTTPS_PROXY`, `tokenFile`, `as-groups`, `as-uid` and `as-user-extra` are ignored, and `KUBERNETES_EXEC_INFO` is
  *   not set.

@@ -2,7 +2,10 @@ import { type Clock, startTimer } from '../../lib/clock.ts'
 
 /** The length of a frame where there is no `requestAnimationFrame`. */
 const FRAME_MS = 16
-/** A hidden tab gets no animation frames, but its title or notifications may depend on live data. */
+/**
+ * The fallback delay for a hidden tab, which gets no animation frames but may show live data in its title or
+ * notifications.
+ */
 const HIDDEN_TAB_MS = 1000
 
 interface AnimationFrames {
@@ -15,7 +18,7 @@ interface Frame {
   readonly cancel: () => void
 }
 
-/** All listeners run in one callback, so that a framework renders them together. */
+/** The pending frame of each clock. Its listeners run in one callback, so that a framework batches their renders. */
 const nextFrames = new WeakMap<Clock, Frame>()
 
 /** Subscribes to a store, and calls `listener` at most once per frame. Unsubscribing leaves no timer behind. */

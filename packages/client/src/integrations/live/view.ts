@@ -17,7 +17,7 @@ export interface AnyView extends Pick<CacheView<KubeObject>, 'id' | 'subscribe' 
 
 /** Options for selecting one object of a view. */
 export interface LiveObjectOptions {
-  /** Required if the view spans namespaces. */
+  /** The object's namespace. Required if the view spans namespaces. */
   readonly namespace?: string | undefined
 }
 
@@ -41,7 +41,7 @@ const WARN_AT_COPIES = 10
 const seenFunctions = new WeakSet<object>()
 const copiesBySource = new Map<string, number>()
 
-/** Returns how many functions with this source have been seen, or `undefined` if this one is not new. */
+/** Counts the distinct functions seen with the same source text. Returns `undefined` if `option` was seen before. */
 function countCopy(option: object): number | undefined {
   if (seenFunctions.has(option)) return undefined
   seenFunctions.add(option)
@@ -54,7 +54,7 @@ export function clockOf(view: AnyView): Clock {
   return view.resource.client.session.options.clock
 }
 
-/** The delays of a component that retries for as long as it is mounted. */
+/** The backoff for a component that retries for as long as it is mounted. */
 export function backoffOf(view: AnyView): Backoff {
   return new Backoff({ initialMs: 500, maxMs: 15_000 }, streamSettingsOf(view.resource.client))
 }
@@ -77,7 +77,7 @@ export function findObject<T extends KubeObject>(items: readonly T[], namespace:
   return index.get(storeKey({ metadata: { namespace, name } })) as T | undefined
 }
 
-/** The error for a lookup without a namespace among objects that have one, which could never succeed. */
+/** Returns an error if a namespaced object is looked up without a namespace, which could never find it. */
 export function missingNamespace(
   items: readonly KubeObject[],
   namespace: string,

@@ -7,7 +7,7 @@ export interface NodeResponse {
   setHeader(name: string, value: string | readonly string[]): unknown
 }
 
-/** Calls `listener` just before the headers are sent, when the application can no longer overwrite what it sets. */
+/** Calls `listener` just before the headers are sent, so that the application cannot overwrite its headers. */
 export function beforeHeaders(response: NodeResponse, listener: () => void): void {
   const { writeHead } = response
   // Node also calls writeHead implicitly, before the first byte of the body.
@@ -25,7 +25,7 @@ export function appendHeader(response: NodeResponse, name: string, value: Header
   response.setHeader(name, [response.getHeader(name) ?? [], value].flat().map(String))
 }
 
-/** Headers given to writeHead replace those set earlier, but may repeat among themselves. */
+/** Applies headers as writeHead does: they replace earlier headers, but a name repeated among them is appended. */
 function applyHeaders(response: NodeResponse, headers: object): void {
   const seen = new Set<string>()
   for (const [name, value] of headerEntries(headers)) {

@@ -17,7 +17,7 @@ export interface TokenOptions {
   /** The header that carries the token between services. Default `freshread-token`. */
   readonly header?: string
   /**
-   * The cookie that carries it to a browser's next request. Default `freshread`.
+   * The cookie that carries the token to a browser's next request. Default `freshread`.
    *
    * If two of a browser's writes overlap, the slower response overwrites the cookie of the faster one. A token may
    * therefore lack the caller's latest write, so it is imported with `mayBeOutdated`. Cached reads wait for the token's
@@ -37,11 +37,11 @@ type FetchHandler = (session: FreshReadSession) => Response | Promise<Response>
 
 interface OpenedSession {
   readonly session: FreshReadSession
-  /** The token that the caller already has, as the session would write it. */
+  /** The token that the caller sent, normalized so that it can be compared with `session.toToken()`. */
   readonly known: string
 }
 
-/** Middleware for both styles of server. */
+/** Middleware that works with both Express-style and fetch-style servers. */
 export interface TokenMiddleware {
   /** Express, Connect and `node:http`: the session is `request.freshRead`. */
   (request: NodeRequest, response: NodeResponse, next: (error?: unknown) => void): void
@@ -62,7 +62,7 @@ declare global {
 /** Healthy caches catch up long before the cookie expires. */
 const COOKIE_ATTRIBUTES = 'Path=/; HttpOnly; SameSite=Lax; Max-Age=300'
 const MAX_TOKENS_PER_REQUEST = 8
-/** Limits the work for a request's further tokens, which are only checked for validity. */
+/** Tokens beyond `MAX_TOKENS_PER_REQUEST` are only checked for validity. This limits how many are checked. */
 const MAX_CHECKED_TOKENS = 32
 
 const httpName: Rule = {
@@ -91,7 +91,7 @@ const RULES: Rules<TokenOptions> = { session: ofType('function'), header: httpNa
  * @see {@link TokenOptions.cookie} for a browser's overlapping writes
  */
 export function freshReadToken(options?: TokenOptions): TokenMiddleware {
-  // Holds the state that outlives a request. It sends nothing itself.
+  // This session sends no requests. It holds the state that the per-request sessions share.
   const shared = new FreshReadSession()
   const emptyToken = shared.toToken()
   const {
@@ -106,7 +106,8 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
     const fromCookie = cookieValues(getHeader('cookie') ?? '', cookie)
     const tokens = [...new Set([...fromHeader, ...fromCookie])].filter(Boolean)
     const others = tokens.splice(MAX_TOKENS_PER_REQUEST)
-    // The others may record any write, so reads must go to the server. The returned token replaces them, so it keeps that mark.
+    // The excess tokens could record any write, so mark everything as changed, which sends reads to the server. The
+    // returned token keeps that mark, because it replaces them.
     if (others.length > MAX_CHECKED_TOKENS || others.some(isValidToken)) tokens.push(encodeToken([EVERYTHING_CHANGED]))
     return tokens
   }
@@ -117,8 +118,8 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
     let known = tokens[0] ?? emptyToken
     for (const token of tokens) {
       try {
-        // Frameworks that rewrite cookies percent-encode them.
-        // Overlapping responses overwrite each other's token, so it may lack the caller's latest write.
+        // Decode the token, because frameworks that rewrite cookies percent-encode them. It may lack the caller's
+        // latest write, because overlapping responses overwrite each other's token.
         session.fromToken(decodeURIComponent(token), { mayBeOutdated: true })
         if (token === tokens[0] && isEmpty) known = session.toToken()
       } catch (error) {
@@ -131,14 +132,14 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
     return { session, known }
   }
 
-  /** The values to send back, unless the caller already has them and has not written. */
+  /** Returns the token and the cookie for the response, or neither if the token is unchanged and nothing was written. */
   function update({ session, known }: OpenedSession): { token?: string; setCookie?: string } {
     const token = session.toToken()
     const { write, rewind } = session.stats()
     const hasWritten = write > 0 || rewind > 0 || refusedSessions.has(session)
-    // A token without room for details can be the same after a write, but its cookie must not expire now.
+    // After a write, renew the cookie even if the token is unchanged, which can happen at the token's size limit.
     if (token === known && (!hasWritten || token === emptyToken)) return {}
-    // The response to a read may arrive after the response to a write, and must not replace its cookie.
+    // Only writes set the cookie. Otherwise, a slow read's response could overwrite the cookie of a later write.
     return hasWritten ? { token, setCookie: `${cookie}=${token}; ${COOKIE_ATTRIBUTES}` } : { token }
   }
 
@@ -149,7 +150,7 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
     const { token, setCookie } = update(opened)
     // Upgrades and `Response.error()` cannot be copied.
     if (!token || original.status < 200) return original
-    // Redirects and fetched responses have immutable headers.
+    // Copy the response, because redirects and fetched responses have immutable headers.
     const response = new Response(original.body, original)
     response.headers.set(header, token)
     if (setCookie) response.headers.append('set-cookie', setCookie)

@@ -28,7 +28,7 @@ export interface OpenTelemetryOptions {
 }
 
 export const SCOPE = '@freshread/client'
-/** The boundaries that the HTTP conventions advise, in seconds. */
+/** The histogram buckets that OpenTelemetry's HTTP conventions recommend, in seconds. */
 export const DURATION_BUCKETS: number[] = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1, 0.25, 0.5, 0.75, 1, 2.5, 5, 7.5, 10]
 
 /**
@@ -124,7 +124,7 @@ function recordMetrics(session: FreshReadSession, meter: Meter): () => void {
   })
 }
 
-/** These are also used for metrics, so they contain no object names or versions. */
+/** Metrics use these attributes too, so they omit high-cardinality values: object names and resource versions. */
 function requestAttributes({ request, method, url }: AttemptEvent): Attributes {
   const { hostname, port, protocol } = redactUrl(url)
   return {
@@ -144,7 +144,7 @@ function decisionAttributes({ request, reason }: { request: RequestInfo; reason?
   return { 'freshread.resource': resourceKey(request), ...(reason && { 'freshread.reason': reason }) }
 }
 
-/** For clients, the conventions count every 4xx and 5xx as an error, but not a cancellation by the caller. */
+/** Returns `error.type`. OpenTelemetry counts a client's 4xx and 5xx as errors, but not a cancellation. */
 function failureType({ status, error }: ResponseEvent): string | undefined {
   if (status > 0) return status >= 400 ? String(status) : undefined
   const type = errorType(error)

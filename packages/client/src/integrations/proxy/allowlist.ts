@@ -2,9 +2,12 @@ import { describeValue } from '../../lib/validate.ts'
 import { Refusal } from './refusal.ts'
 
 const ENTRY = /^(?<resource>[a-z0-9-]+)(?:\.(?<group>[a-z0-9.-]+))?(?:\/(?<subresource>[a-z0-9-]+))?$/
-/** These lead to another host, or need a WebSocket. */
+/** Subresources that the proxy refuses, because they connect to another host or need a WebSocket. */
 const TUNNELS: ReadonlySet<string> = new Set(['proxy', 'exec', 'attach', 'portforward'])
-/** kube-apiserver reads these as verbs, and takes the resource from the rest of the path. */
+/**
+ * Refused as resource names, because kube-apiserver reads them as verbs and takes the resource from the rest of the
+ * path.
+ */
 const PATH_VERBS: ReadonlySet<string> = new Set(['watch', 'proxy'])
 
 /** The resources that a proxy serves. */

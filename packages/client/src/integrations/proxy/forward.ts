@@ -6,20 +6,20 @@ import { logWarning } from '../../lib/warnings.ts'
 import { asksForStream } from '../../protocol/request-path.ts'
 import { Refusal } from './refusal.ts'
 
-/** No other header passes, so none can carry a credential, a cookie, an impersonation or the server's address. */
+/** Only these headers are forwarded. Others could carry credentials, cookies, impersonation or the server's address. */
 const REQUEST_HEADERS: readonly string[] = ['accept', 'content-type']
 const RESPONSE_HEADERS: readonly string[] = ['content-type', 'retry-after', 'warning', 'audit-id']
 
 const FIXED_HEADERS = {
-  // Each response belongs to one user.
+  // A response is specific to one user, so it must not be cached.
   'cache-control': 'no-store',
   'x-accel-buffering': 'no',
-  // A log is a stranger's text, served from the application's origin.
+  // Pod logs are untrusted text served from the application's origin, so the browser must never execute them.
   'x-content-type-options': 'nosniff',
   'content-security-policy': "sandbox; default-src 'none'",
 } as const
 
-/** Compression would hold back a stream's events. */
+/** `no-transform` turns off compression, which would buffer a stream's events. */
 const STREAM_HEADERS = { 'cache-control': 'no-store, no-transform' } as const
 
 /** Sends a checked request once, as the client's user. Pins and retries are left to the page's session. */
@@ -52,7 +52,7 @@ export async function forward(
   return new Response(response.body && relay(response.body, signal), { status, headers: responseHeaders })
 }
 
-/** Only an API object or a whole log is known to end. Anything else may be a stream. */
+/** Treats every response as a possible stream, except an API object or a log that is not followed. */
 function mayBeStream(target: string, { headers }: Response): boolean {
   if (asksForStream(target)) return true
   return !target.split('?')[0]!.endsWith('/log') && !headers.get('content-type')?.startsWith('application/')
@@ -62,15 +62,15 @@ function pick(headers: Headers, names: readonly string[]): Record<string, string
   return Object.fromEntries([...headers].filter(([name]) => names.includes(name)))
 }
 
-/** Reads from the API server only when the host asks for more. */
+/** Relays a response body with backpressure: it reads from the API server only when the web server pulls. */
 function relay(body: ReadableStream<Uint8Array>, pageLeft: AbortSignal): ReadableStream<Uint8Array> {
   const reader = body.getReader()
   return new ReadableStream({
-    // Some hosts, such as Next.js, send the headers only with the first chunk, and a quiet watch has none.
+    // Send an empty chunk to flush the headers. Servers such as Next.js wait for a chunk, and a quiet watch has none.
     start: (output) => output.enqueue(new Uint8Array()),
     async pull(output) {
       const next = await reader.read().catch((error: unknown) => {
-        // Hosts log a failed stream, but a page that leaves is routine.
+        // End the stream normally if the page has disconnected, or the web server would log an error.
         if (!pageLeft.aborted) throw error
       })
       if (!next || next.done) output.close()

@@ -125,13 +125,13 @@ export function createKubeProxy(options: {
   }
 
   async function handleNode(request: IncomingRequest, response: OutgoingResponse, target: string): Promise<Response> {
-    // Before the conversion, because `Request` rejects some methods and targets.
+    // Check before `toFetchRequest`, because the `Request` constructor throws for some methods and targets.
     check(request.method ?? '', target, request.headers['upgrade'])
     return serve(toFetchRequest(request, response), target, request)
   }
 
   function proxy(request: Request | IncomingRequest, response?: OutgoingResponse, next?: (error?: unknown) => void) {
-    // Fetch-style hosts pass a context of their own as the second argument.
+    // Test for `writeHead`, because fetch-style servers may pass their own context as the second argument.
     if (typeof response?.writeHead !== 'function') return handleFetch(request as Request).catch(reportRefusal)
     const incoming = request as IncomingRequest
     const target = (pathPrefix === undefined ? incoming.url : (incoming.originalUrl ?? incoming.url)) ?? ''
@@ -145,13 +145,13 @@ export function createKubeProxy(options: {
   return proxy as ReturnType<typeof createKubeProxy>
 }
 
-/** Any other error is the application's, and goes to the host's error handling. */
+/** Turns a `Refusal` into a response. Rethrows the application's errors for the web framework to handle. */
 function reportRefusal(error: unknown): Response {
   if (error instanceof Refusal) return error.toResponse()
   throw error
 }
 
-/** Plain `node:http` has no error handler, and a rejection would end the process. */
+/** Responds with 500 under plain `node:http`, which has no error handler. A rejection would end the process. */
 function failRequest(error: unknown, response: OutgoingResponse): Promise<void> {
   console.error('createKubeProxy: the "client" function failed.', error)
   return writeResponse(new Refusal(500, "The proxy failed; see your server's log").toResponse(), response)

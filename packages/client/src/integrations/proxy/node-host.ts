@@ -6,7 +6,7 @@ import type { NodeRequest } from '../middleware/token-middleware.ts'
 export interface IncomingRequest extends NodeRequest {
   readonly method?: string | undefined
   readonly url?: string | undefined
-  /** Express removes its mount path from `url`. */
+  /** The URL including the mount path, which Express removes from `url`. */
   readonly originalUrl?: string | undefined
   readonly readableEnded: boolean
   /** Set by a body parser. */
@@ -28,7 +28,7 @@ export interface OutgoingResponse {
   on(event: 'close' | 'drain', listener: () => void): unknown
 }
 
-/** The request without its body. Its signal aborts when the response closes. The target must start with a slash. */
+/** Builds a `Request` without a body, whose signal aborts when the response closes. The URL must start with a slash. */
 export function toFetchRequest(request: IncomingRequest, response: OutgoingResponse): Request {
   const headers = new Headers()
   for (const [name, value] of Object.entries(request.headers)) {
@@ -65,7 +65,7 @@ export async function writeResponse({ status, headers, body }: Response, respons
   response.on('close', onClose)
   response.on('drain', () => resume?.())
   response.writeHead(status, Object.fromEntries(headers))
-  // A quiet watch sends nothing else.
+  // Send the headers now, because a quiet watch may have no body for a long time.
   response.flushHeaders()
   try {
     for (let next = await reader?.read(); next && !next.done; next = await reader?.read()) {
@@ -73,7 +73,7 @@ export async function writeResponse({ status, headers, body }: Response, respons
     }
     response.end()
   } catch {
-    // The page must see a broken stream, not one that ended.
+    // Destroy the connection, so that the page does not mistake the failure for the stream's normal end.
     response.destroy()
   }
 }

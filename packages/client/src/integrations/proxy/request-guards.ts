@@ -15,7 +15,10 @@ export function checkMethod(method: string, upgrade: unknown): void {
   }
 }
 
-/** A browser attaches the user's cookies to a request from any site, and marks its origin in one of two headers. */
+/**
+ * Prevents CSRF. A browser may attach the user's cookies to a request from any site, but reveals the request's origin
+ * in Sec-Fetch-Site or Origin.
+ */
 export function checkSameOrigin({ headers, url }: Request): void {
   const site = headers.get('sec-fetch-site')
   const origin = headers.get('origin')

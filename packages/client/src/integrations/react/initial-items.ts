@@ -5,16 +5,16 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isOlder, newerOf } from '../../protocol/resource-version.ts'
 import { backoffOf, clockOf } from '../live/view.ts'
 
-/** The newest resourceVersion in each namespace. A view may have one watch for each, and they advance separately. */
+/** The newest resourceVersion in each namespace. A view may watch each namespace separately. */
 type Versions = ReadonlyMap<string | undefined, string | undefined>
 
-/** What a component has displayed, so that objects from a later server render never take it back. */
+/** Remembers the objects that a component has displayed, so that a later server render cannot show older ones. */
 export class ShownItems<T extends KubeObject> {
   items: readonly T[] | undefined
   #shownUpTo: Versions = new Map()
   #previous: readonly T[] = []
 
-  /** @param initial the server's latest objects. Without them, nothing is scanned */
+  /** @param initial the objects of the latest server render. If it is undefined, versions are not tracked */
   record(items: readonly T[] | undefined, initial: readonly T[] | undefined): void {
     this.items = items
     if (!items || !initial) return
@@ -23,8 +23,8 @@ export class ShownItems<T extends KubeObject> {
   }
 
   /**
-   * Combines the displayed objects with a server's, either of which may be newer. An object that one side lacks is gone
-   * if that side had it before or has reached its version, and is new otherwise.
+   * Merges the displayed objects with those of a server render, keeping the newer version of each. An object that one
+   * list lacks counts as deleted if that list had it before or has reached its resourceVersion. Otherwise it is new.
    */
   mergedWith(initial: readonly T[]): readonly T[] {
     const { items = [] } = this
@@ -64,7 +64,7 @@ function including(versions: Versions, objects: readonly KubeObject[]): Versions
   return result
 }
 
-/** Equal for the same versions of the same objects. */
+/** Returns a string that identifies the objects and their resource versions. */
 export function fingerprint(objects: readonly KubeObject[]): string {
   return objects.map((object) => `${storeKey(object)}/${versionOf(object)}`).join()
 }

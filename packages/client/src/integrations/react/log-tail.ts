@@ -12,11 +12,11 @@ import { SINGLE_ATTEMPT } from '../../session/options.ts'
 import { subscribePerFrame } from '../live/frames.ts'
 import { type AnyView, backoffOf, clockOf, findObject } from '../live/view.ts'
 
-/** The end of a container's log. */
+/** The latest lines of a container's log, and the state of its stream. */
 export interface LogSnapshot {
-  /** Without newlines, oldest first. */
+  /** The log's lines without their newlines, oldest first. */
   readonly lines: readonly string[]
-  /** `waiting` until the container first starts. After `ended`, a restart makes it `live` again. */
+  /** `waiting` until the container first starts. If the container restarts, `ended` changes back to `live`. */
   readonly state: 'waiting' | 'live' | 'reconnecting' | 'ended'
   /** Why the log or its pod cannot be read at the moment. */
   readonly error: unknown
@@ -41,7 +41,7 @@ export const EMPTY_LOG: LogSnapshot = { lines: [], state: 'waiting', error: unde
 /** A stream that has not failed for this long counts as open, even if the container has logged nothing. */
 const SILENT_STREAM_MS = 2000
 
-/** Follows a container's log for one subscriber, across lost connections and restarts. The view reports its state. */
+/** Follows a container's log for one subscriber, across lost connections and restarts. A view supplies the pod. */
 export class LogTail {
   readonly #view: AnyView
   readonly #target: LogTarget
@@ -87,11 +87,11 @@ export class LogTail {
     const { items, connection, error } = this.#view.getSnapshot()
     const pod = items && (findObject(items, pods.namespace, name) as Pod | undefined)
     if (pod && pod.metadata?.uid !== this.#podUid) this.#startOver(pod)
-    // The outage that interrupted the watch may have left the stream open but dead.
+    // Reopen the log once the watch has reconnected, because the outage may have left the log stream open but dead.
     if (this.#wasReconnecting && connection === 'live' && !this.#retry?.isRequired) this.#disconnect()
     this.#wasReconnecting = connection === 'reconnecting'
     const run = pod && latestRun(pod, container ?? defaultContainerOf(pod))
-    // A change in the container or the connection ends the wait for a retry, unless the server has asked for it.
+    // Retry early if the container or the connection has changed, unless the server sent Retry-After.
     const conditions = JSON.stringify([run, connection])
     if (this.#stream || this.#retry?.isRequired || this.#retry?.conditions === conditions) return
     this.#disconnect()
@@ -116,7 +116,8 @@ export class LogTail {
           this.#append(withoutNewline(line))
         }
       }
-      // A proxy can also end the stream of a running container.
+      // The run is finished only if the container had stopped, because a proxy can also end a running container's
+      // stream.
       if (!isRunning && !signal.aborted) this.#finishedRun = restartCount
     } catch (error) {
       failure = error
@@ -146,12 +147,12 @@ export class LogTail {
     if (text === undefined) return
     this.#backoff.reset()
     const { maxLines } = this.#target
-    // Trimmed in halves, so that a full buffer is not copied for each line.
+    // Trim only at twice the limit, so that a full buffer is not copied for each line.
     if (this.#lines.push(text) >= 2 * maxLines) this.#lines = this.#lines.slice(-maxLines)
     this.#notify()
   }
 
-  /** A new pod of the same name has its own log. */
+  /** Clears the log when a new pod appears under the same name. */
   #startOver(pod: Pod): void {
     this.#disconnect()
     this.#podUid = pod.metadata?.uid

@@ -54,7 +54,10 @@ const INITIAL_OBJECT: Rule = {
   test: (value) => value === null || isObject(value),
 }
 
-/** What a server renders. Its cache may hold objects, but hydration has to match an empty one. */
+/**
+ * The snapshot for server-side rendering. It ignores the server's cache, because the browser hydrates with an empty
+ * one.
+ */
 const LOADING: ViewSnapshot<never> = { items: undefined, connection: 'connecting', error: undefined }
 
 /**
@@ -75,12 +78,12 @@ export function useLiveList<T extends KubeObject>(
   view: CacheView<T>,
   options?: {
     /**
-     * The same selection as a server read it. The hook returns these objects until the view is known to be at least as
+     * The view's objects from a server-side render. The hook returns them until the view is known to be at least as
      * new, which costs one list of the metadata.
      *
      * With `initial`, the server and the browser's first render show the same objects, so hydration matches. The hook keeps
      * showing them until the view has caught up, so the page never goes back to an older version or a deleted object. If
-     * the list that this needs fails, the hook reports the `error` and retries.
+     * the metadata list fails, the hook reports the `error` and retries.
      *
      * A later server render may pass different objects. The hook then shows the newer version of each object at once, and
      * catches up again. It assumes that each render is at least as new as the previous one.
@@ -174,10 +177,10 @@ export function usePodLogs<T extends KubeObject>(
 }
 
 /**
- * Replaces the live objects with the initial ones until the view has caught up with the server. The initial objects carry
- * no list version, so nothing less shows that the view has received the deletions that preceded them.
+ * Returns `initial` instead of the live objects until the view has caught up with the API server. `initial` has no list
+ * version, so only a full catch-up proves that the view has seen earlier deletions.
  *
- * @param selectKey changes when the selection within the view does
+ * @param selectKey identifies the part of the view that is selected
  */
 function useInitial<T extends KubeObject>(
   view: CacheView<T>,
@@ -186,7 +189,7 @@ function useInitial<T extends KubeObject>(
   selectKey: string,
 ): ViewSnapshot<T> {
   const shown = React.useMemo(() => new ShownItems<T>(), [view.id, selectKey])
-  // Compared by content, so that an array that is rebuilt on each render causes no further request.
+  // Compare `initial` by content, so that an array that is rebuilt on each render causes no further request.
   const content = React.useMemo(() => initial && fingerprint(initial), [initial])
   const start = React.useMemo(() => initial && shown.mergedWith(initial), [shown, content])
   const [attempt, setAttempt] = React.useState<{ start?: readonly T[]; isDone?: boolean; error?: unknown }>({})
@@ -200,11 +203,11 @@ function useInitial<T extends KubeObject>(
   }, [start, isDone])
   const snapshot = React.useMemo(() => {
     if (!start) return live
-    // A view that nobody subscribed to for a while, as in a hidden <Activity>, loads again.
+    // Keep the last items while the view reloads after a time without subscribers, as in a hidden <Activity>.
     if (isDone) return live.items ? live : { ...live, items: shown.items ?? start }
     return { ...live, items: start, error: live.error ?? error }
   }, [live, start, isDone, error])
-  // Only a committed render counts, because React may discard the others.
+  // Record the items in an effect, because React may discard a render without committing it.
   React.useEffect(() => shown.record(snapshot.items, initial), [shown, snapshot.items, content])
   return snapshot
 }

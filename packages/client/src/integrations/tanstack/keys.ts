@@ -27,13 +27,13 @@ export function resourceKey({ client, apiVersion, name }: Omit<Resource, 'namesp
   return ['kubernetes', client.server, apiVersion, name]
 }
 
-/** The tag lets the query client infer the type of the data. */
+/** Builds a query's key. `DataTag` lets the query client infer the type of the data. */
 export function queryKeyOf<Data>(
   resource: Resource,
   namespace: string,
   target: KubeQueryKey[5],
 ): DataTag<KubeQueryKey, Data> {
-  // Clusters behind one URL must not share data.
+  // Include the cluster in the key, so that clusters behind one URL do not share data.
   const { cluster } = resource.client
   return [...resourceKey(resource), namespace, { ...target, ...(cluster && { cluster }) }] as const as DataTag<
     KubeQueryKey,

@@ -13,9 +13,9 @@ import { withAnySignal } from '../../lib/any-signal.ts'
 
 /** Options for `useQuery`, `fetchQuery` and the like. */
 export interface LiveQuery<Data> extends KubeQuery<Data> {
-  /** The cache already shares unchanged objects. TanStack Query would copy those whose index has changed. */
+  /** Off, because the cache already reuses unchanged objects. TanStack Query would copy objects that move in the list. */
   readonly structuralSharing: false
-  /** The query client's default, except that a rejected request, such as a 400 or 403, fails at once. */
+  /** Follows the query client's default `retry`, except that a permanent error, such as a 400 or 403, fails at once. */
   readonly retry: (failures: number, error: DefaultError) => boolean
 }
 
@@ -78,7 +78,7 @@ function liveQuery<T extends KubeObject, Data>(
   })
   keepLive(queryClient, queryFn, { view, current })
   const { indexes, transform, ...selection } = view.options
-  // A function has no place in a key, so a view that has one is identified by its id.
+  // A query key cannot contain functions, so a view with `transform` or `indexes` is identified by its id.
   const target = { ...selection, live: transform || indexes ? view.id : true, ...(name !== undefined && { name }) }
   const queryKey = queryKeyOf<Data>(view.resource, namespace, target)
   const isFinal = (error: unknown): boolean =>
@@ -87,7 +87,10 @@ function liveQuery<T extends KubeObject, Data>(
   return { queryKey, queryFn, structuralSharing: false, retry }
 }
 
-/** Rejects if the view fails to load: its informer would retry forever, and the query would stay pending. */
+/**
+ * Waits until the view shows the session's writes. Rejects if the view fails to load, because its informer would retry
+ * forever and leave the query pending.
+ */
 async function untilFresh<T extends KubeObject>(view: CacheView<T>, signal: AbortSignal): Promise<void> {
   const failed = new AbortController()
   const check = (): void => {

@@ -16,7 +16,7 @@ interface Subscription extends LiveSource {
   received?: unknown
 }
 
-/** Indexed by query function, so that options from a render that never commits are simply collected. */
+/** Keyed weakly by query function, so that the source of a render that never commits is garbage-collected. */
 const sources = sharedState('liveSources', () => new WeakMap<object, LiveSource>())
 const observedClients = sharedState('observedQueryClients', () => new WeakSet<QueryClient>())
 const subscriptions = sharedState('liveSubscriptions', () => new WeakMap<Query, Subscription>())
@@ -38,7 +38,7 @@ function onQueryEvent(queryClient: QueryClient, event: QueryCacheNotifyEvent): v
     const subscription = subscriptions.get(query)
     if (subscription && event.action.type === 'success' && !event.action.manual)
       subscription.received = query.state.data
-    // In early 5.x versions, a cancelled fetch restores the data from before it began.
+    // Publish the data again after a cancelled fetch, because early 5.x versions revert to the data from before it.
     const mayHaveReverted = event.action.type === 'error' || event.action.type === 'setState'
     if (mayHaveReverted && query.state.status !== 'error') publish(queryClient, query)
   } else if (event.type === 'removed' || (event.type === 'observerRemoved' && !query.isActive())) {
@@ -46,14 +46,14 @@ function onQueryEvent(queryClient: QueryClient, event: QueryCacheNotifyEvent): v
   } else if (event.type === 'observerAdded') {
     onObserver(queryClient, event.observer)
   } else if (event.type === 'observerOptionsUpdated') {
-    // Early 5.x versions send this event before they switch to the query of a new key.
+    // Wait a microtask, because early 5.x versions emit this event before the observer switches to its new query.
     queueMicrotask(() => onObserver(queryClient, event.observer))
   }
 }
 
 /**
- * Nothing updates a live query without observers, so its next one would first render outdated data. `gcTime: 0` would
- * also discard prefetched data.
+ * Removes a live query that has no observers. It gets no updates, so its next observer would first render outdated
+ * data. `gcTime: 0` is no alternative, because it would also discard prefetched data.
  */
 function removeIfUnused(queryClient: QueryClient, query: Query): void {
   if (!subscriptions.has(query) && !sources.has(query.options.queryFn as object)) return
@@ -75,11 +75,11 @@ function subscribe(queryClient: QueryClient, query: Query, source: LiveSource): 
   if (subscriptions.get(query)?.view.id === view.id) return
   unsubscribe(query)
   const onFrame = (): void => {
-    // A change to another object, or to the connection, must not undo an optimistic update.
+    // Publish only if this query's data has changed, so that unrelated changes do not undo an optimistic update.
     if (current() !== subscriptions.get(query)?.received) publish(queryClient, query)
   }
   subscriptions.set(query, { ...source, unsubscribe: subscribePerFrame(clockOf(view), view, onFrame) })
-  // Without data, the query fetches, which also waits for the session's writes.
+  // Let a query without data fetch instead, because the fetch also waits for the session's writes.
   if (query.state.data !== undefined) publish(queryClient, query)
 }
 

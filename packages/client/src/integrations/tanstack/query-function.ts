@@ -1,7 +1,7 @@
 import type { Query, QueryKey } from '@tanstack/query-core'
 import { sharedState } from '../../lib/shared-state.ts'
 
-/** Returns a response, or newer data to use in its place. */
+/** Receives a query's response, and returns either that response or newer data to use instead. */
 type Correction = (response: unknown) => unknown
 
 interface QueryReads {

@@ -5,7 +5,7 @@ import { isSettling, restartRead } from './query-function.ts'
 import { retryUnless } from './retry.ts'
 
 export function checkQueryClient(owner: string, queryClient: QueryClient): void {
-  // Version 4 has getLogger, and version 3 has executeMutation.
+  // Detect old releases of TanStack Query: version 4 has getLogger, and version 3 has executeMutation.
   const isSupported = !!queryClient?.getQueryCache && !('getLogger' in queryClient || 'executeMutation' in queryClient)
   if (!isSupported) throw new TypeError(`${owner}: expected a QueryClient of TanStack Query 5 or later`)
 }
@@ -21,7 +21,7 @@ export async function refetch(queryClient: QueryClient, filters: QueryFilters): 
   await Promise.all(inUse.map((query) => fetchAgain(queryClient, query)))
 }
 
-/** Selects one query. */
+/** Returns a filter that matches only this query. */
 export function only(query: Query): QueryFilters {
   return { predicate: (other) => other === query }
 }
@@ -39,12 +39,12 @@ async function fetchAgain(queryClient: QueryClient, query: Query): Promise<void>
 function replaceFetch(queryClient: QueryClient, query: Query): void {
   const { data, fetchStatus } = query.state
   if (data !== undefined || fetchStatus !== 'fetching') return void queryClient.refetchQueries(only(query))
-  // `refetchQueries` would join a first fetch. A reset cancels it, and there is no data to lose.
+  // Reset the query to cancel its first fetch, which `refetchQueries` would reuse. It has no data to lose yet.
   void queryClient.resetQueries(only(query))
   if (!query.isActive()) void queryClient.prefetchQuery({ ...query.options, queryKey: query.queryKey })
 }
 
-/** Also waits for a fetch that replaces the current one, but not for one that is paused offline. */
+/** Waits until the query stops fetching, even if its fetch is replaced. Does not wait while it is paused offline. */
 async function untilFetched(queryClient: QueryClient, query: Query): Promise<void> {
   const queries = queryClient.getQueryCache()
   while (query.state.fetchStatus === 'fetching' && queries.get(query.queryHash) === query) {

@@ -1,9 +1,9 @@
 import type { DefaultError, Query } from '@tanstack/query-core'
 
-/** TanStack Query's default, which is none on a server. */
+/** TanStack Query's default: three retries in a browser, and none on a server. */
 const DEFAULT_RETRIES = 'window' in globalThis ? 3 : 0
 
-/** Returns a `retry` option that follows the given one, except that some errors are final. */
+/** Wraps a `retry` option so that the errors that match `isFinal` are never retried. */
 export function retryUnless(
   isFinal: (error: unknown) => boolean,
   retry: Query['options']['retry'] = DEFAULT_RETRIES,

@@ -19,7 +19,10 @@ export interface KubeMutation<Data, Variables> {
   readonly onSettled: () => Promise<void>
 }
 
-/** The server decides whether a followed object exists, so its response must not predate the informer's events. */
+/**
+ * The read options for a query that an informer also updates. The response decides whether the object exists, so it
+ * must not be older than the informer's events.
+ */
 const LATEST = { consistent: true, share: false }
 
 /**
@@ -34,7 +37,7 @@ const LATEST = { consistent: true, share: false }
  * ```
  */
 export function objectQuery<T extends KubeObject>(resource: ResourceClient<T>, name: string): KubeQuery<T>
-/** Accepts a union of different kinds, as `KubeObject`. */
+/** A query for one object of a resource whose type is a union of kinds. The object is typed as `KubeObject`. */
 export function objectQuery(resource: ResourceClient, name: string): KubeQuery<KubeObject>
 export function objectQuery<T extends KubeObject>(resource: ResourceClient<T>, name: string): KubeQuery<T> {
   return {
@@ -55,7 +58,7 @@ export function listQuery<T extends KubeObject>(
   resource: ResourceClient<T>,
   selection?: Selection,
 ): KubeQuery<KubeList<T>>
-/** Accepts a union of different kinds, as `KubeObject`. */
+/** A query for a list of a resource whose type is a union of kinds. The items are typed as `KubeObject`. */
 export function listQuery(resource: ResourceClient, selection?: Selection): KubeQuery<KubeList<KubeObject>>
 export function listQuery<T extends KubeObject>(
   resource: ResourceClient<T>,
