@@ -8,16 +8,16 @@ import { RunLog } from './run-log.ts'
 import { RunOutput } from './run-output.ts'
 import { RunReader } from './run-reader.ts'
 
-/** Reads the runs of one container in order. */
+/** Reads one container's logs across its restarts, in order. */
 export class ContainerFollower {
   readonly #context: FollowContext
   readonly #pod: FollowedPod
   readonly #container: string
-  /** The latest run that existed when the call began, or -1. */
+  /** The restart count of the container's latest run when `followLogs` began, or -1 if it had not run. */
   readonly #initialRun: number
   #nextRun: number
 
-  /** @param isInitial whether the pod is in the state in which the call found it */
+  /** @param isInitial whether the pod comes from the initial list, rather than from a later watch event */
   constructor(context: FollowContext, pod: FollowedPod, container: string, isInitial: boolean) {
     const runs = isInitial ? runsOf(pod.object, container) : undefined
     this.#context = context
@@ -46,7 +46,7 @@ export class ContainerFollower {
       const output = new RunOutput(log, cursor, run === this.#initialRun ? context.options.tailLines : undefined)
       const result = await new RunReader(log, output, earlierRecord).read()
       const loss = result.kind === 'gone' ? result.loss : undefined
-      // Nodes routinely remove the logs of old runs.
+      // Do not report a missing log from before the call, because nodes routinely remove old logs.
       const isOld = run < this.#initialRun && output.progress === 0
       if (loss && (!isOld || isUnreadableLog(loss))) this.#reportLoss(log, loss)
       earlierRecord = result.kind === 'complete' ? result.lastRecord : undefined
@@ -63,7 +63,7 @@ export class ContainerFollower {
     const runs = runsOf(this.#pod.object, this.#container)
     if (!runs) return undefined
     if (runs.latest >= this.#nextRun) return this.#nextRun
-    // A node that has lost its state counts the restarts from zero again.
+    // Follow a running container even if its restart count went down, as it does when a node loses its state.
     return runs.isRunning && !this.#pod.isFinal ? runs.latest : undefined
   }
 

@@ -1,11 +1,11 @@
-// A container has one log for each of its runs. The kubelet serves two of them, by the rules of
-// `validateContainerLogStatus`. Runs are numbered by their restart count.
+// A run is one execution of a container, numbered by its restart count. Each run has its own log. The kubelet serves
+// only the current and the previous log, by the rules of `validateContainerLogStatus`.
 import { containerStatusOf, hasFinished, isRealExit, isUnstarted } from '../status/container-status.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
 
 export interface Runs {
   readonly latest: number
-  /** The run that `previous=true` returns. While the container waits to restart, that is the latest. */
+  /** The run whose log `previous=true` returns. It equals `latest` while the container waits to restart. */
   readonly previous: number | undefined
   readonly isRunning: boolean
 }
@@ -19,7 +19,7 @@ export interface RunAddress {
 /** Returns `undefined` if the container has never run. */
 export function runsOf(pod: Pod, container: string): Runs | undefined {
   const status = containerStatusOf(pod, container)
-  // A test's pod may have only a phase.
+  // Fall back to the pod's phase, because a pod in a test may have no container statuses.
   if (!status)
     return isUnstarted(pod, container) ? undefined : { latest: 0, previous: undefined, isRunning: !hasFinished(pod) }
   const { state, lastState, restartCount = 0, containerID } = status
@@ -29,7 +29,7 @@ export function runsOf(pod: Pod, container: string): Runs | undefined {
   }
   if (isRealExit(lastState?.terminated)) return { latest: restartCount, previous: restartCount, isRunning: false }
   if (!lastState?.terminated && !(state?.terminated && containerID)) return undefined
-  // The kubelet has lost the container, and has already counted its restart.
+  // The kubelet has lost the container and already counted a restart, so the last real run is one lower.
   return { latest: Math.max(restartCount - 1, 0), previous: undefined, isRunning: false }
 }
 

@@ -6,7 +6,7 @@ import { logWarning } from '../../lib/warnings.ts'
 import { type Schedule, doubled } from '../../retry/backoff.ts'
 import { requireNamespace } from '../../api/resource/missing-namespace.ts'
 import { ENDLESS, outlast, timeOfWait } from '../../api/transport/outlast.ts'
-import { whenLasting } from './lasting-outage.ts'
+import { onLastingOutage } from './lasting-outage.ts'
 import { objectPath } from '../../api/transport/paths.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
@@ -42,10 +42,10 @@ export function waitForContainer(
   const poll = async (signal: AbortSignal | undefined, ended: AbortSignal): Promise<void> => {
     for (let polls = 0; ; polls++) {
       const rules = polls === 0 ? { forMs: timeOfWait(client, limits.timeoutMs) } : { ...ENDLESS, wasAllowed: true }
-      const operation = { ...rules, path, signal, onDelay: whenLasting(clock, warn) }
+      const operation = { ...rules, path, signal, onDelay: onLastingOutage(clock, warn) }
       const pod = await outlast(client, operation, (call) => abortable(readPod(pods, name, call), ended))
       const container = given || defaultContainerOf(pod)
-      // For an unknown container, the server's error lists the valid names.
+      // Do not wait for an unknown container. The log request then fails with an error that lists the valid names.
       if (!containerNames(pod).includes(container ?? '') || !isUnstarted(pod, container)) return
       state = describeState(pod, container)
       if (hasFinished(pod)) {

@@ -1,6 +1,6 @@
 import { ResourceClient } from '../../api/resource/resource-client.ts'
 import { canOutlast, failedAttempt } from '../../api/transport/failed-attempt.ts'
-import { whenLasting } from './lasting-outage.ts'
+import { onLastingOutage } from './lasting-outage.ts'
 import type { CallOptions } from '../../api/transport/kube-request.ts'
 import { settingsOf } from '../../api/transport/transport.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
@@ -20,7 +20,7 @@ import type { FollowLogsOptions } from './types.ts'
 const DEFAULT_MAX_STREAMS = 50
 const MAX_408_MS = 60_000
 
-/** The followers do their own retrying, because the log that they need can change between attempts. */
+/** Turns off the session's retries. `followLogs` retries by itself, because a restart changes which log it needs. */
 export const ONE_ATTEMPT: CallOptions = /* @__PURE__ */ (() => ({ ...SINGLE_ATTEMPT, timeoutMs: 30_000 }))()
 
 /** The state that all parts of one `followLogs` call share. */
@@ -66,14 +66,17 @@ export class FollowContext {
     return canOutlast(error)
   }
 
-  /** Returns a listener for the failures of one outage, which warns once if it lasts. */
-  outageWarning(): ReturnType<typeof whenLasting> {
-    return whenLasting(this.clock, (error) =>
+  /** Returns a listener for failed requests, which warns once if the outage lasts a minute. */
+  outageWarning(): ReturnType<typeof onLastingOutage> {
+    return onLastingOutage(this.clock, (error) =>
       this.warn(`cannot read from the API server, and keeps retrying: ${messageOf(error)}`),
     )
   }
 
-  /** A gateway may always time out a request. Returns a listener for its attempts, which fails the call in that case. */
+  /**
+   * Returns a listener that fails the call after a minute of consecutive 408s, because a gateway may time out every
+   * attempt. The limit does not apply with `timeoutMs` or a resilient client.
+   */
   limit408s(): (error: unknown) => void {
     const isLimited = this.options.timeoutMs === undefined && !settingsOf(this.pods.client).resilient
     let endsAt: number | undefined

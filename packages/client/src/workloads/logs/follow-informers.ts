@@ -8,7 +8,7 @@ import { Informer, internalsOf } from '../../cache/informer.ts'
 import { Waiters } from '../../cache/watch/waiters.ts'
 import type { FollowContext } from './follow-context.ts'
 
-/** The informer stops when the call ends. */
+/** Starts an informer that stops when the `followLogs` call ends. */
 export function startInformer<T extends KubeObject>(
   context: FollowContext,
   resource: ResourceClient<T>,
@@ -24,7 +24,7 @@ export function startInformer<T extends KubeObject>(
     grace.renew()
     onFailure = context.outageWarning()
   })
-  // A brief outage is not reported as an error.
+  // Renew the grace period for 403s on reconnecting too, because a brief outage emits no `error` event.
   informer.on('connect', () => canOutlast(connection.lastFailure) && grace.renew())
   informer.on('error', (error) => {
     if (context.shouldRetry(error, grace) || !isPermanent(error)) onFailure({ error })
@@ -33,7 +33,7 @@ export function startInformer<T extends KubeObject>(
   return informer.start()
 }
 
-/** Returns the first state of an object that `isMet` accepts. It is `undefined` once the object is deleted or replaced. */
+/** Waits until `isMet` accepts the object, and returns that state. A deleted or replaced object is `undefined`. */
 export async function untilObject(
   { clock, signal }: FollowContext,
   informer: Informer,

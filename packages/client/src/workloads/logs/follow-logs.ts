@@ -77,7 +77,7 @@ async function* follow(resource: ResourceClient, name: string, options: FollowLo
   let timeout: Error | undefined
   const onTimeout = (): void => {
     const failure = context.watches.find(({ lastFailure }) => lastFailure)?.lastFailure ?? context.lastError
-    // While requests fail, the known state may be outdated.
+    // Omit the object's state from the message while requests fail, because it may be outdated.
     const state = failure === undefined && follower.describeState()
     const waitingFor = `the logs of ${follower.subject} to end${state ? ` (${state})` : ''}`
     timeout = withLastFailure(timeoutError(timeoutMs, waitingFor), failure)
@@ -100,7 +100,7 @@ async function* follow(resource: ResourceClient, name: string, options: FollowLo
   }
 }
 
-/** Without a zone, a string would be read as local time. */
+/** Accepts a Date, or a timestamp with a time zone. A string without a zone would be read as local time. */
 function isTime(value: unknown): boolean {
   const isTimestamp = typeof value === 'string' && /^\d{4}-\d\d-\d\dT.+(Z|[+-]\d\d:\d\d)$/i.test(value)
   return (isTimestamp || withMethods('getTime').test(value)) && !Number.isNaN(new Date(value as Date).getTime())

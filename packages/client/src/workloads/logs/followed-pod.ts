@@ -49,7 +49,7 @@ export class FollowedPod {
       if (current.metadata?.uid !== this.object.metadata?.uid) return false
       this.update(current)
     } catch (error) {
-      // The watch reports the deletion, with the pod's final state.
+      // Ignore a 404, because the watch will report the deletion together with the pod's final state.
       if (!isNotFound(error)) throw error
     }
     return true

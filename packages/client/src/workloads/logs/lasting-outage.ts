@@ -4,8 +4,8 @@ import type { Result } from '../../session/retry-attempts.ts'
 /** Longer than a normal restart of the server. */
 const LASTING_MS = 60_000
 
-/** Returns a listener for the failures of one outage, which calls `report` once if that outlasts a normal restart. */
-export function whenLasting(
+/** Returns a listener for failed requests. It calls `report` once if the failures last longer than a server restart. */
+export function onLastingOutage(
   clock: Clock,
   report: (error: unknown) => void,
 ): (failed: Pick<Result, 'error'>) => undefined {

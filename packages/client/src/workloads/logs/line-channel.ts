@@ -6,7 +6,7 @@ interface Batch {
   readonly onRead: () => void
 }
 
-/** Passes lines from many writers to one reader. A writer waits for the reader, so each has at most one batch here. */
+/** Passes lines from many writers to one reader, with backpressure: `write` resolves once its batch has been read. */
 export class LineChannel {
   readonly #signal: AbortSignal
   readonly #batches: Batch[] = []

@@ -4,16 +4,17 @@ import { splitNodeError } from './node-error.ts'
 const COMPARED_LENGTH = 4096
 
 /**
- * With `ambiguous`, the copy ends like the log, but also has those lines earlier. With `unrelated`, the log has been rotated,
- * or the copy is from another run.
+ * The result of comparing the received log with a second download from the node.
+ * - `ambiguous`: both end with the same lines, but those lines also occur earlier in the download.
+ * - `unrelated`: the log has been rotated, or the download is from another run of the container.
  */
 export type Comparison = 'complete' | 'cut' | 'ambiguous' | 'unrelated' | 'removed'
 
-/** The size and the end of a log. */
+/** Records a log's size and its last few thousand characters. */
 export class LogSummary {
   lines = 0
   length = 0
-  /** The message that the kubelet appended. The other members do not include it. */
+  /** The error that the kubelet appended to the log. It does not count toward `length` or the compared text. */
   nodeError: string | undefined
   #end = ''
 
@@ -27,9 +28,13 @@ export class LogSummary {
     if (this.#end.length > 2 * COMPARED_LENGTH) this.#end = this.#end.slice(-COMPARED_LENGTH)
   }
 
-  /** @param isFromStart whether this log began where `batches` begin, and not at a tail */
+  /**
+   * Compares the received log with `batches`, a second download.
+   * @param isFromStart whether both begin at the same line, which they may not with `tailLines`
+   */
   async compare(batches: AsyncIterable<string[]>, isFromStart: boolean): Promise<Comparison> {
-    // A cut can split a character, and a tail that begins within a long line gives that part a timestamp of its own.
+    // Ignore a leading timestamp, which the node adds if `tailLines` starts within a long line. Also ignore U+FFFD at
+    // either end, which is left by a split character.
     const end = this.#end.slice(-COMPARED_LENGTH).replace(/^(\d{4}-\S+ )?\ufffd*/, '')
     const unsplit = end.replace(/\ufffd$/, '')
     const copy = new LogSummary()
@@ -40,7 +45,7 @@ export class LogSummary {
       for (const line of lines) copy.add(line)
     }
     if (copy.nodeError || (copy.length === 0 && this.length > 0)) return 'removed'
-    // After a rotation, the copy is shorter.
+    // Either log may be a suffix of the other, because the node's copy is shorter after a rotation.
     if (!copy.#end.endsWith(end) && !this.#end.endsWith(copy.#end)) return continues ? 'cut' : 'unrelated'
     if (!continues || copy.length <= this.length) return 'complete'
     return isFromStart ? 'cut' : 'ambiguous'

@@ -5,16 +5,16 @@
 
 const TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:]+(?:\.\d{1,3}(\d*))?\S* /
 
-/** A line can have an earlier time than its predecessor, because stdout and stderr are timestamped separately. */
+/** A resumed stream starts this much earlier. Timestamps can go backwards, as stdout and stderr get theirs separately. */
 const OVERLAP_MS = 60_000
 const REMEMBERED_TIMESTAMPS = 1000
 
 export interface TimedLine {
-  /** Empty for a line without one, such as a message of the kubelet. */
+  /** Empty if the line has no timestamp, as with an error from the kubelet. */
   readonly timestamp: string
-  /** In whole milliseconds, or NaN. */
+  /** The timestamp in whole milliseconds since the epoch, or NaN. */
   readonly time: number
-  /** The rest of the time. */
+  /** The sub-millisecond part of the timestamp. */
   readonly nanoseconds: number
   readonly text: string
 }
@@ -30,14 +30,14 @@ export function parseLogLine(line: string): TimedLine {
 export class LogCursor {
   /** The last line that has been read. */
   last: TimedLine | undefined
-  /** Whether the current stream had new lines, but did not continue from the last line that was read before it. */
+  /** Whether lines may be missing, because the current stream did not continue from the last line that was read. */
   hasGap = false
   readonly #tailLines: number | undefined
-  /** How often each recent key has been read, the oldest first. */
+  /** The number of lines read for each recent timestamp (see `#keyOf`), oldest first. */
   readonly #counts = new Map<string, number>()
   /** The latest time that has been dropped from `#counts`. */
   #forgottenTime = -Infinity
-  /** The repetitions that the current stream may still contain. It is empty once the stream has reached `last`. */
+  /** Counts the lines already read that the current stream may still repeat. Cleared when the stream reaches `last`. */
   #repeats = new Map<string, number>()
   #isFirstLine = true
   #isNewRun = false
@@ -62,21 +62,21 @@ export class LogCursor {
     return { timestamps: true, ...(tailLines !== undefined && { tailLines }), ...since }
   }
 
-  /** Expects no further repetitions. */
+  /** Stops skipping repeated lines, so that the next line counts as new. */
   endStream(): void {
     if (!this.#isNewRun) this.#repeats.clear()
   }
 
-  /** Moves to the log of the container's next run. The counts remain, in case an earlier stream was already from that run. */
+  /** Moves to the log after a restart. Keeps the counts, in case an earlier stream already returned lines of that log. */
   startRun(): void {
     this.#isNewRun = true
     if (this.last?.nanoseconds) return
-    // A coarse clock, such as a test's, can give the lines of two runs the same time.
+    // Forget the counts if timestamps are coarse, as in a test, because lines of two runs could then share one.
     this.#counts.clear()
     this.#forgottenTime = -Infinity
   }
 
-  /** Counts the lines up to this time as read, because the reader began at a tail. */
+  /** Treats all lines up to `time` as read, so that a resumed stream skips the lines that `tailLines` left out. */
   skipUntil(time: number): void {
     this.#forgottenTime = time
   }
@@ -87,18 +87,21 @@ export class LogCursor {
     const key = this.#keyOf(line)
     const isRepeated = this.#repeats.size > 0 && (this.#takeRepeat(key) || this.#isEarlier(line))
     this.#isFirstLine = false
-    // A new run that repeats a line was read in place of its predecessor.
+    // If a new run repeats a line, the earlier stream had read this run by mistake and missed the previous run's lines.
     this.hasGap ||= isRepeated ? this.#isNewRun : this.isBehind
     this.#isNewRun = false
     if (isRepeated) return undefined
-    // Only a tail can contain old lines after a new one.
+    // A new line ends the repeats, except with `tailLines`, where repeated lines can still follow it.
     if (this.#tailLines === undefined) this.#repeats.clear()
     this.#remember(key)
     this.last = line
     return line
   }
 
-  /** A tail can begin among the lines of one timestamp, so only their text tells them apart. */
+  /**
+   * Identifies a line by its timestamp. With `tailLines`, the key includes the text, because the stream can begin in
+   * the middle of several lines with one timestamp.
+   */
   #keyOf({ time, nanoseconds, text }: TimedLine): string {
     return `${time}+${nanoseconds} ${this.#tailLines === undefined ? '' : text}`
   }
@@ -111,7 +114,10 @@ export class LogCursor {
     return true
   }
 
-  /** The runtime splits a long line into records, and a stream can begin at any record. */
+  /**
+   * Whether a line that is not in `#repeats` has been read anyway. It may be too old to be remembered, or be the end of
+   * a long line: the runtime splits those into records, and a stream can begin at any record.
+   */
   #isEarlier({ timestamp, time, text }: TimedLine): boolean {
     if (this.#tailLines === undefined) return !timestamp || time <= this.#forgottenTime
     const isEndOf = (key: string): boolean => key.endsWith(text) && key.slice(key.indexOf(' ') + 1) !== text

@@ -21,7 +21,7 @@ import { quote } from '../status/pod-problem.ts'
 import { type PodResource, readPod } from '../pod-request.ts'
 
 export interface LogOpening {
-  /** By the API server's clock, if its response has a date. */
+  /** When the stream opened, from the response's Date header or else the local clock. */
   readonly wallTime: number
   readonly monotonicTime: number
   /** The API server responds with 204 for a pod without a node. */
@@ -30,11 +30,11 @@ export interface LogOpening {
 
 interface EndedLog {
   readonly container: string | undefined
-  /** Whether the stream should have had all the lines of a request without `tailLines` and `sinceSeconds`. */
+  /** Whether the stream began at the start of the log, so that `tailLines` and `sinceSeconds` skipped nothing. */
   readonly isFromStart: boolean
   readonly wasReadLate: boolean
   readonly opened: LogOpening
-  /** A position, with `downloadOnce`. */
+  /** Describes the lines received: a `LogPosition` with `downloadOnce`, and otherwise a `LogSummary`. */
   readonly received: LogSummary | LogPosition
   readonly signal: AbortSignal
   /** Requests the log again, without `tailLines` and `sinceSeconds`. The lines include their newlines. */
@@ -47,15 +47,15 @@ interface EndedLog {
 type RangeRequest = (range: { tailLines?: number; sinceTime?: Date }) => AsyncIterable<string[]>
 
 /**
- * The kubelet reports a stop some time after the log has ended. The status gets 5 seconds, or 30 if the second stream
- * fails and so shows nothing.
+ * The delays between reads of the pod's status, because the kubelet reports an exit some time after the log ends. They
+ * add up to 5 seconds, or to 30 if reopening the log fails.
  */
 const POLL_DELAYS_MS = { first: [100, 400, 500, 1000, 1000, 2000], afterFailure: [5000, 10_000, 10_000] }
 const COPY_TIMEOUT_MS = 120_000
 /** A container that started this close to the stream's opening may have started before or after it. */
 const CLOCK_SKEW_MS = 10_000
 
-/** Resolves if the log is complete, or with a warning if it had not begun or cannot be checked. Rejects if the stream was cut. */
+/** Rejects if the log's stream was cut short. Only warns if the container had not started or the log cannot be checked. */
 export async function confirmLogEnd(pods: PodResource, name: string, log: EndedLog): Promise<void> {
   const { signal, end } = bindToClient(pods.client, log.signal)
   await new LogEndCheck(pods, name, { ...log, signal }).run().finally(end)
@@ -66,7 +66,7 @@ class LogEndCheck {
   readonly #name: string
   readonly #log: EndedLog
   #pod: Pod | undefined
-  /** Evidence that the node has failed. The log then counts as complete only if its copy confirms that. */
+  /** An error that shows that the node has failed. The log then counts as complete only if a second read confirms it. */
   #nodeFailure: unknown
 
   constructor(pods: PodResource, name: string, log: EndedLog) {
@@ -98,7 +98,7 @@ class LogEndCheck {
     if (comparison === 'complete') return
     if (comparison === 'cut') throw this.#interrupted('before its last line')
     if (this.#nodeFailure) throw this.#interrupted('and may be incomplete')
-    // A log is normally removed with its pod.
+    // A log normally disappears with its pod, so a removed log causes a warning only if the reader was lagging.
     if (comparison === 'unrelated' || (comparison === 'removed' && this.#log.wasReadLate && !this.#pod)) {
       logWarning(
         this.#pods.client.session,
@@ -112,7 +112,7 @@ class LogEndCheck {
     return `Pod ${requireNamespace(this.#pods)}/${this.#name}`
   }
 
-  /** `undefined` if the pod is gone, or has been replaced since the stream opened. */
+  /** The container's status, or `undefined` if the pod is gone or has been replaced since the stream opened. */
   get #status(): ContainerStatus | undefined {
     const pod = this.#pod
     const status = pod && containerStatusOf(pod, this.#log.container ?? defaultContainerOf(pod))
@@ -132,7 +132,10 @@ class LogEndCheck {
     return received.lines === 0 && (hasStartedSince || isUnstarted(pod, container))
   }
 
-  /** Returns `undefined` unless another container is running in place of the followed one. Times alone do not prove that. */
+  /**
+   * If the container has restarted since the stream opened, compares the received lines with its previous log.
+   * Otherwise, returns `undefined`. Start times alone do not prove a restart, so the logs' content decides.
+   */
   async #compareIfReplaced(): Promise<Comparison | undefined> {
     const status = this.#status
     const isRecent =
@@ -143,7 +146,7 @@ class LogEndCheck {
     return (await this.#compare({})) === 'unrelated' ? (previous ?? 'unrelated') : undefined
   }
 
-  /** The container may have restarted, even if its status does not show that yet. */
+  /** Compares with the current log, and then with the previous one, because the status may not show a restart yet. */
   async #compareWithRuns(): Promise<Comparison> {
     const current = await this.#compare({})
     const status = this.#status
@@ -169,7 +172,7 @@ class LogEndCheck {
     const stops = async (): Promise<boolean> =>
       (await stopsWithin(POLL_DELAYS_MS.first)) || (hasSecondStreamFailed && stopsWithin(POLL_DELAYS_MS.afterFailure))
     const hasStopped = stops()
-    // The log of a stopped container ends again at once, whereas that of a running one stays open.
+    // Follow the log again: the stream ends at once if the container has stopped, and stays open if it is running.
     const hasEndedAgain = positionOf(this.#log.reopen({ tailLines: 0, signal }, true)).then(
       ({ nodeError }) => !nodeError || hasStopped,
       (error: unknown) => {
@@ -184,7 +187,7 @@ class LogEndCheck {
   async #compare(run: { previous?: boolean }): Promise<Comparison> {
     const { received, isFromStart, signal } = this.#log
     const status = this.#status
-    // The kubelet finds a log by the container's ID.
+    // The kubelet cannot find the log of a container that has no ID.
     if (!status || !(status.containerID || this.#nodeFailure)) return 'removed'
     const { clock } = this.#pods.client.session.options
     try {
@@ -213,7 +216,7 @@ class LogEndCheck {
   }
 }
 
-/** If the last records do not confirm the end, downloads the log from the last received line to see why. */
+/** Checks the received log against the node's last records. If they are inconclusive, downloads the rest of the log. */
 async function compareWithNode(
   received: LogPosition,
   request: RangeRequest,
@@ -221,9 +224,9 @@ async function compareWithNode(
 ): Promise<Comparison> {
   if (await received.confirmEnd((tailLines) => request({ tailLines }))) return 'complete'
   const { lines, last, wholeLast, timestamp, count, isPartial } = received
-  // Neighbouring records can be slightly out of order.
+  // Start a second earlier, because neighbouring records can be slightly out of order.
   const since = timestamp ? { sinceTime: new Date(Date.parse(timestamp) - 1000) } : {}
-  // A cut can split a character.
+  // Ignore a trailing U+FFFD, because the stream may have been cut within a character.
   const start = last.replace(/\ufffd$/, '')
   const copy = new LogPosition()
   let hasLast = false
@@ -235,7 +238,7 @@ async function compareWithNode(
   if (copy.nodeError && !isOwnOutput) return 'removed'
   if (copy.lines === 0) return lines === 0 ? 'complete' : 'removed'
   if (lines === 0) return isFromStart ? 'cut' : 'ambiguous'
-  // A tail or a rotation can begin within a long line.
+  // Either side may have only the end of a long line, because `tailLines` or a rotation can start within one.
   const hasSameEnd =
     last === copy.last ||
     (isPartial && lines === 1 && endsWithRecord(copy.last, last)) ||
@@ -244,7 +247,7 @@ async function compareWithNode(
   return hasLast ? 'cut' : 'unrelated'
 }
 
-/** Returns `undefined` if the pod is gone, or if the server offers this user nothing but its log. */
+/** Returns `undefined` if the pod is gone, or if the user can read its log but not the pod itself. */
 async function readPodIfPossible(
   pods: PodResource,
   name: string,

@@ -1,6 +1,6 @@
 /*
- * A stream that the node has cut ends like a complete one. Its position, compared with the node's last records, shows the
- * difference without a second download.
+ * Detects a cut log stream without a second download, by comparing the last lines received with the node's last
+ * records. A record is one entry of the runtime's log file: a line, or a part of a long line.
  *
  * Lines can be identical, so the comparison includes timestamps. Some runtimes give one timestamp to all lines that they
  * have read together, so it also counts the lines of the last timestamp.
@@ -13,16 +13,19 @@ import { splitNodeError } from './node-error.ts'
 export type TailRequest = (records: number) => AsyncIterable<string[]>
 
 export interface Tail {
-  /** The first can be the end of a long line. */
+  /** The log's last lines. The first of them may be only the end of a long line. */
   readonly lines: string[]
   /**
-   * Whether each requested record is one timestamped line. There are fewer lines if the response was cut, the log is
-   * shorter, or the runtime has split a long line.
+   * Whether the response has one timestamped line for each requested record. It has fewer if it was cut, the log is
+   * shorter, or the runtime has split a long line into several records.
    */
   readonly isWhole: boolean
 }
 
-/** If more lines share the last timestamp, it is enough that the last line is unique among this many. */
+/**
+ * The most lines with one timestamp that `confirmEnd` counts. Beyond that, it only requires the last line to be unique
+ * among this many.
+ */
 const MAX_COUNTED_LINES = 16
 
 /** How far a timestamped log has been read. */
@@ -30,24 +33,27 @@ export class LogPosition {
   lines = 0
   /** The last line, with its timestamp and any newline, but without {@link nodeError}. */
   last = ''
-  /** The text at the end that looks like a message of the kubelet. A container can also write such text. */
+  /** Trailing text that looks like an error from the kubelet, although the container may have written it. */
   nodeError: string | undefined
   /** The last timestamp, and the number of lines that have it. */
   timestamp = ''
   count = 0
   readonly #isFromStart: boolean
 
-  /** @param isFromStart false if the stream can begin among the lines of one timestamp, as a tail does */
+  /** @param isFromStart false if the stream may skip some lines of its first timestamp, as with `tailLines` */
   constructor(isFromStart: boolean = true) {
     this.#isFromStart = isFromStart
   }
 
-  /** Whether earlier lines of the last timestamp may precede the stream, and the first line may be only the end of one. */
+  /**
+   * Whether `count` may be too low, because the stream began mid-log and has had only one timestamp. Its first line may
+   * also be incomplete.
+   */
   get isPartial(): boolean {
     return !this.#isFromStart && this.count === this.lines
   }
 
-  /** Replaces the last line if that has no newline, because only a new response can continue it. */
+  /** Records a line. If the last line had no newline, this one replaces it, as a new response repeats it in full. */
   add(line: string): void {
     const { output, nodeError } = splitNodeError(line)
     this.nodeError = nodeError
@@ -55,24 +61,24 @@ export class LogPosition {
     const isNewLine = this.last === '' || this.last.endsWith('\n')
     this.last = output
     if (!isNewLine) return
-    // A line without a timestamp was cut within it, or comes from a stub.
+    // Keep the last timestamp if the line has none: it was cut within its timestamp, or comes from a test stub.
     const timestamp = parseLogLine(output).timestamp || this.timestamp
     this.count = timestamp === this.timestamp ? this.count + 1 : 1
     this.timestamp = timestamp
     this.lines++
   }
 
-  /** The last line, if {@link nodeError} is the container's own output. Such output follows a timestamp on its line. */
+  /** The last line with {@link nodeError} put back, if that text follows a timestamp and so may be the container's own. */
   get wholeLast(): string {
     const isOpen = !this.last.endsWith('\n') && parseLogLine(this.last).timestamp !== ''
     return isOpen ? this.last + (this.nodeError ?? '') : this.last
   }
 
-  /** Returns the node's last record if it proves that the log ends here. Otherwise, only a download can tell. */
+  /** Returns the node's last record if it proves that the whole log has been read, or `undefined` if that is unclear. */
   async confirmEnd(request: TailRequest): Promise<string | undefined> {
     const { timestamp, isPartial } = this
     const isCounted = this.count < MAX_COUNTED_LINES
-    // No earlier timestamp would show where these few lines begin.
+    // If all lines share one timestamp, there is no earlier line from which to count them in the node's response.
     if (!timestamp || (isCounted && !isPartial && this.count === this.lines)) return undefined
     const records = Math.min(this.count, MAX_COUNTED_LINES) + (isPartial ? 0 : 1)
     const { lines: tail, isWhole } = await readTail(request, records)
@@ -84,9 +90,9 @@ export class LogPosition {
     return isUnique && (isPartial || !isCounted) ? record : undefined
   }
 
-  /** Compares the position with the node's last two records, for a log that can no longer be requested. */
+  /** Whether the log was read up to its last two records, which were fetched before the log became unavailable. */
   endsWith({ lines, isWhole }: Tail): boolean {
-    // One of two identical lines does not show which has been read.
+    // If the last two lines are identical, a match does not show that both have been read.
     const isUnambiguous = isWhole ? lines[0] !== lines[1] : this.lines === 1 && lines.length === 1
     return this.timestamp !== '' && lines.at(-1) === this.wholeLast && isUnambiguous
   }
@@ -106,16 +112,16 @@ export async function readTail(request: TailRequest, records: number): Promise<T
   }
   const lines = await read()
   const hasAll = lines.length === records && lines.every((line) => parseLogLine(line).timestamp)
-  // A response that was cut within its last line also lacks the newline, but is unlikely to recur.
+  // A missing final newline may mean a cut response. Read again to check, because the same cut is unlikely to recur.
   return { lines, isWhole: hasAll && (lines.at(-1)!.endsWith('\n') || isEqualJson(lines, await read())) }
 }
 
-/** Whether a record is a line, or the end of a long one, which has its own timestamp. */
+/** Whether `record` is the whole `line` or its last part. Each part of a long line has its own timestamp. */
 export function endsWithRecord(line: string, record: string): boolean {
   const [whole, part] = [parseLogLine(line), parseLogLine(record)]
-  // Two responses can both be cut within a timestamp.
+  // Equal fragments of a timestamp prove nothing, because both responses may have been cut there.
   if (line === record) return line === '' || whole.timestamp !== '' || line.endsWith('\n')
-  // A record can begin within a character.
+  // Ignore leading U+FFFD, because the runtime may have split the line within a character.
   const end = part.text.replace(/^\ufffd+/, '')
   return part.timestamp !== '' && end !== '' && end !== whole.text && whole.text.endsWith(end)
 }

@@ -5,7 +5,7 @@
 const NODE_ERROR =
   /(?<removed>unable to retrieve container logs for \S+:\/\/|failed to try resolving symlinks in path "\/)|failed to (create fsnotify watcher: |get parse function: |(watch (directory|file)|[\w ]{1,30} log file) "\/)/
 
-/** Whether a message of the kubelet says that it cannot read a log that it still has. */
+/** Whether a kubelet error means that the log exists but is unreadable, rather than removed. */
 export function isUnreadableLog(message: string): boolean {
   const match = NODE_ERROR.exec(message)
   return match !== null && !match.groups?.['removed']

@@ -20,7 +20,10 @@ import { ReaderLag } from './reader-lag.ts'
 import { readStream } from '../../api/transport/read-stream.ts'
 import { LOG_ARGUMENTS } from '../../api/explain/arguments.ts'
 
-/** The kubelet always prints nine digits. A stub that ignores the option may have lines with their own times. */
+/**
+ * Matches only the kubelet's format, with nine fractional digits. If a test stub ignores `timestamps`, a line's own
+ * timestamp is then left intact.
+ */
 const NODE_TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:]{8}\.\d{9}(Z|[+-]\d\d:\d\d) /
 
 /**
@@ -57,7 +60,7 @@ export interface LogOptions extends CallOptions {
    * Waits until the container has started. Without this option, the log is empty until the pod has a node, and the
    * server responds with 400 while the container is being created.
    *
-   * The wait polls the pod, which must exist, so it needs permission to `get` it. It outlasts an outage. `timeoutMs`, or
+   * The wait polls the pod, which must exist, so it needs permission to `get` it. It survives outages. `timeoutMs`, or
    * else the client's default timeout, limits the wait and then the request. The timeout's message says why the container
    * has not started. If the pod finishes without starting it, the error has the code `ERR_CONTAINER_NOT_STARTED`.
    */
@@ -124,10 +127,11 @@ async function* followToEnd(
   options: LogOptions,
   signal: AbortSignal,
 ): AsyncGenerator<string> {
-  // Validates the arguments.
+  // Called only to validate the arguments.
   logRequest(pods, name, options, true)
   const { container, previous, limitBytes, downloadOnce } = options
-  // Only timestamps tell identical lines apart, but they would count towards `limitBytes`.
+  // `downloadOnce` needs timestamps to distinguish identical lines. Omit them with `limitBytes`, which would count
+  // them.
   const addsTimestamps = downloadOnce && !options.timestamps && !previous && limitBytes === undefined
   const requested = addsTimestamps ? { ...options, timestamps: true } : options
   const { tailLines, sinceSeconds, ...whole } = requested
@@ -151,7 +155,7 @@ async function* followToEnd(
       else if (text) yield withoutNewline(text)
     }
   }
-  // These end while the container runs.
+  // Skip the check with `previous` or `limitBytes`, because those logs normally end while the container is running.
   if (previous || (limitBytes !== undefined && received.lines > 0)) return
   await confirmLogEnd(pods, name, {
     container,
@@ -165,7 +169,7 @@ async function* followToEnd(
       return streamPodLogs(pods, name, again, { follow, signal: until, isProbe: !follow })
     },
   })
-  // Without a cut or any timestamp, it was the last line of a stub.
+  // The held-back text looked like a cut timestamp. If the server sent no timestamps, as in a stub, it is a real line.
   if (partialTimestamp && !hasTimestamps) yield partialTimestamp
 }
 
@@ -232,6 +236,6 @@ function logRequest(
     limitBytes,
     ...(follow && { follow }),
   }
-  // The server refuses text/plain: it negotiates the format of errors only.
+  // Do not ask for text/plain, which the server refuses. The Accept header selects only the format of errors.
   return { request: { method: 'GET', path: podPath(pods, name, 'log'), query, accept: 'application/json, */*' }, call }
 }

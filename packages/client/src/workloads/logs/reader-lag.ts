@@ -2,7 +2,10 @@ import { type Clock, monotonicNow } from '../../lib/clock.ts'
 
 const MAX_LAG_MS = 1000
 
-/** Estimates how far a slow reader is behind its stream. Such a reader sees a cut too late to ask the node about it. */
+/**
+ * Estimates how far a slow reader lags behind its stream. By the time that it reaches the end, the node may have
+ * removed the log, so the end cannot be checked.
+ */
 export class ReaderLag {
   readonly #clock: Clock
   #lagMs = 0
@@ -15,7 +18,7 @@ export class ReaderLag {
     return this.#lagMs > MAX_LAG_MS
   }
 
-  /** The reader's time adds to the lag, and the time spent waiting for the stream reduces it. */
+  /** Passes the stream through. Time spent in the consumer adds to the lag, and time spent waiting for data reduces it. */
   async *measure<T>(stream: AsyncIterable<T> | Iterable<T>): AsyncGenerator<T> {
     let since = monotonicNow(this.#clock)
     const count = (sign: number): void => {

@@ -1,7 +1,7 @@
 /*
  * One attempt to read a run's log. Two things make that harder than one request:
  *
- * - A request names the "current" or "previous" run of a pod's name, and that changes with every restart. The attempt
+ * - A request can ask only for the "current" or "previous" log, and every restart changes what those mean. The attempt
  *   therefore opens the stream first, and then checks that it belongs to the intended run.
  * - The API server ends a response normally when the node has cut it. A log is therefore complete only if the node's last
  *   records confirm that after the container's exit. If they cannot, a further response must add nothing.
@@ -16,10 +16,13 @@ import type { ResponseEnd, RunOutput } from './run-output.ts'
 export type Attempt =
   | { readonly kind: 'complete'; readonly lastRecord: string }
   | { readonly kind: 'ended'; readonly end: ResponseEnd }
-  /** The stream would have had nothing new, or may have belonged to another run or pod. `error` says why that is unknown. */
+  /**
+   * Nothing was read, because the log had no new lines or might belong to another run or pod. `error` is set if a check
+   * for a restart was inconclusive.
+   */
   | { readonly kind: 'unread'; readonly error?: Error }
 
-/** A container's last record can be written just after its exit, whose time is rounded down to a second. */
+/** Allows for a last record that is later than `finishedAt`: it can follow the exit, and that time is rounded down. */
 const EXIT_MARGIN_MS = 2000
 
 /** @param earlierRecord the last record of the preceding run, if that was read to its end */
@@ -60,7 +63,7 @@ export async function attemptRun(
   }
 }
 
-/** The kubelet reports a restart late, especially after an outage. Its "previous" log shows the restart at once. */
+/** Detects a restart from the container's previous log. The pod's status shows it later, especially after an outage. */
 async function findUnreportedRestart(
   log: RunLog,
   earlierRecord: string | undefined,
@@ -77,9 +80,9 @@ async function findUnreportedRestart(
   if (record === undefined || record === earlierRecord) return 'none'
   const { timestamp, time } = parseLogLine(record)
   const earlierExit = status?.lastState?.terminated
-  // The response was cut, or the run was silent. The next attempt or status shows which.
+  // An empty previous log means a cut response or a run without output. A later attempt or status shows which.
   if (record === '') return earlierRecord || !earlierExit ? 'unclear' : 'none'
-  // The kubelet repeats its message for a log that it cannot read, whereas a cut is unlikely to recur.
+  // Text without a timestamp is a kubelet error or a cut response. Read again: an error repeats, but a cut rarely does.
   if (!timestamp) return record.endsWith('\n') || record === (await readRecord()) ? 'none' : 'unclear'
   if (time < startTimeOf(status)) return 'none'
   if (earlierRecord !== undefined) return timestamp === parseLogLine(earlierRecord).timestamp ? 'none' : 'restarted'

@@ -10,16 +10,19 @@ import type { FollowedPod } from './followed-pod.ts'
 
 /** A dead connection looks like a quiet container, so the node is asked for its last record after this much silence. */
 const QUIET_STREAM_MS = 300_000
-/** The kubelet misses a rotation while it sends the existing lines, so a stream of this length is checked sooner. */
+/**
+ * A stream longer than `length` is checked after only `quietMs` of silence, because the kubelet can miss a log rotation
+ * while it sends a large backlog.
+ */
 const BACKLOG = { length: 2 ** 20, quietMs: 2000 }
-/** The first limit for a response that should end. It doubles each time, so that a slow node can still respond. */
+/** The initial idle timeout for a response that should end. It doubles after each timeout, to allow for a slow node. */
 const STALLED_RESPONSE_MS = 10_000
 const COMPARED_BYTES = 1024
 
 export interface LogQuery {
   readonly previous: boolean
   readonly follow?: boolean
-  /** In milliseconds, or 0. */
+  /** The start time in milliseconds since the epoch, or 0 for the whole log. */
   readonly since: number
   readonly tailLines?: number
   readonly limitBytes?: number
@@ -34,7 +37,7 @@ interface OpenStream {
   checks: number
 }
 
-/** The stream of a running container was closed on purpose, while no line was waiting to be read. */
+/** The abort reason when the client deliberately closes the idle stream of a running container. */
 export class IdleStreamClosed extends Error {}
 
 /** Sends the requests for the log of one run of a container, and ends those that stall. */
@@ -56,7 +59,7 @@ export class RunLog {
     return `container "${this.container}" of Pod ${this.context.pods.namespace}/${this.pod.name}`
   }
 
-  /** By the pod's last known status, even if the pod has been deleted. */
+  /** How to request this run's log, according to the pod's last known status, even if the pod has been deleted. */
   get address(): RunAddress | undefined {
     return addressOf(runsOf(this.pod.object, this.container), this.#run)
   }
@@ -83,7 +86,7 @@ export class RunLog {
     let unwatch = this.#watchSilence(stream)
     try {
       for await (const lines of streamPodLogs(context.pods, pod.name, options, { follow, signal, isProbe })) {
-        // The time that the reader takes does not count.
+        // Stop the idle timer while the reader handles the lines.
         unwatch()
         stream.last = lines.at(-1) ?? stream.last
         for (const { length } of lines) stream.length += length
@@ -105,13 +108,13 @@ export class RunLog {
   async beginsWith(line: string, previous: boolean): Promise<boolean> {
     const query = { previous, since: this.context.since, limitBytes: COMPARED_BYTES }
     for await (const [first] of this.request(query)) {
-      // The limit can split a character.
+      // Ignore a trailing U+FFFD, because `limitBytes` can split a character.
       if (first) return parseLogLine(first).timestamp !== '' && line.startsWith(first.replace(/\ufffd$/, ''))
     }
     return false
   }
 
-  /** Returns the last record that the node has, which is only the end of a long line. */
+  /** Returns the log's last record on the node. If the last line is long, the record is only its final part. */
   async lastRecord(query: LogQuery): Promise<string> {
     let last = ''
     for await (const lines of this.request({ ...query, tailLines: 1 })) last = lines.at(-1) ?? last

@@ -6,7 +6,7 @@ import { ReaderLag } from './reader-lag.ts'
 import { withoutNewline } from '../../protocol/json-lines.ts'
 import type { RunLog } from './run-log.ts'
 
-/** A runtime splits a line into records of 8 or 16 KiB, and a character has up to three bytes. */
+/** A line of this many characters may span several records: those hold 8 or 16 KiB, at up to 3 bytes per character. */
 const SPLIT_LENGTH = 2700
 
 /** How a response ended. */
@@ -17,25 +17,25 @@ export interface ResponseEnd {
   readonly wasReadLate: boolean
 }
 
-/** Turns the responses for one run into lines for the reader. */
+/** Turns the overlapping responses for one container run into a sequence of lines without duplicates. */
 export class RunOutput {
-  /** Grows whenever a response has text that no earlier one had, or reaches an end after one that broke. */
+  /** A counter that increases when a response has new text, or ends normally after the previous response failed. */
   progress = 0
   readonly #log: RunLog
   readonly #cursor: LogCursor
   #since: number
-  /** Text without a newline. It is held back, because a cut stream also ends that way. */
+  /** Trailing text without a newline. It is held back, because the stream may have been cut in the middle of a line. */
   #rest = ''
-  /** Such text from before a tail of no lines. */
+  /** An unfinished last line that `tailLines: 0` has skipped, and that `flush` must not emit. */
   #skippedRest = ''
-  /** The end of the last response that reached the position of the earlier ones. */
+  /** How far the log has been read. A resumed response updates it only after passing the repeated lines. */
   #position = new LogPosition()
-  /** Whether a response that should repeat the last record has not done so. */
+  /** Whether the current response should have begun by repeating the last record, but has not. */
   #lacksLastRecord = false
   #hasOpenEnd = false
-  /** The node's last record before the last response, and the progress at that time. */
+  /** The node's last record and the value of `progress` at the previous call of `hasUnchangedEnd`. */
   #earlierEnd: { readonly record: string; readonly progress: number } | undefined
-  /** Collects the last lines, until the existing log has been read. */
+  /** For `tailLines`: buffers the last `count` lines until the existing log has been read. */
   #tail: { readonly count: number; lines: TimedLine[] } | undefined
 
   constructor(log: RunLog, cursor: LogCursor, tailLines: number | undefined) {
@@ -64,8 +64,8 @@ export class RunOutput {
   }
 
   /**
-   * The end of a long line has its own timestamp, so it confirms nothing. But if a download has added nothing to it, another
-   * is needed only when it changes.
+   * Whether a log that ends in a long line needs no new download: the last download added nothing, and the node's last
+   * record is unchanged. `confirmEnd` cannot decide this, because each part of a long line has its own timestamp.
    */
   async hasUnchangedEnd(): Promise<boolean> {
     const { last } = this.#position
@@ -77,7 +77,10 @@ export class RunOutput {
     return hasAddedNothing && earlier.record === record && endsWithRecord(last, record)
   }
 
-  /** After two responses that ended at one position, it is enough that the last record matches the last line. */
+  /**
+   * A weaker `confirmEnd` for when two responses ended at the same place: the last record must only match the last
+   * line.
+   */
   async confirmRepeatedEnd(previous: boolean): Promise<string | undefined> {
     const { wholeLast, nodeError } = this.#position
     if (nodeError && !wholeLast.endsWith(nodeError)) return undefined
@@ -86,17 +89,17 @@ export class RunOutput {
   }
 
   /**
-   * Returns the records for `tailLines`, if a later response can continue from them. Otherwise, they only supply a time, and
-   * the lines are selected from a response that begins there.
+   * Fetches the last records for `tailLines`, and returns them if a later response can resume after them. Otherwise, it
+   * only sets `#since`, and the lines are taken from a response that starts at that time.
    */
   async findTail({ previous, isRunning }: RunAddress): Promise<Tail | undefined> {
     if (!this.#tail || this.progress > 0) return undefined
-    // The first record can be the end of a long line, so it is never passed on.
+    // Request one extra record, because the first may be only the end of a long line.
     const tail = await readTail(this.#log.tailOf(previous), Math.max(this.#tail.count, 1) + 1)
     const { lines, isWhole } = tail
     const [first, last] = [parseLogLine(lines[0] ?? ''), parseLogLine(lines.at(-1) ?? '')]
     this.#since = Math.max(this.#since, first.time - 1000 || 0)
-    // The cursor must count all lines of the last timestamp.
+    // To resume, the tail must contain every line of the last timestamp, because the cursor counts them.
     const canResume = first.timestamp !== last.timestamp && last.text.endsWith('\n')
     if (isWhole) return canResume || !isRunning ? tail : undefined
     return first.timestamp && (await this.#log.beginsWith(lines[0]!, previous)) ? tail : undefined
@@ -112,7 +115,10 @@ export class RunOutput {
     return this.consume([lines])
   }
 
-  /** @param lastRecord with which the response must begin, if it continues from a confirmed end */
+  /**
+   * Reads one response, and passes its new lines to the reader.
+   * @param lastRecord the record with which the response must begin, if it resumes after `confirmEnd`
+   */
   async consume(response: AsyncIterable<string[]> | Iterable<string[]>, lastRecord?: string): Promise<ResponseEnd> {
     const { context, pod, container, subject } = this.#log
     const position = lastRecord ? this.#position : new LogPosition()
@@ -153,9 +159,10 @@ export class RunOutput {
   }
 
   /**
-   * Passes on the text that was held back, once no response can add to it.
+   * Emits the held-back text, once no further response can extend it.
    *
-   * @param lastRecord shows whether text that looks like a message of the kubelet is the container's own
+   * @param lastRecord the node's last record. If it has text that looked like a kubelet error, the container wrote that
+   * text
    */
   async flush(lastRecord: string | undefined): Promise<void> {
     await this.#releaseTail()
@@ -173,7 +180,7 @@ export class RunOutput {
       if (line) this.#advance('')
       return line
     }
-    // Even the first digit of a timestamp proves that there is another line.
+    // Count an unfinished line as progress: even the first digit of a timestamp proves that another line exists.
     if (/^\d/.test(raw) && !this.#cursor.isBehind && raw.length > this.#rest.length) this.#advance(raw)
     return undefined
   }
@@ -192,7 +199,7 @@ export class RunOutput {
 
   async #write(lines: readonly TimedLine[]): Promise<void> {
     const { context, pod, container } = this.#log
-    // The node filters by whole seconds.
+    // Apply `sinceTime` again, because the node filters only by whole seconds.
     const wanted = context.since > 0 ? lines.filter(({ time }) => time >= context.since) : lines
     if (this.#tail) this.#tail.lines = lastOf([...this.#tail.lines, ...wanted], this.#tail.count)
     else

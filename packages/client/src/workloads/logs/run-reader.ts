@@ -13,14 +13,20 @@ import type { RunOutput } from './run-output.ts'
 const RETRIES: Schedule = { initialMs: 100, maxMs: 4000 }
 /** A stream that lasts this long resets the backoff, even if the container has logged nothing. */
 const HEALTHY_STREAM_MS = 60_000
-/** With the backoff, this is over a minute, which is longer than a normal restart of the server or the kubelet. */
+/** This many failures take over a minute with backoff, which is longer than a restart of the server or the kubelet. */
 const WARN_AFTER_FAILURES = 20
-/** How often a node must refuse the log of a stopped container. A restarted kubelet responds with 404 until it has loaded its pods. */
+/**
+ * A stopped container's log counts as gone after this many refusals. The limit for 404 is higher, because a restarted
+ * kubelet returns 404 until it has loaded its pods.
+ */
 const MAX_REFUSALS = { notFound: 12, other: 5 }
 
 export type RunResult =
   | Extract<Attempt, { kind: 'complete' }>
-  /** The log is no longer available. `loss` gives the reason, unless a stream had lasted until the container stopped. */
+  /**
+   * The log is no longer available. `loss` says why lines may be missing, or is undefined if there is no loss to
+   * report.
+   */
   | { readonly kind: 'gone'; readonly loss: string | undefined }
 
 interface Retry {
@@ -35,13 +41,13 @@ export class RunReader {
   readonly #output: RunOutput
   readonly #earlierRecord: string | undefined
   /**
-   * Whether the last stream seems to have reached the end. With `if-stopped`, it ended normally before the status showed
-   * the container's exit.
+   * Whether the last stream seems to have reached the log's end. `if-stopped` means that it ended normally while the
+   * status still showed a running container.
    */
   #reachedEnd: 'yes' | 'if-stopped' | 'no' = 'no'
   readonly #backoff: Backoff
   #refusal = { reason: '', count: 0 }
-  /** The node's last records at the container's exit. They are empty while they are requested, or if that has failed. */
+  /** The log's last records, fetched when the container exited. Empty while that request is pending or if it failed. */
   #finalTail: Tail | undefined
 
   constructor(log: RunLog, output: RunOutput, earlierRecord: string | undefined) {
@@ -69,7 +75,7 @@ export class RunReader {
     }
   }
 
-  /** A change ends the wait for a retry. */
+  /** A fingerprint of the pod's state. When it changes, the backoff ends early. */
   get #state(): string {
     const { address, pod } = this.#log
     return JSON.stringify([address, pod.isDeleted, pod.workload])
@@ -108,14 +114,17 @@ export class RunReader {
     )
   }
 
-  /** A slow reader can reach the end of its stream after the pod's removal, when it is too late to ask the node. */
+  /**
+   * Fetches the log's last records as soon as the container exits. A slow reader may reach the end of its stream only
+   * after the pod is gone, when it is too late to ask the node.
+   */
   readonly #saveFinalTail = (): void => {
     const { address, pod } = this.#log
     if (this.#finalTail || !address || address.isRunning || pod.isDeleted) return
     this.#finalTail = { lines: [], isWhole: false }
     readTail(this.#log.tailOf(address.previous, true), 2).then(
       (tail) => (this.#finalTail = tail),
-      // Without the records, such a log counts as incomplete.
+      // Ignore a failure. A slow reader's log then counts as incomplete if the pod is removed.
       () => {},
     )
   }
@@ -132,7 +141,7 @@ export class RunReader {
     return pod.workload === 'deleted' ? this.#afterRefusal(error) : { kind: 'retry', error }
   }
 
-  /** A node also refuses a log briefly while it restarts, so only a repeated refusal shows that the log is gone. */
+  /** Retries until the same refusal has repeated several times, because a restarting node also refuses logs briefly. */
   #afterRefusal(error: unknown): RunResult | Retry {
     const { isGrowing, pod } = this.#log
     if (isGrowing && pod.workload !== 'deleted') return { kind: 'retry', error }

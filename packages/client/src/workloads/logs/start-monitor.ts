@@ -12,7 +12,10 @@ import { Severity, podProblem } from '../status/pod-problem.ts'
 import { quotesWarning } from '../status/warning-events.ts'
 import type { FollowContext } from './follow-context.ts'
 
-/** A new pod often waits briefly for a volume, a Secret or its controller. Some causes appear only later, as Events. */
+/**
+ * The first check is delayed, because a new pod often waits briefly for a volume, a Secret or its controller. Checks
+ * repeat, because some causes appear only later, as Events.
+ */
 const CHECKS: Schedule = { initialMs: 10_000, maxMs: 120_000 }
 
 /** Warns once if a pod cannot start, because the caller would otherwise see only silence. */
@@ -49,10 +52,10 @@ export class StartMonitor {
   async #check(checks: number): Promise<void> {
     const timer = this.#cancelTimer
     const { text } = await findCause(this.#resource, this.#object, this.#context.signal, { isProbe: true })
-    // The pods have started meanwhile.
+    // The timer has changed if the pods started during `findCause`.
     if (this.#cancelTimer !== timer) return
     const broken = this.#waiting.find((pod) => podProblem(pod).severity === Severity.broken)
-    // A pod that only pulls a large image has no problem.
+    // Warn only if something blocks the pod. It may just be pulling a large image.
     const isBlocked = broken || !this.#hasPods || quotesWarning(text)
     const cause = text || (broken && `Pod ${broken.metadata?.name}: ${podProblem(broken).text}`)
     if (!isBlocked || !cause) return this.#schedule(checks + 1)
@@ -61,7 +64,7 @@ export class StartMonitor {
   }
 }
 
-/** A scheduling gate holds a pod on purpose. */
+/** Whether a pod is waiting to start. A pod with a scheduling gate does not count, because it is held on purpose. */
 function isWaiting(pod: Pod, container: string | undefined): boolean {
   if (pod.status?.phase !== 'Pending' || conditionOf(pod, 'PodScheduled')?.reason === 'SchedulingGated') return false
   return container === undefined || isUnstarted(pod, container)

@@ -9,7 +9,7 @@ export class StreamSlots {
   #used = 0
   #endless = 0
 
-  /** @param onBlocked is called once, when a log waits and no open stream is certain to end */
+  /** @param onBlocked called once, when a log is waiting and running containers occupy every slot */
   constructor(limit: number, signal: AbortSignal, onBlocked: () => void) {
     this.#limit = limit
     this.#signal = signal

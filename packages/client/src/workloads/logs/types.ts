@@ -1,8 +1,8 @@
 import type { CallLimits } from '../../lib/deadline.ts'
 
 /**
- * Options of {@link followLogs}. `timeoutMs` covers the whole loop, and the client's default timeout does not apply. As in a
- * wait, finding a timeout's cause can take two further seconds.
+ * Options of {@link followLogs}. `timeoutMs` covers the whole loop, and the client's default timeout does not apply.
+ * After a timeout, finding its cause for the error message can take two more seconds.
  *
  * These losses of lines leave no trace, so they cause neither a warning nor a call of `onLinesLost`:
  *
@@ -24,9 +24,9 @@ export interface FollowLogsOptions extends CallLimits {
    */
   readonly endWithContainer?: boolean | undefined
   /**
-   * Is called instead of the warning that lines may have been lost. The loop waits for its promises before it ends, and
-   * throws its error. If a Job's pod was deleted before it was seen, `pod` is `undefined`, and `container` is the option of
-   * that name.
+   * Called when lines may have been lost, in place of the warning. The loop awaits the returned promise before it ends,
+   * and throws if the callback fails. If a Job's pod was deleted before `followLogs` saw it, `pod` is `undefined` and
+   * `container` is the value of the `container` option.
    *
    * A container that crashes at once, or twice without output, can cause a call although nothing was lost.
    */
@@ -34,8 +34,8 @@ export interface FollowLogsOptions extends CallLimits {
     | ((log: { readonly pod: string | undefined; readonly container: string | undefined }) => unknown)
     | undefined
   /**
-   * Begins this many lines from the end of each existing log. A line counts once for each 16 KiB. Containers that start
-   * later are read from their start.
+   * Begins this many lines from the end of each existing log. A long line counts as one line for every 16 KiB.
+   * Containers that start later are read from their start.
    */
   readonly tailLines?: number | undefined
   /** Skips the lines before this time, by the node's clock. A Date or an RFC 3339 timestamp. */

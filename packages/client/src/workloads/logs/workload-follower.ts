@@ -29,12 +29,12 @@ export class WorkloadFollower {
   readonly #context: FollowContext
   readonly #resource: ResourceClient
   readonly #name: string
-  /** By uid. */
+  /** The followed pods, by UID. */
   readonly #pods = new Map<string | undefined, PodEntry>()
   readonly #tasks = new Set<Promise<void>>()
   readonly #startMonitor: StartMonitor
   #object: KubeObject | undefined
-  /** Whether the watch has reported the object's deletion, and so its final state. */
+  /** Whether a watch event reported the object's deletion, in which case its final state is known. */
   #sawDeletion = false
   #podCount = 0
   #hasEnded = false
@@ -46,7 +46,7 @@ export class WorkloadFollower {
     this.#startMonitor = new StartMonitor(context, resource)
   }
 
-  /** The last known state. */
+  /** The last known state of the followed pod or workload. */
   get object(): KubeObject | undefined {
     return this.#object
   }
@@ -71,7 +71,7 @@ export class WorkloadFollower {
     await Promise.all([own.whenSynced({ signal }), this.#followPods(pods)])
 
     const final = await untilObject(context, own, object, (current) => !current || this.#hasFinished(current))
-    // The two watches are independent, so a Job's result can arrive before its last pod.
+    // Let the pod watch catch up, because the Job's watch can report its result before its last pod has been seen.
     if (!isPods(resource)) await this.#read(context.pods, () => pods.waitForServer({ signal }))
     this.#end(final ? 'finished' : 'deleted')
     untilObject(context, own, object, (current) => !current).then(() => this.#end('deleted'), context.fail)
@@ -102,7 +102,7 @@ export class WorkloadFollower {
   #onObject(object: KubeObject, isDeleted = false): void {
     const known = this.#object?.metadata
     if (object.metadata?.uid !== known?.uid) return
-    // If a new list lacks the object, the informer reports the state that it already had.
+    // An unchanged version means that a relist found the object missing, so its final state is unknown.
     this.#sawDeletion = isDeleted && object.metadata?.resourceVersion !== known?.resourceVersion
     this.#object = object
     this.#checkStart()
@@ -164,7 +164,7 @@ export class WorkloadFollower {
     return entry
   }
 
-  /** An update can add an ephemeral container. */
+  /** Starts a follower for each new container. Runs on every update, which may add an ephemeral container. */
   #followContainers({ pod, followers }: PodEntry, isInitial: boolean): void {
     const {
       options: { container },

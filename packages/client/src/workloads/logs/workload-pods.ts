@@ -5,19 +5,19 @@ import type { Workload } from '../status/current-pods.ts'
 
 const MAX_NAME_LENGTH = 253
 
-/** Whether a pod that matches a workload's selector is its own. Selectors can overlap. */
+/** Whether a pod that matches a workload's selector really belongs to that workload. Selectors can overlap. */
 export function belongsTo({ metadata }: Pod, resource: string, workload: Workload): boolean {
   const owner = metadata?.ownerReferences?.find(({ controller }) => controller)
   if (!owner) return true
   if (resource !== 'deployments') return owner.uid === workload.metadata?.uid
   if (owner.kind !== 'ReplicaSet') return false
-  // A ReplicaSet's name shows which Deployment created it, which saves a watch and its permission.
+  // Infer the Deployment from the ReplicaSet's name, which avoids watching ReplicaSets and needing that permission.
   const suffix = `-${metadata?.labels?.['pod-template-hash']}`
   const prefix = workload.metadata?.name?.slice(0, MAX_NAME_LENGTH - suffix.length)
   return !owner.name.endsWith(suffix) || owner.name === `${prefix}${suffix}`
 }
 
-/** Throws if nothing has the container. A webhook can add containers, so the template alone proves nothing. */
+/** Throws if neither the pod template nor any pod has the container. A webhook can add containers to the pods. */
 export function checkContainer(container: string, subject: string, { spec }: Workload, pods: readonly Pod[]): void {
   const names = new Set([...pods, spec?.template ?? {}].flatMap((each) => containerNames(each as Pod)))
   if (names.has(container)) return
