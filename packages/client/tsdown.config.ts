@@ -35,7 +35,7 @@ const importBuiltins: Rolldown.Plugin = {
   },
 }
 
-/** The modules of exports that applications often use without the rest of their entry point. */
+/** Modules that the build splits off, because applications often use them without the rest of their entry point. */
 const USED_ALONE = [
   'api/kube-client.ts',
   'cache/views/kube-cache.ts',
@@ -59,7 +59,7 @@ const esm = defineConfig({
   // Source maps would add 4 MB to an installation. Without their sources, they make Vite and webpack warn.
   sourcemap: false,
   outputOptions: {
-    // Editors read the doc comments from the declarations.
+    // Strip doc comments from the JavaScript. Editors read them from the declaration files.
     comments: { jsdoc: false },
   },
   // Core's manifest reader is bundled from source, so that production installs do not need core.

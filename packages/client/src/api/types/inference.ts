@@ -47,8 +47,8 @@ export interface CustomKinds {}
 export interface CustomResources {}
 
 /**
- * Types that writes also accept, by the keys of {@link CustomKinds} and {@link CustomResources}. In them, fields with
- * defaults are optional.
+ * Additional types that writes accept, in which fields with defaults are optional. The keys are the same as in
+ * {@link CustomKinds} and {@link CustomResources}.
  */
 export interface CustomInputs {}
 
@@ -102,15 +102,15 @@ type WithNumericQuantities<T, Pair = BuiltInInputs> = Pair extends [infer Kind, 
   : never
 
 /**
- * An object to create or update. A client that accepts only `T` is not widened, because its fakes and subclasses may
- * use the argument as a `T`.
+ * An object to create or update. If a client accepts only `T`, its quantities are not widened to numbers, because its
+ * fakes and subclasses may use the argument as a `T`.
  */
 export type Writable<T, Input> = T | Input | (KubeObject extends Input ? WithNumericQuantities<T> : never)
 
 /** An object to apply, which needs only the fields that its manager owns. */
 export type Applicable<T, Input> = Writable<T, Input> | (DeepPartial<Writable<T, Input>> & KubeObject)
 
-/** What writes accept besides the object type, for a kind or a plural. */
+/** The types that writes accept in addition to the object type. `Name` is a kind or a plural. */
 export type InputType<ApiVersion extends string, Name extends string> =
   | KubeObject
   | Lookup<`${ApiVersion}/${Name}`, CustomInputs, unknown>
@@ -118,7 +118,7 @@ export type InputType<ApiVersion extends string, Name extends string> =
 /** Any string. The literal member keeps TypeScript from widening an argument such as `'Pod'` to `string`. */
 type StringLiteral = '' | (string & {})
 
-/** An object that names its own kind. */
+/** An object with an `apiVersion` and a `kind`. */
 export interface Manifest extends KubeObject {
   apiVersion: StringLiteral
   kind: StringLiteral

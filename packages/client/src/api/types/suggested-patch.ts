@@ -1,9 +1,11 @@
 import type { DeepPartial } from './inference.ts'
 
 /**
- * Any value, with the fields of `T` for an editor to offer. A plain `unknown` would absorb the other members.
- * `Patch` is a type parameter of the method, so that `Parameters<…>` still gives `unknown`.
- * An overload would leave the parameters of a mock untyped without `noImplicitAny`.
+ * Accepts any patch, and makes an editor suggest the fields of `T`. The union avoids `unknown`, which would absorb its
+ * other members.
+ *
+ * `Patch` is a type parameter of the method, so that `Parameters<…>` still gives `unknown`. An overload is no
+ * alternative: without `noImplicitAny`, it would leave the parameters of a mock untyped.
  */
 export type SuggestedPatch<T, Patch> =
   | Patch

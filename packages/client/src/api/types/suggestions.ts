@@ -1,13 +1,13 @@
-// Types that only make an editor offer names and fields. Each has a member that accepts everything, so none rejects a call.
+// These types only make an editor suggest names and fields. They accept every value, so they never reject a call.
 //
-// Only kube-client.ts may import this file, and only this file the generated names. Otherwise the bundler exports these
-// types from a shared chunk, and a library's declarations try to import them from there instead of inlining them.
+// Only kube-client.ts may import this file, and only this file may import the generated names. Otherwise the bundler
+// exports these types from a shared chunk, and a library's declarations try to import them instead of inlining them.
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { CustomKinds, CustomResources, DeepPartial, KindType } from './inference.ts'
 import type { MetricsKinds, MetricsResources } from './metrics.ts'
 import type { KindsByVersion, PluralsByVersion } from './names.generated.ts'
 
-/** A plain `string` would absorb the literals of a union. */
+/** Any string. Unlike a plain `string`, this type does not absorb the literals of a union. */
 type AnyString = string & {}
 
 type ApiVersionOf<Key> = Key extends `${infer First}/${infer Rest}`
@@ -18,7 +18,10 @@ type ApiVersionOf<Key> = Key extends `${infer First}/${infer Rest}`
 
 type NameOf<Key> = Key extends `${string}/${infer Rest}` ? NameOf<Rest> : Key
 
-/** The generator does this for the built-in kinds, which would cost every project thousands of instantiations. */
+/**
+ * Groups `apiVersion/name` keys by API version. The built-in kinds use a generated table instead, because this type
+ * would cost every project thousands of instantiations.
+ */
 type NamesByVersion<Keys> = { [Key in Keys & string as ApiVersionOf<Key>]: NameOf<Key> }
 
 type Kinds = KindsByVersion | NamesByVersion<keyof MetricsKinds | keyof CustomKinds>
@@ -31,13 +34,13 @@ type NamesIn<Table, ApiVersion> = Table extends unknown
     : never
   : never
 
-/** Any API version. */
+/** Accepts any string, and suggests the known API versions. */
 export type SuggestedApiVersion = VersionsIn<Kinds | Plurals> | AnyString
 
-/** Any plural. */
+/** Accepts any string, and suggests the plurals of `ApiVersion`. */
 export type SuggestedPlural<ApiVersion> = NamesIn<Plurals, ApiVersion> | AnyString
 
-/** Any kind. */
+/** Accepts any string, and suggests the kinds of `ApiVersion`. */
 export type SuggestedKind<ApiVersion> = NamesIn<Kinds, ApiVersion> | AnyString
 
 type FieldsOf<ApiVersion extends string, Kind> = Kind extends string
@@ -47,13 +50,13 @@ type FieldsOf<ApiVersion extends string, Kind> = Kind extends string
 type KnownManifest<ApiVersion> = ApiVersion extends string ? FieldsOf<ApiVersion, NamesIn<Kinds, ApiVersion>> : never
 
 /**
- * No manifest has this type. Until `M` is inferred, it marks its union as unfit for inference, so an argument such as
- * `load<T = Pod>()` keeps its default.
+ * A union member that no manifest matches. It stops TypeScript from using the union for inference until `M` is known,
+ * so an argument such as `load<T = Pod>()` keeps its default type.
  */
 type Uninferred<M> = { apiVersion: ''; kind: ''; [Symbol.toStringTag]: M }
 
 /**
- * `M`, with the fields of every known kind. A conditional type could select those of its own kind, but would change what
- * TypeScript infers for an argument such as `setControllerReference(owner, manifest)`.
+ * Accepts `M`, and suggests the fields of every known kind. A conditional type could select the fields of `M`'s kind,
+ * but would change the inferred type of an argument such as `setControllerReference(owner, manifest)`.
  */
 export type SuggestedManifest<M> = M | KnownManifest<VersionsIn<Kinds>> | Uninferred<M>

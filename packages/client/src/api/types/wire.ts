@@ -14,7 +14,7 @@ interface RenamedFields {
   x_kubernetes_validations: 'x-kubernetes-validations'
 }
 
-/** Only `V1JSONSchemaProps` renames `$ref` and `$schema`; other models have a real `schema` field. */
+/** A model field's JSON name. `ref` and `schema` get a `$` only in `V1JSONSchemaProps`; elsewhere they are real names. */
 type WireKey<Model, Key> = Key extends keyof RenamedFields
   ? RenamedFields[Key]
   : Key extends 'ref' | 'schema'
@@ -40,7 +40,7 @@ export type Wire<Model> = unknown extends Model
         ? { [Key in keyof Model as WireKey<Model, Key>]: Wire<Model[Key]> | UnsetTime<Key, Model[Key]> }
         : Model
 
-/** The server sends `null` for many optional timestamps, such as a condition's `lastProbeTime`. */
+/** Adds `null` to optional timestamps. The server sends it for many, such as a condition's `lastProbeTime`. */
 type UnsetTime<Key, Value> = Key extends 'creationTimestamp' | 'deletionTimestamp'
   ? never
   : undefined extends Value
