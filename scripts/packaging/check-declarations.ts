@@ -1,4 +1,4 @@
-// Compiles the declarations of every entry point for the oldest target in docs/reference/dependencies.md, with the oldest
+// Compiles the declarations of every entry point for the oldest target in docs/guides/install.md, with the oldest
 // compiler there and with the repository's. `skipLibCheck` stays off, because it hides every error in them.
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { withDeadline } from '../../packages/client/src/lib/deadline.ts'
 import { LIST, OBJECT, setup, write } from '../../packages/client/test/scripted-session.ts'
-import { NOT_YET, STORAGE_BEHIND, type Scripted, configMap } from '../../packages/client/test/scripted.ts'
+import { LIST_NOT_YET, NOT_YET, STORAGE_BEHIND, type Scripted, configMap } from '../../packages/client/test/scripted.ts'
 import { readTable } from '../../scripts/packaging/markdown.ts'
 
 function rowsOf(path: string, columns: string[]) {
@@ -16,6 +16,7 @@ const failure = (message: string) => ({ kind: 'Status', message })
 
 /** Maps each "Result" cell of the manual's table to the response sequences that test it. */
 const RESULTS: Record<string, Scripted[][]> = {
+  '429 `Too large resource version` with `Retry-After: 1`': [[LIST_NOT_YET]],
   '429 with `Retry-After: 8`': [[retryAfter(429, 8)]],
   '429 with a `Retry-After` that doubles up to 32': [[1, 2, 4, 8, 16, 32].map((seconds) => retryAfter(429, seconds))],
   '429 with `Retry-After: 0`': [[retryAfter(429, 0)]],
@@ -43,7 +44,7 @@ const RESULTS: Record<string, Scripted[][]> = {
     [retryAfter(503, 5)],
     [{ ...retryAfter(503, 5), body: failure('error trying to reach service: apiserver is shutting down') }],
   ],
-  "Any other 4xx or 500, or the API server's own 504": [
+  "Any other 4xx or 500, or the API server's 504 for a request timeout": [
     ...[400, 403, 404, 409, 500].map((status) => [{ status }]),
     [{ status: 500, body: failure('etcdserver: request is too large') }],
     [{ status: 504, body: failure('request did not complete within the allotted timeout') }],
@@ -54,17 +55,33 @@ const RESULTS: Record<string, Scripted[][]> = {
 }
 const REQUESTS: Record<string, RequestInit[]> = { Read: [{}], Write: [write], Any: [{}, write] }
 
-it.each(rowsOf('client/retries.md', ['Request', 'Result']))('%s: %s', async (request, result, reason, delays) => {
+const [pinnedRow, ...retryRows] = rowsOf('client/retries.md', ['Request', 'Result'])
+
+/** The seconds between each response and the next attempt. */
+const delaysOf = (times: number[], { after = 0 }: Scripted) =>
+  times.slice(1).map((time, index) => (time - times[index]! - after) / 1000)
+
+it.each([pinnedRow!])('%s: %s', async (_request, _result, reason, delays) => {
+  const respond = ({ searchParams }: URL) => (searchParams.has('resourceVersion') ? NOT_YET : configMap('a', '7'))
+  const { fetch, clock, session, times } = setup([respond])
+  const reasons = new Set<string>()
+  session.on('wait', (event) => reasons.add(`\`${event.reason}\``))
+  await fetch(LIST, write)
+  const [response] = await Promise.all([fetch(LIST), clock.step(300_000)])
+  const pinnedTimes = times().slice(1, -1)
+  expect(`${delaysOf(pinnedTimes, NOT_YET).join(', ')}, then it drops the pin`).toBe(delays)
+  expect([...reasons].join()).toBe(reason)
+  expect(response.status).toBe(200)
+})
+
+it.each(retryRows)('%s: %s', async (request, result, reason, delays) => {
   for (const init of REQUESTS[request]!) {
     for (const script of RESULTS[result]!) {
       const { fetch, clock, session, times } = setup(script)
       const reasons = new Set<string>()
       session.on('wait', (event) => reasons.add(`\`${event.reason}\``))
       await Promise.allSettled([fetch(LIST, init), clock.step(300_000)])
-      const seconds = times()
-        .slice(1)
-        .map((time, index) => (time - times()[index]!) / 1000)
-      expect(seconds.join(', ') || 'None').toBe(delays)
+      expect(delaysOf(times(), script[0]!).join(', ') || 'None').toBe(delays)
       expect([...reasons].join()).toBe(reason)
     }
   }

@@ -13,7 +13,9 @@ const page = readFileSync(new URL('../../../docs/client/retries.md', import.meta
 
 function parseCell(cell: string): Cell {
   if (cell === 'Until stopped') return { defaultMs: Infinity, option: undefined }
-  const match = /^(?:([\d.]+) s|Only)(?:(?:, or)? `(waitForServerMs|timeoutMs|resilient)`)?$/.exec(cell)
+  const match = /^(?:([\d.]+) s|Only with)(?:(?:, or(?: 60 s with)?)? `(waitForServerMs|timeoutMs|resilient)`)?$/.exec(
+    cell,
+  )
   if (!match) throw new Error(`Cannot read the cell "${cell}" in docs/client/retries.md`)
   return { defaultMs: Number(match[1] ?? 0) * 1000, option: match[2] }
 }
