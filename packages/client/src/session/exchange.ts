@@ -20,7 +20,7 @@ export interface ExchangeRequest<A> {
   readonly contentType?: string | null | undefined
   /** The body, if available. The session reads only its name, resource version and `dryRun`. */
   readonly body?: unknown
-  /** The body, if any, can be sent again. */
+  /** Whether the request can be sent again. It is false if the body can be read only once, as with a stream. */
   readonly replayable: boolean
   readonly signal?: AbortSignal | null | undefined
   readonly options?: RequestOptions | undefined
@@ -29,11 +29,17 @@ export interface ExchangeRequest<A> {
    * with equal identities may share one request. A read without an identity is never shared.
    */
   readonly identity?: unknown
-  /** `identity` and `options` will not change, so they need not be read unless another read of the URL overlaps this one. */
+  /**
+   * Promises that `identity` and `options` will not change. The session then reads them only if another read of the
+   * same URL overlaps this one.
+   */
   readonly hasFixedIdentity?: boolean | undefined
   /** The transport may add credentials that `identity` does not show, so reads are shared only with `share: true`. */
   readonly customTransport?: boolean | undefined
-  /** Sends the first attempt synchronously, unless it may be shared, because the caller may close the transport next. */
+  /**
+   * Sends the first attempt synchronously, because the caller may close the transport right after the call. It does not
+   * apply to a read that can be shared.
+   */
   readonly sendImmediately?: boolean | undefined
   /** Sends one attempt to `url`. Resolves for every HTTP status, and rejects only when there is no response. */
   send(url: string): Promise<A>
@@ -46,7 +52,7 @@ export interface ResponseAccess<A> {
    * still be able to read it. Rejects if the connection breaks.
    */
   read(response: A): Promise<unknown>
-  /** Returns the response with a body that passes through `listener` as the caller reads it, where that is possible. */
+  /** Returns a response whose body passes through `listener` as the caller reads it, if the transport allows that. */
   heard(response: A, listener: Listener): A
   /** Whether a rejection is a network failure rather than an invalid request. */
   isBroken(error: unknown): boolean
@@ -57,32 +63,41 @@ export interface ResponseAccess<A> {
 /** The contract between an adapter and a session, for one request. */
 export interface Exchange<A extends Answered> extends ExchangeRequest<A>, ResponseAccess<A> {}
 
-/** The additions of our own adapters and of `KubeClient`. Installed copies of this package share these names. */
+/**
+ * An `Exchange` with the extra members that the built-in adapters and `KubeClient` provide. Do not rename them, because
+ * other installed copies of this package use them too.
+ */
 export interface OwnExchange<A extends Answered> extends Exchange<A> {
-  /** The caller buffers even a list, so nothing is gained by streaming it. */
+  /** The caller buffers the whole body, even for a list, so the session need not stream it. */
   readonly needsWholeBody?: boolean
-  /** The transport may end an attempt after a time that the exchange's signal does not show. */
+  /** The transport has its own timeout for each attempt, which `signal` does not reflect. */
   readonly hasTimeout?: boolean | undefined
   /** The application calls the client directly, so no library above the session retries. */
   readonly isOutermost?: boolean
-  /** How often the session has retried this request in earlier calls of such a library. */
+  /** How many retries the session had already made before an outer library, such as axios-retry, repeated the call. */
   readonly earlierRetries?: number | undefined
   /** Asks the server whether it is still starting. */
   readonly isStarting?: (() => Promise<boolean>) | undefined
-  /** False if a Request would lose its dispatcher at another URL. The first check may need Node's inspector. */
+  /** Returns false if changing the URL would lose a `Request`'s dispatcher. The first call may use Node's inspector. */
   canChangeUrl?(): boolean
-  /** Returns the caller's error for a response that has been read. */
+  /** Converts a failed response, whose body has been read, into the error that the caller would receive. */
   errorOf?(reply: A): unknown
-  /** Sends a GET with this request's transport and headers, except those about its body. A held write needs it to probe. */
+  /**
+   * Sends a GET with this request's transport and headers, except the headers that describe its body. A write that is
+   * held back during an outage uses this to probe the server.
+   */
   sendGet?(url: string, signal: AbortSignal): Promise<A>
-  /** Called if a failed write may have been applied and is not `idempotent`, so that nothing may repeat it. */
+  /** Tells the adapter to prevent retries, because the failed write may have been applied and is not `idempotent`. */
   onUnrepeatable?(): void
 }
 
 /** A `send` whose second argument replaces the caller's signal for one attempt. */
 export type SignalSend<A> = ((url: string, signal?: AbortSignal) => Promise<A>) & { acceptsSignal?: true }
 
-/** Marks the `send` of our own adapters. That of an application's adapter may have another use for a second argument. */
+/**
+ * Marks a built-in adapter's `send` as accepting a signal. An unmarked `send` never receives one, because an
+ * application's adapter may use its second argument for something else.
+ */
 export function acceptingSignal<A>(send: SignalSend<A>): (url: string) => Promise<A> {
   send.acceptsSignal = true
   return send
@@ -91,7 +106,7 @@ export function acceptingSignal<A>(send: SignalSend<A>): (url: string) => Promis
 /** The part of a session that adapters use. */
 export interface Requester {
   request<A extends Answered>(exchange: Exchange<A>): Promise<A>
-  /** Warns once about a timeout that is too short for the server's three-second wait. */
+  /** Warns once if a timeout is too short for the three seconds that the server may wait for its watch cache. */
   checkTimeout(timeoutMs: number | undefined): void
 }
 
@@ -103,13 +118,16 @@ export interface Try {
   readonly status: number
   /** The classification: `behind`, `throttled`, `unavailable`, … */
   readonly outcome: string
-  /** The delay scheduled after it, in milliseconds. */
+  /** The delay that was scheduled after this attempt, in milliseconds. */
   readonly waitedMs: number
 }
 
 const histories = sharedState('tries', () => new WeakMap<object, readonly Try[] | undefined>())
 
-/** Clients rewrap responses and errors, so a history is attached to every part that may reach the caller. */
+/**
+ * Returns a result and its `error`, `response` and `headers`. HTTP clients rewrap results, so the attempt history is
+ * attached to each of these objects.
+ */
 export function partsOf(result: unknown): object[] {
   const { response, error, headers } = fieldsOf(result)
   return [result, error, response, headers].filter((part) => typeof part === 'object' && part !== null)
@@ -120,13 +138,16 @@ export function rememberTries(result: unknown, tries: readonly Try[] | undefined
   if (tries) for (const part of partsOf(result)) histories.set(part, tries)
 }
 
-/** The history of a call that is aborted now, unless this is its first attempt. */
+/** Returns the attempt history of a call that is being aborted, or `undefined` if no attempt has failed yet. */
 export function triesAtAbort(tries: readonly Try[], isInFlight: boolean, resourceVersion = ''): Try[] | undefined {
   if (tries.length === 0) return undefined
   return isInFlight ? [...tries, { resourceVersion, status: 0, outcome: 'failed', waitedMs: 0 }] : [...tries]
 }
 
-/** Adds a call's history to the reason of its abort. If one of several calls has none, the others' would mislead. */
+/**
+ * Attaches a call's attempt history to an abort reason, which several calls may share. If any of those calls has no
+ * history, the reason gets none, because the other calls' attempts would mislead that caller.
+ */
 export function rememberAbort(reason: unknown, tries: readonly Try[] | undefined): void {
   if (typeof reason !== 'object' || reason === null) return
   const earlier = histories.has(reason) ? histories.get(reason) : []
@@ -134,12 +155,15 @@ export function rememberAbort(reason: unknown, tries: readonly Try[] | undefined
 }
 
 /**
- * The attempts behind a failure. Accepts a fetch Response, an AxiosError or AxiosResponse, client-node's ApiException
- * and this package's errors. Returns `undefined` for a success, and for a permanent error on the first attempt.
+ * Returns the attempts that led to a failure. Accepts a fetch Response, an AxiosError or AxiosResponse, client-node's
+ * ApiException and this package's errors. Returns `undefined` for a success, and for a permanent error on the first
+ * attempt.
  *
- * It also accepts the error of a timeout or abort that follows a failed attempt. If another attempt was in flight, the last
- * entry has the status 0. Calls that one signal aborts together share their error, which has the attempts of all,
- * or none if one call was in its first attempt.
+ * It also accepts the error of a timeout or abort that follows a failed attempt. If another attempt was in flight, the
+ * last entry has the status 0.
+ *
+ * If one signal aborts several calls, they share one error, and the result lists the attempts of all those calls. The
+ * result is `undefined` if any of them was still in its first attempt.
  *
  * @example
  * ```ts

@@ -34,18 +34,20 @@ import type { SessionEvents, SessionStats } from './session-events.ts'
 import { decodeToken, encodeToken } from './token/token.ts'
 import { type VersionTracker, trackerOf } from './tracker/version-tracker.ts'
 
-/** The `fetch` of each session that is not of a subclass, as its constructor set it. */
+/** The original `fetch` of each session, to detect a replacement. Instances of subclasses have no entry. */
 const ownFetches = new WeakMap<FreshReadSession, Fetch>()
 
-/** Whether a session is of a subclass or of another copy of this package, or its `fetch` or `request` was replaced. */
+/** Whether a session comes from a subclass or another copy of this package, or has a replaced `fetch` or `request`. */
 export function isCustomized(session: FreshReadSession): boolean {
   return ownFetches.get(session) !== session.fetch || session.request !== ORIGINAL_REQUEST
 }
 
 /**
- * One reader's view of Kubernetes: a page, a job or a controller. No read through a session is older than what the
- * session has already written or seen, and transient failures are retried as the server asks.
- * `docs/client/retries.md` has the rules.
+ * Provides read-your-writes consistency for one user of the Kubernetes API, such as a page, a job or a controller. A
+ * read never returns an older state than the session has already written or seen. To ensure that, the session can add a
+ * minimum `resourceVersion` to the read, which is called a pin.
+ *
+ * The session also retries transient failures, and honours `Retry-After`. `docs/client/retries.md` has the rules.
  *
  * @example
  * ```ts
@@ -63,7 +65,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   }
 
   readonly options: ResolvedOptions
-  /** The global `fetch`, sent through this session. */
+  /** A wrapper of the global `fetch` that sends requests through this session. */
   readonly fetch: Fetch = wrapFetch(globalFetch, this)
   /** @deprecated Use `exportPins`, `importPins` and `clear`. */
   // oxlint-disable-next-line typescript/no-explicit-any -- a subclass may have its own member of this name
@@ -85,12 +87,12 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     markInstances(FreshReadSession, 'FreshReadSession')
   }
 
-  /** Counters since the session was created. */
+  /** Returns the counts of events and attempts since the session was created. */
   stats(): SessionStats {
     return { ...this.#core.context.counters }
   }
 
-  /** Drops the pins of one API server, given by URL or id, or of all. */
+  /** Forgets the pins of one API server, given by URL or id. Without an argument, it forgets all pins. */
   clear(server?: string): void {
     this.#tracker.scopes.clear(server)
     this.#tracker.epoch++
@@ -114,21 +116,28 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   }
 
   /**
-   * Returns the pins as a header-safe string. It has at most 1,024 characters, because proxies such as nginx allow 4 kB
-   * for all response headers. It drops the details of older writes first. If the versions of all its resources do not
-   * fit (about 20 to 30), the recipient starts with consistent reads.
+   * Returns the pins as a header-safe string, which another session can pass to `fromToken`.
+   *
+   * A token has at most 1,024 characters, because proxies such as nginx allow 4 kB for all response headers. To fit, it
+   * first omits the details of older writes. It has room for the versions of about 20 to 30 resource types. With more
+   * than that, the recipient starts with consistent reads.
    *
    * A token is not encrypted. It contains cluster URLs, resource types, versions, and hashes of the names and labels of
-   * recent objects. A cached read with `as` adds only versions and the objects that the user may read. It adds nothing
-   * about Namespaces, so a replica that lags may still include one that has left the view.
+   * recent objects.
+   *
+   * A cached read with the `as` option adds only versions and the objects that the user may read. It adds nothing about
+   * Namespaces, so a lagging replica may still include a Namespace that has left the view.
    */
   toToken(): string {
     return encodeToken(collectPins(this.#tracker))
   }
 
-  /** Merges the pins in a token that may be outdated. */
+  /** Merges a token's pins into this session. Set `mayBeOutdated` if the token may lack its sender's latest write. */
   fromToken(token: string, options: ImportOptions): this
-  /** Merges the pins in a token. Invalid input, or over 524,288 characters, throws a TypeError and changes nothing. */
+  /**
+   * Merges a token's pins into this session. If the token is invalid or longer than 524,288 characters, this throws a
+   * TypeError and changes nothing.
+   */
   fromToken(token: string): this
   fromToken(token: string, options?: ImportOptions): this {
     const now = instantNow(this.#core.settings.clock)
@@ -137,11 +146,13 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   }
 
   /**
-   * From now on, shares with `other` what it learns about the server's watch caches, so that only one of many short-lived
-   * sessions waits to find out. A server warning is then also logged by only one. Pins are not shared.
+   * Makes this session and `other` share their knowledge of the server's watch caches from now on. With many
+   * short-lived sessions, only one then has to wait to discover a lagging cache, and only one logs each server warning.
+   * Pins are not shared.
    *
-   * The sessions share the lag that their own writes reveal, and which clusters cannot serve a list's version. A version
-   * from a token counts for the latter only once storage has confirmed it.
+   * The sessions share the cache lag that they see after their own writes. They also share which clusters have a cache
+   * that fails to reach the version of a list. A version from a token could be forged, so a failure to reach it is
+   * shared only after storage has confirmed the version.
    */
   shareCapabilitiesWith(other: FreshReadSession): this {
     this.#tracker.health.shareWith(trackerOf(other).health)
@@ -149,10 +160,10 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     return this
   }
 
-  /** For adapters: warns once about a timeout that is too short for the server's three-second wait. */
+  /** For adapters: warns once if a timeout is too short for the server's three-second wait for its watch cache. */
   checkTimeout(timeoutMs: number | undefined): void {
     if (!timeoutMs || timeoutMs < 0 || timeoutMs > SERVER_WAIT_MS || this.#hasWarnedOfTimeout) return
-    // The read drops its pin first.
+    // No warning is needed if reads drop their pin before the timeout.
     if (this.options.pinTimeoutMs < timeoutMs) return
     this.#hasWarnedOfTimeout = true
     skipWarning(this, 'pin', 'pinTimeoutMs')
@@ -181,7 +192,8 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     return super.emit(event, ...args)
   }
 
-  // TypeScript erases the type parameters of overloads, so these also admit a subclass's unrelated method of the same name.
+  // These generic overloads let a subclass declare an unrelated method of the same name. That compiles because
+  // TypeScript erases type parameters when it compares overloads.
   /** @deprecated Override `request`. */
   protected run<C extends LegacyCall, R extends Promise<LegacyResult> = Promise<LegacyResult>>(
     call: C,

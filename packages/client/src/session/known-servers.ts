@@ -1,6 +1,6 @@
-// A session finds the API server in a URL by looking for the first API path. That is wrong for a server behind another
-// one's proxy, such as `…/clusters/m1/proxy`. A client that knows its base URL says so here. The whole session then uses
-// that base, because a write through `session.fetch` must move the pin of a read through a `KubeClient`.
+// A session assumes that a server's base URL ends where the first API path begins. That is wrong for a server behind
+// another API server's proxy, such as `…/clusters/m1/proxy`, so a client that knows its base URL registers it here. The
+// whole session then uses that base, so that a write through `session.fetch` also pins a `KubeClient`'s reads.
 import { LruMap } from '../lib/lru-map.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { type KnownServers, serverBehindProxy } from '../protocol/request-path.ts'
@@ -10,7 +10,7 @@ const MAX_SERVERS = 10_000
 const bySession = sharedState('knownServers', () => new WeakMap<object, LruMap<true>>())
 
 /**
- * Records the server of a client's base URL, if the session would guess another one.
+ * Registers a client's base URL as an API server, if the session would otherwise infer a different server.
  *
  * @param url a request below `baseURL`, which may also include the start of the API path
  */

@@ -36,7 +36,7 @@ export function isWatchListener(listener: Listener | undefined): listener is Wat
   return 'observe' in Object(listener)
 }
 
-/** Characters kept from each end of a list. The longest part of its metadata is the continue token. */
+/** How many characters to keep from each end of a list body. The metadata must fit, including its continue token. */
 const LIST_EDGE_LENGTH = 4096
 /** Characters kept from the start of a watch event. etcd limits an object to 1.5 MiB by default. */
 const MAX_EVENT_LENGTH = 4 * 1024 * 1024
@@ -44,7 +44,10 @@ const MAX_EVENT_LENGTH = 4 * 1024 * 1024
 const FIRST_VERSION = /"resourceVersion":\s*"\d+"/
 const TRAILING_METADATA = /"metadata":\s*\{[^{}]*\}\s*\}\s*$/
 
-/** Finds a list's metadata without buffering the list. It comes first for built-in kinds, last for custom resources. */
+/**
+ * Extracts a list's metadata without buffering the list. The metadata is at the start of the body for built-in kinds,
+ * and at the end for custom resources.
+ */
 export function observeList(onMetadata: (metadata: Metadata) => void, onUnreadable?: () => void): Listener {
   let head = ''
   let offset = 0
@@ -64,7 +67,7 @@ export function observeList(onMetadata: (metadata: Metadata) => void, onUnreadab
   }
 }
 
-/** A slice may split a character, which does no harm: a list's metadata is ASCII. */
+/** Decodes part of a chunk. Splitting a multi-byte character is harmless, because a list's metadata is ASCII. */
 function sliceAsText(chunk: Chunk, start: number, end?: number): string {
   if (typeof chunk === 'string') return chunk.slice(start, end)
   const bytes = ArrayBuffer.isView(chunk)
@@ -112,7 +115,10 @@ export function observeWatch(
   }
 }
 
-/** Parses JSON up to its first resource version, if that is nested `depth` deep. Name and namespace precede it. */
+/**
+ * Parses JSON only up to its first `resourceVersion`, which must be nested `depth` objects deep. The result includes
+ * the name and namespace, because the server writes them earlier.
+ */
 function parseUpToVersion(json: string, depth: number): unknown {
   const match = FIRST_VERSION.exec(json)
   return match && jsonOf(json.slice(0, match.index) + match[0] + '}'.repeat(depth))

@@ -13,38 +13,38 @@ export interface RequestOptions extends DeprecatedRequestOptions {
   readonly pin?: boolean
   /** Reads the server's current state: no pin is added, and `resourceVersion=0` is removed. Default false. */
   readonly consistent?: boolean
-  /** What follows the last pinned attempt: an unpinned read, or the error. */
+  /** What to do if the watch cache does not reach the pin: `unpin` sends a consistent read, and `error` fails. */
   readonly fallback?: 'unpin' | 'error'
-  /** Milliseconds from the start of the call by which all waits between attempts must end. */
+  /** The time limit for retries, in milliseconds from the start of the call. It does not interrupt an attempt. */
   readonly maxWaitMs?: number
-  /** The longest time that this read spends on its pin, attempts and delays together. It can be 0 or `Infinity`. */
+  /** How long this read may wait for the watch cache to reach its pin, including retries. It can be 0 or `Infinity`. */
   readonly pinTimeoutMs?: number
   /** How long this call keeps trying while the server is unreachable or unavailable. 0 turns the wait off. */
   readonly waitForServerMs?: number
   /**
-   * This write is safe to repeat, so it is retried as a read is, even after a lost response. A repeated create can get 409
-   * from its own first attempt, and a repeated delete 404. Default false.
+   * Declares that this write is safe to repeat. It is then retried like a read, even after a lost response. If the
+   * first attempt was applied, a repeated create can fail with 409, and a repeated delete with 404. Default false.
    */
   readonly idempotent?: boolean
   /** The budget that this request's retries draw from, instead of the session's. `false` removes the limit. */
   readonly retryBudget?: RetryBudget | RetryBudgetOptions | false
   /** Whether this read may share a request with an identical one. */
   readonly share?: boolean
-  /** The application does not see this response, so cached reads need not catch up with it. Default false. */
+  /** Marks a response that the application never sees, so later cached reads need not be as fresh. Default false. */
   readonly background?: boolean
 }
 
-/** Marks the options of a call whose failure does not end its operation. It is registered, to work across copies. */
+/** Marks a call as one step of an operation that outlives its failure. All copies of this package share the symbol. */
 const IS_STEP: unique symbol = /* @__PURE__ */ Symbol.for('freshread.isStep')
 
-/** The options of a request that another loop repeats, or that its operation can do without. It emits no `give-up`. */
+/** Options for a single attempt with no `give-up` event, for a request that is optional or has its own retry loop. */
 export const SINGLE_ATTEMPT: RequestOptions = /* @__PURE__ */ (() => ({
   maxWaitMs: 0,
   waitForServerMs: 0,
   [IS_STEP]: true,
 }))()
 
-/** The key of a `RetriedRequest` in the options of its attempts. Other versions of this package ignore it. */
+/** The key under which request options carry a `RetriedRequest`. Other versions of this package ignore it. */
 export const RETRIED_REQUEST: unique symbol = /* @__PURE__ */ Symbol.for(`freshread.retriedRequest.${BUILD_ID}`)
 
 const SKIPS_ADMISSION: unique symbol = /* @__PURE__ */ Symbol.for('freshread.skipsAdmission')
@@ -68,7 +68,8 @@ export function isStep(options: object): boolean {
  *
  * **Which version a read gets**
  *
- * The session can pin a read that has `resourceVersion=0`, and a plain read if `plainReads` allows it.
+ * A pin is a minimum `resourceVersion` that the session adds to a read. The session can pin a read that has
+ * `resourceVersion=0`. If `plainReads` allows it, it can also pin a read without a `resourceVersion`.
  *
  * - A GET of an object that the session has written, read or listed gets the newest version that the session knows for
  *   the object, or for a list that covered it.
@@ -89,9 +90,9 @@ export function isStep(options: object): boolean {
  * - The subresources `log`, `exec` and `proxy`.
  * - A read from an API whose versions are not decimal numbers, as with some aggregated APIs.
  *
- * A watch cannot bypass a stalled cache, so its pin can end it with a 504 event. While the session knows of lag, it first
- * lists one object at the pin. If that gets the 504, it emits `unpin` and sends the watch at version 0, as you wrote it. The
- * initial events may then lack your write, which follows as a change when the cache has it.
+ * A watch cannot bypass a stalled cache, so a pinned watch can end with a 504 event. If the session knows that the cache
+ * lags, it first lists one object at the pin. If that list gets a 504, the session emits `unpin` and sends the watch with
+ * your original `resourceVersion=0`. The initial events may then lack your write, which arrives in a later event.
  *
  * **Changes without a version**
  *
@@ -110,80 +111,94 @@ export function isStep(options: object): boolean {
  */
 export interface SessionOptions extends DeprecatedSessionOptions {
   /**
-   * Outlasts the interruptions of a real cluster. Any option that you set wins over it. Default false.
+   * Makes calls wait out interruptions, such as an API server restart. Options that you set explicitly override the
+   * values below. Default false.
    *
    * - `waitForServerMs` is 60,000, `pinTimeoutMs` is 250, and `plainReads` is `keep`. A client's `timeoutMs` is 120,000.
    * - During an interruption, new writes wait before they are sent.
    * - A write waits if admission could not call a webhook or evaluate a quota.
    * - A read or an `idempotent` write is retried three times after a 408, or any 5xx except 501.
    *
-   * It makes no write `idempotent`.
+   * This option does not mark any write as `idempotent`.
    *
    * **Held writes**
    *
-   * They share up to four probes a second. A 404 releases them all, and a 401 or 403 releases only that caller's
-   * oldest write to that collection, which may then pass its others. A held write emits one `wait` event, and its probes emit none. A probe takes three seconds
-   * if Kubernetes 1.38 serves it from a stalled cache.
+   * While writes are held back, they test the server with probes, which are GETs of an absent object. Together they send
+   * up to four probes a second. A 404 releases all writes. A 401 or 403 releases only that caller's oldest write to that
+   * collection, which may then overtake the caller's other writes.
+   *
+   * A held write emits one `wait` event, and its probes emit no events. A probe takes three seconds if Kubernetes 1.38
+   * serves it from a stalled cache.
    *
    * - Reads, access reviews, dry runs and an election's requests are never held. Neither is a write through your own
-   *   adapter, or the first through an undici dispatcher that hides its origin.
+   *   adapter, or the first write through an undici dispatcher that hides its origin.
    * - An unavailable aggregated API, proxied pod or webhook holds up only its own calls.
    * - API groups take turns at probing, and so do the identities within a group. The session recognizes an identity by
    *   its `Authorization` and impersonation headers.
-   * - After a recovery, 32 writes leave at once, and twice as many after each further 100 ms.
+   * - After a recovery, 32 writes are sent at once. Another batch follows every 100 ms, each twice as large.
    *
    * @see `docs/client/restarts.md`
    */
   readonly resilient?: boolean
   /**
-   * When to pin a read that has no resource version, which the server would serve consistently.
-   * - `after-write` (default): only at the version of the session's own write, within `pinWindowMs` of it.
-   * - `pin`: whenever there is a pin. Other clients' writes appear once the cache has them.
+   * When to pin a plain read, which is a read without a `resourceVersion`. Without a pin, such a read is consistent.
+   * - `after-write` (default): only within `pinWindowMs` of the session's own write, and at that write's version.
+   * - `pin`: whenever the session has a pin. Other clients' writes appear once the watch cache has them.
    * - `keep`: never.
    */
   readonly plainReads?: 'after-write' | 'pin' | 'keep'
   /**
-   * How long `after-write` pins reads after a write, which is also how stale they can be. Default 10,000.
+   * How long after a write `plainReads: 'after-write'` pins reads, in milliseconds. This also limits how stale those
+   * reads can be. Default 10,000.
    *
-   * The window is checked when a call starts, and its retries keep the pin. A write that changes nothing returns an old
-   * version. After a patch that might be such a no-op, a GET of that object is pinned, but a list only if another write
-   * or a consistent read within the window shows that the version is recent.
+   * The window is checked when a call starts, and the call's retries keep the pin.
+   *
+   * A patch that changes nothing returns an old version. If a patch might be such a no-op, a GET of that object is
+   * still pinned. A list is pinned only if another write or a consistent read within the window shows that the version
+   * is recent.
    */
   readonly pinWindowMs?: number
   /** Whether a caller's `resourceVersion=0` is replaced by the pin or left alone. Default `pin`. */
   readonly rv0?: 'pin' | 'leave'
   /** `any` adds `resourceVersion=0` to reads of data that the session has not seen. Default `consistent`. */
   readonly unpinned?: 'consistent' | 'any'
-  /** What follows the last pinned attempt: an unpinned read, or the error. Default `unpin`. */
+  /**
+   * What to do if the watch cache does not reach a read's pin: `unpin` sends a consistent read, and `error` fails the
+   * read. Default `unpin`.
+   */
   readonly fallback?: 'unpin' | 'error'
   /**
-   * Milliseconds from the start of a call by which all waits between attempts must end. It can be 0 or
-   * `Infinity`. It does not interrupt an attempt; use a signal for that. Default 30,000.
+   * The time limit for retries, in milliseconds from the start of a call. Every delay between attempts must end by
+   * then. It can be 0 or `Infinity`. It does not interrupt an attempt; use a signal for that. Default 30,000.
    *
-   * A call's own `timeoutMs` replaces it. If you set neither, each longer delay that a 429 asks for gets one more retry, even
-   * after the 30 seconds. That applies to delays of up to a minute, and ends two minutes into the call. A 429 without
-   * `Retry-After` is retried at most ten times.
+   * A call's own `timeoutMs` replaces this limit. If you set neither, throttling can extend the 30 seconds: whenever a
+   * 429 asks for a longer delay than before, the call gets one more retry. This applies to delays of up to a minute,
+   * during the first two minutes of the call. A 429 without `Retry-After` is retried at most ten times.
    *
-   * `Retry-After` can give seconds or a date. The longest value applies, and an invalid one counts as a second.
+   * `Retry-After` can give seconds or a date. If it has several values, the longest applies. An invalid value counts as
+   * one second.
    */
   readonly maxWaitMs?: number
   /**
-   * The longest time that a read spends on its pin, attempts and delays together. The session then abandons the pinned
-   * attempt and sends a consistent read. Default `Infinity`, with which only the number of attempts is limited.
+   * How long a read may wait for the watch cache to reach its pin, in milliseconds, including retries. The session then
+   * abandons the pinned attempt and sends a consistent read. Default `Infinity`, which limits only the number of
+   * attempts.
    *
-   * Set it for a deadline that the session cannot see, such as `AbortSignal.timeout()` or a gateway's. Without it, the
-   * first read of a stall spends over four seconds on its pin. Allow three more seconds for a consistent LIST, which
-   * also waits for the cache.
+   * Set this option if reads have a deadline that the session cannot see, such as `AbortSignal.timeout()` or a
+   * gateway's timeout. Otherwise, the first read that meets a stalled cache waits for over four seconds. Leave three
+   * more seconds before the deadline for a consistent LIST, which also waits for the cache.
    *
-   * - A LIST gives up earlier by a random time, so that many clients do not reach etcd together. That time is at most
-   *   one second, and at most half of this limit.
+   * - A LIST drops its pin earlier by a random time, so that many clients do not reach etcd together. That time is at
+   *   most one second, and at most half of this limit.
    * - The delay that a 429 asks for is never shortened.
-   * - With axios, the time includes the response's body.
-   * - It has no effect with `fallback: 'error'`, or on a `resourceVersion` that you chose yourself, other than 0.
+   * - With axios, the time includes downloading the response body.
+   * - The option has no effect with `fallback: 'error'`, or if you chose a `resourceVersion` other than 0.
    *
-   * A call's `timeoutMs` below eight seconds gives the pin at most 0.8 s. A read that is merely slower than that is sent
-   * twice, and the first response wins. A read that a stall has failed causes one warning, except after an `abort()`
-   * before the first 504, which may be a cancellation.
+   * If a call's `timeoutMs` is below eight seconds, the consistent read starts after at most 0.8 s. A slow server then
+   * receives both reads, and the first response wins.
+   *
+   * The session warns once if a stalled cache makes a read fail. It does not warn about an `abort()` before the first
+   * 504, which may be an ordinary cancellation.
    *
    * @see `docs/client/retries.md#a-lagging-cache`
    * @example
@@ -194,23 +209,25 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    */
   readonly pinTimeoutMs?: number
   /**
-   * How long a call keeps trying while the server is unreachable or unavailable, in milliseconds from its start. A write
-   * waits only if it provably was not processed, or is `idempotent`. A `maxWaitMs` that you have set also ends the wait.
-   * Default 0, with which a read is retried three times.
+   * How long a call keeps retrying while the server is unreachable or unavailable, in milliseconds from the call's
+   * start. A write is retried only if it provably was not processed, or is `idempotent`. If you set `maxWaitMs`, that
+   * also ends the wait. With the default of 0, a read is retried three times.
    *
-   * Calls that share a retry budget send at most five retries a second between them. After an error from the API
-   * server itself, a call's three default retries skip that queue while the budget lasts. Calls start to resume within two
-   * seconds of the recovery, unless a `Retry-After` asks for longer. Each delay emits the `wait` event, and an outage of
-   * more than five seconds logs one warning.
+   * Calls that share a retry budget wait in one queue, which sends at most five retries a second. If the error came
+   * from the API server itself, a call's three default retries skip the queue while the budget lasts. Calls start to
+   * resume within two seconds of the server's recovery, unless a `Retry-After` asks for longer. Each delay emits the
+   * `wait` event, and an outage of more than five seconds logs one warning.
    *
-   * An exec or port-forward first requests `/version`, to see whether the server is back. A 429 of that request causes
-   * no delay. A starting server's 403 is retried if a connection has recently failed. Otherwise a `KubeClient` asks
-   * `/readyz` whether the server is starting.
+   * An exec or port-forward first requests `/version`, to see whether the server is back. A 429 response to that
+   * request causes no delay.
+   *
+   * A server that is still starting can return 403. Such a 403 is retried if a connection has recently failed.
+   * Otherwise, a `KubeClient` requests `/readyz` to find out whether the server is starting.
    *
    * @see `docs/client/restarts.md`
    */
   readonly waitForServerMs?: number
-  /** Limits retries that the server did not ask for. `false` removes the limit. Default: a budget per session. */
+  /** Limits the retries of failures without `Retry-After`. `false` removes the limit. Default: a budget per session. */
   readonly retryBudget?: RetryBudget | RetryBudgetOptions | false
   /**
    * Whether identical concurrent reads may share one request. By default they do, except through a custom fetch or
@@ -221,10 +238,10 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * clusters with `proxy-url` are never shared.
    *
    * A read does not join a request that has been in flight for 400 ms, because that request may never end. A read with a
-   * timeout or signal does not join one that is waiting for a retry.
+   * timeout or signal does not join a request that is waiting for a retry.
    *
-   * If the first caller aborts an attempt that was sent before the others joined, they send it again in the time that
-   * they have left.
+   * If the first caller aborts an attempt that was sent before the other callers joined, those callers send the request
+   * again within their remaining time.
    */
   readonly share?: boolean
   /**
@@ -252,27 +269,27 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    */
   readonly cluster?: ClusterSelector
   /**
-   * How many objects are tracked, counting their namespaces and resources. Beyond that the session starts over with
-   * consistent reads. Default 1,000.
+   * How many objects the session tracks. Each namespace and resource type also counts as one. Above the limit, the
+   * session discards details and falls back to consistent reads. Default 1,000.
    */
   readonly maxObjects?: number
-  /** Default: the system clock. */
+  /** The source of time and timers. Default: the system clock. */
   readonly clock?: Clock
   /** Returns a number in [0, 1), for jitter. Default `Math.random`. */
   readonly random?: () => number
   /**
-   * Receives warnings about the client's use, and the server's warnings unless the session has a `warning` listener.
-   * Default `console.warn`.
+   * Receives warnings about how the client is used. It also receives the server's warnings, unless the session has a
+   * `warning` listener. Default `console.warn`.
    *
-   * Each message is one line of about 2,000 characters at most, which a stack may follow. After 50 warnings of one kind,
-   * the client logs one per minute, with the number that it omitted. Events are not limited.
+   * Each message is one line of at most about 2,000 characters, sometimes followed by a stack trace. After 50 warnings
+   * of one kind, the client logs only one per minute, and says how many it omitted. Events are not limited.
    */
   readonly warn?: (message: string) => void
 }
 
 /** The type of `session.options`: every option with its default filled in. */
 export interface ResolvedOptions extends Required<Omit<SessionOptions, 'servers' | 'resilient'>> {
-  /** Absent unless it was set. */
+  /** Present only if the option was passed to the session. */
   readonly resilient?: boolean
   /** Server ids by URL. */
   readonly servers: ReadonlyMap<string, string> | undefined
@@ -287,7 +304,7 @@ export type Settings = Current<Omit<ResolvedOptions, 'share'> & Omit<RequestOpti
   readonly isNested?: boolean
   /** The application has set `maxWaitMs` neither for the session nor for the request. */
   readonly hasDefaultMaxWait?: boolean
-  /** The options that the application has set for the session, which a client's `resilient` must not replace. */
+  /** The session options that the application set explicitly. They override the defaults of a client's `resilient`. */
   readonly given?: Partial<Switched>
 }
 
@@ -351,7 +368,7 @@ export function isRequestOption(name: string): boolean {
   return Object.hasOwn(CALL_RULES, name)
 }
 
-/** Returns a request's options that have a value. Throws a TypeError for an unknown or invalid one. */
+/** Validates a request's options and omits undefined values. Throws a TypeError for an unknown or invalid option. */
 export function checkRequestOptions(options: RequestOptions): CallOverrides {
   const checked = validateOptions<CallOverrides>('FreshRead', options, CALL_RULES)
   for (const mark of [IS_STEP, RETRIED_REQUEST, SKIPS_ADMISSION]) {
@@ -362,7 +379,7 @@ export function checkRequestOptions(options: RequestOptions): CallOverrides {
 
 /** Validates a session's options and fills in the defaults. */
 export function resolveSettings(options: SessionOptions | undefined): Settings {
-  // Only the caller of one write knows whether it is safe to repeat.
+  // `idempotent` is not a session option, because only a write's caller knows whether it is safe to repeat.
   const { idempotent: _, ...rules } = { ...CALL_RULES, ...SESSION_ONLY_RULES }
   const { servers, retryBudget, ...others } = validateOptions<Current<SessionOptions>>('FreshRead', options, rules)
   return {

@@ -1,5 +1,6 @@
-// Runs the session's retry loop for attempts that the session does not repeat by itself: the single attempts of an
-// operation, a WebSocket's handshake, and URLs such as `/version`, which it cannot distinguish from those of other software.
+// Applies the session's retry rules to requests that the session does not retry by itself. These are the single
+// attempts of an operation such as a wait, WebSocket handshakes, and URLs such as `/version`, which the session cannot
+// recognize as Kubernetes requests.
 import { onAbort } from '../lib/signal.ts'
 import { withLastFailure } from '../lib/timeout-error.ts'
 import { clusterKey, resourceKey } from '../protocol/cluster.ts'
@@ -22,17 +23,17 @@ export interface Attempts<T extends Result>
     Pick<RequestInfo, 'server' | 'cluster'>,
     Pick<Destination, 'isStarting' | 'wasAllowed'>,
     Pick<Retryable<T>, 'onDelay'> {
-  /** Sends one attempt. A call with `options` continues the log of the previous attempt. */
+  /** Sends one attempt. Pass `options` to the session, so that it reports all attempts as one request. */
   attempt(options: RequestOptions): Promise<T>
   readonly session: Partial<SessionEmitter>
   readonly settings: Settings
-  /** With `path`, this names the request in events. Default `GET`. */
+  /** The HTTP method, which together with `path` identifies the request in events. Default `GET`. */
   readonly method?: string | undefined
   readonly path: string
   readonly signal: AbortSignal | undefined
-  /** An attempt is repeated only if it had no effect. Default false. */
+  /** The request has side effects, so it is retried only if the failed attempt provably had none. Default false. */
   readonly hasEffect?: boolean
-  /** The time of an operation, for which it waits out any transient failure. It never gets less time than a call. */
+  /** How long to keep retrying any transient failure. It never shortens the time that an ordinary call would get. */
   readonly forMs?: number | undefined
 }
 
@@ -60,12 +61,12 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
     resource,
     flow: resource,
     wasAllowed: attempts.wasAllowed,
-    // The further request and the warning belong to the option.
+    // Check the server's readiness and log outages only if `waitForServerMs` is set.
     ...(settings.waitForServerMs > 0 && { isStarting: attempts.isStarting, warn: settings.warn }),
   }
   const retried = new RetriedRequest(settings)
   const { tries } = retried
-  // The session neither reports nor counts the attempts that it passes through.
+  // The session keeps no log of requests that it passes through, such as discovery, so create one here.
   const events: SessionEmitter = { emit: (...args) => session.emit?.(...args) ?? false }
   const passedThrough = new CallLog({ events, counters: createCounters() }, request, tries)
   let log: CallLog | undefined
@@ -99,7 +100,7 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
     },
     onGiveUp(reason) {
       rememberTries(last!.error, tries)
-      // A call can do without some of the discovery that it asks for.
+      // Emit no `give-up` for a non-resource URL, because a call can succeed although part of its discovery fails.
       log?.gaveUp(reason, !parsed, time.limits)
     },
   }

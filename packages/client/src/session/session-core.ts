@@ -15,12 +15,12 @@ import { VersionTracker } from './tracker/version-tracker.ts'
 import { WarningReporter } from './warnings.ts'
 
 const API_METHOD = /^(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE)$/i
-/** Sends a request once and unchanged, and records its response. */
+/** Settings with which the session sends a request once and unchanged, and only records the response. */
 const OBSERVE_ONLY = { isNested: true, pin: false, consistent: false, share: false } as const
 
 type Message = Omit<ExchangeRequest<unknown>, 'send' | 'replayable'>
 
-/** The start of a session's request path. It routes a request, and runs it as a read or a write. */
+/** The entry point for a session's requests. It parses each request, and runs it as a read or a write. */
 export class SessionCore {
   readonly settings: Settings
   readonly context: ReadContext & WriteContext
@@ -39,8 +39,8 @@ export class SessionCore {
   }
 
   /**
-   * Returns `undefined` for a request that passes through: it is not for a Kubernetes resource, or an outer adapter of
-   * this session handles it.
+   * Parses a request and resolves its settings. Returns `undefined` if the request should pass through untouched,
+   * because it is not for a Kubernetes resource or an outer adapter of this session already handles it.
    *
    * @throws TypeError for an unknown option or an invalid value
    */

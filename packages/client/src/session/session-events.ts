@@ -8,8 +8,11 @@ import type { Try } from './exchange.ts'
 /** The fields common to events about an attempt. */
 export interface RequestEvent {
   /**
-   * The same object in all events of one call, or of a request that a wait or an informer retries. Discovery and the
-   * handshake of an exec emit `wait` without a `try`, and so does a write that `resilient` holds back.
+   * The parsed request. All events of one call have the same object, so you can use it to correlate them. That also
+   * holds for a request that a wait or an informer retries.
+   *
+   * A `wait` event can occur without an earlier `try`: for discovery, for an exec handshake, and for a write that
+   * `resilient` holds back.
    */
   readonly request: RequestInfo
   /** The number of the attempt, from 1. */
@@ -31,13 +34,13 @@ export interface ResponseEvent extends AttemptEvent {
   readonly outcome: Outcome
   /** The transport's error, if it threw one. An axios error is a copy without credentials or bodies. */
   readonly error: unknown
-  /** For lists, watches and other streams, the time until the headers arrived. */
+  /** How long the attempt took. For lists, watches and other streams, this is the time until the headers arrived. */
   readonly durationMs: number
 }
 
 /** The `outcome` of a `throttled` event. */
 export interface ThrottledOutcome extends Outcome, DeprecatedThrottleDetails {
-  /** The cause is a lagging cache rather than load. */
+  /** Whether the request was throttled because the watch cache lags, rather than because of load. */
   readonly behind: boolean
 }
 
@@ -55,21 +58,25 @@ export interface SessionEvents {
   /** A later attempt is being sent. */
   retry: (event: AttemptEvent) => void
   /**
-   * An attempt has ended, with or without a response. An abandoned attempt has the status 0. If it still supplies the result,
-   * that is reported for the later attempt in flight, or else for the abandoned one again.
+   * An attempt has ended, with or without a response.
+   *
+   * If the session stops waiting for a slow pinned attempt, it reports the status 0. That attempt's response may still
+   * arrive first and become the result. It is then reported for the attempt in flight or, if there is none, in a second
+   * event for the pinned attempt.
    */
   response: (event: ResponseEvent) => void
-  /** An attempt failed, and the next follows after at least `delayMs`. That is 0 if `resilient` holds a write back. */
+  /** The next attempt follows after at least `delayMs`. For a write that `resilient` holds back, `delayMs` is 0. */
   wait: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
-  /** A read drops its pin and is sent as a consistent read. A watch is sent at version 0. */
+  /** A read drops its pin. A get or list is then sent as a consistent read, and a watch with `resourceVersion=0`. */
   unpin: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
   /**
-   * Storage went back: a consistent read returned an older version than the session had already seen. The pins of the
-   * request's API group or whole cluster were dropped.
+   * A consistent read returned an older version than the session had already seen, as happens after an etcd restore.
    *
-   * The whole cluster's pins are dropped only for a core resource other than Events, because other resources may have
-   * their own storage. After a GET's pin times out, one LIST with `limit=1` checks for a rewind; it is not reported as
-   * an attempt.
+   * For a core resource other than Events, the session has dropped the pins of the whole cluster. For any other
+   * resource, it has dropped only the pins of that API group, which may have its own storage.
+   *
+   * After a pinned GET times out, the session checks for a rewind with one LIST with `limit=1`. That LIST is not
+   * reported as an attempt.
    */
   rewind: (event: {
     readonly request: RequestInfo
@@ -77,11 +84,14 @@ export interface SessionEvents {
     readonly found: string
     readonly scope?: 'group' | 'cluster'
   }) => void
-  /** The server returned a 429 that asks the client to slow down, or a 504 for the version that such a 429 had named. */
+  /**
+   * The server returned a 429 that asks the client to slow down. If a 429 names a resource version, the read is retried
+   * at that version, and a 504 for that retry also emits this event.
+   */
   throttled: (event: RequestEvent & { readonly outcome: ThrottledOutcome }) => void
-  /** The server returned 410. With `outcome.continueToken`, a list can continue inconsistently. */
+  /** The server returned 410 Gone. A list can resume with `outcome.continueToken`, but from a newer snapshot. */
   gone: (event: RequestEvent & { readonly outcome: Outcome }) => void
-  /** A transient failure ends a call or an operation. The `reason` is `retry-budget` if the budget is empty. */
+  /** A call or an operation has stopped retrying a transient failure. `reason` says which limit it reached. */
   'give-up': (
     event: RequestEvent & { readonly outcome: Outcome; readonly tries: readonly Try[]; readonly reason: GiveUpReason },
   ) => void
@@ -100,7 +110,7 @@ export interface SessionEvents {
 
 export type SessionEmitter = Pick<Emitter<SessionEvents>, 'emit'>
 
-/** A session's counters: one for each event, and the following. */
+/** A session's counters: how often each event was emitted, and the totals below. */
 export interface SessionStats extends Readonly<Record<keyof SessionEvents, number>> {
   /** Attempts sent. */
   readonly sent: number

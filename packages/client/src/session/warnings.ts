@@ -13,7 +13,7 @@ export class WarningReporter {
     this.#session = session
   }
 
-  /** @param body the request's body, because a warning may quote the values of a Secret in it */
+  /** @param body the request body, which is used to redact any Secret values that a warning quotes */
   report(request: RequestInfo, headers: HeaderLookup, body?: unknown): void {
     const messages = parseWarnings(headers)
     const redact = messages.length > 0 ? secretRedactor(request, body) : undefined

@@ -5,25 +5,28 @@ import { partsOf, rememberTries, triesOf } from './exchange.ts'
 
 const doubts = /* @__PURE__ */ sharedState('writeDoubts', () => new WeakMap<object, boolean>())
 
-/** Several writes can share an error, such as the reason of an abort, so a doubt is never withdrawn. */
+/**
+ * Records on an error or response whether its write may have been applied. A recorded `true` is never overwritten,
+ * because several writes can share one error, such as an abort reason.
+ */
 export function rememberDoubt(result: unknown, isInDoubt: boolean | undefined): void {
   if (isInDoubt !== undefined) for (const part of partsOf(result)) doubts.set(part, doubts.get(part) || isInDoubt)
 }
 
-/** `undefined` unless the result is that of a failed write. */
+/** Whether the failed write with this error or response may have been applied. It is `undefined` for other values. */
 export function doubtOf(result: unknown): boolean | undefined {
   // axios replaces the error of an aborted request, and keeps only its config.
   const parts = [...partsOf(result), fieldsOf(result).config as object]
   return parts.map((part) => doubts.get(part)).find((isInDoubt) => isInDoubt !== undefined)
 }
 
-/** Gives a copy of a response or error the results that `triesOf` and `mayHaveBeenApplied` have for its original. */
+/** Makes `triesOf` and `mayHaveBeenApplied` treat a copied response or error like its original. */
 export function inheritHistory(copy: unknown, original: unknown): void {
   rememberTries(copy, triesOf(original))
   rememberDoubt(copy, doubtOf(original))
 }
 
-/** Runs several writes. The error of one says nothing about the others. */
+/** Awaits a batch of writes. Any error is marked as "may have been applied", as other writes may have succeeded. */
 export async function asSeveralWrites<T>(writes: Promise<T>): Promise<T> {
   try {
     return await writes
@@ -34,10 +37,12 @@ export async function asSeveralWrites<T>(writes: Promise<T>): Promise<T> {
 }
 
 /**
- * Whether a failed write may have taken effect, in any of its attempts. It is false only if each attempt was refused or
- * never sent. It is true for an error that no session's write has caused, including that of a read.
+ * Whether any attempt of a failed write may have taken effect. Returns false only if every attempt was refused or never
+ * sent. To be safe, it returns true for any error that does not come from a session's write, such as the error of a
+ * read.
  *
- * It accepts the errors of `KubeClient` and of every adapter, the errors of timeouts and aborts, and a failed `Response`.
+ * It accepts the errors of `KubeClient` and of every adapter, the errors of timeouts and aborts, and a failed
+ * `Response`.
  *
  * @example
  * ```ts

@@ -1,4 +1,4 @@
-// Turns the attempts of one read into evidence about its watch cache. It decides nothing for that read.
+// Records what one read's attempts reveal about the health of the watch cache. `next-pin.ts` makes the decisions.
 import { monotonicNow } from '../../lib/clock.ts'
 import { elapsedMs, instantNow } from '../../lib/instant.ts'
 import { ANY_VERSION, isComparable, isOlder } from '../../protocol/resource-version.ts'
@@ -14,7 +14,7 @@ import type { Plan, PlanInput } from './read-planner.ts'
 export interface Sent {
   readonly plan: Plan
   readonly sentAt: number
-  /** When its response began. The time for the body says nothing about the cache. */
+  /** When the response headers arrived. The time to download the body says nothing about the watch cache. */
   respondedAt?: number
 }
 
@@ -44,11 +44,11 @@ export class CacheObserver {
     if (isComparable(pin)) this.#tracker.health.record(this.#address, { kind, version: pin, sentAt, retryAfterMs }, at)
   }
 
-  /** Records that an attempt, which was abandoned at the given time, has ended without a result. */
+  /** Records that a pinned attempt never produced a result. `at` is the time at which the call abandoned it. */
   recordMiss(sent: Sent, at: number): void {
     const version = sent.plan.pin!
     this.#failed = { version, waitedMs: at - sent.sentAt }
-    // An idle cache still serves the session's own writes, so its breaker stays as it is.
+    // Do not open the circuit breaker for an idle cache, which can still serve the session's own writes.
     if (this.report(version).mayBeIdle) this.#tracker.health.recordFailedPin(this.#address, version, at)
     else this.record('missed', sent, at)
   }
@@ -60,7 +60,7 @@ export class CacheObserver {
     if (outcome.kind !== 'behind') return
     this.hasReceived504 ||= status === 504
     this.record('missed', failed, this.#now, outcome.hintMs)
-    // A cache that is initializing is not idle.
+    // A 429 means that the cache is initializing rather than idle, so it must not suspend pins at list versions.
     if (status !== 429) this.#tracker.health.recordFailedPin(this.#address, plan.pin, this.#now)
   }
 
@@ -72,9 +72,10 @@ export class CacheObserver {
   }
 
   /**
-   * Records that an attempt has ended, or lost its caller, without a response. Returns whether its pin is the likely
-   * cause, rather than a slow server. A timer that calls `abort()` gives no reason, so only the time distinguishes it
-   * from a quick cancellation.
+   * Records that an attempt failed or was aborted before any response. Returns whether the pin is the likely cause,
+   * rather than a slow server.
+   *
+   * An abort after `PROMPT_MS` counts as a timeout, because a timer that calls `abort()` gives no reason.
    */
   recordSilence(sent: Sent, reason: unknown): boolean {
     if (!this.waitsForCache(sent.plan) || sent.respondedAt !== undefined) return false
@@ -84,32 +85,33 @@ export class CacheObserver {
     return waitedMs > this.#resource.latencyMs
   }
 
-  /** @param isLate the pin had already run out of time */
+  /** @param isLate whether the response arrived after the time limit for the pin */
   recordSuccess({ plan, sentAt, respondedAt = this.#now }: Sent, isLate: boolean): void {
     if (plan.isNamed) return
     const { verb, query } = this.#input.request
     const responseMs = respondedAt - sentAt
-    // A plain list that takes longer has probably waited for a stalled cache.
+    // Do not record a very slow consistent list as the usual duration: it has probably waited for a stalled cache.
     const isUsualTime = verb === 'list' && !plan.pin && (this.#mayBeLarge || responseMs < SERVER_WAIT_MS)
     if (isUsualTime) this.#tracker.health.recordListTime(this.#address, query, responseMs)
     if (!this.waitsForCache(plan)) return
     const evidence = this.#evidenceOfSuccess(plan, responseMs)
-    // A slow server should not be sent the next get twice too. A list may be slower still from etcd.
+    // Count a late, slow get as a miss, so that the next get skips its pin instead of being sent twice. Lists are
+    // exempt, because they may be even slower from etcd.
     this.record(isLate && verb === 'get' && evidence === 'served-slowly' ? 'missed' : evidence, {
       plan,
       sentAt: this.#startedAt,
     })
   }
 
-  /** Records that the read has succeeded without the pin that the server had rejected. */
+  /** Records that the server rejected the pinned read, but accepted the same read without the pin. */
   recordRejection(): void {
     this.#resource.pinRejectedAt = this.#now
     if (this.#failed) this.#tracker.health.recordFailedPin(this.#address, this.#failed.version, this.#now)
   }
 
   /**
-   * Whether a consistent list was quick although the cache had just missed an earlier list's version. From Kubernetes
-   * 1.31, that list would have waited for the cache too.
+   * Detects the idle watch cache of a server before Kubernetes 1.31: the cache did not reach an earlier list's version,
+   * yet a consistent list was fast. On a newer server, the consistent list would have waited for the cache too.
    *
    * @param found the consistent list's version, which shows whether the missed one was forged
    */
@@ -120,7 +122,7 @@ export class CacheObserver {
     return isRealList && respondedAt - sentAt < Math.min(waitedMs, SERVER_WAIT_MS) / 2
   }
 
-  /** The server starts its response to a watch at once. */
+  /** Whether the server delays its response until the cache reaches the pin. A watch's response starts at once. */
   waitsForCache({ pin }: Plan): boolean {
     return isComparable(pin) && this.#input.request.verb !== 'watch'
   }
@@ -135,7 +137,9 @@ export class CacheObserver {
     return ageMs < 2 * latencyMs + SLOW_MS ? 'caught-up' : 'served'
   }
 
-  /** A list may be slow because of its size. If it was meant for the cache, that is no reason to send it to etcd. */
+  /**
+   * Whether this is a list at `resourceVersion=0`. Its size may make it slow, which is no reason to send it to etcd.
+   */
   get #mayBeLarge(): boolean {
     const { verb, query } = this.#input.request
     return verb === 'list' && query.get('resourceVersion') === ANY_VERSION

@@ -10,9 +10,9 @@ import { PROMPT_MS } from '../../retry/time-left.ts'
 import type { CacheReport } from '../tracker/cache-health.ts'
 import { pinMsLeft } from './pin-time.ts'
 
-/** A nearby, healthy server responds to a probe within this time, and so receives only one request. */
+/** How long a probe runs before a consistent read is also sent. A nearby, healthy server responds sooner. */
 const PROBE_HEAD_START_MS = 10
-/** How much longer than usual a hedged attempt runs alone. */
+/** How far a hedged attempt may exceed the usual response time before a consistent read is also sent. */
 const HEDGE_HEAD_START_MS = 250
 /** The Retry-After of kube-apiserver's 504. */
 const USUAL_RETRY_AFTER_MS = 1000
@@ -20,29 +20,32 @@ const USUAL_RETRY_AFTER_MS = 1000
 export type DropReason =
   /** The server has recently failed to serve this kind of pin. */
   | 'suspended'
-  /** The breaker is open, or a write has just had a conflict. */
+  /** The cache's circuit breaker is open, or a write has just received a 409. */
   | 'known-lag'
-  /** The pin has used its share of the call's time. */
+  /** The read has waited for its pin as long as the call's time limits allow. */
   | 'out-of-time'
-  /** The head start of a probe, or of a hedged attempt, is over. */
+  /** A probe or a hedged attempt got no response within its head start over the consistent read. */
   | 'slow-probe'
   | 'slow-hedge'
-  /** The cache has not reached the pin, and the read has no attempt or time left for it. */
+  /** The cache has not reached the pin, and the read has no attempts or time left to keep waiting. */
   | 'missed'
-  /** The server's delay does not fit the call's budget. */
+  /** The server's Retry-After is longer than the call may wait. */
   | 'cannot-wait'
-  /** Waiting would not help. */
+  /** The cache is not expected to reach the pin, so waiting would not help. */
   | 'unreachable'
   /** A gateway, or the server's `timeout` parameter, has ended an attempt that was waiting for the cache. */
   | 'cut-off'
   | 'rejected'
   /** An initializing cache has refused a list, because the session had removed its limit. */
   | 'needs-limit'
-  /** The cache is stalled, and a watch has no other source. */
+  /** The cache is stalled, and a watch cannot fall back to etcd. */
   | 'stalled-watch'
 
 interface KeptPin {
-  /** A `probing` attempt expects a stall, and a `hedged` one allows for it. A consistent read soon races with either. */
+  /**
+   * `probing` tests a cache that was stalled, and `hedged` guards against a possible stall. In both states, a
+   * consistent read is also sent unless the pinned attempt responds quickly.
+   */
   readonly name: 'pinned' | 'probing' | 'hedged'
   readonly failures: number
   /** The failures in which the server reported that its cache is behind. */
@@ -56,18 +59,18 @@ export const INITIAL_PIN: Pin = { name: 'pinned', failures: 0, misses: 0 }
 export type Observation =
   /** An attempt is about to be sent. */
   | { readonly kind: 'sending' }
-  /** Its response has not begun within the limit of {@link attemptLimits}. */
+  /** The attempt's response has not begun within the limit from {@link attemptLimits}. */
   | { readonly kind: 'no-response' }
-  /** It has failed, and `retry` is what the delay policy would do next. */
+  /** The attempt has failed. `retry` is the step that the retry policy proposes. */
   | { readonly kind: 'failure'; readonly outcome: Outcome; readonly retry: Step }
   | { readonly kind: 'cut-off' | 'needs-limit' | 'stalled-watch' }
 
-/** The circumstances of a read. */
+/** The facts about a read and its watch cache on which `nextPin` bases its decision. */
 export interface Situation extends Timing {
   readonly verb: Verb
-  /** False with `fallback: 'error'`, and for a read that does not wait for the cache before its response. */
+  /** Whether a consistent read may replace the pinned one. It is false for a watch, and with `fallback: 'error'`. */
   readonly mayBypass: boolean
-  /** The call, or one that shares its request, may end at a time that the session cannot see. */
+  /** This call, or another that shares its request, may have a timeout whose length the session cannot see. */
   readonly hasHiddenTimeout: boolean
   readonly cache: CacheReport
 }
@@ -75,7 +78,7 @@ export interface Situation extends Timing {
 const WITHOUT_RESPONSE = { pinned: 'out-of-time', probing: 'slow-probe', hedged: 'slow-hedge' } as const
 
 export function nextPin(pin: Pin, observation: Observation, situation: Situation): Pin {
-  // A list lacks its limit even after it has dropped its pin.
+  // Check this first, because a list may need its `limit` restored even after it has dropped its pin.
   if (observation.kind === 'needs-limit') return dropped('needs-limit')
   if (pin.name === 'dropped') return pin
   switch (observation.kind) {
@@ -92,16 +95,16 @@ export function nextPin(pin: Pin, observation: Observation, situation: Situation
 
 function beforeAttempt(pin: KeptPin, situation: Situation): Pin {
   const { verb, mayBypass, hasHiddenTimeout, cache } = situation
-  // A read that cannot be hedged would pay the server's whole wait to find out whether a cache is still idle.
+  // If the cache may be idle and the read cannot be hedged, drop the pin rather than risk the server's full wait.
   if (cache.isSuspended || (cache.mayBeIdle && !mayBypass)) return dropped('suspended')
   if (!mayBypass) return pin
   if (pinMsLeft(verb, situation) <= 0 || (hasHiddenTimeout && pin.misses > 0)) return dropped('out-of-time')
-  // The read that opened the breaker keeps its attempts.
+  // A read whose own miss opened the circuit breaker still gets its remaining pinned attempts.
   if (pin.misses > 0) return pin
   if (cache.admission === 'bypass') return dropped('known-lag')
   if (cache.admission === 'probe') return { ...pin, name: 'probing' }
-  // The probe that closed the breaker may have reached another replica than the stalled one. A token's version
-  // teaches other sessions nothing, so each of them would be the first to meet a stall.
+  // Hedge after a recent miss, because the probe that closed the breaker may have reached a different, healthy replica.
+  // Also hedge a pin from a token: sessions do not share its misses, so each would run into the stall unprepared.
   const mayStall = cache.mayBeIdle || (hasHiddenTimeout && (cache.hasMissedRecently || cache.isImported))
   return { ...pin, name: mayStall ? 'hedged' : 'pinned' }
 }
@@ -127,7 +130,7 @@ function dropped(why: DropReason): Pin {
   return { name: 'dropped', why }
 }
 
-/** The times from the start of an attempt. Either may be infinite. */
+/** The time limits of one attempt, in milliseconds from its start. Either may be infinite. */
 export interface AttemptLimits {
   /** When the call moves on to its next attempt. */
   readonly abandonMs: number
@@ -137,12 +140,12 @@ export interface AttemptLimits {
 
 export const NO_LIMITS: AttemptLimits = { abandonMs: Infinity, cancelMs: Infinity }
 
-/** The timers of each state. */
+/** Returns the time limits for an attempt in the given pin state. */
 export function attemptLimits({ name }: Pin, situation: Situation): AttemptLimits {
   const { verb, mayBypass, budget, cache } = situation
   if (name === 'dropped' || !mayBypass) return NO_LIMITS
   const leftMs = pinMsLeft(verb, situation)
-  // With `pinTimeoutMs`, the caller has chosen to end the attempt at once.
+  // With `pinTimeoutMs`, an attempt that runs out of time is cancelled instead of racing with the consistent read.
   const cancelMs = budget.pinTimeoutMs < Infinity ? leftMs : Infinity
   if (name === 'pinned') return { abandonMs: leftMs, cancelMs }
   if (name === 'hedged') return { abandonMs: Math.min(leftMs, cache.usualMs + HEDGE_HEAD_START_MS), cancelMs }

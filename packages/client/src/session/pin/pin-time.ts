@@ -1,4 +1,4 @@
-// Divides a call's budget between its pin and the consistent read that may have to follow.
+// Divides a call's time between its pinned attempts and the consistent read that may have to follow.
 import type { Verb } from '../../protocol/request-path.ts'
 import type { Timing } from '../../retry/policy.ts'
 import { SLOW_MS, STALLED_ATTEMPT_MS, briefWaitMs } from '../../retry/time-left.ts'
@@ -11,13 +11,14 @@ export function pinMsLeft(verb: Verb, { budget, elapsedMs, random }: Timing, del
   const { timeoutMs, pinTimeoutMs } = budget
   const startMs = elapsedMs + delayMs
   const canAwait504 = startMs + STALLED_ATTEMPT_MS <= timeoutMs / 2
-  // Only a consistent list needs time of its own for the cache. By default, a get leaves that time too.
+  // `briefWaitMs` reserves time for a consistent list to wait for the cache. A get does not need that reserve, but
+  // omits it only with `resilient`.
   const briefMs = verb === 'get' && budget.resilient ? Math.min(SLOW_MS, timeoutMs / 2) : briefWaitMs(timeoutMs)
   const endMs = Math.min(pinTimeoutMs, canAwait504 ? timeoutMs - STALLED_ATTEMPT_MS : briefMs)
   return endMs - spreadMs(verb, random, endMs / 2) - startMs
 }
 
-/** The delay between a read's last 504 and its consistent read, which keeps the second half of the caller's time. */
+/** Returns the delay between a read's last 504 and its consistent read. It ends by half of the caller's timeout. */
 export function fallbackDelayMs(verb: Verb, { budget, elapsedMs, random }: Timing): number {
   const availableMs = Math.min(budget.pinTimeoutMs, budget.timeoutMs / 2) - elapsedMs
   return Math.max(0, Math.min(spreadMs(verb, random, availableMs), budget.maxWaitMs - elapsedMs))

@@ -26,7 +26,7 @@ import {
 import { fallbackDelayMs, pinMsLeft } from './pin-time.ts'
 import { type Plan, type PlanInput, lacksLimit, planRead } from './read-planner.ts'
 
-/** Equal timeouts differ by the time that each call took to reach the session. */
+/** The tolerance for comparing deadlines. Calls with equal timeouts reach the session at slightly different times. */
 const CLOCK_SLACK_MS = 50
 
 interface PinningInput extends PlanInput {
@@ -40,13 +40,13 @@ type Failure = Sent & AttemptResult & { readonly body?: unknown; readonly reply?
 /** Records how an abandoned attempt ends, unless it supplies the call's result. */
 export interface LateListener {
   onLoss(): void
-  /** It has responded shortly after the attempt that won. */
+  /** Called if the abandoned attempt responds shortly after the attempt that supplied the result. */
   onCloseSecond?(): void
 }
 
 export class ReadPinning {
   readonly observer: CacheObserver
-  /** The call, or one that shares its request, may have a timeout whose length the session cannot see. */
+  /** This call, or another that shares its request, may have a timeout whose length the session cannot see. */
   hasHiddenTimeout: boolean
   readonly #input: PinningInput
   readonly #address: Address
@@ -66,31 +66,31 @@ export class ReadPinning {
     return this.#pin.name === 'dropped' ? this.#pin.why : undefined
   }
 
-  /** The pin was dropped because the server reported that it had not reached it. */
+  /** Whether the pin was dropped because the server reported that it had not reached that version. */
   get wasMissed(): boolean {
     const why = this.dropReason
     return why === 'missed' || why === 'cannot-wait' || why === 'unreachable'
   }
 
-  /** A known time limits the pin. */
+  /** Whether `timeoutMs` or `pinTimeoutMs` limits how long this read waits for its pin. */
   get isTimed(): boolean {
     const { settings, time } = this.#input
     return settings.fallback === 'unpin' && Math.min(time.initial.timeoutMs, time.initial.pinTimeoutMs) < Infinity
   }
 
-  /** How an attempt would be sent now. */
+  /** Returns the URL and resource version that an attempt would use now. */
   plan(): Plan {
     const input = this.#input
     const why = this.dropReason
     if (why === 'stalled-watch') {
-      // `sendInitialEvents` requires the match, which a caller may have left to the session.
+      // `sendInitialEvents` requires `resourceVersionMatch`, which the caller may have omitted.
       return { url: withResourceVersion(input.url, ANY_VERSION, 'NotOlderThan'), resourceVersion: ANY_VERSION }
     }
     if (why === 'needs-limit') return { url: withResourceVersion(input.url, undefined), resourceVersion: undefined }
     return planRead(input, why ? CONSISTENT : this.#tracker.requiredFreshness(this.#address))
   }
 
-  /** Returns how long the planned attempt may wait for its response. It may drop the pin, which outdates the plan. */
+  /** Returns the time limits for the planned attempt. If this drops the pin, the caller must call `plan()` again. */
   beforeAttempt(plan: Plan): AttemptLimits {
     if (!plan.pin || plan.pin === ANY_VERSION) return NO_LIMITS
     const situation = this.observe({ kind: 'sending' }, plan)
@@ -106,11 +106,11 @@ export class ReadPinning {
     return this.dropReason === 'slow-probe' ? { onLoss, onCloseSecond: () => this.afterSuccess(sent) } : { onLoss }
   }
 
-  /** Returns the step that replaces `retry`, if the failure has dropped the pin and the policy's step does not apply. */
+  /** Records a failed attempt. If that drops the pin, this may return a step that replaces the policy's `retry`. */
   afterFailure(failed: Failure, retry: Step, timing: Timing): NextStep | undefined {
     const before = this.dropReason
     const observation = this.#observationOf(failed, retry)
-    // A 429 may have extended the call's time, but not the pin's.
+    // Use the initial time budget, because the extra time that a 429 grants must not be spent on the pin.
     if (observation) this.observe(observation, failed.plan, { ...timing, budget: this.#input.time.initial })
     if (observation?.kind === 'cut-off') this.observer.record('lost', failed)
     this.observer.recordFailure(failed)
@@ -122,7 +122,7 @@ export class ReadPinning {
     this.observer.recordSuccess(sent, this.dropReason === 'out-of-time')
   }
 
-  /** Advances the state machine. Returns the situation in which it decided. */
+  /** Advances the pin's state machine, and returns the `Situation` that was passed to it. */
   observe(observation: Observation, plan: Plan, timing: Timing = this.#timing()): Situation {
     const situation = {
       ...timing,
@@ -135,7 +135,7 @@ export class ReadPinning {
     return situation
   }
 
-  /** Whether this read drops its pin soon enough to give `other` its result in time. */
+  /** Whether this read drops its pin early enough that `other` can share its request and still meet its deadline. */
   isInTimeFor(other: ReadPinning): boolean {
     const leftMs = (each: ReadPinning): number => pinMsLeft(each.#input.request.verb, each.#timing(0))
     return !other.isTimed || (!this.outlasts(other) && leftMs(this) <= leftMs(other) + CLOCK_SLACK_MS)
@@ -159,19 +159,20 @@ export class ReadPinning {
   #stepAfterDrop({ status, outcome: { hintMs } }: Failure, retry: Step, timing: Timing): NextStep | undefined {
     const { request, settings } = this.#input
     const why = this.dropReason
-    // Regardless of `fallback`: callers must not see an error about a change that they did not make.
+    // The session's change to the request caused this error, so fall back even with `fallback: 'error'`.
     if (why === 'rejected' || why === 'needs-limit') return { action: 'fall-back', ms: 0 }
     if (why === 'cut-off') {
       if (status === 504 && hintMs === undefined) return { action: 'fall-back', ms: 0 }
-      // Any other failure may have another cause, so it keeps its backoff. The pin must not empty the retry budget.
+      // The pin may not be the cause, so keep the backoff. In case it is, do not charge the retry budget.
       return retry.action === 'wait' && retry.pacing === 'retry-budget' ? { action: 'wait', ms: retry.ms } : undefined
     }
     if (settings.fallback === 'error')
       return { action: 'give-up', reason: why === 'cannot-wait' ? 'deadline' : 'policy' }
     if (status !== 429) return { action: 'fall-back', ms: why === 'missed' ? fallbackDelayMs(request.verb, timing) : 0 }
 
-    // The Retry-After of a 504 concerns only the pin, but that of a 429 concerns any request. Giving up could cost the
-    // read its result, so a known deadline replaces `maxWaitMs`. With `resilient`, every call has a deadline.
+    // Honour a 429's Retry-After before the consistent read: unlike a 504's, it applies to unpinned requests too.
+    // Rather than give up at `maxWaitMs`, wait until the caller's deadline if that is known. `resilient` is exempt,
+    // because it gives every call a deadline.
     const { budget } = timing
     const maxWaitMs = budget.timeoutMs < Infinity && !settings.resilient ? budget.timeoutMs : budget.maxWaitMs
     const step = waitFor(hintMs ?? 0, { ...timing, budget: { ...budget, maxWaitMs } })

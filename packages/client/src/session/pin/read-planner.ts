@@ -5,14 +5,14 @@ import { ANY_VERSION } from '../../protocol/resource-version.ts'
 import type { Settings } from '../options.ts'
 import type { ReadRequirement } from '../tracker/version-tracker.ts'
 
-/** How one attempt is sent. */
+/** The URL and resource version of one attempt. */
 export interface Plan {
   readonly url: string
   /** The `resourceVersion` parameter in `url`, if any. */
   readonly resourceVersion: string | undefined
-  /** The same value, if the session chose it. */
+  /** Equal to `resourceVersion` if the session chose that version, and otherwise absent. */
   readonly pin?: string | undefined
-  /** The version is not a pin, but the one that the read's 429 has named. */
+  /** `resourceVersion` comes from the message of an earlier 429, and is not a pin. See `ConsistentRetry`. */
   readonly isNamed?: boolean
 }
 
@@ -21,7 +21,7 @@ export interface PlanInput {
   readonly url: string
   readonly request: RequestInfo
   readonly settings: Settings
-  /** The time that is compared with the pin window. */
+  /** When the call was made, which decides whether it falls within `pinWindowMs` of a write. */
   readonly calledAt: Instant
 }
 
@@ -31,7 +31,8 @@ export function planRead(input: PlanInput, required: ReadRequirement): Plan {
   const given = request.query.get('resourceVersion') || undefined
   const chosen = canChangeVersion(request, given) ? chooseVersion(input, given, required) : given
   if (chosen === given) return { url, resourceVersion: given }
-  // With a limit, a version without a match means Exact. `sendInitialEvents` always requires a match.
+  // Without `resourceVersionMatch`, a list with a limit would read the exact version. `sendInitialEvents` always
+  // requires that parameter.
   const needsMatch = request.verb === 'watch' || (request.verb === 'list' && chosen && chosen !== ANY_VERSION)
   const match = needsMatch ? 'NotOlderThan' : undefined
   const unpaged = given === ANY_VERSION && !input.settings.consistent && isLimitIgnoredAtAnyVersion(request)
@@ -42,7 +43,7 @@ export function planRead(input: PlanInput, required: ReadRequirement): Plan {
   }
 }
 
-/** The watch cache returns the whole list for `resourceVersion=0`. Events have no watch cache. */
+/** Whether the watch cache would ignore this list's `limit` at `resourceVersion=0`. Events have no watch cache. */
 function isLimitIgnoredAtAnyVersion(request: RequestInfo): boolean {
   return request.verb === 'list' && Number(request.query.get('limit')) > 0 && resourceKey(request) !== 'events'
 }

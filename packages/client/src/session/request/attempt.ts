@@ -10,7 +10,7 @@ import type { Plan, PlanInput } from '../pin/read-planner.ts'
 import type { Baseline } from '../tracker/version-tracker.ts'
 import { type Outgoing, trackOutgoing } from './nested-requests.ts'
 
-/** How an attempt was sent, which determines what its response proves. */
+/** A sent attempt, with the tracker's state at that time, against which the response is interpreted. */
 export interface SentAs extends Sent {
   readonly baseline: Baseline
 }
@@ -32,7 +32,7 @@ export interface AttemptInput<A extends Answered> extends Omit<PlanInput, 'calle
   readonly signal: AbortSignal | undefined
 }
 
-/** An attempt that has no result yet. */
+/** Returns a placeholder for an attempt that has no result yet. */
 export function unanswered<A>(sentAs: SentAs): Attempt<A> {
   return { ...sentAs, status: 0, outcome: { kind: 'failed' } }
 }
@@ -42,7 +42,7 @@ export function outgoingOf({ session, exchange }: AttemptInput<Answered>, { url 
   return { session, method, url, headers, body, customTransport }
 }
 
-/** Sends a further GET through the transport of a read. It is neither retried nor reported. */
+/** Sends an auxiliary GET through a read's transport, without retries or events. */
 export function sendCheck<A extends Answered>(read: AttemptInput<A>, plan: Plan): Promise<Received<A>> {
   const reply = trackOutgoing(outgoingOf(read, plan), () => read.exchange.send(plan.url))
   return receive(read, plan, reply)
@@ -55,7 +55,7 @@ export async function receive<A extends Answered>(
   pending: Promise<A>,
   isIdempotentWrite = false,
 ): Promise<Received<A>> {
-  // A pinned watch already had a version, so the pin cannot be why it was rejected.
+  // A watch does not count as pinned: it had a resourceVersion anyway, so the pin cannot cause a rejection.
   const isPinned = plan.pin !== undefined && request.verb !== 'watch'
   const classified = ({ status, headers }: AnswerView, body: unknown): Received<A> => {
     const outcome = classify(status, headers, body, clock.now(), isPinned || plan.isNamed)
@@ -66,7 +66,7 @@ export async function receive<A extends Answered>(
     const { status, headers } = reply.response
     const isSuccess = status < 400
     if ((isSuccess && isStreamed(request)) || !hasFiniteBody(reply.response)) {
-      // Reading it within the attempt lets a body that is cut be retried.
+      // Read the body as part of the attempt, so that a truncated body is retried.
       if (isSuccess && exchange.needsWholeBody) await exchange.read(reply)
       return { status, headers, reply, outcome: { kind: isSuccess ? 'ok' : 'failed' } }
     }
@@ -75,7 +75,7 @@ export async function receive<A extends Answered>(
     const thrown = responseIn(error)
     if (thrown) return { ...classified(thrown, jsonOf(thrown.body)), error }
     const isNetworkFailure = !exchange.signal?.aborted && exchange.isBroken(error)
-    // Any other error may come from the application's own transport.
+    // Claim only network errors as ours. Any other error may belong to the application's own transport.
     if (isNetworkFailure) ownError(error)
     return { status: 0, error, outcome: { kind: isNetworkFailure ? 'unavailable' : 'failed' } }
   }

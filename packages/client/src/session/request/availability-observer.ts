@@ -1,4 +1,4 @@
-// Turns the attempts of a `resilient` call into evidence about its cluster and its API group.
+// Records what the attempts of a `resilient` call reveal about the availability of its cluster and its API group.
 import { monotonicNow } from '../../lib/clock.ts'
 import { nextSequence } from '../../lib/sequence.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
@@ -25,30 +25,30 @@ export class AvailabilityObserver {
     this.#call = call
   }
 
-  /** The first of the two scopes that may be down. */
+  /** The cluster's state if the cluster may be down, or else the API group's state if the group may be down. */
   get scopeInDoubt(): Doubt | undefined {
     const now = this.#now
     return [this.#cluster, this.#group].find((scope) => !scope.isUp(now))
   }
 
   /**
-   * Call this when an attempt is sent, and the returned function with its result.
+   * Call this when an attempt is sent. Call the returned function with the attempt's result.
    *
-   * @param needsStorage it is a stored write or a consistent get. A list may be slow because of its size
+   * @param needsStorage true for a stored write or a consistent get, but not a list, whose size may make it slow
    */
   observeAttempt(needsStorage: boolean): (result: Attempt<unknown>) => void {
     const { request } = this.#call
-    // The response comes from a node or an application.
+    // Ignore proxied requests, whose responses come from a node or an application.
     if (isPassedOn(request) && request.subresource !== 'token') return () => {}
     const departure = this.#depart()
     if (needsStorage) this.#cluster.expectResponse(departure)
     return (result) => {
-      // A read with a version may be waiting for the watch cache.
+      // Ignore the timeout of a read with a resourceVersion, which may have been waiting for the watch cache.
       const isLate = result.status === 0 && isTimeout(result.error) && result.plan.resourceVersion === undefined
       let evidence: Evidence = 'none'
       if (isInterruption(result)) evidence = 'failure'
       else if (result.status === 0 && (isLate || this.#cluster.isSilent(departure, this.#now))) evidence = 'timeout'
-      // A pinned attempt that has won a race says nothing about storage.
+      // The result may come from an earlier pinned attempt. The cache served that, so it says nothing about storage.
       else if (needsStorage && !result.plan.pin && isFromStorage(result, request.verb !== 'get')) evidence = 'proof'
       for (const scope of this.#record(departure, result, evidence, true)) scope.triedAt = this.#now
     }
@@ -58,7 +58,8 @@ export class AvailabilityObserver {
   observeProbe(scope: Doubt): (result: Received<unknown>) => void {
     const departure = this.#depart()
     return (result) => {
-      // A probe can only confirm a doubt. On some routes every probe fails, which must not outdate the proof of other requests.
+      // A failed probe counts only if it confirms a suspected outage. On some routes every probe fails, and those
+      // failures must not override the successes of other requests.
       const hasFailed = isInterruption(result) && scope.isUnconfirmed(this.#now) && !mayBeCorsError(result)
       if (hasFailed) for (const each of [scope, this.#group]) each.triedAt = this.#now
       const evidence = isFromStorage(result, false) ? 'proof' : hasFailed ? 'failure' : 'none'
@@ -68,13 +69,15 @@ export class AvailabilityObserver {
     }
   }
 
-  /** Records the version of a list as its body passes. For a consistent first page, the server has asked storage. */
+  /**
+   * Records that storage is up if a consistent list returned a version, which the server must have read from storage.
+   */
   recordList({ plan, sentAt, baseline }: SentAs, version: unknown): void {
     if (baseline.isConsistent && !plan.isNamed && isComparable(version))
       this.#cluster.record({ at: sentAt, sequence: baseline.tick }, 'proof', this.#now)
   }
 
-  /** Returns the scopes that the result has put in doubt. */
+  /** Records evidence for the API group and the cluster. Returns whichever of them it has marked as possibly down. */
   #record(departure: Departure, result: Received<unknown>, evidence: Evidence, mayBlameCluster: boolean): Doubt[] {
     const hasFailed = evidence === 'failure' || evidence === 'timeout'
     const concernsCluster =
@@ -96,20 +99,28 @@ export class AvailabilityObserver {
   }
 }
 
-/** Whether the next request would probably fail too, and leave a write in doubt. A 504 is also the API server's own timeout. */
+/**
+ * Whether a failure suggests an outage, in which the next write would probably fail with an unknown outcome. That
+ * includes the 504 with which the API server reports its own timeout.
+ */
 export function isInterruption(result: Received<unknown>): boolean {
   const { status, outcome } = result
   const isTimedOut = outcome.kind === 'failed' && (status === 504 || status === 408)
   return (outcome.kind === 'unavailable' || isTimedOut) && !reportsAdmissionFailure(result)
 }
 
-/** A browser reports a response without CORS headers as a network error, whose only code is axios's general one. */
+/**
+ * Whether a network error may be a response that CORS has blocked. Such an error has no code, or axios's generic one.
+ */
 function mayBeCorsError(result: Received<unknown>): boolean {
   const { code } = fieldsOf(outageError(result))
   return result.status === 0 && (code === undefined || code === 'ERR_NETWORK')
 }
 
-/** An API without storage, such as that of metrics, has no versions. A 404 that names no object may be a gateway's. */
+/**
+ * Whether a response proves that the server has reached storage. A read must return a version, which APIs without
+ * storage, such as metrics, do not. A 404 must name an object, or it could come from a gateway.
+ */
 function isFromStorage({ status, body }: Received<unknown>, isWrite: boolean): boolean {
   // A lagging cache's 429 names the revision that the server has just read from storage.
   if (status === 429) return awaitedVersion(body) !== undefined

@@ -15,7 +15,7 @@ import type { Received } from './attempt.ts'
 
 const ABANDONED = 'The pinned read ran out of time; a consistent read follows'
 
-/** The option that has run out, for each `give-up` event. The event's own `reason` is `deadline` for each of them. */
+/** Maps each `give-up` event to the option whose time ran out. The event's `reason` says only `deadline`. */
 export const exhaustedLimits: WeakMap<object, TimeLimit> = /* @__PURE__ */ sharedState(
   'exhaustedLimits',
   () => new WeakMap(),
@@ -26,7 +26,7 @@ interface Outputs {
   readonly counters: Counters
 }
 
-/** The public reason for a dropped pin. */
+/** Converts the internal reason for dropping a pin into the reason that events report. */
 function reasonOf(why: DropReason): Outcome['kind'] {
   if (why === 'rejected' || why === 'needs-limit') return 'rejected'
   return why === 'unreachable' || why === 'cut-off' ? 'storage-behind' : 'behind'
@@ -37,7 +37,7 @@ export class CallLog {
   /** The failed attempts so far. */
   readonly tries: Try[]
   giveUpReason: GiveUpReason | undefined
-  /** The latest attempt is not in `tries`. */
+  /** Whether the latest attempt has started, but has not been added to `tries`. */
   hasOpenAttempt = false
   readonly #outputs: Outputs
   #attempt = 0
@@ -55,7 +55,7 @@ export class CallLog {
     return this.tries.length > (this.hasOpenAttempt ? 0 : 1)
   }
 
-  /** Returns a log of the same request and attempt, for another caller's history. */
+  /** Returns a copy of this log that appends failed attempts to another caller's `tries`. */
   withHistory(tries: Try[]): CallLog {
     const log = new CallLog(this.#outputs, this.request, tries)
     log.#attempt = this.#attempt
@@ -69,7 +69,7 @@ export class CallLog {
     return ++this.#attempt
   }
 
-  /** Reports that the next attempt has dropped its pin. A suspension was reported by the read that caused it. */
+  /** Emits `unpin` for the next attempt. A suspended pin emits nothing, because an earlier read reported the cause. */
   bypassed(why: DropReason): void {
     if (why === 'suspended') return
     const event = { request: this.request, attempt: this.#attempt + 1, reason: reasonOf(why), delayMs: 0 }
@@ -122,7 +122,7 @@ export class CallLog {
     }
   }
 
-  /** @param why is set if a dropped pin has decided the step */
+  /** Records a failed attempt, and emits `wait` or `unpin` if another follows. Pass `why` if the pin was dropped. */
   failed(
     { outcome, status, plan }: Received<unknown> & { readonly plan?: Plan },
     step: NextStep,
@@ -140,7 +140,7 @@ export class CallLog {
     if ('ms' in step) events.emit(step.action === 'wait' ? 'wait' : 'unpin', { ...event, reason, delayMs: waitedMs })
   }
 
-  /** @param isStep the call's operation continues */
+  /** @param isStep suppresses the `give-up` event, because the call is part of an operation that continues */
   gaveUp(reason: GiveUpReason, isStep: boolean, limits: Record<'outage' | 'other', TimeLimit>): void {
     const { tries } = this
     this.giveUpReason = reason

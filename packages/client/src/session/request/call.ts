@@ -59,7 +59,9 @@ export abstract class Call<A extends Answered, Context extends CallContext = Cal
   readonly time: CallTime
   readonly traffic: TrafficControl
   readonly availability: AvailabilityObserver | undefined
-  /** Set before any other code sees the response. While an attempt is in flight, it has no status. */
+  /**
+   * The latest attempt, which is set before any other code sees its response. Its status is 0 while it is in flight.
+   */
   lastAttempt: Attempt<A> | undefined
   protected readonly context: Context
   protected readonly address: Address
@@ -79,7 +81,7 @@ export abstract class Call<A extends Answered, Context extends CallContext = Cal
     this.address = addressOf(request)
     this.time = new CallTime(settings, this.signal)
     const { cluster, resource } = this.address
-    // A proxied application or a node can stay unavailable while the rest of its resource is served.
+    // Queue each proxied target separately, because one pod or node can stay down while the others respond.
     const flow = isPassedOn(request) ? `${resource}/${request.name}` : resource
     const { isStarting } = exchange
     this.traffic = new TrafficControl({ clock, retryBudget, warn, cluster, resource, flow, isStarting }, this.time)
@@ -90,7 +92,7 @@ export abstract class Call<A extends Answered, Context extends CallContext = Cal
   /** Resolves to the final attempt, successful or not. Rejects if the caller aborts while none is in flight. */
   abstract execute(): Promise<CallResult<A>>
 
-  /** How an attempt would be sent now. */
+  /** Returns the URL and resource version that an attempt would use now. */
   abstract plan(): Plan
 
   abstract attempt(): Promise<Attempt<A>>
@@ -106,14 +108,14 @@ export abstract class Call<A extends Answered, Context extends CallContext = Cal
     return this.signal
   }
 
-  /** The history if the call ended now; `undefined` before its first failure. An attempt in flight has no status. */
+  /** The attempts so far, or `undefined` before the first failure. An attempt in flight has the status 0. */
   get triesSoFar(): readonly Try[] | undefined {
     return triesAtAbort(this.log.tries, this.log.hasOpenAttempt, this.lastAttempt?.plan.resourceVersion)
   }
 
   /** The error of the latest failed attempt. */
   get lastError(): unknown {
-    // A write that is held back may have had no turn to probe.
+    // A held write may not have sent a probe yet, so fall back to the latest error of its cluster or API group.
     if (!this.lastFailure) return this.lastAttempt ? undefined : this.availability?.scopeInDoubt?.lastError
     const { reply, status, error } = this.lastFailure
     if (!reply) return withoutCredentials(error, false)
@@ -137,18 +139,18 @@ export abstract class Call<A extends Answered, Context extends CallContext = Cal
     this.log.gaveUp(reason, isStep(this.settings), this.time.limits)
   }
 
-  /** An outer adapter retries a nested request. */
+  /** Creates the retry loop. A nested request gets no retries, because the outer adapter retries it. */
   protected createLoop(): RetryLoop<Attempt<A>> {
     return new RetryLoop<Attempt<A>>(this, this.settings.isNested ? 0 : Infinity)
   }
 
-  /** Adds the call's history to the reason of an abort, and then calls `listener`. Returns a function that removes it. */
+  /** On abort, attaches the call's history to the reason and calls `listener`. Returns a function that unsubscribes. */
   protected onAbort(listener: (reason: unknown) => void): () => void {
     const { signal, settings } = this
     const ownsReason = !settings.isNested && !signal?.aborted
     return onAbort(signal, () => {
       if (ownsReason) withLastFailure(signal?.reason, this.lastError)
-      // The loop that repeats a step has the whole history.
+      // If an outer loop retries this call, that loop attaches the complete history instead.
       if (ownsReason && !isStep(settings)) rememberAbort(signal?.reason, this.triesSoFar)
       listener(signal?.reason)
     })
@@ -169,7 +171,7 @@ export abstract class Call<A extends Answered, Context extends CallContext = Cal
 
   protected logFailure(failed: Attempt<A>, step: NextStep, why?: DropReason): void {
     this.log.refused(failed)
-    // After a single attempt, the loop that owns the request logs its own step.
+    // If an outer loop retries this request, that loop logs the failure together with its own delay.
     if ('ms' in step || !retriedRequestOf(this.settings)) this.log.failed(failed, step, why)
   }
 

@@ -1,9 +1,10 @@
-// A consistent read waits until the watch cache has etcd's newest revision. If the server may not fall back to etcd, it
-// returns a 429 that names that revision. An unchanged retry would wait for a newer one, and so never succeed under a
-// steady lag.
+// A consistent read waits until the watch cache has etcd's newest revision. If that times out and the server may not
+// fall back to etcd, it returns a 429 whose message names the revision. We call that the named version. An unchanged
+// retry would wait for an even newer revision, and so would never succeed under a steady lag.
 //
-// The named revision is from after the call began, so a retry that is not older than it is still consistent. That is not a
-// pin: the version belongs to one read, and the session never records it. docs/decisions/consistent-retry.md has the reasons.
+// The retry therefore asks for the named version. It is still consistent, because the server read that version after
+// the call began. Unlike a pin, the version belongs to one read, and the session never records it. See
+// docs/decisions/consistent-retry.md.
 import { type Instant, instantNow } from '../../lib/instant.ts'
 import { isObjectRead, withResourceVersion } from '../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable, isOlder } from '../../protocol/resource-version.ts'
@@ -13,7 +14,9 @@ import type { Plan } from '../pin/read-planner.ts'
 import type { VersionTracker } from '../tracker/version-tracker.ts'
 import type { Attempt, AttemptInput } from './attempt.ts'
 
-/** A real server waits three seconds. A quicker 429 was probably injected by a test, with an invented version. */
+/**
+ * Ignore the version in a 429 that arrives sooner. A real server waits three seconds, so a test probably invented it.
+ */
 const MIN_WAIT_MS = 1000
 
 export interface NamedVersion<A> {
@@ -23,13 +26,13 @@ export interface NamedVersion<A> {
   readonly receivedAt: Instant
   readonly epoch: number
   /**
-   * A cache that has gone back since the 429 suggests restored storage, so one attempt without the version is `due`. The
-   * version stays, because that cache may only be another replica's.
+   * Set to `due` if the cache's version has decreased since the 429, which suggests a storage restore. One attempt is
+   * then sent without `version`. Later attempts use it again, because the older cache may just be another replica's.
    */
   readonly recheck?: 'due' | 'done'
 }
 
-/** Retries one consistent read at the version that its 429 has named. */
+/** Retries a consistent read at the resource version from the message of its 429. */
 export class ConsistentRetry<A extends Answered> {
   named: NamedVersion<A> | undefined
   readonly #read: AttemptInput<A>
@@ -42,9 +45,9 @@ export class ConsistentRetry<A extends Answered> {
     this.#tracker = tracker
   }
 
-  /** Returns the plan at the named version, if there is one. */
+  /** Adds the version from an earlier 429 to the plan, if there is such a version. */
   apply(plan: Plan): Plan {
-    // Restored storage may never reach the version.
+    // Forget the version after a rewind or `clear()`, because restored storage may never reach it.
     if (this.named?.epoch !== this.#tracker.epoch) this.named = undefined
     if (!this.named || this.named.recheck === 'due' || plan.resourceVersion === ANY_VERSION) return plan
     const { version } = this.named
@@ -52,7 +55,7 @@ export class ConsistentRetry<A extends Answered> {
     return { url: withResourceVersion(plan.url, version, match), resourceVersion: version, isNamed: true }
   }
 
-  /** Learns or forgets the version. Returns the attempt with the outcome that the retry policy should see. */
+  /** Updates `named` from an attempt's response. Returns the attempt with the outcome for the retry policy. */
   record(attempt: Attempt<A>): Attempt<A> {
     const { plan, outcome, body } = attempt
     const { named } = this
@@ -69,7 +72,7 @@ export class ConsistentRetry<A extends Answered> {
     return { ...attempt, outcome: { kind: 'rejected' } }
   }
 
-  /** Replaces a 504 with the 429, because the caller must not get an error about a version that it did not send. */
+  /** Replaces a retry's 504 with the original 429, because the 504 is about a version that the caller never sent. */
   forCaller(attempt: Attempt<A>): Attempt<A> {
     const isStillBehind = attempt.outcome.kind === 'throttled' && attempt.status !== 429
     return (isStillBehind && this.named?.attempt) || attempt

@@ -1,5 +1,5 @@
-// A library above the session, such as axios-retry or ky, sends each of its attempts as a new call. The error of the last
-// must not hide that an earlier one may have been applied.
+// A retry library above the session, such as axios-retry or ky, sends each attempt as a new call. This file links those
+// calls, so that the final error still reports that an earlier attempt may have been applied.
 import { monotonicNow } from '../../lib/clock.ts'
 import { digest } from '../../lib/digest.ts'
 import { LruMap } from '../../lib/lru-map.ts'
@@ -7,7 +7,7 @@ import type { Answered } from '../exchange.ts'
 import type { Call } from './call.ts'
 
 const MAX_WRITES = 10_000
-/** Longer than such a library's delays. */
+/** How long a failed write is remembered. This exceeds the delays of retry libraries. */
 const MEMORY_MS = 300_000
 
 /** The recent writes of a session whose outcome is unknown. */
@@ -17,7 +17,8 @@ export class DoubtfulWrites {
   /** Records a failed call. Returns whether it, or an identical one shortly before, may have been applied. */
   record({ exchange, settings }: Call<Answered>, isInDoubt: boolean): boolean {
     const { method, url, body, isOutermost } = exchange
-    // A `KubeClient` sends a refused write again by itself, for example after a 401, and may edit it first.
+    // A `KubeClient` resends a refused write, as after a 401. Only an idempotent write can have been applied before
+    // such a refusal. The client may edit the body first, so the key omits it.
     if (isOutermost && !settings.idempotent) return isInDoubt
     const key = digest(`${method} ${url} ${typeof body === 'string' && !isOutermost ? body : ''}`)
     const now = monotonicNow(settings.clock)

@@ -5,10 +5,10 @@ import type { AttemptInput } from './attempt.ts'
 
 type Write = Pick<AttemptInput<Answered>, 'request' | 'exchange'>
 
-/** Whether a request that is not a read is a review or a dry run. */
+/** Whether a write is a dry run or a review, such as a TokenReview, neither of which the server stores. */
 export function storesNothing(write: Write): boolean {
   const { group, resource } = write.request
-  // An application behind a proxy gives `dryRun` its own meaning.
+  // A proxied request is never a dry run, because the application behind the proxy need not honour `dryRun`.
   if (isPassedOn(write.request)) return false
   return (/^auth(entication|orization)\./.test(group) && resource.endsWith('reviews')) || isDryRun(write)
 }

@@ -1,8 +1,8 @@
-// Hedges a pinned attempt that has run out of time with a consistent read.
+// Hedging: if a pinned attempt gets no response in time, the call also sends a consistent read.
 //
-// A silent attempt may be waiting for a stalled cache, or for a server that is slow with every request. In the second case,
-// starting over could miss a deadline that the attempt would have met. It therefore keeps running beside the rest of the
-// call, and the first result wins.
+// The pinned attempt may be waiting for a stalled cache, or the server may be slow for every request. With a slow
+// server, starting over could miss a deadline that the pinned attempt would have met. That attempt therefore keeps
+// running, and the first result wins.
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { type LinkedSignal, anySignal, releaseWith } from '../../lib/any-signal.ts'
@@ -19,18 +19,19 @@ import type { AttemptInput, SentAs } from './attempt.ts'
 export interface InFlight<A> {
   readonly sentAs: SentAs
   readonly reply: Promise<A>
-  /** Absent if the attempt takes part in no race. */
+  /** Cancels the attempt. It is absent unless the attempt may race with another. */
   readonly controller: AbortController | undefined
 }
 
-/** The signal of an attempt that takes part in a race. It aborts with the caller's, or when the attempt has lost. */
+/** Provides the signal for one of two racing attempts. It aborts if the caller aborts or the other attempt wins. */
 export class Cancellation {
   readonly signal: AbortSignal
   readonly #controller = new AbortController()
   readonly #linked: LinkedSignal | undefined
 
   constructor(callerSignal: AbortSignal | undefined) {
-    // As a source, the controller would let the caller's signal retain the call through the listener below.
+    // Do not pass the controller's signal to `anySignal`. The caller's signal would then keep the call in memory,
+    // through the listener in `attach`.
     this.#linked = callerSignal && anySignal([callerSignal])
     this.signal = (this.#linked ?? this.#controller).signal
   }
@@ -39,7 +40,8 @@ export class Cancellation {
   attach<A extends Answered>(call: AttemptInput<A>, reply: Promise<A>): AbortController {
     const linked = this.#linked
     const { signal } = this.#controller
-    // The caller can still abort a list's body. Its observer holds the call until then, but no other stream has one.
+    // Keep the signals linked while the caller can still abort the body. A list's observer keeps `call` alive for that
+    // long, so release the link with `call`. Other streams have no such observer.
     if (linked) reply.then(({ response }) => hasFiniteBody(response) && releaseWith(call, linked)).catch(linked.release)
     onAbort(signal, () => {
       linked?.abort(signal.reason)
@@ -62,16 +64,16 @@ export function endsWithin(call: AttemptInput<Answered>, { reply }: InFlight<unk
   })
 }
 
-/** An attempt that the call has moved on from, but that may still supply its result. */
+/** A pinned attempt that the call has stopped waiting for. It keeps running, and may still supply the result. */
 export class AbandonedAttempt<A extends Answered> {
   readonly attempt: InFlight<A>
   readonly event: AttemptEvent
-  /** Resolves when it has won, failed or been cancelled. */
+  /** Resolves when this attempt has a usable response, has failed or has been cancelled. */
   readonly ended: Promise<void>
-  /** The monotonic time at which the Retry-After of its failure ends. */
+  /** If this attempt received a Retry-After, the monotonic time at which that delay ends. */
   retryAt: number | undefined
   readonly #won = new AbortController()
-  /** Aborts when it has a result. */
+  /** Aborts when this attempt has a usable response. */
   readonly won: AbortSignal = this.#won.signal
   /** A later attempt has supplied the result. */
   isOutrun = false
@@ -98,7 +100,7 @@ export class AbandonedAttempt<A extends Answered> {
     })
     this.#cancelAfter(cancelMs - abandonMs)
     attempt.reply.then(({ response }) => this.#noteRetryAfter(response)).catch(() => {})
-    // Any other error may be about the pin.
+    // Accept only a success, 401, 403 or 404 as the result. The pin may have caused any other error.
     void hasStatus(attempt, (status) => status < 300 || [401, 403, 404].includes(status)).then((isResult) => {
       if (!isResult || cancelled.aborted) return this.cancel()
       this.#won.abort()
@@ -108,7 +110,7 @@ export class AbandonedAttempt<A extends Answered> {
     })
   }
 
-  /** It has not failed or been cancelled. */
+  /** Whether this attempt has neither failed nor been cancelled. */
   get isAlive(): boolean {
     return !this.attempt.controller!.signal.aborted
   }
@@ -126,7 +128,7 @@ export class AbandonedAttempt<A extends Answered> {
       return this.attempt
     }
     this.isOutrun = await isFinal
-    // Latency varies, so a probe that has lost the race gets as long again to show a healthy cache.
+    // Latency varies, so a probe that lost may still show a healthy cache. Let it run on for the winner's duration.
     if (this.isOutrun)
       this.#cancelAfter(this.#listener.onCloseSecond ? monotonicNow(this.#clock) - current.sentAs.sentAt : 0)
     return current
@@ -137,7 +139,7 @@ export class AbandonedAttempt<A extends Answered> {
     else void this.ended.then(startTimer(this.#clock, () => this.cancel(), ms))
   }
 
-  /** That of a 504 concerns only the pin. */
+  /** Remembers the Retry-After of a 429 or 503. A 504's Retry-After is ignored, as it applies only to pinned reads. */
   #noteRetryAfter({ status, headers }: AnswerView): void {
     const ms = status === 429 || status === 503 ? retryAfterMs(headers, undefined, this.#clock.now()) : undefined
     if (ms) this.retryAt = monotonicNow(this.#clock) + ms

@@ -1,11 +1,12 @@
-// With `resilient`, a write waits before it is sent while its cluster or its API group may be down.
+// With `resilient`, a write is held back while its cluster or API group may be down. A gateway hides whether a failed
+// write has reached the server, whereas an unsent write is certain to have had no effect.
 //
-// A gateway hides whether a failed write has reached the server, but a write that was never sent needs no proof. The waiting
-// writes take turns at sending a probe: a consistent GET of an absent object, through their own transport and credentials.
-// Its 404 comes from storage, and releases them all. A probe that is refused, as with a 403, releases only its own caller.
+// The held writes take turns to send a probe: a consistent GET of an absent object, with their own transport and
+// credentials. A 404 comes from storage, and so releases all writes. A refusal such as a 403 releases only one write of
+// the same caller.
 //
-// Some routes can never answer a probe, so the oldest write is eventually sent as a trial, as in a half-open circuit breaker.
-// A released write still waits for the earlier ones of its identity and API group, and for its place on the ramp.
+// On some routes no probe ever succeeds, so the oldest write is eventually sent as a trial, as in a half-open circuit
+// breaker. Released writes are sent in growing batches, and in order within each identity and API group.
 import { withAnySignal } from '../../lib/any-signal.ts'
 import { delay, monotonicNow } from '../../lib/clock.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
@@ -23,12 +24,12 @@ import { type AvailabilityObserver, isInterruption } from './availability-observ
 import { trackOutgoing } from './nested-requests.ts'
 
 const PROBE_NAME = 'freshread-probe'
-/** A probe that is silent for this long may be lost, so another follows. */
+/** If a probe gets no response for this long, it may be lost, so another is sent. */
 const PROBE_INTERVAL_MS = 2000
-/** The earlier one continues meanwhile, because the server may only be slow. */
+/** When a probe is cancelled. It keeps running beside newer probes until then, because the server may only be slow. */
 const PROBE_TIMEOUT_MS = 20_000
 const TRIAL_AFTER_MS = 60_000
-/** How often a write that waits behind others checks whether the doubt has returned. */
+/** How often a write that is queued behind others checks whether the server may be down again. */
 const RECHECK_MS = 1000
 const IDENTITY_HEADERS = ['authorization', 'impersonate-user', 'impersonate-group']
 
@@ -38,7 +39,7 @@ interface Write<A extends Answered> extends AttemptInput<A> {
   readonly sequence: number
 }
 
-/** The wait of one write. */
+/** Holds one write back until the server is available. */
 export class HeldWrite<A extends Answered> implements QueuedWrite {
   readonly flow: string
   readonly sequence: number
@@ -51,14 +52,14 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   readonly #ended = new AbortController()
   /** The latest probe of this write, if it has failed. */
   #failure: Received<A> | undefined
-  /** The error with which the transport's own timeout has last ended a probe. */
+  /** The error from the last probe that hit the transport's own timeout. */
   #transportError: unknown
-  /** The write may be sent despite the doubt, because its probe was refused or it is a trial. */
+  /** The write may be sent although the server may be down, because its probe was refused or it is the trial write. */
   #isReleased = false
   /** Ends the current step of the wait. */
   #step: AbortController | undefined
 
-  /** Returns `undefined` if the call need not wait now, or cannot send a probe. Otherwise, call {@link leave} in the end. */
+  /** Queues a write, which must later call {@link leave}. Returns `undefined` if it need not wait or cannot probe. */
   static of<A extends Answered>(write: Write<A>, observer: AvailabilityObserver): HeldWrite<A> | undefined {
     const queue = write.traffic.state.heldWrites
     const mayWait = write.time.initial.waitForServerMs > 0 && write.exchange.sendGet
@@ -79,8 +80,8 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   }
 
   /**
-   * Resolves when the write may be sent, or to a failure if its time has run out. That failure is always of its own probe,
-   * so the caller gets it in its own HTTP client's form.
+   * Resolves to `undefined` when the write may be sent, or to a failure if its time runs out. The failure always comes
+   * from this write's own probe, so it has the form that the caller's HTTP client produces.
    */
   async wait(onProbe: (result: Received<A>) => void): Promise<Received<A> | undefined> {
     const { signal, settings } = this.#write
@@ -127,7 +128,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     return true
   }
 
-  /** The trial may go to an older write. */
+  /** Releases one write to test the server, if a trial is due. The queue may choose an older write than this one. */
   #startsTrial(scope: Doubt): boolean {
     const hasStarted = !this.isReady && this.#isTrialDue(scope) && this.#queue.startTrial(scope)
     if (hasStarted) scope.triedAt = this.#now
@@ -136,11 +137,11 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
 
   #isTrialDue(scope: Doubt): boolean {
     const afterMs = Math.max(TRIAL_AFTER_MS, this.#write.settings.waitForServerMs)
-    // A write whose time has ended should fail unsent, if its probe has shown the outage.
+    // A write that is out of time fails without being sent, unless its probe's error may be hiding a response.
     return (this.#leftMs > 0 || mayHideResponse(this.#failure)) && scope.untriedMs(this.#now) >= afterMs
   }
 
-  /** Resolves to `undefined` if the queue or a recovery ends the step. */
+  /** Runs one step of the wait. Resolves to `undefined` if `wake()` or the server's recovery interrupts it. */
   async #runStep<T>(step: (signal: AbortSignal) => Promise<T>, recovered?: AbortSignal): Promise<T | undefined> {
     const { signal } = (this.#step = new AbortController())
     try {
@@ -166,7 +167,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
         return void scope.probesOn(this.#write.settings.clock).recordSuccess()
       }
       const now = this.#now
-      // After an idle minute, this may be a new outage, into which no trial should be sent.
+      // After a minute without probes, this may be a new outage, so restart the countdown to the trial write.
       const wasIdle = Math.min(scope.untriedMs(now), now - scope.probedAt) >= TRIAL_AFTER_MS
       if (wasIdle && !mayHideResponse(result)) scope.triedAt = now
       scope.probedAt = now
@@ -177,7 +178,10 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     return isTimeout(failure.error) && this.#transportError ? { ...failure, error: this.#transportError } : failure
   }
 
-  /** Resolves to `undefined` if the time runs out first. A write that has had no turn by then sends its probe anyway. */
+  /**
+   * Waits for a turn in the probe queue, and sends a probe. Resolves to `undefined` if the write's time runs out first.
+   * A write that has no failure to report by then sends a probe anyway.
+   */
   async #probeInTurn(scope: Doubt, signal: AbortSignal): Promise<Received<A> | undefined> {
     const { request, settings } = this.#write
     const retryAfterMs = this.#failure?.outcome.hintMs
@@ -218,14 +222,14 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
       if (isTimeout(result.error)) this.#transportError = result.error
       return result
     }
-    // One probe runs until the transport's own timeout, whose error the caller expects.
+    // Let one probe run until the transport's own timeout, because the caller expects that timeout's error.
     const timeoutMs = exchange.hasTimeout && this.#probes.size === 0 ? Infinity : PROBE_TIMEOUT_MS
     const limits = { signal: this.#ended.signal, timeoutMs }
     const failed = (error: unknown): Received<A> => ({ status: 0, error, outcome: { kind: 'failed' } })
     return withDeadline(settings.clock, limits, send).catch(failed)
   }
 
-  /** The doubt that holds this write. */
+  /** The state of the cluster or API group whose suspected outage holds this write back. */
   get #scope(): Doubt | undefined {
     return this.#isReleased ? undefined : this.#observer.scopeInDoubt
   }
@@ -245,18 +249,21 @@ function flowOf({ request, exchange: { headers } }: Write<Answered>): string {
   return JSON.stringify([request.group, headers && IDENTITY_HEADERS.map((name) => headerValue(headers, name))])
 }
 
-/** A network error can stand for the probe's 404, for example if a gateway omits CORS headers on errors. */
+/** Whether a probe's network error may be hiding a 404, for example because a gateway omits CORS headers on errors. */
 function mayHideResponse(failed: Received<unknown> | undefined): boolean {
   return failed?.status === 0 && !isTimeout(failed.error) && !wasUnsent(failed.error)
 }
 
-/** This is a network error, unlike a timeout that the caller has set. */
+/** The result of a probe that got no response. It counts as a network error, not as the caller's own timeout. */
 function noResponse<A>(): Received<A> {
   const error = new Error('The API server did not respond while this write was waiting for it')
   return { status: 0, error: Object.assign(error, { code: 'ETIMEDOUT' }), outcome: { kind: 'unavailable' } }
 }
 
-/** The query stays, because a gateway may route by it. Returns `undefined` if the URL spells its collection unusually. */
+/**
+ * Returns the URL of an absent object in the write's collection, or `undefined` if the path has an unusual form. It
+ * keeps the query, because a gateway may route by it.
+ */
 function probeUrl({ url, request: { version, namespace, resource } }: Write<Answered>): string | undefined {
   const [path = '', query = ''] = url.split(/(?=\?)/, 2)
   const collection = `/${version}${namespace && `/namespaces/${namespace}`}/${resource}`

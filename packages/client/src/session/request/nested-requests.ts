@@ -1,5 +1,6 @@
-// Adapters can be stacked, as with a KubeClient over a global dispatcher that has the interceptor. Only the outermost
-// may pin and retry. No marker on a request survives every HTTP library, so the inner ones consult the call context.
+// Adapters can be stacked, as when a KubeClient uses a global dispatcher that has the interceptor. Only the outermost
+// adapter may pin and retry. Inner adapters recognize its requests through the async context, because no marker on a
+// request survives every HTTP library.
 import { nodeModule } from '../../lib/platform.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { clusterKey } from '../../protocol/cluster.ts'
@@ -11,11 +12,11 @@ type Message = Pick<ExchangeRequest<unknown>, 'method' | 'url' | 'headers' | 'bo
 /** A request that an adapter has passed to its transport. */
 export interface Outgoing extends Message {
   readonly session: object
-  /** It was sent as written, as with `freshRead: false`, so other sessions may still handle it. */
+  /** The request bypassed its session, as with `freshRead: false`, so other sessions may still handle it. */
   readonly isBypass?: boolean
 }
 
-/** Emptied when the transport responds, because sockets and timers keep the context that created them. */
+/** The outer requests in flight. It is emptied after the response, because sockets and timers retain their context. */
 type Context = Outgoing[]
 
 /** The part of Node's `AsyncLocalStorage` that is used. */
@@ -24,7 +25,7 @@ interface ContextStorage {
   run<T>(context: Context, callback: () => T): T
 }
 
-/** In browsers, the context lasts until the transport first awaits. */
+/** Replaces `AsyncLocalStorage` in browsers. Its context lasts only until the transport's first `await`. */
 class SynchronousStorage implements ContextStorage {
   #context: Context | undefined
 
@@ -45,7 +46,10 @@ class SynchronousStorage implements ContextStorage {
 
 const tracking = sharedState<{ storage?: ContextStorage }>('nestedRequests', () => ({}))
 
-/** Starts tracking. This waits until a transport could contain an adapter: before Node 24 it slows every promise. */
+/**
+ * Starts tracking nested requests. Call it only once a transport could contain an adapter, because `AsyncLocalStorage`
+ * slows every promise before Node 24.
+ */
 export function expectNestedRequests(): void {
   tracking.storage ??= new (
     nodeModule<{ AsyncLocalStorage: new () => ContextStorage }>('node:async_hooks')?.AsyncLocalStorage ??
@@ -66,8 +70,10 @@ export async function trackOutgoing<T>(outgoing: Outgoing, send: () => Promise<T
 }
 
 /**
- * What remains for `session` to do: everything, nothing, or to record the response of a request that another session
- * pins and retries. A transport's own requests, such as one for a token, are handled in full.
+ * Decides how `session` treats a request that may come from an outer adapter:
+ * - `forward`: pass it on, because this session has already handled it.
+ * - `observe`: only record the response, because the outer adapter pins and retries.
+ * - `handle`: pin and retry it. This includes a transport's own requests, such as one for a token.
  */
 export function roleOf(
   session: object,
@@ -87,7 +93,7 @@ export function roleOf(
   return role
 }
 
-/** Omits the server and most of the query, which a transport may rewrite. */
+/** Returns a key for comparing requests. It omits the server and most of the query, which a transport may rewrite. */
 function targetOf({ group, resource, namespace, name, subresource, query }: RequestInfo): string {
   const keys = ['watch', 'resourceVersion', 'labelSelector', 'fieldSelector', 'shardSelector']
   const parameters = keys.map((key) => query.get(key))

@@ -15,13 +15,15 @@ import { stateOfNotFound, stateOfObject } from './response-state.ts'
 import { type Address, addressOf } from '../tracker/scope-tree.ts'
 import { addressIn } from '../tracker/version-tracker.ts'
 
-/** Records what a write changed, may have changed, or revealed by being refused. */
+/**
+ * Records a write's result in the version tracker: a change, a possible change, or the state that a refusal reveals.
+ */
 export function observeWrite({ tracker, events }: CallContext, call: Call<Answered>, attempt: Attempt<unknown>): void {
   const { request, settings } = call
   const { status, body, baseline, outcome } = attempt
   if (isPassedOn(request)) return
   if (isRefused(request, status)) {
-    // These two reveal the object's current state, even in a dry run, and later reads must not contradict it.
+    // A 404 or 409 reveals the object's current state, even in a dry run, and later reads must not contradict it.
     if (status !== 404 && status !== 409) return
     const address = writtenAddress(call)
     tracker.recordChange(address)
@@ -35,7 +37,7 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
   const hasResult = outcome.kind === 'ok' && returnsVersion(request)
   const metadata = (hasResult && metadataOf(body)) || {}
   const version = isComparable(metadata.resourceVersion) ? metadata.resourceVersion : undefined
-  // The kind is not stored (a TokenReview), or its versions cannot be ordered.
+  // Record nothing if the kind is not stored, as with a TokenReview, or if its versions cannot be ordered.
   if (hasResult && !version && body && request.verb !== 'delete' && !isFinalized(body)) return
   const address = version ? addressIn(request, metadata) : writtenAddress(call)
   const state = hasResult ? stateAfter(request, attempt) : CHANGED
@@ -50,7 +52,7 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
 /** The object's state after a successful write. */
 function stateAfter(request: RequestInfo, { status, body, baseline }: Attempt<unknown>): State {
   const { uid = (Object(body) as Status).details?.uid, resourceVersion, deletionTimestamp } = metadataOf(body) ?? {}
-  // A Table has no uid, and a 202 only promises the deletion.
+  // A delete proves that the object is gone only if it returns a uid, which a Table lacks, and is not a 202 Accepted.
   const isDeleted = request.verb === 'delete' && !deletionTimestamp
   if (isDeleted && (typeof uid !== 'string' || status === 202)) return CHANGED
   if (!isDeleted && !isFinalized(body)) return stateOfObject(body, resourceKey(request))

@@ -1,4 +1,4 @@
-// A get, list or watch. Its methods are in the order in which they run:
+// Runs a get, list or watch. The methods are in the order in which they run:
 //
 // 1. `execute` joins an identical read, or else starts the loop.
 // 2. `attempt` sends the read with its pin. If the pin runs out of time, it hedges with a consistent read.
@@ -47,7 +47,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
 
   async execute(): Promise<CallResult<A>> {
     const { tracker, sharedReads } = this.context
-    // The caller may see an abort before the transport reports it, and read again at once.
+    // Record an abort immediately, because the caller may read again before the transport reports it.
     const removeAbortListener = this.onAbort((reason) => reportTimeout(this, reason))
     try {
       const version = versionInDoubt(tracker, this)
@@ -62,7 +62,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   }
 
   async runAttempts(): Promise<CallResult<A>> {
-    // Lets identical reads that start in the same turn join this one before it is sent.
+    // Yield once, so that identical reads that start in the same tick can join this one before it is sent.
     if (!this.exchange.sendImmediately || isShareable(this)) await undefined
     try {
       return this.withHistory(this.consistentRetry.forCaller(await this.createLoop().run()))
@@ -120,13 +120,17 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     return { plan: this.plan(), limits }
   }
 
-  /** Notes how fresh the response will be. At a named version, it is as fresh as the attempt that got the 429. */
+  /**
+   * Captures the send time and the tracker's baseline. A retry at the version from a 429 reuses that 429's baseline.
+   */
   #stamp(plan: Plan): SentAs {
     const sentAs = this.sentNow(plan, isObjectRead(this.request) && plan.resourceVersion === undefined)
     return plan.isNamed ? { ...sentAs, baseline: this.consistentRetry.named!.attempt.baseline } : sentAs
   }
 
-  /** @param timed the attempt that `event` is about, which an abandoned one may have beaten */
+  /**
+   * @param timed the attempt whose duration `event` reports. It differs if an abandoned attempt supplied the response
+   */
   async #receive({ sentAs, reply }: InFlight<A>, event: AttemptEvent, timed = sentAs): Promise<Attempt<A>> {
     if (sentAs === this.abandoned?.attempt.sentAs || this.abandoned?.isOutrun) this.abandoned = undefined
     this.inFlight = sentAs
@@ -154,7 +158,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
       ...classified,
       // A 429 asks the client to slow down, even if it also says that the cache is behind.
       outcome: status === 429 ? { ...outcome, kind: 'throttled' } : outcome,
-      // The misses of a dropped pin do not count against the consistent read.
+      // After the pin is dropped, count only unpinned failures, so that the consistent read gets its own retries.
       earlier: this.pinning.dropReason ? unpinnedMisses.length : earlier,
     }
   }
@@ -170,23 +174,23 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     this.logFailure(failed, step, isOverridden && step.action !== 'wait' ? this.pinning.dropReason : undefined)
   }
 
-  /** The result of an abandoned attempt ends a delay. */
+  /** Returns a signal that ends the retry delay early if an abandoned attempt supplies the result. */
   onDelay(): AbortSignal | undefined {
     return this.abandoned?.won
   }
 
-  /** An abandoned attempt may have received a Retry-After. */
+  /** The time that remains of any Retry-After that an abandoned attempt has received. */
   get minDelayMs(): number {
     return (this.abandoned?.retryAt ?? -Infinity) - monotonicNow(this.settings.clock)
   }
 
-  /** A read does not fail while an abandoned attempt may still succeed. */
+  /** Before the read fails, waits for any abandoned attempt. Resolves to true if that attempt supplies the result. */
   beforeStop(): Promise<boolean> | undefined {
     const { abandoned } = this
     return abandoned?.ended.then(() => abandoned.won.aborted)
   }
 
-  /** Earlier attempts never reach the caller, so they pin nothing. */
+  /** Records the final response and returns it. Earlier attempts are not recorded, as the caller never sees them. */
   override deliver(result: CallResult<A>): A {
     observeNotFound(this.context.tracker, this, result)
     return observeRead(this.context.tracker, this, result, super.deliver(result))

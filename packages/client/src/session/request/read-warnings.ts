@@ -1,4 +1,4 @@
-// Warnings about what a pin has cost a read.
+// Warns when a pin has delayed a read or made it fail.
 import { deadlineOf } from '../../lib/deadline.ts'
 import { warnOnce } from '../../lib/warnings.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
@@ -18,25 +18,25 @@ const IDLE_CACHE =
   'version of an earlier list. Before Kubernetes 1.31, that can last, and each list scans etcd. ' +
   'Watch instead of polling, or accept stale lists with the option "rv0": "leave"'
 
-/** Records a read that was aborted or timed out, so that the next ones bypass the cache. Warns once if its pin cost it time. */
+/** Records an aborted or timed-out read, so that later reads bypass the cache. Warns once if the pin delayed it. */
 export function reportTimeout(call: Read<Answered>, reason: unknown): void {
   if (fieldsOf(reason).code === 'ERR_CLIENT_CLOSED') return
   const { session, settings, signal, pinning, leader = call } = call
   const { observer, dropReason } = leader.pinning
   const wasSilent = leader.inFlight && observer.recordSilence(leader.inFlight, reason)
   const hasReceived504 = observer.hasReceived504 || pinning.observer.hasReceived504
-  // A user may cancel any slow read, so only a 504 or a 429 shows that the cache has delayed an aborted one.
+  // An abort may be an ordinary cancellation, so blame the cache only if a 504 or a 429 has shown lag.
   const hasSeenLag = hasReceived504 || (dropReason === 'slow-hedge' && leader.consistentRetry.named)
   const isDueToPin = isTimeout(reason)
     ? hasReceived504 || wasSilent || dropReason === 'slow-hedge'
     : hasSeenLag && pinning.hasHiddenTimeout
-  // The option would not have helped a read that had already planned for its deadline.
+  // Do not suggest `pinTimeoutMs` if the read hit a deadline that the session knew and had already allowed for.
   const wasPlanned = (deadlineOf(signal)?.remainingMs() ?? Infinity) < TIMER_SLACK_MS
   if (!isDueToPin || settings.fallback === 'error' || wasPlanned) return
   warnOnce(session, 'pin', TIMED_OUT, 'pinTimeoutMs')
 }
 
-/** Warns once if a list with the version `found` shows that the server cannot serve polls at version 0 from its cache. */
+/** Warns once if lists at `resourceVersion=0` must bypass an idle cache. `found` is the consistent list's version. */
 export function reportIdleCache({ session, pinning, lastAttempt }: Read<Answered>, found: unknown): void {
   const hasMissed = pinning.wasMissed || pinning.dropReason === 'out-of-time' || pinning.dropReason === 'slow-hedge'
   if (!hasMissed || !pinning.observer.showsIdleCache(lastAttempt!, found)) return

@@ -6,7 +6,7 @@ import type { Call, CallResult } from './call.ts'
 import type { ConsistentRetry } from './consistent-retry.ts'
 import type { AbandonedAttempt } from './hedging.ts'
 
-/** A `ReadCall`, as the modules that it imports see it. Only `SharedReads` changes the mutable members. */
+/** The interface of `ReadCall` for its helpers, which avoids an import cycle. Only `SharedReads` assigns to it. */
 export interface Read<A extends Answered> extends Call<A> {
   readonly pinning: ReadPinning
   readonly consistentRetry: ConsistentRetry<A>
@@ -14,7 +14,7 @@ export interface Read<A extends Answered> extends Call<A> {
   readonly inFlight: SentAs | undefined
   /** A pinned attempt that has run out of time, but may still supply the result. */
   readonly abandoned: AbandonedAttempt<A> | undefined
-  /** The time that is compared with the pin window. */
+  /** When the call was made, which decides whether it falls within `pinWindowMs` of a write. */
   calledAt: Instant
   /** The read whose request this one has joined. */
   leader: Read<A> | undefined

@@ -1,4 +1,4 @@
-// Derives the state of a fact from a response.
+// Converts responses into the `State` values that the version tracker stores in its facts.
 import type { KubeObject, Status } from '../../protocol/kube-types.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import { isComparable, newerOf } from '../../protocol/resource-version.ts'
@@ -55,12 +55,12 @@ export function stateOfAbsence(version: string, selectors: Selectors): ListingSt
   return stateOfListing(version, selectors, [], () => undefined)
 }
 
-/** A list that selects one name in one namespace shows only that object. */
+/** Returns the object's name if a list selects one name in one namespace, and otherwise an empty string. */
 export function listedName(namespace: string | undefined, fieldSelector: string | null | undefined): string {
   return (namespace && /^metadata\.name==?([^,\\]+)(,|$)/.exec(fieldSelector ?? '')?.[1]) || ''
 }
 
-/** A 404 shows that an object is absent only if it names the object. It may also concern a route or a namespace. */
+/** Returns `gone` only if the 404 names the object. Any other 404 may be about a missing route or namespace. */
 export function stateOfNotFound({ name, resource }: Pick<RequestInfo, 'name' | 'resource'>, body: unknown): State {
   const { details } = Object(body) as Status
   return name && details?.name === name && details.kind === resource ? { kind: 'gone' } : CHANGED

@@ -10,7 +10,7 @@ import type { Attempt, AttemptInput, Received } from './attempt.ts'
 import type { CallLog } from './call-log.ts'
 import type { NamedVersion } from './consistent-retry.ts'
 
-/** The call of one attempt. */
+/** The session's `Call` for one attempt of the outer loop. */
 interface SingleAttempt extends AttemptInput<Answered> {
   readonly log: CallLog
   readonly lastAttempt: Attempt<Answered> | undefined
@@ -24,35 +24,40 @@ export class RetriedRequest {
   /** The failed attempts since the last reset. */
   tries: Try[] = []
   readonly #settings: Pick<Settings, 'clock' | 'maxWaitMs'>
-  /** The latest call of the current attempt, which may have several, such as the pages of a list. */
+  /** The latest call in the current attempt. An attempt can make several calls, such as one for each page of a list. */
   #latest: SingleAttempt | undefined
-  /** The call whose retry is due. */
+  /** The failed call that the next attempt will repeat. */
   #failed: SingleAttempt | undefined
 
   constructor(settings: Pick<Settings, 'clock' | 'maxWaitMs'>) {
     this.#settings = settings
   }
 
-  /** The version at which the read will be retried. It expires, because restored storage may never reach it. */
+  /** The version from a 429 at which to retry the read. It expires, because restored storage may never reach it. */
   get named(): NamedVersion<Answered> | undefined {
     const { clock, maxWaitMs } = this.#settings
     const named = this.#failed?.consistentRetry?.named
     return named && elapsedMs(named.receivedAt, instantNow(clock)) <= maxWaitMs ? named : undefined
   }
 
-  /** Registers a call. Returns the log to continue, if it repeats the request that has failed. */
+  /**
+   * Registers a call. If the call repeats the failed request, returns that request's log so that it can be continued.
+   */
   resume(call: SingleAttempt, request: RequestInfo): CallLog | undefined {
     const failed = this.#failed
     this.#latest = call
     return failed && requestKey(failed, failed.request) === requestKey(call, request) ? failed.log : undefined
   }
 
-  /** The named version for the read that has this log. */
+  /** Returns the version from the earlier 429, if `log` belongs to the read that received it. */
   namedFor<A>(log: CallLog): NamedVersion<A> | undefined {
     return log === this.#failed?.log ? (this.named as NamedVersion<A> | undefined) : undefined
   }
 
-  /** Corrects the outcome of an error. At a named version, the error is the first 429, whose Retry-After is outdated. */
+  /**
+   * Returns the outcome to retry by. A failed retry at the version from a 429 throws that original 429, whose
+   * Retry-After is outdated, so the latest attempt's outcome replaces it.
+   */
   outcomeOf(ofError: Outcome): Outcome {
     const attempt = this.#latest?.lastAttempt
     return attempt?.plan.isNamed && ofError.kind === 'throttled' ? attempt.outcome : ofError
@@ -66,7 +71,7 @@ export class RetriedRequest {
   failed(failure: Received<unknown>, step: NextStep, fallback?: CallLog): CallLog | undefined {
     const call = this.#latest
     const attempt = (call?.leader ?? call)?.lastAttempt
-    // The events of a shared read name the request of the call that sent it.
+    // If the read joined another call's request, report the failure under that call's request.
     const log = call?.leader?.log.withHistory(this.tries) ?? call?.log ?? fallback
     log?.failed({ ...attempt, status: attempt?.status ?? failure.status, outcome: failure.outcome }, step)
     this.#latest = undefined
@@ -74,13 +79,13 @@ export class RetriedRequest {
     return log
   }
 
-  /** Logs a failed attempt of a stream. Without a delay, the stream reports the error, which ends the request. */
+  /** Logs a stream's failed attempt, which is retried after `ms`. Without `ms`, the failure is final. */
   retryAfter(failure: Received<unknown>, ms: number | undefined): void {
     this.failed(failure, ms ? { action: 'wait', ms } : { action: 'surface' })
     if (!ms) this.reset()
   }
 
-  /** Ends the request, after its success or its reported error. */
+  /** Clears the history, once the request has succeeded or its error has been reported. */
   reset(): void {
     this.tries = []
     this.#latest = this.#failed = undefined
@@ -92,7 +97,7 @@ export function retriedRequestOf(settings: Settings): RetriedRequest | undefined
   return Reflect.get(settings, RETRIED_REQUEST) as RetriedRequest | undefined
 }
 
-/** Each attempt of a watch has a random timeout. */
+/** Identifies a request across attempts. It omits `timeoutSeconds`, which is random for each attempt of a watch. */
 function requestKey({ exchange: { method, url } }: SingleAttempt, { cluster }: RequestInfo): string {
   return `${method} ${cluster} ${url.replace(/timeoutSeconds=\d+/, '')}`
 }

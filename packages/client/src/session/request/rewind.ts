@@ -9,7 +9,7 @@ import type { VersionTracker } from '../tracker/version-tracker.ts'
 
 export function suggestsRewind({ request, pinning, log }: Read<Answered>, last: Attempt<Answered>): boolean {
   if (!last.reply || request.verb !== 'get' || log.giveUpReason) return false
-  // After a single 504, the object's own version shows a rewind, unless the object is gone.
+  // After a single 504, only a 404 needs the check. If the object exists, its own version reveals a storage restore.
   return pinning.wasMissed || (pinning.observer.hasReceived504 && last.status === 404 && !last.plan.pin)
 }
 

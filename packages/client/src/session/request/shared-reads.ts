@@ -11,14 +11,14 @@ import type { Read } from './read.ts'
 import type { Answered } from '../exchange.ts'
 import { identityKey } from './identity-key.ts'
 
-/** A read that others may join. */
+/** A read whose request identical reads may share. */
 interface Leader<A extends Answered> {
   readonly call: Read<A>
-  /** Most reads overlap with no other of their URL, so a fixed identity is not encoded until one does. */
+  /** The read's identity key. If possible, it is computed only when another read of the URL overlaps, which is rare. */
   identity: string | undefined
   hasFollowers: boolean
   hasResult: boolean
-  /** Ends the wait of the leader's own caller. */
+  /** Rejects the leader's own call, while the request continues for the other callers. */
   reject?(reason: unknown): void
 }
 
@@ -64,7 +64,7 @@ export class SharedReads {
       flight.result.then(resolve, reject)
     })) as CallResult<A>
     if (!isEndless(result)) return leader.hasFollowers ? copyFor(call, result) : result
-    // Only this caller reads the body.
+    // An endless body is not shared, so this caller's abort may cancel the request.
     if (call.sharedSignal) onAbort(call.signal, () => flight.abort(call.signal?.reason))
     return result
   }
@@ -78,15 +78,15 @@ export class SharedReads {
     // Further attempts must also respect this caller's pin window.
     leader.calledAt = laterOf(leader.calledAt, call.calledAt)!
     this.#onJoin()
-    // A caller with a time limit cannot afford to start over, so further attempts outlive the leader's caller.
+    // A follower with a time limit cannot afford to start over, so keep retrying even if the leader's caller aborts.
     if ((call.pinning.isTimed || call.pinning.hasHiddenTimeout) && !leader.sharedSignal) {
       leader.sharedSignal = flight.signal
       flight.join(leader.signal).catch(flight.leader.reject!)
     }
     const shared = await flight.join(call.signal).catch(() => void call.signal?.throwIfAborted())
-    // This call joined before the attempt that got the 429, so the named version is fresh enough for it too.
+    // Adopt any version from the leader's 429. It is fresh enough, because this call joined before that attempt.
     call.consistentRetry.named = leader.consistentRetry.named
-    // The leader's signal, deadline and earlier attempts do not apply to this caller.
+    // Start over if the leader was aborted, or gave up while this call still has time or attempts left.
     const wasAborted = leader.exchange.signal?.aborted && !(leader.sharedSignal && shared?.reply)
     if (wasAborted || (hasMoreTime && leader.log.giveUpReason)) return this.share(call)
     const result = await flight.result
@@ -101,13 +101,13 @@ function identityOf({ exchange: { method, identity, options }, request }: Read<A
 /** Whether the leader's response will arrive in time, and be at least as fresh as the one that `call` would get by itself. */
 function canJoin(leader: Read<Answered>, call: Read<Answered>): boolean {
   const sentAt = leader.inFlight?.baseline.sentAt
-  // It may be hanging on a dead connection.
+  // Do not join a slow request, which may be hanging on a dead connection.
   if (sentAt && elapsedMs(sentAt, instantNow(leader.settings.clock)) >= PROMPT_MS) return false
-  // A result at a named version is only as fresh as the attempt that got the 429.
+  // A leader that retries at the version from an earlier 429 may miss writes made since that 429.
   if (leader.consistentRetry.named !== call.consistentRetry.named) return false
-  // Its result may come from an abandoned attempt, whose pin can be too old for this caller.
+  // The leader's result may come from an abandoned attempt, whose pin can be too old for this caller.
   if (leader.abandoned?.isAlive) return false
-  // Its delay may outlast this caller's time, although the server has recovered.
+  // The leader's retry delay may outlast this caller's timeout, even if the server has already recovered.
   const isWaitingToRetry = !leader.inFlight && leader.log.tries.length > 0
   if (isWaitingToRetry && (call.pinning.hasHiddenTimeout || deadlineOf(call.signal))) return false
   const { resourceVersion: offered, pin } = leader.inFlight?.plan ?? leader.plan()

@@ -12,7 +12,7 @@ import type { Read } from './read.ts'
 
 const WATCH_PARAMETER = /([?&])(watch|sendInitialEvents|allowWatchBookmarks|timeoutSeconds)(=[^&#]*)?(?=[&#]|$)/g
 
-/** The version to check before a watch is sent, if the session has raised its version and the cache is known to lag. */
+/** Returns the version to test the cache with before a watch, if the session changed the watch and the cache lags. */
 export function versionInDoubt(tracker: VersionTracker, watch: Read<Answered>): string | undefined {
   const { request, settings } = watch
   if (request.verb !== 'watch' || settings.fallback === 'error' || settings.consistent) return undefined
@@ -23,14 +23,16 @@ export function versionInDoubt(tracker: VersionTracker, watch: Read<Answered>): 
   return isNewer(version, lag.served) ? version : undefined
 }
 
-/** Lists one object at `version`. If the cache does not reach it, the watch would fail too, and so drops its pin. */
+/**
+ * Lists one object at `version`. If the cache does not reach that version, drops the watch's pin, which would fail too.
+ */
 export async function checkCacheForWatch(watch: Read<Answered>, version: string): Promise<void> {
   const { request, settings, pinning } = watch
-  // RBAC may require the watch's field selector, so the other parameters stay. The marker keeps the mock server's
-  // `failNext` and schedules from counting this request.
+  // Keep the other parameters, because RBAC may require the watch's field selector. `freshread=probe` keeps the mock
+  // server's `failNext` and schedules from counting this request.
   const url = `${withResourceVersion(watch.url.replace(WATCH_PARAMETER, '$1'), version, 'NotOlderThan')}&limit=1&freshread=probe`
   const sentAt = monotonicNow(settings.clock)
-  // Unlike that of a list or watch, the body of a get is read, which frees its connection.
+  // Treat the request as a get, so that its body is read and its connection is freed.
   const input = { ...watch, request: { ...request, verb: 'get' as const } }
   const plan = { url, resourceVersion: version, pin: version }
   const { outcome } = await sendCheck(input, plan)

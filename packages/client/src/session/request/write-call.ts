@@ -1,4 +1,4 @@
-// Any request that is not a read. Its methods are in the order in which they run:
+// Runs any request that is not a read. The methods are in the order in which they run:
 //
 // 1. `execute` starts the loop.
 // 2. `attempt` sends the write. With `resilient`, it first holds the write back while the cluster may be down.
@@ -28,7 +28,7 @@ export interface WriteContext extends CallContext {
 }
 
 export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
-  /** Held writes leave in this order. */
+  /** The order of this call. Writes that were held back during an outage are sent in this order. */
   readonly sequence: number = nextSequence()
   /** The latest finished attempt that may have taken effect. */
   #doubtfulAttempt: Attempt<A> | undefined
@@ -44,22 +44,22 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
     )
   }
 
-  /** The write is recorded even if this rejects. */
+  /** Sends the write with retries. Its possible effect is recorded in the tracker even if this rejects. */
   async execute(): Promise<CallResult<A>> {
-    // The caller may see an abort before the transport reports it, and read at once.
+    // Record an abort immediately, because the caller may send a read before the transport reports it.
     const removeAbortListener = this.onAbort((reason) => {
       this.#recordDoubt(reason)
       this.#recordEffect()
     })
     try {
-      // A read waits for the same time, so requests leave in the order of their calls.
+      // Yield once, as reads do, so that requests are sent in the order of their calls.
       if (!this.exchange.sendImmediately) await undefined
       const last = await this.createLoop().run()
       if (last.outcome.kind !== 'ok') this.#recordDoubt(last.reply ?? last.error)
       return this.withHistory(last)
     } finally {
       removeAbortListener()
-      // The caller's clock, budget or adapter may have thrown after the server applied the write.
+      // Record the write even after an exception: a custom clock, budget or adapter may throw after it was applied.
       this.#recordEffect()
     }
   }
@@ -72,7 +72,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       const failedProbe = held && (await this.#waitUntilReleased(held))
       if (failedProbe) return failedProbe
     } finally {
-      // No other write may run between this and the send, or it could overtake this one.
+      // Do not await between here and the send, or another write could overtake this one.
       held?.leave()
     }
 
@@ -85,7 +85,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       this.lastAttempt = unanswered(sentAs)
       const recordAvailability = this.availability?.observeAttempt(isStored)
       const reply = trackOutgoing(outgoingOf(this, plan), () => {
-        // A former leader must not write.
+        // Throws if the write belongs to a leader election term that has ended.
         checkTerms(this.signal)
         return exchange.send(plan.url)
       })
@@ -105,7 +105,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
     return { url: this.url, resourceVersion: this.request.query.get('resourceVersion') || undefined }
   }
 
-  /** Resolves to the failure of a probe if the write's time runs out first. */
+  /** Holds the write until it may be sent. If its time runs out first, resolves to its probe's failure. */
   async #waitUntilReleased(held: HeldWrite<A>): Promise<Attempt<A> | undefined> {
     this.log.held()
     const failed = await held.wait((probe) => {
@@ -144,7 +144,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
     if (!attempt || attempt.status === this.#recordedStatus) return
     this.#recordedStatus = attempt.status
     const earlier = this.#doubtfulAttempt
-    // A refusal does not undo an earlier attempt.
+    // Although the last attempt was refused, an earlier one may have been applied, so record that too.
     if (earlier && earlier !== attempt && isRefused(this.request, attempt.status))
       observeWrite(this.context, this, earlier)
     observeWrite(this.context, this, attempt)

@@ -1,4 +1,4 @@
-// What a failed attempt of a write proves about its effect.
+// Determines whether a failed attempt of a write can have had an effect.
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import type { RequestState } from '../../retry/policy.ts'
 import {
@@ -19,7 +19,7 @@ export function refusalOf(
 ): RequestState['refusal'] {
   if (failed.isUnsent) return 'unsent'
   if (failed.status === 0) return hadNoEffect(request, failed) ? 'unsent' : undefined
-  // A browser does not show whether a redirect has changed the method.
+  // After a redirect, the refusal may be for a GET that followed the applied write. Browsers do not show the method.
   if (wasRedirected(failed)) return undefined
   if (isNotServing(request, failed)) return 'not-serving'
   if (waitsForAdmission(settings) && isAdmissionUnavailable(request, failed)) return 'admission'
@@ -27,13 +27,13 @@ export function refusalOf(
 }
 
 /**
- * Whether a response that asks for a retry may follow an effect. The weaker signs of a repeat do not count, because
- * overlapping writes cause them whenever a server is starting or overloaded.
+ * Whether the write may have had an effect although its response asks for a retry. Weak signs that the transport resent
+ * the write are ignored, because overlapping writes cause them whenever a server is starting or overloaded.
  */
 export function hidesEffect(request: RequestInfo, failed: Attempt<Answered>): boolean {
   const { status, repeat } = failed
   if (repeat === 'redirect' || (repeat === 'lost-response' && status !== 0 && status !== 429)) return true
-  // With a limit, a retry would delete further objects.
+  // Retrying a partly applied collection delete that has a `limit` would delete more objects than the limit.
   return isPartialDeletion(request, failed) && Number(request.query.get('limit')) > 0 && !request.query.get('continue')
 }
 

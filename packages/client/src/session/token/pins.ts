@@ -17,8 +17,8 @@ export interface ExportedPins {
    */
   readonly servers: Table<string>
   /**
-   * For pins that come from a write, its time in milliseconds since the epoch. Without this field, all pins count as
-   * written at import.
+   * The time of the write behind each pin that comes from one, in milliseconds since the epoch. If this field is
+   * absent, all pins count as written at the time of the import.
    */
   readonly writtenAt?: Table<number>
 }
@@ -26,8 +26,9 @@ export interface ExportedPins {
 /** Options of `fromToken`. */
 export interface ImportOptions {
   /**
-   * The pins may lack their holder's latest write, as when overlapping responses overwrite one cookie. Cached reads
-   * still wait for these pins. Reads without a resourceVersion stay consistent, because a pin could make them older.
+   * Set this if the token may lack its sender's latest write, for example because overlapping responses overwrite one
+   * cookie. Cached reads still wait for the token's versions. Reads without a resourceVersion stay consistent, because
+   * an outdated pin could make them miss that write.
    * @default false
    */
   readonly mayBeOutdated?: boolean
@@ -40,14 +41,14 @@ export interface Pin {
   readonly version?: string | undefined
   readonly needsConsistentRead: boolean
   readonly writtenAt?: number | undefined
-  /** What cached reads must reflect. Without them, the whole resource may have changed. Only tokens carry them. */
+  /** The facts that cached reads must reflect. Only tokens carry them. If absent, any object may have changed. */
   readonly facts?: readonly Fact[] | undefined
 }
 
-/** Replaces pins that were dropped for lack of space. */
+/** A wildcard pin that marks every resource as changed. It replaces pins that were dropped for lack of space. */
 export const EVERYTHING_CHANGED: Pin = { cluster: '*', resource: '*', needsConsistentRead: true }
 
-/** Whatever follows the `!`, it marks a change to the whole resource, unless the token's reader understands it. */
+/** `version!mark@time`. A reader that does not understand the mark treats the whole resource as changed. */
 const PIN_SYNTAX = /^(?<version>[1-9]\d*)?(?<mark>![\w.,-]*)?(?:@(?<time>-?\d{1,16}))?$/
 
 export function collectPins({ scopes }: VersionTracker): Pin[] {
@@ -65,7 +66,7 @@ export function collectPins({ scopes }: VersionTracker): Pin[] {
 
 /** Merges pins into a tracker, keeping the newer version of each. */
 export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: Instant, options?: ImportOptions): void {
-  // An unused session has seen nothing that a cached read could contradict.
+  // A session without pins has seen nothing that a cached read could contradict, so record no fact.
   if (pins.length === 0) return tracker.scopes.markClustersChanged(new Set())
   const named = new Set(pins.map((pin) => pin.cluster))
   const isIncomplete = named.has(EVERYTHING_CHANGED.cluster)
@@ -84,7 +85,10 @@ export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: In
   }
 }
 
-/** Pins without facts have no id, because they can be the same after a further delete. */
+/**
+ * Hashes the ids of all the pins' facts. Returns `undefined` if a pin has no facts, because such a pin can look the
+ * same after a further delete.
+ */
 function combinedId(pins: readonly Pin[]): string | undefined {
   const ids = pins.flatMap(({ facts }) => facts?.map((fact) => fact.id) ?? [undefined])
   return ids.length > 0 && ids.every(Boolean) ? digest(ids.join()) : undefined
@@ -94,7 +98,7 @@ export function pinsToJson(pins: readonly Pin[]): ExportedPins {
   return { version: 1, servers: toTable(pins, formatPin), writtenAt: toTable(pins, (pin) => pin.writtenAt) }
 }
 
-/** Parses the JSON of any release. Throws a TypeError for anything else. */
+/** Parses the output of `exportPins()` from any release. Throws a TypeError for anything else. */
 export function pinsFromJson(exported: ExportedPins, now: number): Pin[] {
   if (exported?.version !== 1) throw invalidPins(`version is ${describeValue(exported?.version)} instead of 1`)
   return parsePinTable(exported.servers).map((pin) => {
@@ -119,7 +123,7 @@ export function toTable<Value>(pins: readonly Pin[], valueOf: (pin: Pin) => Valu
   return table
 }
 
-/** @param readMark returns the members that the text after a `!` replaces */
+/** @param readMark parses a pin's `!` suffix into fields that override the defaults */
 export function parsePinTable(table: unknown, readMark?: (mark: string) => Partial<Pin> | undefined): Pin[] {
   return entriesOf(table).flatMap(([cluster, resources]) =>
     entriesOf(resources).map(([resource, value]) => {

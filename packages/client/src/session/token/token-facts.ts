@@ -6,11 +6,12 @@
  *   c.ID.NAMESPACE.NAME.PRECEDES.VERSION.FINGERPRINTS   a change
  *   l.ID.NAMESPACE.NAME.VERSION.SELECTORS.NEWEST.COUNT  a listing
  *
- * Names, uids, labels and selectors appear only as hashes. A reader ignores further fields, so those may only narrow a fact.
+ * Names, uids, labels and selectors appear only as hashes. A reader ignores additional fields, so a field that is added
+ * later may only make a fact more precise.
  *
- * A token has at most 1,024 characters, and resources share that room one fact at a time. Older facts are folded by
- * namespace. If that is too long, the token drops the facts, then the times of writes, and finally marks everything as
- * changed.
+ * A token has at most 1,024 characters, so resources take turns to add one fact each. Older facts are folded into
+ * summaries by namespace. If that is too long, the token drops the facts, then the times of writes, and finally marks
+ * everything as changed.
  *
  * Each fact has a random id, and a process remembers when it first saw each id. The same fact therefore never costs a
  * second request.
@@ -33,26 +34,29 @@ import {
 } from '../tracker/facts.ts'
 
 const PAIR = new RegExp(`(.{${ATTRIBUTE_HASH_LENGTH}})(.{${ATTRIBUTE_HASH_LENGTH}})`, 'g')
-/** This many fill almost half of a token. */
+/** The limit on one object's attributes in a shortened token. This many already fill almost half of a token. */
 const MAX_ATTRIBUTES = 32
 const FINGERPRINT = new RegExp(`.{${FINGERPRINT_LENGTH}}`, 'g')
-/** Per resource. They take as much room as two objects. */
+/** The limit on fingerprints per resource. This many need as much space as the facts of two objects. */
 const MAX_FINGERPRINTS = 64
 
-/** Hashes and merges facts, and sorts them so that those that lose the least by being folded come first. */
+/** Hashes and merges facts. A full token summarizes the first ones, so facts whose details matter least come first. */
 export function factsForToken(facts: readonly Fact[]): Fact[] {
   const rank = (fact: Fact): number => (versionOf(fact) && fact.state.kind !== 'listing' ? 0 : 1)
   return mergeFacts(facts.map(hashFact)).sort((a, b) => rank(a) - rank(b) || a.sequence - b.sequence)
 }
 
-/** Drops an object's attributes if they would displace the other facts. Only views with a selector need them. */
+/** Drops an object's attributes if there are too many for a token. Only views with a selector need them. */
 export function withFewAttributes(fact: Fact): Fact {
   const { state } = fact
   if (state.kind !== 'object' || Object.keys(state.attributes ?? {}).length <= MAX_ATTRIBUTES) return fact
   return { ...fact, state: { ...state, attributes: undefined } }
 }
 
-/** Encodes the last `kept` facts, and folds the others. The folds have details only if several facts are kept. */
+/**
+ * Encodes the last `kept` facts in full, and folds the older ones into summaries. If `kept` is above 1, the summaries
+ * are per namespace and include fingerprints.
+ */
 export function encodeFacts(facts: readonly Fact[], kept: number): string {
   const cut = Math.max(0, facts.length - kept)
   const older = facts.slice(0, cut)
@@ -61,8 +65,10 @@ export function encodeFacts(facts: readonly Fact[], kept: number): string {
 }
 
 /**
- * Folds the facts of each of the last `count` namespaces separately, and all others together. A quiet watch never
- * reaches a fold's version, so each read that a fold concerns costs a request. Fingerprints rule out most other reads.
+ * Folds facts into separate summaries for the `count` most recent namespaces, and a common one for the rest.
+ *
+ * An idle watch never reaches a summary's version, so each cached read that the summary covers costs a request. The
+ * summary therefore lists fingerprints of the changed objects, which spares most reads of other objects.
  */
 function foldByNamespace(facts: readonly Fact[], count: number): Fact[] {
   const separate = [...new Set(facts.map(({ namespace }) => namespace).toReversed())].filter(Boolean).slice(0, count)

@@ -5,8 +5,8 @@ import { decodeFacts, encodeFacts, factsForToken, withFewAttributes } from './to
  * A token is `v2_` and the base64 of a pin table, with `@time` after each pin that comes from a write. A token without
  * the prefix has no times. Base64 has no underscore, so the formats cannot be confused.
  *
- * A pin's facts follow `!_p`, or `!_c` if live reads must be consistent. A reader that does not know them sees only the
- * `!`, and so stays correct.
+ * A pin's facts follow `!_p`, or `!_c` if reads from the server must be consistent. An older release that cannot parse
+ * facts sees only the `!`, and safely treats the whole resource as changed.
  */
 const PREFIX = 'v2_'
 const ANY_PREFIX = /^v\d{1,4}_/
@@ -14,26 +14,26 @@ const FACTS_MARK = /^!_([pc])(.{0,2048})$/
 
 /** Proxies allow 4 kB for all response headers, and the middleware sends a token twice: as a header and as a cookie. */
 const MAX_WRITTEN_LENGTH = 1024
-/** Much higher, because the first release wrote tokens of any length. */
+/** The limit for decoding is much higher than for encoding, because the first release wrote tokens of any length. */
 const MAX_READ_LENGTH = 512 * 1024
 
 /** Base64 encodes three characters as four. */
 const MAX_JSON_LENGTH = Math.floor((MAX_WRITTEN_LENGTH - PREFIX.length) / 4) * 3
 /**
- * Folding gives the folded facts a new id, which can cost each replica a request. A token that had to fold therefore
- * leaves this much room, so that the next writes need not fold again.
+ * The space that a shortened token leaves free, so that the next writes fit without summarizing facts again. Each new
+ * summary has a new id, which can cost each replica a request.
  */
 const RESERVED_JSON_LENGTH = 240
 
-/** Encodes pins as a header-safe string, with as much detail as fits. Each loss of detail makes reads stricter. */
+/** Encodes pins as a header-safe string, with as much detail as fits. Omitted detail costs requests, not freshness. */
 export function encodeToken(pins: readonly Pin[]): string {
-  // The recipient imports the pins in this order, so it also knows which resources were used last.
+  // Sort by last use. The recipient imports the pins in this order, and so learns which resources are the most recent.
   const ordered = pins
     .map((pin) => ({ ...pin, facts: pin.facts && factsForToken(pin.facts) }))
     .sort((a, b) => lastSequenceOf(a) - lastSequenceOf(b))
   const whole = toJson(ordered, ({ facts }) => facts && encodeFacts(facts, facts.length))
   if (whole.length <= MAX_JSON_LENGTH) return PREFIX + btoa(whole)
-  // Without the time of its write, a pin no longer applies to plain reads, which then stay consistent.
+  // If the token is still too long, omit the write times. Reads without a resourceVersion then stay consistent.
   const json = shorten(ordered) ?? shorten(ordered.map((pin) => ({ ...pin, writtenAt: undefined })))
   return PREFIX + btoa(json ?? toJson([EVERYTHING_CHANGED], () => undefined))
 }
@@ -43,8 +43,8 @@ function lastSequenceOf({ facts = [] }: Pin): number {
 }
 
 /**
- * Shares the room that the pins leave among their facts. In the first round, each resource gets its facts fully folded.
- * In each further round, it keeps one more. The resource that was used last goes first.
+ * Returns the pins as JSON with as many facts as fit. At first, each resource gets only a summary of its facts. The
+ * resources then take turns to add one fact in full, starting with the most recently used resource.
  *
  * @returns `undefined` if even the pins without facts are too long
  */
@@ -60,7 +60,7 @@ function shorten(pins: readonly Pin[]): string | undefined {
     for (const [pin, facts] of growing) {
       const text = encodeFacts(facts, kept)
       const growth = formatEntry(pin, text).length - formatEntry(pin, encoded.get(pin)).length
-      // The reserve never displaces a resource's last fact.
+      // A resource's summary and its last fact may use the reserved space. Further facts may not.
       const fits = growth <= room - (kept > 1 ? RESERVED_JSON_LENGTH : 0)
       if (fits) {
         encoded.set(pin, text)
@@ -76,7 +76,7 @@ function toJson(pins: readonly Pin[], encodedFactsOf: (pin: Pin) => string | und
   return escapeNonAscii(JSON.stringify(toTable(pins, (pin) => formatEntry(pin, encodedFactsOf(pin)))))
 }
 
-/** The result needs no escapes, so it has the same length in JSON. */
+/** Formats one pin. The result needs no JSON escapes, so its length is exactly the space that it occupies. */
 function formatEntry(pin: Pin, encodedFacts: string | undefined): string {
   const { version = '', needsConsistentRead, writtenAt } = pin
   const time = writtenAt === undefined ? '' : `@${writtenAt}`
@@ -107,7 +107,7 @@ export function decodeToken(token: string, now: number): Pin[] {
   }
 }
 
-/** `btoa` accepts only Latin-1. */
+/** Escapes non-ASCII characters, because `btoa` accepts only Latin-1. */
 function escapeNonAscii(json: string): string {
   return json.replace(/[^\0-\x7f]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`)
 }

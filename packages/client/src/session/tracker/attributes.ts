@@ -8,14 +8,17 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
  */
 export type Attributes = Readonly<Record<string, string>>
 
-/** The server supports only a few selectable fields per resource, but a selector may come from user input. */
+/** Bounds memory if selectors come from user input. The server supports only a few selectable fields per resource. */
 const MAX_FIELDS_PER_RESOURCE = 16
-/** Characters of a hashed key or value: 30 bits. */
+/** The length of a hashed key or value, in characters (30 bits). */
 export const ATTRIBUTE_HASH_LENGTH = 5
 
 let selectedFields: Map<string, Set<string>> | undefined
 
-/** By resource, the fields that any informer of this process selects by. Sessions do not know which views will read. */
+/**
+ * Returns the fields that this process's informers use in field selectors, by resource. The map is global, because a
+ * session cannot know which views will serve its reads.
+ */
 function fieldsByResource(): Map<string, Set<string>> {
   return (selectedFields ??= sharedState('selectedFields', () => new Map<string, Set<string>>()))
 }
@@ -27,12 +30,15 @@ export function keepFields(resource: string, paths: readonly string[]): void {
   if (kept.size > 0) fieldsByResource().set(resource, kept)
 }
 
-/** A path may differ in meaning between API versions. No label key contains a space. */
+/**
+ * Returns a field's key in `Attributes`. It includes the API version, on which a path's meaning may depend. The space
+ * prevents a collision with a label key.
+ */
 export function fieldKey(apiVersion: string | undefined, path: string): string {
   return `${apiVersion} ${path}`
 }
 
-/** Returns a copy, because the caller may change the object. */
+/** Copies an object's labels and selected fields, so that the caller's later changes do not affect them. */
 export function attributesOf(object: KubeObject, resource: string): Attributes {
   const attributes = { ...object.metadata?.labels }
   for (const path of fieldsByResource().get(resource) ?? []) {
@@ -42,7 +48,7 @@ export function attributesOf(object: KubeObject, resource: string): Attributes {
   return attributes
 }
 
-/** The form in which a token carries a key or a value. */
+/** Hashes an attribute's key or value for a token. */
 export function hashAttribute(text: string): string {
   return digest(`=${text}`).slice(0, ATTRIBUTE_HASH_LENGTH)
 }

@@ -16,14 +16,14 @@ import {
 import type { Address, ResourceScope, ScopeTree } from './scope-tree.ts'
 
 const MAX_ENTRIES = 1000
-/** A conflict suggests that the caller had read from a lagging cache. */
+/** How long reads bypass the watch cache after a 409, which suggests that the caller had read from a lagging cache. */
 const CONFLICT_BYPASS_MS = 1000
 /** How long the session avoids a kind of pin that the server has failed to serve. */
 export const SUSPENSION_MS = 60_000
-/** How long after a miss one of several replicas may still be assumed to be stalled. */
+/** For this long after a cache fails to reach a pin, assume that one API server replica may still be stalled. */
 const RECENT_MS = 300_000
 
-/** What is known about the cache that a read's pin would meet. */
+/** The known state of the watch cache that would serve a pinned read. */
 export interface CacheReport {
   readonly admission: Admission
   /** The cache was behind the pin when this session last read it. */
@@ -33,9 +33,9 @@ export interface CacheReport {
   readonly isImported: boolean
   /** The pin is newer than every object seen. Before Kubernetes 1.31, an idle cache never reaches such a version. */
   readonly isListVersion: boolean
-  /** The pin is a list's version, and this cluster has missed one before. */
+  /** The pin is a list's version, and a watch cache in this cluster has failed to reach such a version before. */
   readonly mayBeIdle: boolean
-  /** That miss was recent, or the server has recently rejected a pin of this resource. */
+  /** Skip the pin: a cache recently failed to reach a list's version, or the server rejected this resource's pin. */
   readonly isSuspended: boolean
   /** How long the read may take without any lag. */
   readonly usualMs: number
@@ -43,13 +43,13 @@ export interface CacheReport {
 
 export class CacheHealth {
   readonly #scopes: ScopeTree
-  /** By cluster, when a cache last missed a list's version that storage had reached. Sessions may share this map. */
+  /** When each cluster's cache last failed to reach a genuine list version. Sessions may share this map. */
   #idleAt = new LruMap<number>(MAX_ENTRIES)
-  /** By cluster, the last imported version that was missed. It may be forged, so it affects only this session. */
+  /** The last token version that each cluster's cache failed to reach. It may be forged, so this map is not shared. */
   readonly #unconfirmed = new LruMap<{ readonly version: string; readonly at: number }>(MAX_ENTRIES)
-  /** By scope and selectors, how long a list last took without a pin. Sessions may share this map too. */
+  /** The duration of the last unpinned list, by scope and selectors. Sessions may share this map. */
   #listMs = new LruMap<number>(MAX_ENTRIES)
-  /** The breakers that several sessions share, in addition to their own. */
+  /** The circuit breakers that sessions share, by cluster and resource. Each session also has its own. */
   #sharedLags: LruMap<Lag> | undefined
 
   constructor(scopes: ScopeTree) {
@@ -67,7 +67,7 @@ export class CacheHealth {
     const { cluster } = address
     const { resource } = this.#scopes.resolve(address)
     const shared = this.#sharedLags?.get(keyOf(address)) ?? HEALTHY
-    // A read that cannot close the shared breaker does not probe for it either.
+    // A read at an untrusted version cannot close the shared breaker, so it must not act as that breaker's probe.
     const obeysShared = isTrusted(resource, version) || admissionOf(shared, version, now) === 'bypass'
     const lag = obeysShared && !isOpen(resource.lag) ? shared : resource.lag
     const isList = isListVersion(resource, version)
@@ -98,7 +98,7 @@ export class CacheHealth {
     this.#listMs.set(listKeyOf(address, list), ms)
   }
 
-  /** If a failed pin came from a list, suspends list versions on its cluster and returns true. */
+  /** If the failed pin is a list's version, stops using such pins in the cluster for a while and returns true. */
   recordFailedPin(address: Address, version: string, now: number): boolean {
     const { resource } = this.#scopes.resolve(address)
     if (!isListVersion(resource, version)) return false
@@ -107,7 +107,7 @@ export class CacheHealth {
     return true
   }
 
-  /** If storage has reached an imported version that was missed, the cache was at fault and not the version. */
+  /** Checks a token version that the cache failed to reach. If storage has reached it, the cache counts as idle. */
   recordStorageVersion(cluster: string, found: string): void {
     const missed = this.#unconfirmed.get(cluster)
     this.#unconfirmed.delete(cluster)
@@ -128,7 +128,7 @@ function isListVersion(resource: ResourceScope, version: string): boolean {
   return isNewer(version, resource.newestObjectVersion)
 }
 
-/** Whether every healthy cache reaches the version, and no token can have chosen it. */
+/** Whether a version is a fair test of a cache: every healthy cache reaches it, and it cannot come from a token. */
 function isTrusted(resource: ResourceScope, version: string): boolean {
   return !isListVersion(resource, version) && isNewer(version, resource.importedVersion)
 }

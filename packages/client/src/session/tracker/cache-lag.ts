@@ -2,24 +2,24 @@
 // It is pure, and its times are monotonic. docs/internals/pinned-read.md has a diagram.
 import { isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
 
-/** The time between probes that do not show whether the cache has recovered. */
+/** The delay before the next probe, if the previous probe does not show whether the cache has recovered. */
 const PROBE_TIMEOUT_MS = 5000
 const MAX_PROBE_INTERVAL_MS = 60_000
-/** After this long without a miss, even an old version shows that the cache has recovered. */
+/** After this long without a failed pin, a fast read counts as a recovery even if its version is not recent. */
 const QUIET_MS = 60_000
 
 interface History {
-  /** The highest version that the cache has served, and has not missed since. */
+  /** The highest version that the cache has served. It is cleared if the cache later fails to reach it. */
   readonly served: string | undefined
   readonly missedAt: number
 }
 
-/** Reads use the cache. It is `suspect` after one slow read, which may have been the end of a short stall. */
+/** The closed breaker: reads use the cache. One slow read only makes it `suspect`, as a short stall may have ended. */
 interface Closed extends History {
   readonly name: 'healthy' | 'suspect'
 }
 
-/** Reads bypass the cache, apart from probes. A slow success ends `stalled`, but confirms `lagging`. */
+/** The open breaker: only probes use the cache. A slow success closes it if it is `stalled`, but not if `lagging`. */
 interface Open extends History {
   readonly name: 'stalled' | 'lagging'
   /** The lowest version that the cache has failed to reach. */
@@ -41,9 +41,9 @@ export interface Evidence {
     /** The caller's or a gateway's timeout ended the attempt. */
     | 'lost'
     | 'served-slowly'
-    /** It promptly served an old version, as a cache that lags steadily would too. */
+    /** The cache served an old version quickly. That does not rule out a steady lag. */
     | 'served'
-    /** It promptly served a write that had only just been made. */
+    /** The cache quickly served the version of a write that had only just been made. */
     | 'caught-up'
   readonly version: string
   readonly sentAt: number
@@ -70,7 +70,8 @@ export function nextLag(lag: Lag, evidence: Evidence, now: number): Lag {
       if (isQuiet && isBehind(lag, version)) return { ...history, name: hasBeenSlow ? 'suspect' : 'healthy' }
       return { ...lag, ...history }
     case 'caught-up':
-      // A version below the missed one proves nothing, unless it is so much later that storage must have been restored.
+      // Stay open if the version is below the one that the cache missed. After `QUIET_MS`, close anyway, because a new
+      // write with such a low version means that storage was restored.
       if (isOpen(lag) && !isBehind(lag, version) && !isQuiet) return { ...lag, ...history }
       return { ...history, name: 'healthy' }
   }
@@ -81,7 +82,7 @@ function open(name: Open['name'], lag: Lag, { version, sentAt, retryAfterMs = 0 
   return {
     name,
     missed: isOpen(lag) && isBehind(lag, version) ? lag.missed : version,
-    // If the version had been served, that was by another replica, or before storage was restored.
+    // Forget `served` if it covers the missed version. It then came from another replica, or from before a restore.
     served: isNewer(version, lag.served) ? lag.served : undefined,
     missedAt: now,
     since,

@@ -1,10 +1,10 @@
-// A fact is something that a session has learned and that cached reads must reflect. See docs/internals/freshness.md.
+// A fact is something that a session has learned and that cached reads must reflect. See cache/freshness/README.md.
 import { digest } from '../../lib/digest.ts'
 import { nextSequence } from '../../lib/sequence.ts'
 import { isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
 import type { Attributes } from './attributes.ts'
 
-/** An object or, without a name, a collection. A collection without a namespace spans all namespaces. */
+/** The object that a fact is about, or a collection if `name` is empty. An empty `namespace` means all namespaces. */
 export interface Subject {
   readonly namespace: string
   readonly name: string
@@ -27,24 +27,24 @@ export interface ObjectState {
   readonly attributes?: Attributes | undefined
 }
 
-/** A uid was deleted or, without one, a request returned 404. Neither response has the version of the deletion. */
+/** The object with `uid` was deleted. If `uid` is absent, a request returned 404. The deletion's version is unknown. */
 export interface GoneState {
   readonly kind: 'gone'
   readonly version?: undefined
   readonly uid?: string | undefined
   /** Any version that the deleted object had. */
   readonly lastVersion?: string | undefined
-  /** An object of this name that existed before the request that returned 404. */
+  /** The uid of an object with this name that existed before the request that returned 404. */
   readonly staleUid?: string | undefined
 }
 
-/** The subject may have changed in any way, at `version` or earlier if that is known. */
+/** The object or collection may have changed in any way. If `version` is set, the change is no newer than that. */
 export interface ChangedState {
   readonly kind: 'changed'
   readonly version?: string | undefined
   /** For a collection: only its members with these fingerprints may have changed. See {@link fingerprintOf}. */
   readonly fingerprints?: readonly string[] | undefined
-  /** All that matters is whether a selection has gained the subject. */
+  /** The change matters only if it added the object to a view, so a store that has the object is fresh enough. */
   readonly isAddition?: boolean | undefined
 }
 
@@ -52,17 +52,17 @@ export interface ChangedState {
 export interface ListingState {
   readonly kind: 'listing'
   readonly version: string
-  /** Equal for equal selectors, and empty without any. */
+  /** A hash of the selectors, or an empty string if there are none. */
   readonly selectorId: string
   readonly selectors?: Selectors | undefined
-  /** By `namespace/name`. Without them, `count` and `newest` summarize the listing. */
+  /** The listed objects, by `namespace/name`. If absent, `count` and `newest` summarize the listing. */
   readonly items?: ReadonlyMap<string, ObjectState> | undefined
   readonly count?: number | undefined
-  /** The version of the newest change that was shown. Every watch with the same selectors reaches it. */
+  /** The version of the newest change in the listing. Every watch with the same selectors reaches this version. */
   readonly newest?: string | undefined
   /** A page covers only the keys above `after`, up to and including `until`. */
   readonly page?: { readonly after: string; readonly until: string | undefined } | undefined
-  /** The history of the view that showed it. */
+  /** For a cached read, the history object of the view that served it. */
   readonly source?: object | undefined
 }
 
@@ -72,22 +72,23 @@ export const CHANGED: ChangedState = { kind: 'changed' }
 
 /** How a fact was learned. */
 export interface Provenance {
-  /** The sequence number of a consistent request. The state is no older than the server's at that moment. */
+  /** The sequence number at which the request was sent, if it was consistent. The fact is at least that fresh. */
   readonly sentAt?: number | undefined
-  /** It comes from a write or a token. */
+  /** The fact comes from a write or a token. */
   readonly isWrite?: boolean | undefined
 }
 
 export interface Fact<S extends State = State> extends Subject, Provenance {
   readonly state: S
-  /** When it was learned. */
+  /** The sequence number at which the session learned the fact. */
   readonly sequence: number
   /**
-   * For a state without a version: the version of the session's next create or conditional update in the same resource,
-   * which therefore covers it. Without this bound, each token that summarizes a delete would cost a request.
+   * An upper bound for a change whose version is unknown, such as a delete. It is the version of the session's next
+   * create or conditional update in the same resource. Without it, each token that summarizes a delete would cost a
+   * request.
    */
   precedes?: string | undefined
-  /** It only repeats an imported pin, so a token need not spell it out. */
+  /** The fact only repeats an imported pin, so a token can omit it. */
   readonly isPin?: boolean | undefined
   /** Identifies the fact across tokens. See {@link idOf}. */
   id?: string | undefined
@@ -112,31 +113,31 @@ export function subjectOfKey(key: string): Subject {
   return { namespace, name }
 }
 
-/** The key in the form in which a token carries it. */
+/** Returns `namespace/name` with both parts hashed, as in a token. */
 export function hashedKeyOf({ namespace, name, isHashed }: Subject): string {
   return keyOf(isHashed ? { namespace, name } : { namespace: digest(namespace), name: digest(name) })
 }
 
-/** Characters of a fingerprint: 12 bits. A collision only costs a request. */
+/** The length of a fingerprint, in characters (12 bits). A collision only costs an extra request. */
 export const FINGERPRINT_LENGTH = 2
 
 /**
- * A short hash of the member of `collection` that contains `subject`. The members are namespaces if the collection spans
- * several, and objects otherwise. Returns `''` for the whole collection.
+ * Returns a short hash that locates `subject` within `collection`. It hashes the subject's namespace if the collection
+ * spans all namespaces, and otherwise its name. Returns `''` if the subject is the whole collection.
  */
 export function fingerprintOf({ namespace, name, isHashed }: Subject, collection: Subject): string {
   const member = (!collection.namespace && namespace) || name
   return (isHashed ? member : digest(member)).slice(0, FINGERPRINT_LENGTH)
 }
 
-/** A store that has reached this version reflects the fact. */
+/** Returns the version from which a store is certain to reflect the fact, if that is known. */
 export function versionOf(fact: Fact): string | undefined {
   return fact.state.version ?? fact.precedes
 }
 
 /**
- * A process remembers which ids it has checked with the server. They are random, so that a forged token cannot have
- * another caller's future id checked too early.
+ * Returns the fact's id, which is created on first use. A process checks each id with the server only once. Ids are
+ * therefore random, or a forged token could get another caller's future id marked as checked.
  */
 export function idOf(fact: Fact): string {
   return (fact.id ??= digest([fact.sequence, crypto.getRandomValues(new Uint32Array(2))].join()))
@@ -144,7 +145,7 @@ export function idOf(fact: Fact): string {
 
 export function selectorIdOf({ labelSelector = '', fieldSelector = '', shardSelector }: Selectors): string {
   if (shardSelector) return digest(`${labelSelector} ${fieldSelector} ${shardSelector}`)
-  // Tokens of earlier releases have these ids.
+  // Keep this format, because the tokens of earlier releases contain ids that were computed this way.
   return labelSelector || fieldSelector ? digest(`${labelSelector} ${fieldSelector}`) : ''
 }
 
@@ -153,7 +154,7 @@ export function withoutItems(fact: Fact): Fact {
   return fact.state.kind === 'listing' ? { ...fact, state: { ...fact.state, items: undefined } } : fact
 }
 
-/** Facts are merged only within one slot: an object, or a collection with its selectors. */
+/** Returns the key under which facts are merged. A slot is one object, or one collection with its selectors. */
 export function slotOf(fact: Fact): string {
   const { state } = fact
   const listing = state.kind === 'listing' && !fact.name ? `?${state.selectorId}${state.page?.after ?? ''}` : ''
@@ -162,9 +163,9 @@ export function slotOf(fact: Fact): string {
 
 const MAX_FACTS_PER_SLOT = 8
 
-/** Adds a fact to those of its slot. Returns the same array if the fact adds nothing. */
+/** Merges a fact into the existing facts of its slot. Returns the same array if the fact adds nothing. */
 export function mergeFact(facts: readonly Fact[], added: Fact): readonly Fact[] {
-  // A consistent response also replaces earlier uncertainty, even if its version is not new.
+  // Keep a fact from a consistent response even if its version is not new, because it replaces unversioned facts.
   if (facts.some((fact) => fact === added || (added.sentAt === undefined && implies(fact, added)))) return facts
   const kept: Fact[] = []
   let merged = added
@@ -185,13 +186,13 @@ export function mergeFacts(facts: readonly Fact[]): Fact[] {
   return [...slots.values()].flat()
 }
 
-/** Replaces facts with at most two that cover them all: one for those with a version, and one for the others. */
+/** Summarizes facts as at most two: one covers all facts with a version, and the other covers the rest. */
 export function foldFacts(facts: readonly Fact[], fold: (group: readonly Fact[]) => Fact = foldGroup): Fact[] {
   const groups = [facts.filter((fact) => versionOf(fact)), facts.filter((fact) => !versionOf(fact))]
   return groups.filter((group) => group.length > 0).map(fold)
 }
 
-/** Replaces facts with one that covers them all. Either all of them have a version, or none. */
+/** Summarizes facts as a single `changed` fact. Either all of them must have a version, or none. */
 export function foldGroup(facts: readonly Fact[]): Fact {
   const { namespace, name, isHashed } = facts[0]!
   const isOneNamespace = facts.every((fact) => fact.namespace === namespace && fact.isHashed === isHashed)
@@ -209,11 +210,12 @@ export function foldGroup(facts: readonly Fact[]): Fact {
   }
 }
 
-/** Whether every store that reflects `a` reflects `b`, and `a` needs no request that `b` would not. */
+/** Whether `a` makes `b` redundant: any store that reflects `a` reflects `b`, and `a` costs no extra request. */
 function implies(a: Fact, b: Fact): boolean {
   if (a.id !== undefined && a.id === b.id) return true
   if ((a.state as ChangedState).fingerprints) return false
-  // waitForSession() covers every write, but only the reads that a watch can decide.
+  // `waitForSession()` skips a read that a watch cannot confirm. A fact that a watch cannot confirm therefore never
+  // replaces one that it can, and replaces a write only if it is a write too.
   if (!isDecidable(a.state) && (isDecidable(b.state) || (b.isWrite && !a.isWrite))) return false
   if (a.state.kind === 'listing' || b.state.kind === 'listing') {
     return a.state.kind === 'listing' && b.state.kind === 'listing' && includesListing(a.state, b.state)
@@ -227,7 +229,10 @@ function isDecidable(state: State): boolean {
   return state.kind === 'object' ? state.attributes !== undefined : state.kind === 'gone' && !!state.lastVersion
 }
 
-/** An object that has left the selection is missing from the later listing, but its version still binds other views. */
+/**
+ * Whether listing `a` makes listing `b` redundant. It does not if an object of `b` no longer matches the selectors,
+ * because other views must still reflect that object's version.
+ */
 function includesListing(a: ListingState, b: ListingState): boolean {
   if (!isLaterListing(a, b) || (b.items && !a.items)) return false
   if (!a.items) return !isNewer(b.newest, a.newest)
@@ -238,7 +243,7 @@ function isLaterListing(a: ListingState, b: ListingState): boolean {
   return a.selectorId === b.selectorId && a.page?.until === b.page?.until && !isOlder(a.version, b.version)
 }
 
-/** One fact that covers two of which neither implies the other, if there is one. */
+/** Combines two facts, neither of which implies the other. Returns `undefined` if no single fact covers both. */
 function combine(a: Fact, b: Fact): Fact | undefined {
   if (a.state.kind === 'changed' && b.state.kind === 'changed' && !versionOf(a) && !versionOf(b))
     return foldGroup([a, b])

@@ -1,21 +1,21 @@
-// A listing's items can take megabytes, so a limit on the number of facts does not bound memory. Each holder of listings
-// keeps only the newest items that fit its budget. A read that needed the others sends a request instead.
+// Limits the memory of the items in listing facts, which can take megabytes each. Only the newest listings that fit the
+// budget keep their items. A cached read that would have needed the dropped items sends a request instead.
 import type { Fact, ListingState } from './facts.ts'
 
 type Items = NonNullable<ListingState['items']>
 
 const BASE_BUDGET_BYTES = 3_000_000
-/** Lets a store of any size compare itself with a whole list of its objects. */
+/** The budget grows with a store's size, so that a complete list of the store's objects fits. */
 const BUDGET_BYTES_PER_STORED_OBJECT = 2000
-/** A sweep visits every fact, so a holder may exceed its budget by this much in between. */
+/** The budget is enforced only after this many bytes have been added, because each sweep visits every fact. */
 const BYTES_PER_SWEEP = 500_000
-/** Estimates of V8's overhead. An item's includes its uid and version. */
+/** Estimates of V8's memory per item, including its uid and version, and per attribute. */
 const ITEM_BYTES = 250
 const ATTRIBUTE_BYTES = 24
 
 const sizes = new WeakMap<Items, number>()
 
-/** Estimates the memory of a collection's listed items. Any other fact has none. */
+/** Estimates the memory of a listing's items. Returns 0 for any fact but the listing of a collection. */
 export function itemBytes({ name, state }: Fact): number {
   if (name || state.kind !== 'listing' || !state.items) return 0
   if (!sizes.has(state.items)) sizes.set(state.items, estimateBytes(state.items))
@@ -26,13 +26,13 @@ function estimateBytes(items: Items): number {
   let bytes = 0
   for (const [key, { attributes = {} }] of items) {
     bytes += ITEM_BYTES + key.length
-    // Objects share the keys of their attributes.
+    // Count only the values, because objects share the strings of their keys.
     for (const value of Object.values(attributes)) bytes += ATTRIBUTE_BYTES + String(value).length
   }
   return bytes
 }
 
-/** The oldest listings, whose items exceed the budget. The newest always fits, because a read may be waiting for it. */
+/** Returns the oldest listings that exceed the budget. The newest is exempt, because a read may be waiting for it. */
 export function overBudget(facts: readonly Fact[], storeSize: number = 0): Set<Fact> {
   const listings = facts.filter((fact) => itemBytes(fact) > 0).sort((a, b) => b.sequence - a.sequence)
   const excess = new Set<Fact>()
@@ -44,7 +44,7 @@ export function overBudget(facts: readonly Fact[], storeSize: number = 0): Set<F
   return excess
 }
 
-/** Decides when a holder of many facts checks its budget. */
+/** Decides when enough items have been added to check the memory budget again. */
 export class SweepSchedule {
   #addedBytes = 0
 

@@ -22,7 +22,7 @@ export function addressOf(request: RequestInfo): Address {
 
 const PRIVATE_PREFIX = '#'
 
-/** Where a session keeps the facts about an address that its tokens must not reveal. */
+/** Returns a parallel address for facts that must not appear in the session's tokens. */
 export function privateAddress(address: Address): Address {
   return { ...address, resource: PRIVATE_PREFIX + address.resource }
 }
@@ -38,7 +38,7 @@ const NO_FACTS: readonly Fact[] = []
 /** A node in the tree of cluster, API group, resource, namespace and object. Ticks are sequence numbers. */
 export class Scope {
   readonly children: Map<string, Scope> = new Map()
-  /** What cached reads must reflect. The other members choose the pins of live reads. */
+  /** The facts that cached reads must reflect. The other members determine the pins of reads from the server. */
   facts: readonly Fact[] = NO_FACTS
   /** The newest version seen of this object, or of a list of this scope without a selector. */
   version: string | undefined
@@ -48,11 +48,11 @@ export class Scope {
   ownWrite: OwnWrite | undefined
   /** When the newest version seen of this object or resource was last known to be current. */
   currentAt: Instant | undefined
-  /** The last change whose version is unknown, such as a delete. */
+  /** The tick of the last change whose version is unknown, such as a delete. */
   changedTick = 0
   /** When the last consistent read was sent. It supplied a version that covers all earlier changes. */
   confirmedTick = 0
-  /** When this scope was last emptied. Versions from requests sent earlier may belong to another history. */
+  /** When this scope was last emptied. Earlier requests may return versions from before a storage restore. */
   resetTick = 0
 }
 
@@ -63,7 +63,7 @@ export class ResourceScope extends Scope {
   newestObjectVersion: string | undefined
   /** The newest version of a list that this session has received. Unlike a token's version, it cannot be forged. */
   listedVersion: string | undefined
-  /** The newest version from a token that may lack its holder's latest write. */
+  /** The newest version from a token that was imported with `mayBeOutdated`. */
   outdatedVersion: string | undefined
   /** The newest version from any token. */
   importedVersion: string | undefined
@@ -72,13 +72,13 @@ export class ResourceScope extends Scope {
   pinRejectedAt: number = -Infinity
   /** When a write last got a 409. */
   conflictAt: number = -Infinity
-  /** How long the latest write took. A write does not wait for the cache, so this much of a read's time is not lag. */
+  /** How long the latest write took. Writes do not wait for the cache, so this estimates the latency without lag. */
   latencyMs = 0
   /** When the last fact was added. */
   factTick = 0
-  /** Some fact below may have no version. */
+  /** Whether any fact in this resource may lack a version. */
   hasUnversionedFact = false
-  /** Some listing below has lost its items for lack of space. */
+  /** Whether any listing in this resource has had its items dropped to save memory. */
   hasDroppedItems = false
 }
 
@@ -101,7 +101,7 @@ export class ScopeTree {
   /** Whole resources have been discarded for lack of space, here or in an imported session. */
   isIncomplete = false
   readonly #root = new Scope()
-  /** Stands for the clusters that are not in the tree yet. */
+  /** Holds the changes and facts that a cluster inherits when it is first added to the tree. */
   readonly #unseen = new Scope()
   readonly #maxObjects: number
   readonly #sweeps = new SweepSchedule()
@@ -134,14 +134,14 @@ export class ScopeTree {
     return addresses.filter(({ resource }) => !resource.startsWith(PRIVATE_PREFIX))
   }
 
-  /** The facts that may concern an address. They can include others of the same resource. */
+  /** Returns the facts that may concern an address. The result can include unrelated facts of the same resource. */
   factsAbout(address: Address): Fact[] {
     const { all, resource, target } = this.resolve(address)
     const below = address.name ? [] : descendants(target)
     return [...new Set([...all, ...resource.children.values(), ...below])].flatMap((scope) => scope.facts)
   }
 
-  /** Returns false if the fact adds nothing. */
+  /** Stores a fact. Returns false if the known facts already imply it. */
   addFact({ cluster, resource: key }: Address, fact: Fact): boolean {
     const { resource } = this.resolve({ cluster, resource: key })
     const isNew = this.#insert(resource, fact)
@@ -150,7 +150,7 @@ export class ScopeTree {
     return isNew
   }
 
-  /** Gives `version` to the facts without one that were learned before `sentAt`, when its write was sent. */
+  /** Sets a write's `version` as the upper bound of each unversioned fact from before the write was sent. */
   boundFacts(resource: ResourceScope, version: string, sentAt: number): void {
     if (!resource.hasUnversionedFact) return
     resource.hasUnversionedFact = false
@@ -161,7 +161,7 @@ export class ScopeTree {
     }
   }
 
-  /** @param fact makes cached reads of the whole scope check with the server too */
+  /** Records a change whose version is unknown. With `fact`, the scope's cached reads also check with the server. */
   markChanged(scope: Scope, fact?: Fact): void {
     scope.changedTick = nextSequence()
     if (fact) scope.facts = mergeFact(scope.facts, fact)
@@ -207,7 +207,10 @@ export class ScopeTree {
     }
   }
 
-  /** Keeps the resources and the newest facts. Live reads become consistent, and the older facts are folded. */
+  /**
+   * Frees space by dropping all scopes below the resources. The newest facts are kept, and older ones are summarized.
+   * The next reads from the server are consistent.
+   */
   #compact(): void {
     const resources = this.#resourceScopes()
     const facts = resources.map((resource) => descendants(resource).flatMap((scope) => scope.facts))
@@ -216,7 +219,7 @@ export class ScopeTree {
       this.#dropChildren(resource)
     }
     if (this.#size > this.#maxObjects / 2 + FREE_SCOPES) return this.#startOver()
-    // A fact needs up to two scopes, so a quarter of the tree stays free.
+    // Keep `maxObjects / 8` facts. Each needs up to two scopes and the tree may be half full, so a quarter stays free.
     const newest = new Set(
       facts
         .flat()
@@ -237,7 +240,9 @@ export class ScopeTree {
     this.markClustersChanged(new Set(), createFact({}, CHANGED, { isWrite: true }))
   }
 
-  /** An object's facts are in its own scope. Any other slot is a child of the resource. */
+  /**
+   * Stores an object's fact in the object's scope. Hashed facts and those of collections go directly below `resource`.
+   */
   #insert(resource: ResourceScope, fact: Fact): boolean {
     const keys = fact.name && !fact.isHashed ? keysBelowResource(fact) : [slotOf(fact)]
     const scope = keys.reduce<Scope>((parent, key) => this.#child(parent, key, Scope), resource)

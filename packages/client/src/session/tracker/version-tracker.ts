@@ -22,7 +22,10 @@ import type { SessionEmitter } from '../session-events.ts'
 export type ReadRequirement =
   /** The session has seen nothing that the response could contradict. */
   | { readonly kind: 'any' }
-  /** `writtenAt` is set if the version is that of the session's own write. If it `mayBeOutdated`, it must not pin a plain read. */
+  /**
+   * The response must not be older than `version`. `writtenAt` is set if the session itself wrote that version. With
+   * `mayBeOutdated`, the version must not be added to a read that has no resourceVersion.
+   */
   | {
       readonly kind: 'at-least'
       readonly version: string
@@ -34,7 +37,7 @@ export type ReadRequirement =
 
 export const CONSISTENT: ReadRequirement = { kind: 'consistent' }
 
-/** The tracker's state when a request was sent. Its response is compared with this, not with later state. */
+/** A snapshot of the tracker from when a request was sent. The response is compared with this snapshot. */
 export interface Baseline {
   readonly tick: number
   readonly sentAt: Instant
@@ -47,7 +50,7 @@ export interface Baseline {
   readonly currentAt: Instant | undefined
 }
 
-/** A larger listing is kept without its items. The session's own informers have received them. */
+/** The tracker drops the items of a listing with more than this many. The session's informers still receive them. */
 export const MAX_KEPT_ITEMS = 100
 
 /** The response that a fact comes from. */
@@ -58,7 +61,7 @@ export interface ResponseSource {
   readonly objects?: readonly unknown[]
 }
 
-/** An informer of the session's own client. It receives each fact, and so is not affected by the tracker's limit. */
+/** An informer of the session's own client. It receives each fact directly, so `maxObjects` does not affect it. */
 export interface Follower {
   readonly address: Address
   onFact(fact: Fact, objects?: readonly unknown[]): void
@@ -84,10 +87,10 @@ export function trackerOf(session: object): VersionTracker {
 /** Records the versions that a session wrote and saw, and derives how fresh each read must be. */
 export class VersionTracker {
   readonly scopes: ScopeTree
-  /** By resource. */
+  /** The informers that receive new facts, by resource. */
   readonly followers: Map<string, Set<Follower>> = new Map()
   readonly health: CacheHealth
-  /** Grows with each rewind and each `session.clear()`, after which storage may never reach an earlier version. */
+  /** Counts rewinds and calls of `session.clear()`. Storage may never reach a version from an earlier epoch. */
   epoch = 0
   readonly #events: SessionEmitter
 
@@ -127,7 +130,7 @@ export class VersionTracker {
     }
   }
 
-  /** Records what a response showed, for cached reads. */
+  /** Records the state in a response as a fact that cached reads must reflect. */
   recordResponse(address: Address, state: State, { baseline, isWrite, objects }: ResponseSource): void {
     const sentAt = baseline.isConsistent ? baseline.tick : undefined
     const isUsable = !wasReset(this.scopes.resolve(address), baseline.tick)
@@ -160,7 +163,7 @@ export class VersionTracker {
     }
   }
 
-  /** Records a change whose version is unknown. Live reads that cover it are consistent until one supplies a version. */
+  /** Records a change whose version is unknown. Affected reads are sent as consistent until one returns a version. */
   recordChange(address: Address): void {
     this.scopes.markChanged(this.scopes.resolve(address).target)
   }
@@ -205,7 +208,7 @@ export class VersionTracker {
     recordObject(path, version, metadata.uid, baseline)
     recordOwnWrite(target, version, baseline.sentAt)
 
-    // For lists, the pin window starts at the latest time that is known to precede this version.
+    // A no-op write returns an old version, so start the pin window of lists at the last time known to precede it.
     if (isEffective) resource.currentAt = laterOf(resource.currentAt, baseline.sentAt)
     else if (isNewer(version, baseline.version)) resource.currentAt = laterOf(resource.currentAt, baseline.currentAt)
     if (!isOlder(version, resource.pin)) recordOwnWrite(resource, version, resource.currentAt)
@@ -213,7 +216,7 @@ export class VersionTracker {
     this.#raisePin(address, path, version)
   }
 
-  /** Pins later live reads at what the cache of another session's client returned for this one. */
+  /** Records a read from the cache of another session's client, so that later reads from the server are no older. */
   recordCachedRead(address: Address, state: State): void {
     if (!isComparable(state.version)) return this.recordChange(address)
     const path = this.scopes.resolve(address)
@@ -232,7 +235,7 @@ export class VersionTracker {
     resource.importedVersion = newerOf(resource.importedVersion, version)
     if (writtenAt) resource.newestObjectVersion = newerOf(resource.newestObjectVersion, version)
     if (mayBeOutdated) resource.outdatedVersion = newerOf(resource.outdatedVersion, version)
-    // An old token counts as written at import. Importing it again must not renew the window.
+    // A token without times counts as written at import, so importing it again must not restart the pin window.
     else if (resource.ownWrite?.version !== version) recordOwnWrite(resource, version, writtenAt)
     this.#raisePin(address, path, version)
   }
@@ -245,18 +248,21 @@ export class VersionTracker {
     const address = addressOf(request)
     this.health.recordStorageVersion(address.cluster, found)
     if (expected === undefined || !isOlder(found, expected)) return false
-    // Any other group may be an aggregated API with its own storage.
+    // Only a core resource resets the whole cluster. Another group may be an aggregated API with its own storage.
     const scope = storageGroup(address.resource) === CORE_GROUP ? 'cluster' : 'group'
     const rewound = this.scopes.resolve(address)[scope]
     this.scopes.reset(rewound)
     this.epoch++
-    // Caches may still hold the abandoned history.
+    // Mark the scope as changed, because caches may still hold data from before the restore.
     this.scopes.markChanged(rewound, createFact({}, CHANGED))
     this.#events.emit('rewind', { request, expected, found, scope })
     return true
   }
 
-  /** If the scope was reset while the request was in flight, its version is unusable and counts as a change. */
+  /**
+   * Resolves an address. If its scope was reset while the request was in flight, the response's version is unusable, so
+   * this records a change and returns `undefined`.
+   */
   #resolveUnlessReset(address: Address, baseline: Baseline | undefined): ScopePath | undefined {
     const path = this.scopes.resolve(address)
     if (!baseline || !wasReset(path, baseline.tick)) return path
@@ -304,7 +310,9 @@ function recordOwnWrite(scope: Scope, version: string, at: Instant | undefined):
   if (at && !isOlder(version, scope.ownWrite?.version)) scope.ownWrite = { version, at }
 }
 
-/** The URL of a create or a watch does not name the object, but the response does. */
+/**
+ * Returns the address of a returned object. The URL of a create or watch lacks the name, so the metadata supplies it.
+ */
 export function addressIn(request: RequestInfo, { name, namespace }: Metadata): Address {
   return { ...addressOf(request), name: request.name || name, namespace: request.namespace || namespace }
 }
