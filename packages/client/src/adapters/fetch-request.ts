@@ -56,7 +56,8 @@ export class FetchRequest {
   }
 
   /**
-   * The options that two reads must have in common to be shared. False for a Request, whose state is partly private.
+   * Two reads of one URL can share a request if their identities are equal. This is `false` (never shared) if there is
+   * a body, or the input is a Request, whose private state cannot be compared.
    */
   get identity(): unknown {
     const { body, signal: _, ...init } = this.init

@@ -124,7 +124,10 @@ async function readBody(result: Result): Promise<string | Uint8Array> {
   return result.content
 }
 
-/** Prefers `stream()`, which client-node 1 lacks, because version 2's `binary()` calls a missing undici method. */
+/**
+ * Reads the body through `stream()`, because client-node 2's `binary()` calls a method that undici lacks. client-node 1
+ * has no `stream()`, but its `binary()` works.
+ */
 async function readBinary(body: ResponseContext['body']): Promise<Buffer> {
   const stream = body.stream?.()
   return stream ? Buffer.from(await new Response(stream).arrayBuffer()) : body.binary()
