@@ -17,7 +17,10 @@ export interface FinalizerHandlers<T> {
   readonly cleanup: Reconciler<T>
 }
 
-/** Attempts per finalizer update. They reread the object without a delay; then the controller's backoff applies. */
+/**
+ * The number of attempts to update the finalizers. Each retry reads the object again, so it needs no delay. If all
+ * fail, the controller retries the reconcile with backoff.
+ */
 const MAX_ATTEMPTS = 5
 
 /**

@@ -189,8 +189,8 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       const ms = this.#retryMs ?? retryPeriodMs * (1 + JITTER * random())
       const next = this.#hooks?.waitToRetry(ms, signal) ?? delay(clock, ms, signal)
       // After a Retry-After, also wait out the full delay, because the hook may resolve early.
-      const isAsked = retryAfterOf(this.#lastError, clock.now()) > 0
-      await Promise.allSettled([next, isAsked && delay(clock, ms, signal)])
+      const hasRetryAfter = retryAfterOf(this.#lastError, clock.now()) > 0
+      await Promise.allSettled([next, hasRetryAfter && delay(clock, ms, signal)])
     }
   }
 

@@ -217,7 +217,8 @@ export class LeaseLock {
     const lease = await withDeadline(
       this.#clock,
       { signal, timeoutMs },
-      // These options bypass the client's retries, as the elector has its own, and the queue of the program's calls.
+      // Send a single attempt, because the elector schedules its own retries. The request must also not queue behind
+      // the program's other calls.
       (deadline) => send({ ...this.retried.options, signal: deadline }),
       describe,
     )

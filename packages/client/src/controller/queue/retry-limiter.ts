@@ -1,5 +1,5 @@
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
-import { KeyLine } from './key-line.ts'
+import { KeyQueue } from './key-queue.ts'
 
 /** A burst may use this many seconds' worth of retries, as in client-go (10 per second, with a burst of 100). */
 const BURST_SECONDS = 10
@@ -13,7 +13,7 @@ export class RetryLimiter {
   readonly #intervalMs: number
   readonly #burstMs: number
   readonly #onAllowed: (key: string) => void
-  readonly #waiting = new KeyLine<true>()
+  readonly #waiting = new KeyQueue<true>()
   #nextAllowedAt = -Infinity
   #cancelTimer: (() => void) | undefined
 

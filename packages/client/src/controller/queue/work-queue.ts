@@ -1,7 +1,7 @@
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { doubled } from '../../retry/backoff.ts'
 import { retryAfterOf } from '../../retry/classify.ts'
-import { KeyLine } from './key-line.ts'
+import { KeyQueue } from './key-queue.ts'
 import { RetryLimiter } from './retry-limiter.ts'
 
 /** A key's priority. The start-up backlog and resyncs are `low`, because nothing is known to have changed. */
@@ -41,7 +41,7 @@ export class WorkQueue {
   readonly #backoff: Backoff
   readonly #onReady: () => void
   /** The keys that are ready for a worker, by priority. Each value is the time at which the key was queued. */
-  readonly #lines: Record<Priority, KeyLine<number>> = { normal: new KeyLine(), low: new KeyLine() }
+  readonly #ready: Record<Priority, KeyQueue<number>> = { normal: new KeyQueue(), low: new KeyQueue() }
   /** Keys that need processing. */
   readonly #dirty = new Map<string, Priority>()
   readonly #processing = new Set<string>()
@@ -68,7 +68,7 @@ export class WorkQueue {
   }
 
   depthOf(priority: Priority): number {
-    return this.#lines[priority].size
+    return this.#ready[priority].size
   }
 
   /** Whether there are no {@link pendingKeys}. */
@@ -88,7 +88,7 @@ export class WorkQueue {
     if (!queued) this.observer?.onAdd()
     this.#dirty.set(key, priority)
     this.#limiter?.remove(key)
-    if (!this.#processing.has(key)) this.#line(key, priority)
+    if (!this.#processing.has(key)) this.#markReady(key, priority)
   }
 
   /** Adds a key after a delay. If the key is already scheduled, the earlier time wins. */
@@ -136,7 +136,7 @@ export class WorkQueue {
 
   /** Returns the next key, which counts as being processed until {@link done}. */
   get(): string | undefined {
-    const { normal, low } = this.#lines
+    const { normal, low } = this.#ready
     const isLowsTurn = low.size > 0 && (normal.size === 0 || this.#overtakes >= MAX_OVERTAKES)
     this.#overtakes = isLowsTurn || low.size === 0 ? 0 : this.#overtakes + 1
     const next = (isLowsTurn ? low : normal).shift()
@@ -155,19 +155,19 @@ export class WorkQueue {
 
   done(key: string): void {
     const priority = this.#dirty.get(key)
-    if (this.#processing.delete(key) && priority) this.#line(key, priority)
+    if (this.#processing.delete(key) && priority) this.#markReady(key, priority)
   }
 
   /** Drops all keys and timers. */
   clear(): void {
     for (const { cancel } of this.#delayed.values()) cancel()
     for (const keys of [this.#delayed, this.#dirty, this.#processing, this.#failures]) keys.clear()
-    for (const line of Object.values(this.#lines)) line.clear()
+    for (const queue of Object.values(this.#ready)) queue.clear()
     this.#limiter?.clear()
   }
 
-  #line(key: string, priority: Priority): void {
-    this.#lines[priority].add(key, this.#lines.low.remove(key) ?? monotonicNow(this.#clock))
+  #markReady(key: string, priority: Priority): void {
+    this.#ready[priority].add(key, this.#ready.low.remove(key) ?? monotonicNow(this.#clock))
     this.#onReady()
   }
 

@@ -126,7 +126,7 @@ export class RunningSource {
     if (this.#required.size === 0 || this.source.isStopped()) return this.source.original.waitForServer({ signal })
     return this.#waitForInformers(
       (informer, ended) => informer.waitForServer({ signal: ended }),
-      (monitor) => this.#isDispensable(monitor),
+      (monitor) => this.#canSkipWait(monitor),
       signal,
     )
   }
@@ -136,7 +136,7 @@ export class RunningSource {
     try {
       await this.#waitForInformers(
         (informer, signal) => informer.whenSynced({ signal }),
-        (monitor) => mayFail(monitor) && this.#isDispensable(monitor),
+        (monitor) => mayFail(monitor) && this.#canSkipWait(monitor),
         this.#removed.signal,
       )
     } catch (error) {
@@ -151,7 +151,7 @@ export class RunningSource {
     if (this.#required.size === 0) return original.waitForSession({ signal })
     await this.#waitForInformers(
       (informer, ended) => informer.waitForSession({ signal: ended }),
-      (monitor) => this.#isDispensable(monitor),
+      (monitor) => this.#canSkipWait(monitor),
       signal,
     )
   }
@@ -173,7 +173,7 @@ export class RunningSource {
   }
 
   /** Whether a wait may skip a failing watch, because reads fall back to the server or the resource does not exist. */
-  #isDispensable({ failure }: WatchMonitor): boolean {
+  #canSkipWait({ failure }: WatchMonitor): boolean {
     return failure !== undefined && (this.source.hasFallback || isNotFound(failure))
   }
 

@@ -1,5 +1,5 @@
 /** A first-in, first-out queue of unique keys with values. `add`, `remove` and `shift` take constant time. */
-export class KeyLine<Value> {
+export class KeyQueue<Value> {
   readonly #entries = new Map<string, Value>()
   /** `shift` reuses one iterator, as a new one would rescan deleted entries. It never finishes, so it sees new keys. */
   readonly #cursor = this.#entries.entries()
