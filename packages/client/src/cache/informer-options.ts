@@ -79,10 +79,10 @@ export interface InformerOptions<T> extends Selection {
   readonly signal?: AbortSignal
 }
 
-/** An internal option of views: objects are stored compactly, and a transform cannot remove the labels. */
+/** Marks a view's informer, whose objects share memory and whose transform cannot remove labels. It is internal. */
 export const IS_VIEW: unique symbol = Symbol('isView')
 
-/** Accepts a string that `parse` accepts. The parser's own error says more than a rule's. */
+/** Creates a rule that validates a string with `parse`. It lets the parser throw, as that error is more specific. */
 export function selectorRule(parse: (selector: string) => unknown): Rule {
   const test = (value: unknown): boolean => {
     if (typeof value === 'string') parse(value)

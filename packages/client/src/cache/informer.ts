@@ -48,8 +48,8 @@ export interface InformerEvents<T> {
   /** The store is complete, initially or after the informer had to start over. */
   synced: (resourceVersion: string) => void
   /**
-   * A request failed and will be retried, or an index function failed for one object, which is missing from that index
-   * until a retry succeeds. Without a listener, lasting errors go to the session's `warn`.
+   * A request failed and will be retried, or an index function failed. In the latter case, the object is missing from
+   * that index until a retry succeeds. Without a listener, persistent errors go to the session's `warn`.
    */
   error: (error: unknown) => void
 }
@@ -74,9 +74,9 @@ export function internalsOf<T extends KubeObject>(informer: Informer<T>): Inform
 }
 
 const WARN_AFTER_FAILURES = 3
-/** A program may begin to wait shortly before it calls `start()`. */
+/** The delay before the "not started" warning, because a program may begin to wait just before it calls `start()`. */
 const START_GRACE_MS = 1000
-/** An index function may fail for every object of a large collection. */
+/** Limits the warnings, because an index function may fail for every object of a large collection. */
 const MAX_INDEX_WARNINGS = 10
 
 /**
@@ -110,7 +110,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   readonly #repair: WatchRepair
   readonly #observers = new Set<() => void>()
   readonly #syncWaiters: Waiters
-  /** Present while running. */
+  /** Set only while the informer is running. */
   #reflector: Reflector<T> | undefined
   #stopReason: Error | undefined
   #removeAbortListener: (() => void) | undefined
@@ -176,7 +176,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       stopReason: () => this.#stopReason,
       hasReached: (resourceVersion) => this.hasReached(resourceVersion),
     })
-    // A view's store is hidden until it has a subscriber.
+    // Callers see a plain informer's store directly, so record each change in the session. Views do so on subscription.
     if (!isView) this.#freshness.observe()
     this.#syncWaiters = new Waiters(this.#clock)
     internals().set(this, {
@@ -188,7 +188,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     if (options.signal?.aborted) this.stop()
   }
 
-  /** The local copy. */
+  /** The local copy of the collection. */
   get store(): ReadonlyStore<T> {
     return this.#store
   }
@@ -221,7 +221,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     context?: unknown,
   ): this
   override on<E extends keyof InformerEvents<T>>(event: E, listener: InformerEvents<T>[E]): this
-  /** The only signature that does not depend on `T`, and so can be called on a union of different kinds. */
+  /** This overload does not depend on `T`, so you can call it on a union of informers of different kinds. */
   override on<E extends keyof InformerEvents<KubeObject>>(event: E, listener: InformerEvents<KubeObject>[E]): Informer
   override on(...args: unknown[]): unknown {
     warnOnce(this.resource.client.session, 'informer usage', informerEventWarning(args[0]))
@@ -328,7 +328,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     this.#connection.stop()
   }
 
-  /** No retry can succeed once the client is closed. */
+  /** Stops the informer, because no retry can succeed once the client is closed. */
   #onClientClosed(error: Error): void {
     this.#connection.lastError = error
     this.#stop(error)
@@ -432,7 +432,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     )
   }
 
-  /** Warns once per run of failures. */
+  /** Logs one warning for a series of consecutive failures. */
   #warn(error: unknown, failures: number): void {
     if (failures === 1) this.#hasWarned = false
     if ([...this.#connection.expectations].some((isExpected) => isExpected(error))) return

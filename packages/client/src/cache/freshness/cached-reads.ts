@@ -12,7 +12,7 @@ import { Departures } from './departures.ts'
 import { Fallbacks } from './fallbacks.ts'
 import { DUE, type Finding, type Goal, MAX_RECHECKED, type ShownListener } from './goal.ts'
 import type { Parts } from './parts.ts'
-import { type Outcome, reach } from './reach.ts'
+import { type Outcome, reachGoal } from './reach-goal.ts'
 import type { FallbackReason, ReadTrace } from './read-trace.ts'
 import type { ReadScope } from './read-scope.ts'
 
@@ -22,13 +22,13 @@ export interface ReadPolicy {
 }
 
 export interface ReadContext {
-  /** The reader's session, if it is not the informer's own. */
+  /** The version tracker of the reader's session. By default, the read uses the informer's own session. */
   readonly tracker: VersionTracker | undefined
   readonly signal: AbortSignal | undefined
   readonly trace: ReadTrace
-  /** Facts that the read must reflect, besides those of the sessions. */
+  /** Additional facts that the read must reflect, beyond those that the sessions have recorded. */
   readonly facts?: readonly Fact[] | undefined
-  /** Replaces the recording in the reader's session, for a reader who may not see the whole view. */
+  /** Receives the read's facts instead of the reader's session. Used if the reader may see only part of the view. */
   readonly onShown?: ShownListener | undefined
 }
 
@@ -56,7 +56,7 @@ export class CachedReads<T extends KubeObject> {
   readonly #clock: Clock
   readonly #departures: Departures<T>
   readonly #fallbacks: Fallbacks<T>
-  /** Aborting one makes a waiting read look at the state of the watch again. */
+  /** The reads that are waiting for the watch. Aborting a controller makes its read recheck the watch's state. */
   readonly #waits = new Map<AbortController, ReadPolicy>()
 
   constructor(parts: Parts<T>) {
@@ -65,7 +65,7 @@ export class CachedReads<T extends KubeObject> {
     this.#departures = new Departures(parts.feed, parts.resource.apiVersion)
     this.#fallbacks = new Fallbacks(parts)
     parts.observers.add(() => {
-      for (const [wait, policy] of this.#waits) if (this.#obstacle(policy)) wait.abort()
+      for (const [wait, policy] of this.#waits) if (this.#unusableReason(policy)) wait.abort()
     })
   }
 
@@ -73,7 +73,7 @@ export class CachedReads<T extends KubeObject> {
     const { policy, tracker, signal, trace, fromStore, fromServer } = request
     const { goals, reflector, stopReason } = this.#parts
     const goal = this.#goalOf(request)
-    // If the watch is behind because the server's cache has stalled, the fallback also waits for that cache.
+    // Keep part of the caller's deadline for the fallback request, which is slow too if the server's cache has stalled.
     const limitMs = Math.min(policy.waitMs, affordableWaitMs(Math.max(0, timeLeftMs(signal))))
     const read: Read = { goal, policy, tracker, signal, trace, limitMs, waitedMs: 0 }
     const fallBack = async (reason: FallbackReason | undefined): Promise<Outcome<R>> => {
@@ -82,21 +82,21 @@ export class CachedReads<T extends KubeObject> {
       const objects = await this.#fallbacks.read({ goal, reason, waitMs: policy.waitMs, signal })
       return objects && { result: fromServer(objects) }
     }
-    return reach({
+    return reachGoal({
       judge: () => {
         if (!reflector()) throw isClientClosed(stopReason()) ? stopReason() : closedError()
-        return this.#obstacle(policy) ? DUE : goals.judge(goal)
+        return this.#unusableReason(policy) ? DUE : goals.judge(goal)
       },
       onFresh: (findings) => {
         this.#onFresh(goal, findings)
         return fromStore()
       },
-      onDue: async () => fallBack(this.#obstacle(policy) ?? (await this.#waitForWatch(read))),
+      onDue: async () => fallBack(this.#unusableReason(policy) ?? (await this.#waitForWatch(read))),
       onUndecided: async (findings) => fallBack(await this.#decide(read, findings)),
     })
   }
 
-  /** Everything that the informer's session and the reader's know. */
+  /** Collects the facts that a read must reflect, from both the informer's session and the reader's. */
   #goalOf(request: ReadRequest<T, unknown>): Goal {
     const { feed, judge } = this.#parts
     const { address } = feed
@@ -115,8 +115,8 @@ export class CachedReads<T extends KubeObject> {
     return { scope, facts, tracker, guest, isLasting: false, startedAt: nextSequence(), sentAfter }
   }
 
-  /** Why the store cannot serve any read, unless it is complete and followed, or about to be. */
-  #obstacle({ maxDisconnectedMs }: ReadPolicy): FallbackReason | undefined {
+  /** Returns the reason why the store cannot serve any read, or `undefined` if it is usable or loading normally. */
+  #unusableReason({ maxDisconnectedMs }: ReadPolicy): FallbackReason | undefined {
     const { connection, goals, store, reflector } = this.#parts
     if (!reflector()) return 'disconnected'
     if (connection.isRefused) return 'refused'
@@ -134,7 +134,7 @@ export class CachedReads<T extends KubeObject> {
     if (findings.filter(isRechecked).length > MAX_RECHECKED) feed.requireList()
   }
 
-  /** Waits for a due event with the rest of the read's time. Returns a reason if the read must go to the server. */
+  /** Waits for an expected watch event until the read's limit. Returns a reason if the read must go to the server. */
   async #waitForWatch(read: Read): Promise<FallbackReason | undefined> {
     const { connection, goals, repair } = this.#parts
     const { goal, policy } = read
@@ -142,17 +142,17 @@ export class CachedReads<T extends KubeObject> {
     if (repair.isStalled) return 'stalled'
     if (read.waitedMs < read.limitMs && !(await this.#timesOut(read))) return undefined
     if (!goals.isLoaded) return 'loading'
-    // A token may be forged, so only the session's own responses show that the watch is behind.
+    // Ignore hashed facts, which come from tokens. A forged token must not mark the watch as stalled.
     const trusted = goal.facts.filter((fact) => !fact.isHashed)
     if (goals.isDue(trusted, goal.scope)) {
       repair.expectEvent(policy.waitMs, read.waitedMs)
-      // Together, so that they share their requests.
+      // Wake all waiting reads, so that they fall back together and can share their requests.
       if (read.waitedMs >= policy.waitMs) for (const wait of this.#waits.keys()) wait.abort()
     }
     return 'timeout'
   }
 
-  /** Waits while the goal is due. Returns whether the read's time has run out. */
+  /** Waits until the read needs no more watch events. Returns true if it timed out first. */
   async #timesOut(read: Read): Promise<boolean> {
     const { goals, waiters } = this.#parts
     const { goal, policy, signal, trace } = read
@@ -161,7 +161,7 @@ export class CachedReads<T extends KubeObject> {
     const removeAbortListener = onAbort(signal, () => wait.abort())
     const startedAt = monotonicNow(this.#clock)
     this.#waits.set(wait, policy)
-    // The next round deals with a rewind or a broken watch.
+    // Ignore a failed wait. The read's loop then checks again, and handles a storage restore or a broken watch.
     await waiters.until(() => goals.judge(goal).verdict !== 'due', wait.signal).catch(() => {})
     this.#waits.delete(wait)
     removeAbortListener()
@@ -174,7 +174,7 @@ export class CachedReads<T extends KubeObject> {
     return true
   }
 
-  /** Settles what no event may confirm. Returns a reason if the server's response is to be the result. */
+  /** Checks facts that the watch may never confirm. Returns a reason if the server should serve the whole read. */
   async #decide({ goal, signal, trace }: Read, findings: readonly Finding[]): Promise<FallbackReason | undefined> {
     const { lookups, repair, connection } = this.#parts
     try {
@@ -184,7 +184,8 @@ export class CachedReads<T extends KubeObject> {
       if (isDecided) return undefined
       const plan = lookups.plan(goal)
       if (!goal.scope.name && (repair.isStalled || connection.state === 'reconnecting')) return 'lookup'
-      // A lookup may be followed by a wait and a second request, which only the view's own session should risk.
+      // Let the server serve a read of part of the view, or a read for another session. Looking up only the metadata
+      // could be followed by a wait and a second request.
       if ((goal.scope.name || plan.needsListOfItsOwn()) && !plan.isWorthListing()) {
         plan.countFallback()
         return 'lookup'
@@ -194,7 +195,7 @@ export class CachedReads<T extends KubeObject> {
       return undefined
     } catch {
       signal?.throwIfAborted()
-      // The read itself reports the server's error, if that lasts.
+      // If the lookup fails, fall back to the server. That request reports the error if it persists.
       return 'lookup'
     }
   }

@@ -1,15 +1,15 @@
-// A job moves from `state=pending` to `state=done`. Once a caller has seen that it is no longer pending, a view of the
-// finished jobs must not miss it. A watch reports such a move as a deletion, and a list just omits the object. Unless a
-// write or another watch shows where the object went, one GET has to find out.
+// A departure is an object leaving a selection, such as a job that moves from `state=pending` to `state=done`. Once a
+// caller has seen that the job is no longer pending, a view of the finished jobs must not miss it. A watch reports such
+// a move as a deletion, and a list just omits the object, so one GET has to find out where it went.
 //
 // No GET is needed in these cases:
 //
 // - The session's own write or delete explains the departure.
-// - A sibling holds the object's new state. That state becomes the fact.
-// - A sibling with a wider selection has passed the departure, and lacks the object.
+// - Another informer holds the object's new state. The read must then reflect that state.
+// - An informer with a wider selection has reached the departure's version, and lacks the object.
 //
-// Tokens carry no departures, so the process must have seen the object itself. If the session has dropped listed items
-// for lack of space, any object may be missing from a later listing, so the read checks with the server.
+// Tokens carry no departures, so the process must have seen the object itself. If the session has dropped list items to
+// save memory, it cannot detect which objects a later list lacks, so the read checks with the server.
 import { digest } from '../../lib/digest.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isNewer, isOlder } from '../../protocol/resource-version.ts'
@@ -34,12 +34,12 @@ import type { ViewHistory } from './view-history.ts'
 
 interface Read {
   readonly scope: ReadScope
-  /** What the reader's session and the informer's know. */
+  /** The facts that the reader's session and the informer's session have recorded. */
   readonly facts: readonly Fact[]
   readonly tracker: VersionTracker
 }
 
-/** Adds to one informer's reads the objects that may have entered its selection from another. */
+/** Finds the objects that have left another selection, and so may have entered this informer's. */
 export class Departures<T extends KubeObject> {
   readonly #feed: SessionFeed<T>
   readonly #apiVersion: string
@@ -49,9 +49,9 @@ export class Departures<T extends KubeObject> {
     this.#apiVersion = apiVersion
   }
 
-  /** A fact for each departure that the reader has been shown, and that nothing in `facts` explains. */
+  /** Returns a fact for each object that the reader saw leave a selection, unless `facts` shows where it went. */
   factsFor(read: Read): Fact[] {
-    // A store without selectors already holds, or waits for, every object that was seen.
+    // No object can move into a store without selectors: it already holds or awaits every object that was seen.
     if (this.#feed.judge.selector.isEmpty) return []
     return [...this.#ofKnownObjects(read), ...this.#ofDroppedItems(read)]
   }
@@ -84,7 +84,7 @@ export class Departures<T extends KubeObject> {
     })
   }
 
-  /** Whether a fact lists another selection, at a version that the store has not reached. */
+  /** Whether a fact describes a list with other selectors, at a version that the store has not reached. */
   #mayShowDepartures(fact: Fact, scope: Subject): fact is Fact<ListingState> {
     const { judge } = this.#feed
     const { state } = fact
@@ -100,16 +100,16 @@ export class Departures<T extends KubeObject> {
     const position = judge.store.resourceVersion
     if (state.source) {
       const history = state.source as ViewHistory
-      // A reload may have skipped both events of an object that only the session has seen.
+      // Check the view's relists too. An object that entered and left during a relist produced no watch events.
       const skipped = history.listsBetween(position, state.version).flatMap((list) => this.#shownBy(list, read))
       return [...history.departuresBetween(position, state.version, scope), ...skipped]
     }
-    // A token may be forged, so it only refers to the departures that a watch has reported.
+    // A token may be forged, so for its facts use only the departures that one of our watches has reported.
     if (fact.isHashed && fact.name) {
       const sources = this.#judges().filter(({ selectorId }) => selectorId === state.selectorId)
       return sources.flatMap(({ history }) => history.departuresBetween(position, state.version, fact))
     }
-    // A listing without items is undecided, so the read asks the server anyway.
+    // Skip a list whose items were not kept. It makes the read query the server anyway.
     if (!state.items) return []
     if (scope.name) return this.#missingFrom(scope, state, tracker)
     const missing = group.missingFrom.get(state) ?? this.#missingFrom(fact, state, tracker)
@@ -117,7 +117,7 @@ export class Departures<T extends KubeObject> {
     return missing
   }
 
-  /** The objects within `subject` that a listing lacks, although their last known state matches its selectors. */
+  /** Finds the objects in `within` that a list lacks, although their last known state matches the list's selectors. */
   #missingFrom(within: Subject, state: ListingState, tracker: VersionTracker): Departure[] {
     const selector = Selector.parse(this.#apiVersion, state.selectors ?? {})
     const newest = new Map<string, { subject: Subject; seen: ObjectState; departure?: Departure | undefined }>()
@@ -129,7 +129,7 @@ export class Departures<T extends KubeObject> {
       if (isNewest && isUnlisted(subject)) newest.set(keyOf(subject), { subject, seen, departure })
     }
     const judges = this.#judges()
-    // First, so that a departure which a watch has reported keeps its identity.
+    // Consider the departures that watches have reported first, so that they are reused instead of created again.
     for (const departure of judges.flatMap(({ history }) => history.departuresBetween('', state.version, within))) {
       consider(departure.fact, departure.seen, departure)
     }
@@ -151,7 +151,7 @@ export class Departures<T extends KubeObject> {
       .filter(({ seen }) => !deletedUids.has(seen.uid ?? ''))
       .filter(({ subject, seen }) => selector.matches(subject, seen.attributes, seen.uid) !== false)
       .map(({ subject, seen, departure }) => {
-        // Each later listing lacks the object too, which must not cost another GET.
+        // Identify the departure by the last seen version, so that later lists that lack the object need no new GET.
         const cause = `${seen.version} ${state.selectorId}`
         return departure ?? this.#feed.departure(cause, subject, state.version, { seen, selector })
       })
@@ -166,7 +166,10 @@ export class Departures<T extends KubeObject> {
     return !stored || isOlder(stored.metadata?.resourceVersion, seen.version)
   }
 
-  /** The fact to judge: the object's state if a store has it, nothing if it cannot be selected, or else a change. */
+  /**
+   * Looks for a departed object in the running informers. Returns its new state if a store has it, or `undefined` if it
+   * cannot match this informer's selector. Otherwise returns the departure's own `changed` fact.
+   */
   #byWatches(departure: Departure, judges: readonly Judge[]): Fact | undefined {
     const { fact, seen } = departure
     for (const { store, subject, selector, stateOf } of judges) {
@@ -181,11 +184,14 @@ export class Departures<T extends KubeObject> {
 
   /** Whether an object that is missing from a selection must be missing from this informer's too. */
   #excludes(selector: Selector, subject: Subject, { uid }: ObjectState): boolean {
-    // Without attributes, only the terms that cannot change are evaluated.
+    // Pass no attributes, so that only terms on immutable fields, such as the name or uid, are evaluated.
     return selector.without(this.#feed.judge.selector).matches(subject, undefined, uid) === true
   }
 
-  /** The loaded informers of this cluster, in any namespace, because they share what a listing lacks. */
+  /**
+   * Returns the judges of this cluster's loaded informers. It includes those of other namespaces, because all informers
+   * share the results that are cached in `missingFrom`.
+   */
   #judges(): Judge[] {
     const { group, address } = this.#feed
     const members = [...group.members].filter((member) => member.address.cluster === address.cluster)
@@ -193,11 +199,11 @@ export class Departures<T extends KubeObject> {
   }
 }
 
-/** Whether a fact about the same object shows its state after the departure. */
+/** Whether `known` shows what became of an object after it left a selection. */
 function explains(known: Fact, { fact, seen, selector }: Departure): boolean {
   const { state } = known
   if (state.kind === 'gone') {
-    // A later version may be that of a successor with the same name, which is gone too.
+    // A deletion at a later version also counts. It may concern a recreated object, but then both are gone.
     return (
       Boolean(state.uid && uidHash(known, state.uid) === digest(seen.uid ?? '')) ||
       isNewer(state.lastVersion, seen.version)

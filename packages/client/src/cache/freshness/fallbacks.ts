@@ -7,7 +7,7 @@ import type { Goal } from './goal.ts'
 import type { Parts } from './parts.ts'
 import type { FallbackReason } from './read-trace.ts'
 
-/** The work on a response that the reads which share it need only once. */
+/** Caches the processing of one response, so that the reads that share the response do not repeat it. */
 interface ResultUse<T> {
   readonly reportedTo: Set<VersionTracker>
   isDue?: boolean
@@ -23,7 +23,7 @@ interface FallbackRequest {
 
 const WARN_AT_FALLBACKS = 10
 
-/** Serves the cached reads that the store cannot serve, from the server. It warns if that persists. */
+/** Sends a cached read to the server when the store cannot serve it. Warns if that keeps happening. */
 export class Fallbacks<T extends KubeObject> {
   readonly #parts: Parts<T>
   readonly #resultUses = new WeakMap<object, ResultUse<T>>()
@@ -39,7 +39,10 @@ export class Fallbacks<T extends KubeObject> {
     if (!this.#parts.repair.isStalled) this.#consecutive = 0
   }
 
-  /** Returns `undefined` if the read must be judged again, because another request or a rewind came first. */
+  /**
+   * Reads from the server. Returns `undefined` if the caller must check the store again. That happens after waiting for
+   * another request that this read could not share, or after the server's storage was restored.
+   */
   async read({ goal, reason, waitMs, signal }: FallbackRequest): Promise<readonly T[] | undefined> {
     const { server, feed, goals, listWatch, repair, hasTransform } = this.#parts
     const needs = { sentAfter: goal.sentAfter, metadataOnly: listWatch.metadataOnly }
@@ -57,7 +60,7 @@ export class Fallbacks<T extends KubeObject> {
       repair.onServerReached()
       use.isDue ??= goals.isDue([result.fact], goal.scope)
       if (use.isDue) repair.expectEvent(waitMs, 0)
-      // A transform may change its argument, which the session has seen too.
+      // Give a transform a copy, because it may mutate its argument, and the session has the same object.
       return (use.objects ??= result.objects.map((object) =>
         listWatch.prepare(hasTransform ? copyJson(object) : object),
       ))
@@ -69,7 +72,7 @@ export class Fallbacks<T extends KubeObject> {
     }
   }
 
-  /** Overlapping fallbacks count as one, because a single delay causes many. */
+  /** Counts consecutive fallbacks for the warning. Concurrent ones count once, because one delay causes many. */
   #count(reason: FallbackReason): (() => void) | undefined {
     if (reason === 'lookup' || this.#isCounting) return undefined
     this.#isCounting = true

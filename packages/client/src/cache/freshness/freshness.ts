@@ -1,17 +1,18 @@
 // Decides when an informer's store is fresh enough. `read` serves a cached read, and `wait` makes the store itself
-// catch up. Both build a goal and pursue it in the loop of reach.ts. docs/internals/freshness.md explains each rule.
+// catch up. Both collect the facts that they must reflect, and run the loop in reach-goal.ts.
+// docs/internals/freshness.md defines the terms and explains each rule.
 //
 // Each of these delays gives a cheaper remedy time to work before a more expensive one starts:
 //
-// - 100 ms (`GRACE_MS`): an undecided write, whose event is likely but not certain, causes a lookup.
-// - 200 ms (`SLOW_MS`), and then at growing intervals: each wait checks for a stall, and `waitForFresh()` requests a
-//   checkpoint.
-// - 1 s (`waitMs`): a cached read of a due event falls back. So do later ones, until the watch makes progress.
-// - 3 s (`STALLED_MS`), or 1 ms per stored object if that is longer: a wait for a due event, or for the removal of an
-//   excluded object, makes the informer reload.
-// - 5 s (`REPLACE_MS`), or `waitMs` if that is longer: an event that a cached read has found to be due causes a new watch.
-//   Reads already fall back, so they need no reload.
-// - 10 s (`maxDisconnectedMs`): during an outage of the watch, every read falls back, even one with nothing due.
+// - 100 ms (`GRACE_MS`): if a write's event is likely but not certain, and has not arrived, the server is queried.
+// - 200 ms (`SLOW_MS`), and then at growing intervals: each wait checks for a stalled watch, and `waitForFresh()` lists
+//   the collection's metadata.
+// - 1 s (`waitMs`): a cached read stops waiting and goes to the server. So do later ones, until the watch advances.
+// - 3 s (`STALLED_MS`), or 1 ms per stored object if that is longer: the informer reloads if a wait still lacks an
+//   expected event, or an excluded object's removal has not arrived.
+// - 5 s (`REPLACE_MS`), or `waitMs` if that is longer: the watch is replaced if an event that a cached read expected
+//   has not arrived. Reads already go to the server, so they need no reload.
+// - 10 s (`maxDisconnectedMs`): while the watch is down, every read goes to the server, even if it expects no event.
 // - 3 min (`IDLE_MS`): a silent watch causes a probe. It is replaced if storage has advanced, or if the probe fails.
 import { addressOfCollection } from '../../api/resource/observe-listing.ts'
 import { copyJson } from '../../protocol/json.ts'
@@ -32,9 +33,9 @@ import { ServerReads } from './server-reads.ts'
 import { SessionFeed } from './session-feed.ts'
 import { StoreProgress } from './store-progress.ts'
 
-/** Makes an informer's store reflect what a session knows. Cached reads, controllers and UIs all use it. */
+/** Ensures that an informer's store reflects a session's reads and writes, for cached reads, controllers and UIs. */
 export class Freshness<T extends KubeObject> {
-  /** Receives what the informer's watch delivers. */
+  /** Receives the informer's lists and watch events. */
   readonly progress: StoreProgress<T>
   readonly #parts: Parts<T>
   readonly #reads: CachedReads<T>
@@ -43,7 +44,7 @@ export class Freshness<T extends KubeObject> {
   constructor(options: FreshnessOptions<T>) {
     const { resource, selection, listWatch, store } = options
     const { apiVersion, namespace } = resource
-    const judge = new Judge({ apiVersion, namespace, selectors: selection, store, describe: describer(options) })
+    const judge = new Judge({ apiVersion, namespace, selectors: selection, store, describe: attributeReader(options) })
     const goals: GoalJudge = new GoalJudge(judge, () => feed.results)
     const waiters = new Waiters(resource.client.session.options.clock, () => options.reflector()?.onAwaited())
     const missed = new MissedObjects(store, (object) => listWatch.prepare(copyJson(object) as T))
@@ -70,7 +71,7 @@ export class Freshness<T extends KubeObject> {
     return this.#parts.store.hasNamespaces || this.#parts.feed.hasSeenNamespace
   }
 
-  /** Whether a read or a wait is waiting for the watch. */
+  /** Whether any caller is waiting for the watch to advance. */
   get isAwaited(): boolean {
     return !this.#parts.waiters.isEmpty
   }
@@ -91,12 +92,12 @@ export class Freshness<T extends KubeObject> {
     return this.#reads.read(request)
   }
 
-  /** Resolves once the store reflects `target`, and always will. */
+  /** Resolves once the store reflects `target`, and no late event can undo that. */
   wait(target: WaitTarget, signal: AbortSignal | undefined): Promise<void> {
     return this.#waits.wait(target, signal)
   }
 
-  /** Until the returned function is called, a caller sees each change of the store, so the session records it. */
+  /** Records each store change in the session, for a caller that sees the store directly. Returns a disposer. */
   observe(): () => void {
     return this.#parts.reporter.observe()
   }
@@ -110,7 +111,7 @@ export class Freshness<T extends KubeObject> {
 }
 
 /** Returns a function that gives the attributes of a stored object, unless a transform may have changed them. */
-function describer<T extends KubeObject>({
+function attributeReader<T extends KubeObject>({
   resource,
   listWatch,
   hasTransform,

@@ -6,35 +6,35 @@ import type { ReadScope } from './read-scope.ts'
 import { subjectOf } from '../store/object-key.ts'
 import { type Verdict, isFresh, worstOf } from './verdict.ts'
 
-/** What one read or wait must reflect. It is fixed at the start, so later writes do not delay it. */
+/** The facts that one read or wait must reflect. They are fixed when it starts, so later writes do not delay it. */
 export interface Goal {
   readonly scope: ReadScope
   readonly facts: readonly Fact[]
-  /** The session that receives the result. */
+  /** The tracker of the session in which the result is recorded. */
   readonly tracker: VersionTracker
-  /** The raw store will be read at any later time, so a late event must not undo the result. */
+  /** True for a wait. Its caller reads the store at any later time, so a late event must not undo the result. */
   readonly isLasting: boolean
-  /** The sequence number at the start. */
+  /** The sequence number at which the read or wait started. */
   readonly startedAt: number
-  /** A request sent after this sequence number reflects everything that the session knew. */
+  /** A consistent request that is sent after this sequence number reflects all of the goal's facts. */
   readonly sentAfter: number
-  /** Present if the reader may not see everything that the informer's session sees. */
+  /** Set if the reader may have fewer permissions than the informer. The `hidden` facts must not reach its session. */
   readonly guest?: { readonly onShown: ShownListener; readonly hidden: ReadonlySet<Fact> } | undefined
 }
 
 /** Receives a fact that describes a read's result, and the objects if the server sent them. */
 export type ShownListener = (fact: Fact, objects?: readonly unknown[]) => void
 
-/** A fact's verdict, and the fact or lookup result that it rests on. */
+/** The verdict for one fact. `basis` is the lookup result that decided it, or else the fact itself. */
 export interface Finding {
   readonly fact: Fact
   readonly verdict: Verdict
   readonly basis: Fact
-  /** A lookup covers the fact, but a 404 has left it undecided. */
+  /** An earlier lookup returned a 404, which has no version and left the fact undecided. The next must be a list. */
   readonly needsVersion?: boolean
 }
 
-/** A goal's verdict, with a finding for each of its facts unless it is `due`. */
+/** The overall verdict for a goal, and one finding per fact. A `due` verdict has no findings. */
 export interface Judgement {
   readonly verdict: Verdict
   readonly findings: readonly Finding[]
@@ -42,16 +42,16 @@ export interface Judgement {
 
 export const DUE: Judgement = { verdict: 'due', findings: [] }
 
-/** No event confirms a 404, so each read checks all of them again. Beyond this many, a list replaces them. */
+/** Each read rechecks every recorded 404, as no watch event confirms one. Above this count, one list replaces them. */
 export const MAX_RECHECKED = 1000
 
 type Access = Pick<Goal, 'scope' | 'isLasting'>
 
-/** Judges a fact by the store and, where that is not enough, by the results of earlier requests. */
+/** Decides whether the store reflects a goal's facts. If the store cannot show that, it uses earlier lookup results. */
 export class GoalJudge {
-  /** The store reflects the server's state at this sequence number. 0 before the first load. */
+  /** The sequence number at which the store was last known to match the server, or 0 before the first load. */
   currentAt = 0
-  /** The facts that exclusions have made permanent. */
+  /** Facts that stay met, because the store now ignores the late events that could undo them. */
   readonly #excluded = new WeakSet<Fact>()
   readonly #judge: Judge
   readonly #results: () => LookupResults
@@ -65,21 +65,22 @@ export class GoalJudge {
     return this.currentAt > 0
   }
 
-  /** The lists of the whole selection that the store has not been found to reflect. */
+  /** Returns the lookups that listed the whole selection after the store was last known to be current. */
   checkpoints(): Fact[] {
     return this.#results()
       .wholeListings()
       .filter(({ sentAt }) => sentAt! > this.currentAt)
   }
 
-  /** If the result is fresh and the goal is not lasting, the store must be read synchronously. */
+  /** Judges all of a goal's facts. After a fresh verdict, a cached read must read the store before any `await`. */
   judge(goal: Goal): Judgement {
-    // The removal of a hidden object is due, but a read does not wait for a write that it could not have known of.
+    // If the store is hiding an outdated object, wait until the watch removes it. Do not wait if the session learned of
+    // that change only after this read began.
     const hiding = goal.isLasting ? [] : this.#judge.store.exclusions.hiding(goal.scope)
     if (!this.isLoaded || hiding.some(({ sequence }) => sequence < goal.startedAt)) return DUE
     const findings: Finding[] = []
     let verdict: Verdict = 'met'
-    // The latest fact is usually the last to be met.
+    // Check the newest fact first, because it is the most likely to need a wait.
     for (let index = goal.facts.length - 1; index >= 0; index--) {
       const finding = this.find(goal.facts[index]!, goal)
       if (finding.verdict === 'due') return DUE
@@ -113,7 +114,7 @@ export class GoalJudge {
     return { fact, verdict, basis: fact, needsVersion: covering.length > 0 }
   }
 
-  /** The only object that a fact concerns within a scope, if its name is known. */
+  /** Returns the single object in `scope` that a fact is about, or `undefined` if its name is unknown. */
   objectOf(fact: Fact, scope: ReadScope): Subject | undefined {
     if (scope.name) return scope
     if (!fact.name) return undefined
@@ -128,7 +129,7 @@ export class GoalJudge {
     const { store } = this.#judge
     const version = state.kind === 'gone' ? this.#judge.lastVersionOf(basis, state) : state.version
     if (!basis.name || !version) return false
-    // The store has caught up with a listed object, and its later events are newer.
+    // An object that is in the list needs no exclusion: the store has that version, and later events are newer.
     if (!(state.kind === 'listing' && state.items?.has(keyOf(basis)))) {
       store.exclusions.add(basis, version, state.kind === 'gone' && state.uid ? uidHash(basis, state.uid) : undefined)
     }
@@ -136,19 +137,20 @@ export class GoalJudge {
     return true
   }
 
-  /** @param cause the fact that `fact` stands in for, or `fact` itself */
+  /** @param cause the goal's original fact, which differs from `fact` if that is a lookup result */
   #verdict(fact: Fact, scope: Subject, { isLasting }: Access, cause: Fact): Verdict {
     const verdict = this.#judge.judge(fact, scope)
     if (verdict !== 'met-for-now' || !isLasting) return verdict
     const { state } = fact
     if (state.kind === 'listing') {
       if (fact.name) return this.#judge.isWithin(state) ? verdict : 'undecided'
-      // The store skips to a lookup's version as soon as it agrees with it.
+      // A wait needs the store to reach the list's version. If the list came from a lookup, the store adopts that
+      // version once their objects match, so just wait. For any other list, send a lookup first.
       return fact === cause ? 'undecided' : 'due'
     }
     if (state.kind !== 'gone') return verdict
     if (!this.#judge.lastVersionOf(fact, state)) return cause.isWrite ? 'undecided' : verdict
-    // Without a selector, the object's creation and deletion are both certain to come.
+    // Without a selector, the watch is certain to deliver the object's creation and deletion, so wait for them.
     return this.#judge.selector.isEmpty ? 'due' : verdict
   }
 }

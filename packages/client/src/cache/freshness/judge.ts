@@ -1,4 +1,5 @@
-// A fact is `met` once the store's position reaches its version. Until then, these rules apply to one object:
+// A fact is something that a session has learned from a response. It is `met` once the store's resource version (its
+// position) reaches the fact's version. Until then, these rules apply to one object:
 //
 // | Fact                         | The store        | Verdict       | Why this is safe                                |
 // |------------------------------|------------------|---------------|-------------------------------------------------|
@@ -71,7 +72,7 @@ interface JudgeOptions {
 /** A listing's selector and the store's, each without the terms that both have. */
 interface SelectorDifference {
   readonly ours: Selector
-  /** Missing if only its id is known. */
+  /** The terms that only the listing has, or `undefined` if only a hash of its selector is known. */
   readonly theirs: Selector | undefined
 }
 
@@ -88,9 +89,9 @@ export class Judge {
   history: ViewHistory
   readonly #options: JudgeOptions
   readonly #differences = new WeakMap<ListingState, SelectorDifference>()
-  /** The scopes of recent lists, by the hashes that a token has for their selection. */
+  /** The scopes of recent list reads, keyed by the hashes with which a token identifies them. */
   readonly #readScopes = new LruMap<ReadScope>(MAX_READ_SCOPES)
-  /** Results that took a scan to find. They hold until the store changes. */
+  /** Caches the results of store scans until the store changes. */
   #scanned = { revision: -1, listings: new WeakMap<ListingState, Verdict>(), histories: new WeakMap<object, string>() }
 
   constructor(options: JudgeOptions) {
@@ -104,12 +105,12 @@ export class Judge {
     this.history = new ViewHistory(this.subject, selectors)
   }
 
-  /** Forgets what the store has shown, because it belongs to an earlier run or to storage that was restored. */
+  /** Discards the store's event history, after the informer has stopped or the server's storage was restored. */
   reset(): void {
     this.history = new ViewHistory(this.subject, this.#options.selectors)
   }
 
-  /** From now on, a token's listing of this scope can be judged without a request. */
+  /** Remembers a list's scope, so that a token that names it only by hash can be checked without a request. */
   rememberScope(scope: ReadScope): void {
     this.#readScopes.set(selectionKey(scope, selectorIdOf(selectorsOf(scope, this.#options.selectors))), scope)
   }
@@ -158,18 +159,19 @@ export class Judge {
     const stored = this.store.find(subject)
     const lastVersion = this.lastVersionOf(subject, state)
     const isPastCreation = lastVersion !== undefined && this.store.hasReached(lastVersion)
-    // With a selector, the object may have left the store before, and may enter it again ahead of its deletion.
+    // With a selector, absence is not final: a late event may add the object again before its deletion arrives.
     if (!stored) return isPastCreation && this.selector.isEmpty ? 'met' : 'met-for-now'
     const { uid = '' } = stored.metadata ?? {}
     if (uid && [state.uid, state.staleUid].includes(subject.isHashed ? digest(uid) : uid)) return 'due'
-    // The stored object has the same name, and is either an earlier or a later one.
+    // The store has another object of that name. Only the deleted object's version shows which of them is newer.
     if (lastVersion === undefined) return 'undecided'
     return isPastCreation ? 'met' : 'due'
   }
 
   #judgeChange(fact: Fact, { isAddition }: ChangedState, scope: Subject): Verdict {
     if (!mayApply(fact, scope)) return 'met'
-    // The stored object may be an earlier one, whose removal is still to come.
+    // With `isAddition`, the store only has to contain the object. The verdict is not final, because the stored object
+    // may be an older one of the same name, whose deletion has not arrived yet.
     return isAddition && this.store.find(fact.name ? fact : scope) ? 'met-for-now' : 'undecided'
   }
 
@@ -179,7 +181,7 @@ export class Judge {
     if (scope.name) return this.#judgeListed(scope, state)
     const { listings } = this.#scans()
     const verdict = listings.get(state) ?? this.#scan(fact, state, this.subject)
-    // The watch can reach an item's version without changing the store.
+    // Cache only `met-for-now`. Other verdicts can change when the watch advances, even if no object changes.
     if (verdict === 'met-for-now') listings.set(state, verdict)
     return verdict === 'met-for-now' || scope.namespace === this.subject.namespace
       ? verdict
@@ -210,12 +212,12 @@ export class Judge {
     const stored = this.store.find(subject)
     const item = state.items?.get(keyOf(stored ? subjectOf(stored) : subject))
     if (item) return this.#judgeObject(subject, item, this.#differenceFrom(state).ours)
-    // A DELETED event shows that the object changed, so every watch that holds it delivers an event.
+    // This fact comes from another watch's DELETED event. The object changed, so our watch will report it too.
     if (stored && state.items?.size === 0 && state.newest) return 'due'
     return stored ? this.#judgeUnlisted(stored, state) : 'met-for-now'
   }
 
-  /** A stored object is older than the listing. If it matches the listing's selectors, it has changed since. */
+  /** Judges a stored object that a newer list lacks. If it matches the list's selectors, the stored copy is stale. */
   #judgeUnlisted(stored: KubeObject, state: ListingState): Verdict {
     const subject = subjectOf(stored)
     if (!isInPage(state, keyOf(subject))) return 'met-for-now'
@@ -223,7 +225,7 @@ export class Judge {
     return dueIf(theirs?.isEmpty || theirs?.matches(subject, this.describe(stored), stored.metadata?.uid))
   }
 
-  /** A listing without items: a cached read, or a list that was too large to keep or came in a token. */
+  /** Judges a listing without items, which comes from a cached read, a token, or a list that was too large to keep. */
   #judgeSummary(fact: Fact, state: ListingState, scope: Subject): Verdict {
     if (state.source === this.history) return 'met'
     if (state.page) return 'undecided'
@@ -250,7 +252,7 @@ export class Judge {
       .filter(({ metadata }) => requirements.every((each) => meetsRequirement(metadata?.labels, each))).length
   }
 
-  /** Once the newest listed version has arrived, the store has every listed object. Only removals can be missing. */
+  /** Compares object counts. A store that has reached the newest item's version can only be missing removals. */
   #judgeByCount({ newest, count }: ListingState, size: number): Verdict {
     if (!this.store.hasReached(newest)) return 'due'
     if (count === undefined) return 'undecided'
@@ -317,14 +319,14 @@ export function overlaps({ namespace, name, isHashed }: Subject, scope: Subject)
   return !scope.namespace || (!namespace && !name) || isSame(namespace, scope.namespace)
 }
 
-/** Like {@link overlaps}, but also uses the fingerprints of a folded fact. */
+/** Like {@link overlaps}, but if the fact summarizes several objects, `scope` must also match their fingerprints. */
 export function mayApply(fact: Fact, scope: Subject): boolean {
   const { fingerprints } = fact.state as ChangedState
   const fingerprint = fingerprints && fingerprintOf(scope, fact)
   return overlaps(fact, scope) && (!fingerprint || fingerprints.includes(fingerprint))
 }
 
-/** The verdict for an object that the store has wrong exactly if it matches. */
+/** Converts a selector match to a verdict, in cases where a match means that the store is stale. */
 function dueIf(match: Match): Verdict {
   if (match === undefined) return 'undecided'
   return match ? 'due' : 'met-for-now'

@@ -5,21 +5,21 @@ import { CHANGED, type Fact, createFact } from '../../session/tracker/facts.ts'
 import { type Finding, type Goal, MAX_RECHECKED } from './goal.ts'
 import type { Parts } from './parts.ts'
 import { MAX_PENDING_OBJECTS } from './pending-facts.ts'
-import { reach } from './reach.ts'
+import { reachGoal } from './reach-goal.ts'
 
-/** The session's writes, every client's writes so far, every change up to a version, or the given facts. */
+/** The target of a wait: the session's writes, every client's writes so far, a resource version, or given facts. */
 export type WaitTarget =
   | 'session'
   | 'server'
   | { readonly resourceVersion: string }
   | { readonly facts: readonly Fact[] }
 
-/** Whether `waitForSession()` covers a fact. It omits lists and watches, which a reconciler may run without writing. */
+/** Whether `waitForSession()` waits for a fact. It skips list and watch results, which do not imply a write. */
 export function isAwaited({ state, name, isWrite }: Fact): boolean {
   return Boolean(isWrite || (name && (state.kind === 'object' ? state.attributes : state.version === undefined)))
 }
 
-/** The waits of one informer. The caller reads the store at any later time, so they cannot fall back to the server. */
+/** Implements an informer's `waitFor…` methods. They cannot fall back to the server, as callers read the store. */
 export class LastingWaits<T extends KubeObject> {
   readonly #parts: Parts<T>
 
@@ -33,12 +33,12 @@ export class LastingWaits<T extends KubeObject> {
       return this.#waitForVersion(target.resourceVersion, signal)
     const { goals, lookups, waiters, reflector, stopReason } = this.#parts
     const goal = this.#goalOf(this.#factsOf(target))
-    return reach({
+    return reachGoal({
       judge: () => goals.judge(goal),
       onFresh: (findings) => this.#makeLasting(findings),
       async onDue() {
         if (stopReason()) throw stopReason()
-        // The first load is slow for other reasons, and the wait for an event starts after it.
+        // Wait for the first load separately, so that a slow load is not mistaken for a stalled watch.
         if (!goals.isLoaded) return waiters.until(() => goals.isLoaded, signal)
         const onSlow = (waitedMs: number): void => void reflector()?.reloadIfStalled(waitedMs)
         return waiters.until(() => goals.judge(goal).verdict !== 'due', signal, onSlow)
@@ -51,7 +51,7 @@ export class LastingWaits<T extends KubeObject> {
 
   #waitForVersion(version: string, signal: AbortSignal | undefined): Promise<void> {
     const { goals, lookups, waiters, reflector, hasReached } = this.#parts
-    // No event may carry that version, but the store can skip to a checkpoint.
+    // The watch may never report this version. List the collection, so that the store can adopt the list's version.
     const requestCheckpoint = async (): Promise<void> => {
       if (goals.checkpoints().some(({ state }) => !isOlder(state.version, version))) return
       await lookups.send(lookups.plan(this.#goalOf(this.#factsOf('server'))), undefined)
@@ -73,7 +73,7 @@ export class LastingWaits<T extends KubeObject> {
     return { scope: judge.subject, facts, tracker, isLasting: true, startedAt: nextSequence(), sentAfter: 0 }
   }
 
-  /** Keeps late events from undoing a goal that has been reached. */
+  /** After a wait succeeds, makes the store ignore late events that would take it back to an older state. */
   #makeLasting(findings: readonly Finding[]): void {
     const { store, goals, feed } = this.#parts
     const { exclusions } = store

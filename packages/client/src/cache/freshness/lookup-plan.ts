@@ -18,7 +18,7 @@ const MAX_CONCURRENT_LOOKUPS = 32
 const MAX_LOOKUPS = 500
 /** A list of this many objects takes about as long as a GET. */
 const SMALL_STORE = 500
-/** In GETs. The server tests every object of the namespace, however few it returns. */
+/** The cost of a list by label, in GETs. The server tests every object in the namespace, however few match. */
 const LABEL_LIST_COST = 50
 
 export interface LookupSources<T extends KubeObject> {
@@ -32,7 +32,7 @@ interface Lookup {
   readonly needsVersion: boolean
 }
 
-/** Chooses the requests that decide a goal's undecided facts. It is valid until the store or a result changes. */
+/** Chooses the requests for facts that the watch cannot confirm. A store change or lookup result outdates the plan. */
 export class LookupPlan<T extends KubeObject> {
   readonly goal: Goal
   readonly #undecided: readonly Finding[]
@@ -44,7 +44,7 @@ export class LookupPlan<T extends KubeObject> {
     this.#sources = sources
   }
 
-  /** Whether a narrow read should list the whole selection, because requests for the same fact have cost as much. */
+  /** Whether to list the whole view, because narrow requests for one fact have already cost as much as that list. */
   isWorthListing(): boolean {
     const { feed, server } = this.#sources
     const { store, subject } = feed.judge
@@ -56,20 +56,23 @@ export class LookupPlan<T extends KubeObject> {
     return store.size <= SMALL_STORE && server.canJoin(subject, needs)
   }
 
-  /** Charges the undecided facts for a request of the read's own scope. */
+  /** Adds the cost of this read's fallback request to the running total of each undecided fact. */
   countFallback(): void {
     const { namespace, labelSelector } = this.goal.scope
     const scansAll = labelSelector && namespace === this.#sources.feed.judge.subject.namespace
     for (const { fact } of this.#undecided) this.#sighting(fact).cost += scansAll ? LABEL_LIST_COST : 1
   }
 
-  /** Whether a list needs a request for its whole scope, and is narrower than the view or made for another session. */
+  /**
+   * Whether a cached list should be sent to the server as it is. That applies if GETs of single objects cannot decide
+   * its facts, and it covers only part of the view or is made for another session.
+   */
   needsListOfItsOwn(): boolean {
     const isOwnWhole = this.goal.tracker === this.#sources.feed.tracker && this.#isWhole
     return !isOwnWhole && !this.#objectLookups()
   }
 
-  /** Requests the metadata that the undecided facts need, or a first part of it. */
+  /** Requests the metadata that the undecided facts need, with at most `MAX_CONCURRENT_LOOKUPS` requests per call. */
   async send(signal: AbortSignal | undefined): Promise<void> {
     const { feed } = this.#sources
     const sentAfter = this.#undecided.reduce((latest, { fact }) => Math.max(latest, this.#sighting(fact).seenAt), 0)
@@ -85,16 +88,18 @@ export class LookupPlan<T extends KubeObject> {
     )
   }
 
-  /** The result of a GET holds for every selector, so this joins one that a sibling has sent through the same client. */
+  /**
+   * Sends one lookup, or joins the same GET of another informer on this client, as a GET is independent of selectors.
+   */
   #request(scope: ReadScope, needs: RequestNeeds, signal: AbortSignal | undefined): Promise<unknown> {
     const { feed, server } = this.#sources
     const siblings = scope.name && !needs.needsVersion ? feed.siblings().map((sibling) => sibling.server) : []
     const other = siblings.find((each) => each.client === server.client && each.canJoin(scope, needs))
-    // If the sibling stops or its request fails, the next round sends one of its own.
+    // Ignore a failure of the other informer's request. The read's loop then retries with its own.
     return other?.read(scope, needs, signal).catch(() => {}) ?? server.read(scope, needs, signal)
   }
 
-  /** Returns `undefined` if a list is needed, or costs less. */
+  /** Returns one lookup per undecided object, or `undefined` if a list is necessary or cheaper. */
   #objectLookups(): Lookup[] | undefined {
     const { feed, goals } = this.#sources
     const lookups = new Map<string, Lookup>()
@@ -104,7 +109,8 @@ export class LookupPlan<T extends KubeObject> {
       lookups.set(keyOf(scope), { scope, needsVersion })
     }
     const { size } = feed.judge.store
-    // One round of GETs costs their bytes. Beyond that, the time of each request counts too.
+    // If the GETs fit in one concurrent batch, use them whenever a list would return more objects. Further batches add
+    // latency, so allow those only for up to a tenth of the store's objects.
     const limit = Math.max(FEW_LOOKUPS, Math.min(MAX_CONCURRENT_LOOKUPS, size - 1), Math.min(MAX_LOOKUPS, size / 10))
     return lookups.size > limit ? undefined : [...lookups.values()]
   }

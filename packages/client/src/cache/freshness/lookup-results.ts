@@ -9,23 +9,23 @@ import { isFresh } from './verdict.ts'
 import type { Sighting, ViewGroup } from './view-group.ts'
 
 const MAX_LISTED_SCOPES = 1000
-/** A scope retains up to three results. */
-const MAX_UNPASSED = 3 * MAX_LISTED_SCOPES
+/** The most list results that may keep their items. Each scope retains up to three results. */
+const MAX_AHEAD_OF_STORE = 3 * MAX_LISTED_SCOPES
 
 type KeptListing = Fact<ListingState> & { state: ListingState }
 
 /**
- * What the server returned for an informer's consistent requests. A result stands in for every fact that was known
- * before its request was sent, so that no fact costs a second request. It binds no other read.
+ * Caches the results of an informer's consistent requests. A result can decide any fact that was known before its
+ * request was sent, so that no fact costs a second request. Reads without such a fact do not have to reflect it.
  */
 export class LookupResults {
   readonly #judge: Judge
   readonly #group: ViewGroup<Follower>
   readonly #follower: Follower
-  /** By scope. These depend on the informer's selectors. */
+  /** List results by scope. Unlike GET results, they depend on the selectors, so informers do not share them. */
   readonly #listings = new LruMap<readonly Fact[]>(MAX_LISTED_SCOPES)
-  /** The listings whose items are still needed, because the watch has not passed them, with their scopes' keys. */
-  readonly #unpassed = new Map<KeptListing, string>()
+  /** The list results that are newer than the store, and so still need their items. Each maps to its scope's key. */
+  readonly #aheadOfStore = new Map<KeptListing, string>()
 
   constructor(judge: Judge, group: ViewGroup<Follower>, follower: Follower) {
     this.#judge = judge
@@ -33,7 +33,7 @@ export class LookupResults {
     this.#follower = follower
   }
 
-  /** When this process first met a fact. A token gives it a new sequence number with each import. */
+  /** Returns when this process first saw a fact. `fact.sequence` cannot show that, as each token import renews it. */
   sighting(fact: Fact): Sighting {
     const { sightings } = this.#group
     const key = `${this.#follower.address.cluster} ${idOf(fact)}`
@@ -44,24 +44,24 @@ export class LookupResults {
     const { state } = result
     const [results, key] =
       state.kind === 'listing' ? [this.#listings, scopeKey(scope)] : [this.#group.objects, this.#objectKey(scope)]
-    // A copy, so that releasing its items leaves the sessions' facts intact.
+    // Copy the result, so that freeing its items later does not change the fact that sessions hold.
     const kept = { ...result }
-    if (state.kind === 'listing') this.#unpassed.set(kept as KeptListing, key)
-    // The last result that the store reflects serves earlier facts at once. The one after it is reached soonest.
+    if (state.kind === 'listing') this.#aheadOfStore.set(kept as KeptListing, key)
+    // Keep two older results: the newest that the store already reflects, and the next, which it will reach soonest.
     const earlier = results.get(key) ?? []
     const start = Math.max(
       0,
       earlier.findLastIndex((each) => isFresh(this.#judge.judge(each, each))),
     )
     const retained = earlier.slice(start, start + 2)
-    for (const each of earlier) if (!retained.includes(each)) this.#unpassed.delete(each as KeptListing)
+    for (const each of earlier) if (!retained.includes(each)) this.#aheadOfStore.delete(each as KeptListing)
     results.set(key, [...retained, kept])
     if (state.kind === 'listing') this.#forgetExcess()
   }
 
   /**
-   * The results that cover an object or, without one, the whole of a read's scope. Each was requested after `seenAt`,
-   * or has at least `version`.
+   * Returns the results that include `object`, or the whole `scope` if no object is given. Only results that were
+   * requested after `seenAt`, or have at least `version`, count.
    */
   covering(object: Subject | undefined, scope: ReadScope, seenAt: number, version?: string): Fact[] {
     const scopes = [
@@ -82,27 +82,27 @@ export class LookupResults {
     return this.#listings.get(scopeKey(this.#judge.subject)) ?? []
   }
 
-  /** Frees the items of the listings that the watch has passed. */
+  /** Frees the items of the list results whose versions the store has reached. */
   releasePassed(): void {
-    for (const result of this.#unpassed.keys()) {
+    for (const result of this.#aheadOfStore.keys()) {
       if (!this.#judge.store.hasReached(result.state.version)) continue
       result.state = { ...result.state, items: undefined }
-      this.#unpassed.delete(result)
+      this.#aheadOfStore.delete(result)
     }
   }
 
-  /** A watch that is down passes nothing. The few lists of the whole collection stay, because waits depend on them. */
+  /** Bounds memory while the watch is down by dropping list results. Full lists stay, because waits depend on them. */
   #forgetExcess(): void {
     const wholeKey = scopeKey(this.#judge.subject)
-    const partial = [...this.#unpassed.keys()].filter((result) => this.#unpassed.get(result) !== wholeKey)
+    const partial = [...this.#aheadOfStore.keys()].filter((result) => this.#aheadOfStore.get(result) !== wholeKey)
     const excess = overBudget(partial, this.#judge.store.size)
     for (const [index, result] of partial.entries()) {
-      if (!excess.has(result) && partial.length - index <= MAX_UNPASSED) continue
-      const key = this.#unpassed.get(result)!
+      if (!excess.has(result) && partial.length - index <= MAX_AHEAD_OF_STORE) continue
+      const key = this.#aheadOfStore.get(result)!
       const others = this.#listings.get(key)?.filter((each) => each !== result)
       if (others?.length) this.#listings.set(key, others)
       else this.#listings.delete(key)
-      this.#unpassed.delete(result)
+      this.#aheadOfStore.delete(result)
     }
   }
 

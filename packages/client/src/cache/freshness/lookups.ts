@@ -18,7 +18,7 @@ export class Lookups<T extends KubeObject> {
     this.#sources = sources
   }
 
-  /** Gives the watch a moment if it is likely to decide an undecided goal. Returns whether it did. */
+  /** Waits up to `GRACE_MS` if a watch event is likely to make a lookup unnecessary. Returns whether one did. */
   async waitBriefly(goal: Goal, findings: readonly Finding[], signal: AbortSignal | undefined): Promise<boolean> {
     const { goals, waiters } = this.#sources
     if (!findings.every((finding) => this.#isLikelyToBeDecided(finding))) return false
@@ -32,7 +32,7 @@ export class Lookups<T extends KubeObject> {
     return new LookupPlan(goal, findings, this.#sources)
   }
 
-  /** Sends a plan's requests, after which the watch alone decides its facts. Ends early if the watch is faster. */
+  /** Sends a plan's requests. Resolves when they finish, or earlier if the watch makes the store fresh enough. */
   send(plan: LookupPlan<T>, signal: AbortSignal | undefined): Promise<void> {
     const { goals, waiters } = this.#sources
     return waiters.untilSettled(() => isFresh(goals.judge(plan.goal).verdict), plan.send(signal), signal)
@@ -41,7 +41,7 @@ export class Lookups<T extends KubeObject> {
   #isLikelyToBeDecided({ fact, verdict, needsVersion }: Finding): boolean {
     if (verdict !== 'undecided') return true
     if (!fact.isWrite || needsVersion || !(versionOf(fact) ?? fact.state.kind === 'gone')) return false
-    // An earlier read has already waited for it in vain.
+    // Do not wait again for a fact that has already made an earlier read go to the server.
     return this.#sources.feed.results.sighting(fact).cost === 0
   }
 }

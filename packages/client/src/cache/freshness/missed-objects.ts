@@ -7,15 +7,16 @@ import { storeKey, subjectOf } from '../store/object-key.ts'
 import type { Store } from '../store/store.ts'
 
 /**
- * Finds the objects that the session wrote or read but that never entered the store. A reload, a skip or an exclusion
- * drops both events of a short-lived object, and the controller that created it must still learn that it is gone.
+ * Finds the objects that the session wrote or read but that never entered the store. The store can miss both events of
+ * a short-lived object, when it reloads, skips to a list's version or excludes old versions. The controller that
+ * created the object must still learn that it is gone.
  */
 export class MissedObjects {
-  /** Each receives the object as the session saw it. Nothing is tracked without one. */
+  /** The listeners receive each missed object as the session saw it. Without a listener, nothing is tracked. */
   readonly listeners: Set<(object: KubeObject) => void> = new Set()
   readonly #store: Store<KubeObject>
   readonly #prepare: (object: KubeObject) => KubeObject
-  /** In the order in which they were seen, which is nearly that of their versions. */
+  /** The objects that the watch should deliver, in the order seen, which is roughly the order of their versions. */
   readonly #expected = new Map<string, KubeObject>()
 
   /** @param prepare returns a copy in the form in which the store would have kept it */
@@ -24,17 +25,17 @@ export class MissedObjects {
     this.#prepare = prepare
   }
 
-  /** @param object a selected version, which the watch should deliver */
+  /** Tracks an object that matches the informer's selectors, and that the watch should therefore deliver. */
   expect(object: KubeObject): void {
     this.#expected.delete(storeKey(object))
-    // The request's caller has the object too, and may change it.
+    // Copy the object, because the caller that received it may change it.
     this.#expected.set(storeKey(object), copyJson(object))
   }
 
-  /** Reports the expected objects that the watch has passed without delivering them. */
+  /** Reports the expected objects that were never delivered, although the store has reached their versions. */
   check(): void {
     for (const [key, object] of this.#expected) {
-      // Beyond the limit, an early report only costs a reconcile.
+      // Over the limit, report the oldest objects early. At worst, that causes an unnecessary reconcile.
       const isOverLimit = this.#expected.size > MAX_PENDING_OBJECTS
       if (!isOverLimit && !this.#store.hasReached(object.metadata?.resourceVersion)) return
       this.#expected.delete(key)
@@ -43,7 +44,7 @@ export class MissedObjects {
     }
   }
 
-  /** Reports every expected object at once, because its version may never come after a restore. */
+  /** Reports all expected objects after a storage restore, because the watch may never reach their versions. */
   reportAll(): void {
     for (const object of this.#expected.values()) for (const listener of this.listeners) listener(this.#prepare(object))
     this.#expected.clear()

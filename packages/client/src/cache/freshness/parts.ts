@@ -14,7 +14,7 @@ import type { Reporter } from './reporter.ts'
 import type { ServerReads } from './server-reads.ts'
 import type { SessionFeed } from './session-feed.ts'
 
-/** What an informer provides. */
+/** The informer's components and callbacks that `Freshness` uses. */
 export interface FreshnessOptions<T extends KubeObject> {
   readonly resource: ResourceClient<T>
   readonly selection: Selection
@@ -25,9 +25,9 @@ export interface FreshnessOptions<T extends KubeObject> {
   /** Called after each batch of events, error and change of the connection state. */
   readonly observers: Set<() => void>
   readonly hasTransform: boolean
-  /** Present while the informer runs. */
+  /** Returns the reflector, or `undefined` if the informer is not running. */
   reflector(): Reflector<T> | undefined
-  /** Present once the informer has been stopped. */
+  /** Returns the error that waits reject with, once the informer has been stopped. */
   stopReason(): Error | undefined
   hasReached(resourceVersion: string): boolean
 }
@@ -36,7 +36,7 @@ export interface FreshnessOptions<T extends KubeObject> {
 export interface Parts<T extends KubeObject> extends FreshnessOptions<T> {
   readonly judge: Judge
   readonly goals: GoalJudge
-  /** Notified whenever the store may have advanced, and rejected when it stops or rewinds. */
+  /** The waiting callers. They recheck when the store may have advanced, and reject on a stop or a storage restore. */
   readonly waiters: Waiters
   readonly missed: MissedObjects
   readonly server: ServerReads<T>

@@ -2,7 +2,7 @@ import { type Fact, type Subject, foldFacts, keyOf, mergeFact, slotOf } from '..
 import { SweepSchedule, itemBytes, overBudget } from '../../session/tracker/item-budget.ts'
 
 export const MAX_PENDING_OBJECTS = 10_000
-/** Every read looks at all of these. */
+/** The limit on facts about collections and hashed names. It is lower because every read checks all of them. */
 const MAX_PENDING_OTHERS = 1000
 
 /** The part of a store that decides which listings to keep. */
@@ -16,15 +16,15 @@ const EMPTY_STORE: StoreState = { size: 0, hasReached: () => false }
 type Slots = Map<string, readonly Fact[]>
 
 /**
- * References to the facts of an informer's own session that its store may not reflect yet, in bounded memory.
+ * The facts of an informer's session that its store may not reflect yet, in bounded memory.
  *
- * The informer keeps its own references, so these facts keep their detail when the session folds its own.
+ * The informer holds its own references, so the details survive when the session summarizes old facts to save space.
  */
 export class PendingFacts {
   readonly #isMet: (fact: Fact) => boolean
   readonly #store: StoreState
   readonly #objects: Slots = new Map()
-  /** Collections, and objects that are known only by their hashes. */
+  /** Facts about collections, and about objects that are known only by their hashes. */
   readonly #others: Slots = new Map()
   readonly #sweeps = new SweepSchedule()
 
@@ -39,7 +39,7 @@ export class PendingFacts {
     const slots = isObject ? this.#objects : this.#others
     const slot = slotOf(fact)
     const facts = mergeFact(slots.get(slot) ?? [], fact)
-    // Keeps the slots in the order of their last change.
+    // Delete the entry first, so that the Map stays ordered by last change.
     slots.delete(slot)
     slots.set(slot, facts)
     const limit = isObject ? MAX_PENDING_OBJECTS : MAX_PENDING_OTHERS
@@ -47,7 +47,7 @@ export class PendingFacts {
     if (this.#sweeps.isDueAfter(fact)) this.#sweepListings()
   }
 
-  /** The facts that may concern `scope`. Those that are met are forgotten. */
+  /** Returns the pending facts that may concern `scope`, and discards those that the store now reflects. */
   select(scope: Subject): Fact[] {
     const found: Fact[] = []
     if (scope.name && this.#objects.size > 0) this.#collect(this.#objects, [keyOf(scope)], found)
@@ -66,9 +66,9 @@ export class PendingFacts {
     return found
   }
 
-  /** Forgets the listings that the watch has passed, even if nobody reads, and folds those that exceed the budget. */
+  /** Frees memory even if nobody reads: drops the lists that the store reflects, and summarizes those over budget. */
   #sweepListings(): void {
-    // The version comes first, because judging a listing that is ahead scans the store.
+    // Check the version before `isMet`, which scans the whole store for a list that is newer than the store.
     this.#removeOthers((fact) => itemBytes(fact) > 0 && this.#store.hasReached(fact.state.version) && this.#isMet(fact))
     const excess = overBudget([...this.#others.values()].flat(), this.#store.size)
     this.#removeOthers((fact) => excess.has(fact))

@@ -2,7 +2,7 @@ import { type Selectors, type Subject, keyOf } from '../../session/tracker/facts
 
 /** The part of a view that one read covers. */
 export interface ReadScope extends Subject {
-  /** In addition to the view's own. */
+  /** A selector that applies in addition to the view's own. */
   readonly labelSelector?: string | undefined
 }
 

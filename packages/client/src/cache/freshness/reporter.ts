@@ -8,9 +8,9 @@ import type { SessionFeed } from './session-feed.ts'
 export class Reporter<T extends KubeObject> {
   readonly #feed: SessionFeed<T>
   readonly #selectors: Selectors
-  /** How many callers see the store without reading it. */
+  /** The number of callers, such as subscribers, that see the store's changes without a cached read. */
   #observers = 0
-  /** The last description of the store that the informer's own session has received. */
+  /** The last summary of the store's contents that was recorded in the informer's session. */
   #reported: Fact | undefined
 
   constructor(feed: SessionFeed<T>, selectors: Selectors) {
@@ -18,7 +18,7 @@ export class Reporter<T extends KubeObject> {
     this.#selectors = selectors
   }
 
-  /** Reports each change until the returned function is called. */
+  /** Records each change of the store in the session, until the returned function is called. */
   observe(): () => void {
     this.#observers++
     this.onChange()
@@ -35,7 +35,7 @@ export class Reporter<T extends KubeObject> {
     const { judge } = feed
     const report = guest?.onShown ?? ((fact: Fact): void => feed.report(tracker, fact))
     for (const { fact, verdict, basis } of findings) {
-      // The store's own version does not show that it has been compared with this result.
+      // Also record the lookup result that the read relied on, because it may be newer than the store's version.
       if (basis !== fact && verdict === 'met-for-now' && !guest?.hidden.has(fact)) report(basis)
     }
     for (const fact of judge.store.exclusions.hiding(scope)) report(fact)

@@ -4,7 +4,7 @@ import { type Shard, parseShardSelector } from '../../protocol/shard-selector.ts
 import { type Attributes, fieldKey, hashAttribute } from '../../session/tracker/attributes.ts'
 import type { Selectors, Subject } from '../../session/tracker/facts.ts'
 
-/** `undefined` means that only the server can decide. */
+/** Whether an object matches a selector. `undefined` means that only the server can decide. */
 export type Match = boolean | undefined
 
 type Term = (subject: Subject, attributes: Attributes | undefined, uid: string | undefined) => Match
@@ -23,7 +23,7 @@ const DERIVED_FIELDS: ReadonlySet<string> = new Set([
 
 /** Predicts whether a watch includes an object, from its attributes or their hashes. */
 export class Selector {
-  /** By their text, with a prefix for the kind of selector. */
+  /** The selector's terms, keyed by type and text, such as `label app=web`. */
   readonly #terms: ReadonlyMap<string, Term>
 
   private constructor(terms: Iterable<readonly [string, Term]>) {
@@ -74,7 +74,7 @@ function labelTerm(text: string): Term {
   try {
     plain = parseLabelTerm(text)
   } catch {
-    // The server reports an invalid selector when the informer connects.
+    // Treat an invalid term as undecidable. The server reports the error when the informer connects.
     return () => undefined
   }
   const hashed = { ...plain, key: hashAttribute(plain.key), values: plain.values.map(hashAttribute) }
@@ -99,7 +99,8 @@ function fieldTerm(text: string, apiVersion: string): Term {
   return ({ isHashed }, attributes) => {
     const [key, value, omitted] = isHashed ? hashed : plain
     const actual = attributes?.[key!]
-    // An omitted boolean or number is "false" or "0" in a built-in kind, and empty in a custom resource.
+    // The match is unknown if the field is omitted and the selector tests for "false" or "0". The server uses those
+    // defaults for built-in kinds, but an empty string for custom resources.
     if (actual === undefined || (actual === omitted && (expected === 'false' || expected === '0'))) return undefined
     return (actual === value) === isEqualWanted
   }
@@ -108,7 +109,7 @@ function fieldTerm(text: string, apiVersion: string): Term {
 function shardTerm(shard: Shard): Term {
   return ({ namespace, isHashed }, _, uid) => {
     const value = shard.field === 'uid' ? uid : namespace
-    // A token's hashes are not those that the server shards by.
+    // A token has only our own hash of the value, from which the server's shard hash cannot be computed.
     return isHashed || value === undefined ? undefined : shard.includes(value)
   }
 }

@@ -14,12 +14,12 @@ import { type ReadScope, scopeKey, selectorsOf } from './read-scope.ts'
 import { REQUEST_TIMEOUT_MS, listAll, toPartialMetadata } from '../watch/list-watch.ts'
 import { storeKey } from '../store/object-key.ts'
 
-/** What a caller needs from a request. */
+/** The conditions that a request must meet for a caller to use its result. */
 export interface RequestNeeds {
   /** The request must be sent after this sequence number. */
   readonly sentAfter: number
   readonly metadataOnly: boolean
-  /** For one object: a 404 is not enough, because it has no version. */
+  /** Requires a resource version even if the object is missing. That needs a list, because a 404 has no version. */
   readonly needsVersion?: boolean
 }
 
@@ -37,13 +37,13 @@ interface ServerReadsOptions<T extends KubeObject> {
 }
 
 const CALL_OPTIONS = { consistent: true, background: true, timeoutMs: REQUEST_TIMEOUT_MS }
-/** Most views then need one request, as they would without a cache. A stalled server cannot serve a second page. */
+/** Large enough that most views need one request, because a server with a stalled cache cannot serve a second page. */
 const PAGE_SIZE = 10_000
 
 /** Consistent reads of an informer's collection. Each scope has at most one request in flight. */
 export class ServerReads<T extends KubeObject> {
   readonly #options: ServerReadsOptions<T>
-  /** A flight's `sentAfter` is when it was sent. */
+  /** The requests in flight. Here, `sentAfter` is the sequence number at which each was sent. */
   readonly #flights = new SingleFlight<RequestNeeds, ServerResult<T>>()
 
   constructor(options: ServerReadsOptions<T>) {
@@ -64,8 +64,8 @@ export class ServerReads<T extends KubeObject> {
   }
 
   /**
-   * Sends a request or joins one. If the request in flight is not enough, this waits for it and returns `undefined`,
-   * because its result may make another unnecessary.
+   * Sends a request, or joins the one in flight. If that one does not meet `needs`, this waits for it and returns
+   * `undefined`, because its result may make another request unnecessary.
    */
   async read(
     scope: ReadScope,
@@ -84,10 +84,10 @@ export class ServerReads<T extends KubeObject> {
 
   async #send(scope: ReadScope, { leader, signal }: Flight<RequestNeeds, ServerResult<T>>): Promise<ServerResult<T>> {
     const { metadataOnly, needsVersion, sentAfter: sentAt } = leader
-    // Before Kubernetes 1.38, a GET does not wait for the server's watch cache.
+    // Prefer a GET to a list, because before Kubernetes 1.38 a GET does not wait for the server's watch cache.
     const got = scope.name && !needsVersion ? await this.#get(scope, metadataOnly, signal) : undefined
     const [state, objects] = got ?? (await this.#list(scope, metadataOnly, signal))
-    // The request itself may have revealed that storage was restored.
+    // Check the signal again: it aborts if this very response revealed that storage was restored.
     signal.throwIfAborted()
     const fact = createFact(scope, state, { sentAt })
     this.#options.onResult(scope, fact)
@@ -106,9 +106,9 @@ export class ServerReads<T extends KubeObject> {
       return isSelected === undefined ? undefined : [objectState(object, attributes), isSelected ? [object] : []]
     } catch (error) {
       if (!(error instanceof KubeError)) throw error
-      // An informer needs only the verbs list and watch.
+      // Fall back to a list, because an informer is only required to have the verbs list and watch.
       if (error.code === 403 || error.code === 405) return undefined
-      // A 404 without a name means that the resource does not exist.
+      // A 404 that names no object means that the resource type itself does not exist, so rethrow it.
       if (error.code !== 404 || !error.status?.details?.name) throw error
       return [{ kind: 'gone', staleUid }, []]
     }
@@ -125,10 +125,10 @@ export class ServerReads<T extends KubeObject> {
     const limit = scope.name ? undefined : PAGE_SIZE
     const convert = metadataOnly ? toPartialMetadata : undefined
     const { items, metadata } = await listAll<T>(resource.in(scope.namespace), options, limit, convert)
-    // Some aggregated APIs ignore field selectors.
+    // Filter by name again, because some aggregated APIs ignore field selectors.
     const objects = scope.name ? items.filter((item) => storeKey(item) === keyOf(scope)) : items
     const key = addressOfCollection(resource).resource
-    // The fact's own name stands for the term that selects it.
+    // Omit the `metadata.name` term from the recorded selectors, because the fact already names the object.
     const listed = scope.name ? selection : selectors
     return [stateOfListing(metadata.resourceVersion ?? '', listed, objects, (item) => attributesOf(item, key)), objects]
   }

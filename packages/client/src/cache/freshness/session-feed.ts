@@ -39,7 +39,7 @@ export interface Sibling extends Follower {
   readonly server: Pick<ServerReads<KubeObject>, 'client' | 'canJoin' | 'read'>
 }
 
-/** Brings the facts of sessions to one informer, and records in them what the informer shows. */
+/** Links an informer to sessions. It receives their facts, and records in them the results that the cache returns. */
 export class SessionFeed<T extends KubeObject> implements Sibling {
   /** The tracker of the informer's own client. */
   readonly tracker: VersionTracker
@@ -49,10 +49,10 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
   group: ViewGroup<Sibling> = new ViewGroup()
   pending: PendingFacts
   results: LookupResults
-  /** The newest selected version that the session has seen, even if it has since learned of a later one. */
+  /** The newest object state that matched the selector. It is kept even if that object later stops matching. */
   newestSelected: Fact | undefined
   hasSeenNamespace = false
-  /** When the store last received anything. */
+  /** The sequence number at which the store last received a list or watch events. */
   progressAt = 0
   readonly #options: SessionFeedOptions<T>
 
@@ -104,25 +104,25 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
     if (this.#options.missed.listeners.size > 0) this.#expect(fact, objects as readonly T[])
   }
 
-  /** Describes a departure at `version` or earlier. The same `cause` gives every view the same fact. */
+  /** Records that an object left a selection by `version`. Views that pass the same `cause` share one fact. */
   departure(cause: string, subject: Subject, version: string, details: Omit<Departure, 'fact'>): Departure {
     const { departures } = this.group
     const key = `${this.address.cluster} ${keyOf(subject)} ${cause}`
     const fact = departures.get(key) ?? departures.set(key, createFact(subject, { ...CHANGED, version }))
-    // Copies of the fact must have its id.
+    // Assign the id now, so that later copies of the fact have the same one.
     idOf(fact)
     return { ...details, fact }
   }
 
-  /** Makes the next read or wait list the collection, which clears its facts and exclusions. */
+  /** Makes the next read or wait list the collection. That list replaces the pending facts and exclusions. */
   requireList(): void {
     this.pending.add(createFact({}, CHANGED, { isWrite: true }))
   }
 
-  /** Records in a session what it was shown, so that its later reads are not older. */
+  /** Records a cached read's result in a session, so that the session's later reads are not older. */
   report(tracker: VersionTracker, fact: Fact, objects?: readonly T[]): void {
     const address = { ...this.address, namespace: fact.namespace, name: fact.name }
-    // The informer's own requests have raised the pins of its own session.
+    // Raise the pins only in another session. The informer's requests have already raised those of its own.
     if (tracker !== this.tracker) tracker.recordCachedRead(address, fact.state)
     tracker.recordFact(address, fact, objects)
   }
@@ -133,7 +133,8 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
     if (isSelected && isNewer(version, this.newestSelected?.state.version)) this.newestSelected = fact
     if (isSelected === undefined || !store.resourceVersion || !store.hasReached(version)) return
     if ((fact.sentAt ?? 0) < this.progressAt || !fact.sentAt) return
-    // Storage may have been restored, so that new writes get versions that the store has passed. A list reveals that.
+    // If the store has passed this version but disagrees with the response, storage may have been restored. List the
+    // collection to check.
     if (store.find(fact)?.metadata?.resourceVersion !== (isSelected ? version : undefined)) this.requireList()
   }
 
@@ -144,7 +145,8 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
       const subject: Subject = subjectOf(object)
       const seen = state.kind === 'listing' ? state.items?.get(keyOf(subject)) : state
       if (seen?.kind !== 'object' || !seen.attributes || !this.judge.concerns(subject, this.judge.subject)) continue
-      // A skip may have overtaken the response of a write, but any other version that was passed is in the store.
+      // Expect an event for each version that the store has not reached. Always track a write, because the store may
+      // have skipped past its version before the response arrived.
       const isAhead = !this.judge.store.hasReached(seen.version) || fact.isWrite
       if (isAhead && this.judge.selector.matches(subject, seen.attributes, seen.uid))
         this.#options.missed.expect(object)

@@ -17,10 +17,10 @@ import type { Parts } from './parts.ts'
 import type { ReadScope } from './read-scope.ts'
 import { isFresh } from './verdict.ts'
 
-/** Follows a store through its loads, events and checkpoints. It keeps the store's history, and wakes the waits. */
+/** Handles a store's loads, events and lookup results. It records the store's history, and wakes waiting callers. */
 export class StoreProgress<T extends KubeObject> {
   readonly #parts: Parts<T>
-  /** Present while the collection is being loaded: the sequence number at which the store will be current. */
+  /** During a load, the sequence number up to which the loaded state will be current. */
   #loadingAt: number | undefined
 
   constructor(parts: Parts<T>) {
@@ -37,7 +37,8 @@ export class StoreProgress<T extends KubeObject> {
   onList({ metadata: { resourceVersion }, items }: KubeList<T>): void {
     if (!isComparable(resourceVersion)) return
     const { feed, judge, goals, store, selection, reporter } = this.#parts
-    // Only a sibling needs the items, or a view of one object, which reports the list itself.
+    // Record the list's items only if they will be used. Another informer may compare its store with them, and a view
+    // of a single object records the whole list in the session.
     const needsItems = feed.siblings().length > 0 || judge.subject.name
     const listing = {
       ...stateOfListing(resourceVersion, selection, needsItems ? items : [], judge.describe),
@@ -65,7 +66,7 @@ export class StoreProgress<T extends KubeObject> {
     if (!isComparable(version) || store.hasReached(version)) return
     const subject = subjectOf(object)
     const shown = objectState(object, attributesOf(object, feed.resourceKey))
-    // A deleted object may only have stopped matching the selectors. The event then has its previous content.
+    // A DELETED event may mean that the object only stopped matching. It then carries the object's previous content.
     const isRemoval = type === 'DELETED'
     const before = isRemoval && store.find(subject)?.metadata?.resourceVersion
     if (before) this.#recordDeparture(subject, { ...shown, version: before }, version)
@@ -74,7 +75,7 @@ export class StoreProgress<T extends KubeObject> {
     reporter.onChange()
   }
 
-  /** The store's position may have advanced. */
+  /** Called whenever the store's resource version may have advanced. */
   onProgress(): void {
     const { feed, judge, waiters } = this.#parts
     const siblings = feed.siblings().map((sibling) => sibling.judge)
@@ -99,10 +100,10 @@ export class StoreProgress<T extends KubeObject> {
     this.#parts.missed.reportAll()
   }
 
-  /** The storage's version. The session compares it with the store's, and emits `rewind` if it is older. */
+  /** Requests the server's current version. The session emits `rewind` if that is older than the store's. */
   currentVersion(signal: AbortSignal): Promise<string | undefined> {
     const { feed, store, listWatch } = this.#parts
-    // The session may have been cleared since it saw the store's version.
+    // Record the store's version again for that comparison, in case the session has been cleared.
     if (isComparable(store.resourceVersion)) feed.tracker.recordPosition(feed.address, store.resourceVersion)
     return listWatch.currentVersion(signal)
   }
@@ -130,10 +131,10 @@ export class StoreProgress<T extends KubeObject> {
     if (this.#parts.goals.isLoaded) this.#parts.missed.check()
   }
 
-  /** Moves the store to each checkpoint that it agrees with. No event may ever carry the list's own version. */
+  /** Advances the store to the version of each full list that it matches. The watch may never report that version. */
   #passCheckpoints(): void {
     const { goals, judge, store } = this.#parts
-    // The result of a load in flight could be older than a checkpoint.
+    // Do not advance during a load, whose result could be older and take the store back again.
     if (!goals.isLoaded || this.#loadingAt !== undefined) return
     for (const checkpoint of goals.checkpoints()) {
       const listing = checkpoint.state as ListingState

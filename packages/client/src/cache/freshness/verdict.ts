@@ -1,15 +1,15 @@
-/** How a store relates to a fact. */
+/** Whether a store reflects a fact, which is something that a session has learned from a response. */
 export type Verdict =
   /** The store reflects the fact, and always will. */
   | 'met'
-  /** It does now, but a late event may still add an older version. */
+  /** The store reflects the fact now, but a late event may still add an older version of the object. */
   | 'met-for-now'
-  /** The watch may never deliver anything, so the server must be asked. */
+  /** The watch may never deliver an event that confirms the fact, so a request is needed. */
   | 'undecided'
   /** The watch is certain to deliver an event that changes the verdict. */
   | 'due'
 
-/** `due` ranks last, because the event that it waits for may also decide the rest without a request. */
+/** `due` outranks `undecided`, so a read waits first: the expected event may make a request unnecessary. */
 const RANKS: Readonly<Record<Verdict, number>> = { met: 0, 'met-for-now': 1, undecided: 2, due: 3 }
 
 export function worstOf(a: Verdict, b: Verdict): Verdict {

@@ -4,24 +4,26 @@ import type { Fact, ListingState } from '../../session/tracker/facts.ts'
 import type { Follower, VersionTracker } from '../../session/tracker/version-tracker.ts'
 import type { Departure } from './departure.ts'
 
-/** What a process knows about a fact with an id, whichever token brings it. */
+/** When this process first saw a fact, and what it has cost. All tokens that carry the fact share this record. */
 export interface Sighting {
   /** The fact was true before this sequence number, so any later consistent request covers it. */
   readonly seenAt: number
-  /** The cost of the narrow requests that it has caused, where a GET costs 1. */
+  /** The total cost of the fallback requests that the fact has caused, where a GET costs 1. */
   cost: number
 }
 
 const MAX_REMEMBERED = 10_000
 
-/** The running informers of one session and resource, and what their requests have found out. */
+/** The running informers of one session and resource, and the lookup results that they share. */
 export class ViewGroup<Member extends Follower> {
   readonly members: Set<Member> = new Set()
-  /** By the fact's id. */
+  /** When each fact was first seen, by cluster and fact id. */
   readonly sightings: LruMap<Sighting> = new LruMap(MAX_REMEMBERED)
-  /** The results of GETs by cluster and hashed key, which a token can supply too. They hold for every selector. */
+  /**
+   * GET results, which are valid for any selector. They are keyed by cluster and hashed name, as tokens have hashes.
+   */
   objects: LruMap<readonly Fact[]> = new LruMap(MAX_REMEMBERED)
-  /** By cluster, key and cause, so that one GET serves every view. */
+  /** Facts about objects that left a selection, by cluster, key and cause. Views share them, so one GET serves all. */
   departures: LruMap<Departure['fact']> = new LruMap(MAX_REMEMBERED)
   readonly missingFrom: WeakMap<ListingState, readonly Departure[]> = new WeakMap()
 

@@ -12,7 +12,7 @@ import {
 import { overBudget } from '../../session/tracker/item-budget.ts'
 import type { Departure } from './departure.ts'
 
-/** An event, or a list that took the store from `from` to its own version without events. */
+/** A watch event, or a list that advanced the store from the version `from` to `version`. */
 interface Entry {
   readonly fact: Fact
   readonly version: string
@@ -27,13 +27,13 @@ const MAX_ENTRIES = 10_000
 const MAX_FORMER_OBJECTS = 1000
 
 /**
- * What one store has shown, in the order of versions. A read records only `latest` in its session. Another view of the
- * resource then compares itself with the entries that its own watch has not passed.
+ * The recent events and lists of one store, ordered by version. A read records only the summary `latest` in its
+ * session. Another view of the resource then checks its own store against the entries that its watch has not reached.
  */
 export class ViewHistory {
-  /** Describes the store's contents. Present once it has loaded. */
+  /** A summary of the store's current contents, or `undefined` before the first load. */
   latest: Fact | undefined
-  /** The objects that have most recently left the selection, at their last version in it. No trim drops these. */
+  /** The objects that most recently left the selection, each at its last matching version. `trim` keeps these. */
   readonly formerObjects: LruMap<ShownObject> = new LruMap(MAX_FORMER_OBJECTS)
   readonly #subject: Subject
   readonly #selectors: Selectors
@@ -41,7 +41,7 @@ export class ViewHistory {
   #entries: Entry[] = []
   /** The lists among the entries. */
   #lists: Fact[] = []
-  /** The departures that the entries show, by hashed key, which tokens can supply too. */
+  /** The objects that left the selection during these entries. The keys are hashed, because tokens have only hashes. */
   readonly #departures = new Map<string, Departure[]>()
   #droppedUpTo: string | undefined
 
@@ -61,9 +61,9 @@ export class ViewHistory {
     const fact = createFact(this.#subject, listing)
     this.#entries.push({ fact, version, from })
     this.#lists.push(fact)
-    // Without its items, no other view can compare itself with the list.
+    // Drop the history if the list has no items, because other views cannot check their stores against it.
     if (!listing.items) this.trim(() => true)
-    // A sibling that never catches up must not keep every reload.
+    // Drop lists over the memory budget, or another informer that never catches up would retain every reload.
     for (const { state } of overBudget(this.#lists, count)) this.trim((each) => !isNewer(each, state.version))
     this.#summarize(fact, { version, newest, count })
   }
@@ -73,19 +73,19 @@ export class ViewHistory {
     this.#departures.set(key, [...(this.#departures.get(key) ?? []), departure])
   }
 
-  /** The departures after `position`, up to `version`. If `scope` names an object, only its own. */
+  /** Returns the departures after `position` and up to `version`, limited to one object if `scope` names one. */
   departuresBetween(position: string, version: string, scope: Subject): Departure[] {
     const key = scope.name && hashedKeyOf(scope)
     const candidates = key ? (this.#departures.get(key) ?? []) : [...this.#departures.values()].flat()
     return candidates.filter(({ fact }) => isBetween(fact, position, version))
   }
 
-  /** The lists that took the store beyond `position`, up to `version`. */
+  /** Returns the lists whose versions are after `position` and at most `version`. */
   listsBetween(position: string, version: string): Fact[] {
     return this.#lists.filter((list) => isBetween(list, position, version))
   }
 
-  /** The facts that take a store from `position` to `version`, or `undefined` if some have been dropped. */
+  /** Returns the events and lists between two versions, or `undefined` if some have been dropped. */
   between(position: string, version: string): Fact[] | undefined {
     if (isOlder(position, this.#droppedUpTo)) return undefined
     const isShown = (entry: Entry): boolean =>
@@ -118,7 +118,7 @@ export class ViewHistory {
 
   #summarize(fact: Fact, summary: Pick<ListingState, 'version' | 'newest' | 'count'>): void {
     const state = { kind: 'listing', selectors: this.#selectors, selectorId: this.#selectorId, source: this } as const
-    // For a view of one object, the last entry says everything.
+    // A view of a single object needs no summary, because its last entry describes the whole store.
     this.latest = this.#subject.name ? fact : createFact(this.#subject, { ...state, ...summary })
   }
 }

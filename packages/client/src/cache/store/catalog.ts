@@ -3,25 +3,25 @@ import { type LabelRequirement, labelValue } from '../../protocol/label-selector
 import { inServerOrder } from './object-key.ts'
 import { type Range, SortedMap, concat } from './sorted-map.ts'
 
-/** Selectors may come from user input, and each index costs memory and a step in every change. */
+/** Limits the label indexes, as selectors may come from user input. Each index uses memory and slows every change. */
 export const MAX_LABEL_INDEXES = 16
-/** Fewer than that, so that one selector never evicts its own indexes. */
+/** Stays below `MAX_LABEL_INDEXES`, so that one selector never evicts its own indexes. */
 const MAX_INDEXED_TERMS = 8
 
 const EQUALITY_OPERATORS: ReadonlySet<string> = new Set(['=', '==', 'in'])
 
-/** The objects with each value of one label. */
+/** Maps each value of one label to the objects that have it. */
 type LabelIndex<T> = Map<string, SortedMap<T>>
 
-/** A store's objects in the server's order, by namespace and by label, so that a read costs what it returns. */
+/** Keeps a store's objects sorted, and indexed by namespace and label, so that a read need not scan them all. */
 export class Catalog<T extends KubeObject> {
   readonly #objects: ReadonlyMap<string, T>
   /** Keys start with the namespace, so each namespace is one range. */
   readonly #sorted = new SortedMap<T>()
-  /** By label, from the least recently used on. */
+  /** The indexes by label key, least recently used first. */
   readonly #labelIndexes = new Map<string, LabelIndex<T>>()
 
-  /** @param objects by `namespace/name`. Its owner calls {@link update} after each change */
+  /** @param objects the store's objects by `namespace/name`. The store calls {@link update} after each change */
   constructor(objects: ReadonlyMap<string, T>) {
     this.#objects = objects
     for (const [key, object] of objects) this.#sorted.set(key, object)
@@ -38,7 +38,7 @@ export class Catalog<T extends KubeObject> {
     return this.#sorted.around(key)
   }
 
-  /** The objects of a namespace, or of all, that meet the most selective equality among `requirements`. */
+  /** Returns the objects in `namespace` (`''` for all) that match the most selective `=` or `in` requirement. */
   candidates(namespace: string, requirements: readonly LabelRequirement[]): T[] {
     const prefix = namespace && `${namespace}/`
     const equalities = requirements.filter(({ operator }) => EQUALITY_OPERATORS.has(operator))

@@ -6,36 +6,36 @@ import { type Fact, type Subject, hashedKeyOf, keyOf } from '../../session/track
 interface Exclusion {
   /** Versions up to this one are excluded. */
   readonly version: string | undefined
-  /** So is every version of the latest object of this name that is known to be deleted. */
+  /** The most recently deleted object of this name. All its versions are excluded. */
   readonly deleted: { readonly uidHash: string; readonly version: string } | undefined
-  /** The latest fact that it rests on. */
+  /** The newest fact that caused this exclusion. */
   readonly fact: Fact
 }
 
 /**
- * Versions that must not enter a store, because a finished wait relied on their absence. A watch with a selector sends
- * nothing for an unselected object, so waiting cannot show whether an older, selected version is still in flight.
+ * Object versions that a store must ignore, so that a late event cannot undo a finished wait. A watch with a selector
+ * sends nothing for an object that does not match, so a wait cannot see if an older, matching version is in flight.
  *
- * If an excluded version does arrive, the watch should soon deliver its removal. Until then, cached reads of that
- * object are `due`, unless they began before the session learned of the change. If the removal is overdue, the
- * prediction was wrong, and the informer reloads.
+ * If an excluded version does arrive, the store hides it, and the watch should soon deliver its removal. Cached reads
+ * of that object wait for the removal, unless they began before the session learned of the change. If the removal is
+ * overdue, the exclusion was wrong, and the informer reloads.
  */
 export class Exclusions {
-  /** By hashed key, which both tokens and responses can supply. */
+  /** The exclusions by hashed object key, because tokens contain only hashes. */
   readonly #byKey = new Map<string, Exclusion>()
-  /** By store key, the objects that the watch has added and not yet removed, with the fact that excludes each. */
+  /** The objects that the watch delivered but the store is hiding. Each key maps to the fact that excludes it. */
   readonly #hidden = new Map<string, Fact>()
 
   get size(): number {
     return this.#byKey.size
   }
 
-  /** Whether the store lacks an object that the watch has delivered. Its removal is then due. */
+  /** Whether the store is hiding an object that the watch has delivered, and is waiting for its removal event. */
   isHiding(): boolean {
     return this.#hidden.size > 0
   }
 
-  /** The facts that hide objects of a scope. */
+  /** Returns the facts behind the currently hidden objects, limited to one object if `scope` names one. */
   hiding(scope: Subject): Fact[] {
     if (!scope.name) return [...this.#hidden.values()]
     const fact = this.#hidden.get(keyOf(scope))
@@ -73,7 +73,7 @@ export class Exclusions {
     this.#hidden.delete(storeKey)
   }
 
-  /** A list is about to replace whatever the watch has delivered. */
+  /** Forgets the hidden objects, because a list is about to replace the store's contents. */
   recordReload(): void {
     this.#hidden.clear()
   }

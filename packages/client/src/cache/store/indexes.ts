@@ -13,7 +13,7 @@ export function displayName({ metadata }: KubeObject): string {
   return [metadata?.namespace, metadata?.name].filter(Boolean).join('/')
 }
 
-/** Each failure costs an exception, and a function may fail for every object of a large collection. */
+/** A read stops retrying after this many failures. Exceptions are slow, and a function may fail for every object. */
 const MAX_REPEATED_FAILURES = 10
 
 interface Index<T extends KubeObject> {
@@ -21,13 +21,13 @@ interface Index<T extends KubeObject> {
   readonly keysByValue: Map<string, Set<string>>
   /** The stored objects for which the function has failed once, by key. */
   readonly failed: Map<string, T>
-  /** Those for which a retry has failed too. The one that has waited longest is first. */
+  /** The objects for which a retry has failed too, least recently retried first. */
   readonly failedAgain: Map<string, T>
-  /** Kept so that an entry can be removed even if a handler has mutated the object. */
+  /** Each object's index values, so that its entries can be removed even if a handler has mutated it. */
   readonly values: WeakMap<T, readonly string[]>
 }
 
-/** The `indexes` of one store. If a function fails for an object, that is reported, and retried when the index is read. */
+/** A store's custom indexes. A failed index function is reported, and called again when that index is read. */
 export class Indexes<T extends KubeObject> {
   readonly #indexes = new Map<string, Index<T>>()
   readonly #onError: (error: Error) => void
@@ -54,7 +54,7 @@ export class Indexes<T extends KubeObject> {
     }
   }
 
-  /** Returns `undefined` after reporting a failure. */
+  /** Runs one index function. If it fails, this reports the error and returns `undefined`. */
   valuesOf(name: string, object: T): readonly string[] | undefined {
     try {
       return callIndex(this.#find(name), object)
@@ -65,7 +65,7 @@ export class Indexes<T extends KubeObject> {
     }
   }
 
-  /** Moves a key from the values of one evaluated object to those of another. */
+  /** Updates a key's entries in every index. Both objects must have been passed to `evaluate`. */
   update(key: string, before: T | undefined, after: T | undefined): void {
     for (const index of this.#indexes.values()) {
       index.failed.delete(key)
@@ -81,7 +81,7 @@ export class Indexes<T extends KubeObject> {
   /** Calls an index's function again for the objects that it has failed for. */
   retry(name: string, argumentFor: (object: T) => T): void {
     const index = this.#find(name)
-    // The function may read the index itself.
+    // Prevent recursion, because an index function may itself read the index.
     if (this.#isRetrying) return
     this.#isRetrying = true
     const succeeds = (key: string, object: T): boolean => {
@@ -90,7 +90,7 @@ export class Indexes<T extends KubeObject> {
       try {
         index.values.set(object, callIndex(index, argumentFor(object)))
       } catch {
-        // The first failure has been reported.
+        // Do not report the error again. It was reported when the function first failed for this object.
         index.failedAgain.set(key, object)
       }
       return insert(index, key, object)
@@ -123,7 +123,7 @@ function callIndex<T extends KubeObject>({ valuesOf }: Index<T>, object: T): rea
   throw new TypeError(`expected an array of strings, got ${describeValue(values)}`)
 }
 
-/** Returns false if the object has no values, because the function has failed. */
+/** Adds an object to an index. Returns false if the index function failed for that object. */
 function insert<T extends KubeObject>({ keysByValue, values }: Index<T>, key: string, object: T): boolean {
   const known = values.get(object)
   for (const value of known ?? []) keysByValue.set(value, (keysByValue.get(value) ?? new Set<string>()).add(key))

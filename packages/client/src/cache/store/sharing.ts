@@ -12,15 +12,15 @@ import { copyJson, isUnsafeInteger } from '../../protocol/json.ts'
 
 type Container = Record<string | number, unknown>
 
-/** The server accepts nesting that would overflow the stack. */
+/** Deeper values are not shared, because the server accepts nesting that would overflow the stack here. */
 const MAX_DEPTH = 100
 
-/** What a transform has added. It may be more than data, and the caller may still use it. */
+/** Values that a transform has added. They are never shared: they may not be plain data, or may still be in use. */
 const additions = new WeakSet<object>()
 
 /**
- * Replaces the parts of an object with equal parts of two others, in place. Nothing else may refer to the object yet,
- * and nothing may change any of the three afterwards.
+ * Saves memory by replacing nested values of `object`, in place, with equal ones from `first` or `second`. Nothing else
+ * may refer to `object` yet, and none of the three may be changed afterwards.
  */
 export function shareParts(object: object, first: object | undefined, second: object | undefined): void {
   share(object as Container, first, second, 0)
@@ -39,7 +39,7 @@ function share(value: Container, first: unknown, second: unknown, depth: number)
   for (let index = 0; index < length; index++) {
     const key = keys ? keys[index]! : index
     let member = value[key]
-    // The others may only inherit `__proto__`, and large integers that round to one number may differ.
+    // Do not compare `__proto__`, which may be inherited, or large integers, which may be equal only after rounding.
     if (key === '__proto__' || isUnsafeInteger(member)) {
       equalsA = equalsB = false
       continue
@@ -47,7 +47,7 @@ function share(value: Container, first: unknown, second: unknown, depth: number)
     const inA = a?.[key]
     const inB = b?.[key]
     if (isContainer(member)) value[key] = member = share(member, inA, inB, depth + 1)
-    // Equal strings are separate copies until one replaces the other.
+    // Reuse the other object's string, because equal strings otherwise occupy separate memory.
     else if (typeof member === 'string') value[key] = member = member === inA ? inA : member === inB ? inB : member
     equalsA &&= Object.is(member, inA)
     equalsB &&= Object.is(member, inB)
@@ -66,7 +66,7 @@ function hasShape(other: Container, keys: readonly string[] | undefined, length:
   return otherKeys.length === length && otherKeys.every((key, index) => key === keys[index])
 }
 
-/** Runs a transform, and exempts from {@link shareParts} whatever in its result is not plain data from `received`. */
+/** Runs a transform, and marks the values that it adds or makes non-plain, so that {@link shareParts} skips them. */
 export function protectAdditions<T extends object>(received: T, transform: () => T): T {
   const original = new Set<object>([received])
   for (const container of original) {
@@ -76,7 +76,7 @@ export function protectAdditions<T extends object>(received: T, transform: () =>
   original.add(result)
   const pending: object[] = [result]
   for (const container of pending) {
-    // The deletion makes a second visit fail, which ends a cycle.
+    // Delete each visited container from the set, so that a cycle ends at the second visit.
     if (!original.delete(container) || !isPlain(container)) additions.add(container)
     else for (const member of Object.values(container)) if (isContainer(member)) pending.push(member)
   }
@@ -95,12 +95,12 @@ function isPlain(container: object): boolean {
   })
 }
 
-/** A copy that shares no part with other objects. It keeps what a transform has added, which may be more than data. */
+/** Returns a deep copy. Values that a transform added are kept by reference, as they may not be plain data. */
 export function unsharedCopy<T>(object: T): T {
   return copyJson(object, (part) => additions.has(part))
 }
 
-/** Makes a stored object safe to hand out, in place: it gets parts of its own, and is frozen. */
+/** Makes a stored object safe to give to callers: replaces its shared values with copies, and freezes it in place. */
 export function expose<T extends object>(object: T): T {
   if (!Object.isFrozen(object) && !additions.has(object)) Object.assign(object, unsharedCopy(object))
   return deepFreeze(object)

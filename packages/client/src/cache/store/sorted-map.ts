@@ -3,15 +3,15 @@ interface Chunk<V> {
   readonly values: V[]
 }
 
-/** The entries whose keys have one prefix. It is valid until the map changes. */
+/** The entries whose keys start with a given prefix. A range is valid until the map changes. */
 export interface Range<V> {
   readonly size: number
   values(): V[]
 }
 
-/** A map in the order of its keys. It is split into chunks, so that a change moves only the entries of one. */
+/** A map sorted by key. It is split into chunks, so that an insert or delete shifts only one chunk's entries. */
 export class SortedMap<V> {
-  /** None is empty. */
+  /** The chunks in key order. No chunk is ever empty. */
   #chunks: Chunk<V>[] = []
   readonly #chunkSize: number
 
@@ -25,7 +25,7 @@ export class SortedMap<V> {
 
   set(key: string, value: V): void {
     if (this.isEmpty) {
-      // Literals have no spare capacity, and a label index may have a map for each object.
+      // Use array literals, which allocate no spare capacity. A label index may have one map for each object.
       this.#chunks = [{ keys: [key], values: [value] }]
       return
     }
@@ -51,7 +51,7 @@ export class SortedMap<V> {
     if (chunk.keys.length === 0) this.#chunks.splice(position, 1)
   }
 
-  /** The value of the last key before `key`, and that of the first key from `key` on. */
+  /** Returns the values of the last entry before `key`, and of the first entry at or after it. */
   around(key: string): [V | undefined, V | undefined] {
     const [position, index] = this.#locate(key)
     const values = this.#chunks[position]?.values
@@ -69,7 +69,7 @@ export class SortedMap<V> {
     return { size: parts.reduce((sum, { length }) => sum + length, 0), values: () => concat(parts) }
   }
 
-  /** The chunk and the index in it of the first key from `key` on, or else the end of the last chunk. */
+  /** Returns the chunk and index of the first entry at or after `key`, or else the end of the last chunk. */
   #locate(key: string): [position: number, index: number] {
     const chunks = this.#chunks
     const position = search(chunks.length - 1, (each) => chunks[each]!.keys.at(-1)! < key)
@@ -78,10 +78,10 @@ export class SortedMap<V> {
   }
 }
 
-/** A call accepts only so many arguments. */
+/** The most arrays to spread into one call, because engines limit the number of arguments. */
 const MAX_ARGUMENTS = 10_000
 
-/** Copies whole arrays, which is many times faster than `flat()`. */
+/** Concatenates arrays, many times faster than `flat()`. */
 export function concat<V>(parts: readonly (readonly V[])[]): V[] {
   let all: V[] = []
   for (let start = 0; start < parts.length; start += MAX_ARGUMENTS) {
@@ -90,7 +90,7 @@ export function concat<V>(parts: readonly (readonly V[])[]): V[] {
   return all
 }
 
-/** The first index below `length` that is not before the target, or `length`. */
+/** Binary search: returns the first index for which `isBefore` is false, or `length` if there is none. */
 function search(length: number, isBefore: (index: number) => boolean): number {
   let low = 0
   for (let high = length; low < high;) {

@@ -16,7 +16,7 @@ export interface ReadonlyStore<T> {
   /** The store reflects every change up to this version. `''` before the first sync. */
   readonly resourceVersion: string
   readonly size: number
-  /** `namespace` defaults to that of the informer's resource. */
+  /** Returns a stored object. `namespace` defaults to the namespace of the informer's resource. */
   get(name: string, namespace?: string): T | undefined
   list(): T[]
   /** The objects indexed under `value`. Throws a TypeError for an unknown index. */
@@ -25,19 +25,19 @@ export interface ReadonlyStore<T> {
 
 export type StoreEvent<T> = Exclude<WatchEvent<T>, { type: 'ERROR' }>
 
-/** As many as there can be pending deletions, which are only judged when a read needs them. */
+/** Equals `MAX_PENDING_OBJECTS`, because a later read may have to check that many pending deletions. */
 const REMEMBERED_REMOVALS = 10_000
 
 interface StoreOptions<T> {
   readonly namespace: string
   readonly indexes: Readonly<Record<string, IndexFunction<T>>>
-  /** Objects share their equal parts, so callers must receive only copies until `exposeObjects()`. */
+  /** Whether objects share equal nested values. Callers must then receive only copies, until `exposeObjects()`. */
   readonly isCompact: boolean
   onAdd(object: T): void
   onUpdate(object: T, before: T): void
   onDelete(object: T): void
   onIndexError(error: Error): void
-  /** `get` cannot have found any object, because it received a key, or lacked a namespace. */
+  /** Called when `get` is misused: it received a `namespace/name` key as the name, or lacks a required namespace. */
   onMisaddressed?(): void
 }
 
@@ -57,13 +57,15 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   /** Increases whenever an object is added, changed or removed. */
   revision = 0
   #resourceVersion = ''
-  /** Events up to this version are already reflected. */
+  /**
+   * The version that `skipTo` has advanced to. Events up to it are ignored, because the store already reflects them.
+   */
   #skippedTo: string | undefined
-  /** Built when it is first needed, which is never for a plain informer. */
+  /** The sorted objects and label indexes. They are built on first use, so a plain informer never has them. */
   #catalog: Catalog<T> | undefined
   #snapshot: readonly T[] | undefined
   #isExposed = false
-  /** Finds the objects that tokens refer to. It is built when the first token needs it. */
+  /** Maps the hashed keys in tokens to store keys. It is built on first use. */
   #keysByHash: Map<string, string> | undefined
   readonly #options: StoreOptions<T>
   /** The last versions of recently removed objects, by the hash of their uid. */
@@ -115,14 +117,14 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     return this.#removed.get(uidHash)
   }
 
-  /** The objects of a namespace, or of all, in the server's order. It includes all that meet `requirements`. */
+  /** Returns a sorted superset of the objects in `namespace` (`''` for all) that meet `requirements`. */
   candidates(namespace: string, requirements: readonly LabelRequirement[] = []): T[] {
     return this.#ordered().candidates(namespace, requirements)
   }
 
   /**
-   * Makes the stored objects, and each later one as it arrives, safe to hand out without a copy. From then on, they are
-   * frozen and share no parts.
+   * Freezes all current and future objects, and stops sharing nested values between them. Callers can then receive the
+   * objects without a copy.
    */
   exposeObjects(): void {
     if (!this.#isExposed) for (const object of this.#objects.values()) expose(object)
@@ -140,13 +142,13 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   }
 
   byIndex(index: string, value: string): T[] {
-    // An index function may change its argument.
+    // In a compact store, pass a copy, because an index function may mutate values that other objects share.
     const argumentFor = (object: T): T => (this.#options.isCompact ? unsharedCopy(object) : object)
     this.indexes.retry(index, argumentFor)
     return Array.from(this.indexes.keys(index, value), (key) => this.#objects.get(key)!)
   }
 
-  /** Advances to the version of a list with the same objects, as {@link replace} would. */
+  /** Advances the store to the version of a list whose objects it already holds. */
   skipTo(resourceVersion: string): void {
     if (!this.hasReached(resourceVersion)) this.#skippedTo = this.#resourceVersion = resourceVersion
   }
@@ -158,7 +160,7 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     if (event.type !== 'BOOKMARK') {
       const key = storeKey(event.object)
       const before = this.#objects.get(key)
-      // A replayed event.
+      // Ignore a replayed event that is older than the stored object.
       if (isOlder(resourceVersion, before?.metadata?.resourceVersion)) return
       if (event.type === 'DELETED') this.#delete(key, event.object)
       else if (before && isSameVersion(before, event.object)) this.#set(key, before, signal)
@@ -172,11 +174,11 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
    * Prepares an object of a list for {@link replace}, as it arrives. That spreads the work over many turns of the event
    * loop, and an unchanged object is discarded at once.
    *
-   * @param previous the result for the object before it
+   * @param previous the prepared object that precedes this one in the list
    */
   prepareListed(object: T, previous: T | undefined): T {
     const stored = this.#objects.get(storeKey(object))
-    // A changed CRD can add a default to an object without changing its version.
+    // Compare the content too, because a changed CRD can add a default to an object without changing its version.
     const isUnchanged = stored && isSameVersion(stored, object) && isSameContent(stored, object)
     return isUnchanged ? stored : this.#prepare(object, [previous, stored])
   }
@@ -200,7 +202,7 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   }
 
   #prepare(object: T, [previous, next]: readonly (T | undefined)[]): T {
-    // First, because an index function may change its argument, for example by sorting an array.
+    // Index before freezing or sharing, because an index function may mutate the object, such as by sorting an array.
     this.indexes.evaluate(object)
     if (this.#isExposed) return deepFreeze(object)
     if (this.#options.isCompact) shareParts(object, next, previous)
@@ -213,11 +215,11 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     const before = this.#objects.get(key)
     if (before === object) return
     if (before && before.metadata?.uid !== object.metadata?.uid) {
-      // Deleted and recreated between two observations.
+      // A new uid means that the object was deleted and recreated, so report a deletion and an addition.
       this.#delete(key, before)
       return this.#set(key, object, signal)
     }
-    // The store may have been exposed since the object was prepared.
+    // Expose the object here too, because `exposeObjects()` may have been called since it was prepared.
     this.#objects.set(key, this.#isExposed ? expose(object) : object)
     if (!before) this.#keysByHash?.set(hashedKeyOf(subjectOf(object)), key)
     this.#onChange(key, before, object)
@@ -245,7 +247,7 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   }
 }
 
-/** Aggregated APIs may have no resourceVersion, or a placeholder. Their objects are compared by content. */
+/** Compares by version and uid, or by content if an aggregated API has no usable resourceVersion. */
 function isSameVersion(before: KubeObject, after: KubeObject): boolean {
   const { resourceVersion, uid } = before.metadata ?? {}
   if (!isComparable(resourceVersion)) return isSameContent(before, after)
@@ -253,7 +255,7 @@ function isSameVersion(before: KubeObject, after: KubeObject): boolean {
 }
 
 function isSameContent(before: KubeObject, after: KubeObject): boolean {
-  // A list may omit the type fields that a watch includes.
+  // Ignore `apiVersion` and `kind`, which a list may omit but a watch includes.
   const untyped = { apiVersion: undefined, kind: undefined }
   return isEqualJson({ ...before, ...untyped }, { ...after, ...untyped })
 }

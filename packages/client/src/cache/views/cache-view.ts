@@ -25,7 +25,7 @@ import type { CachedListOptions, CachedReadOptions, ViewOptions } from './view-o
  * ```
  */
 export interface CacheView<T extends KubeObject = KubeObject> {
-  /** Equal for equal views of one cache and client. */
+  /** Identifies the view. Views with the same cache, client, resource and options have the same id. */
   readonly id: string
   readonly resource: ResourceClient<T, KubeObject>
   readonly options: ViewOptions<T>
@@ -36,10 +36,10 @@ export interface CacheView<T extends KubeObject = KubeObject> {
   /**
    * Returns copies of the objects, in the server's order.
    *
-   * If it needs a lookup on the server, it also waits for any later write that the lookup showed.
+   * If the read has to check with the server, it also waits for any newer changes that the response reveals.
    */
   list(options?: CachedListOptions): Promise<T[]>
-  /** Like {@link list}, for the objects that one of the view's `indexes` files under `value`. */
+  /** Like {@link list}, but returns only the objects for which the index function `index` returned `value`. */
   byIndex(index: string, value: string, options?: CachedListOptions): Promise<T[]>
   /**
    * Resolves once the snapshot reflects the session's writes so far. Without `timeoutMs`, it waits for as long as the
@@ -48,7 +48,7 @@ export interface CacheView<T extends KubeObject = KubeObject> {
   waitForSession(limits?: CallLimits): Promise<void>
   /** Resolves once the snapshot reflects every client's writes so far. It costs a list of the metadata. */
   waitForServer(limits?: CallLimits): Promise<void>
-  /** The objects that the watch has delivered, and its state. It neither waits nor starts a watch. */
+  /** Returns the view's current objects and connection state. It neither waits nor starts a watch. */
   readonly getSnapshot: () => ViewSnapshot<T>
   /**
    * Keeps the view running and calls `listener` when its snapshot changes. Returns a function that unsubscribes.

@@ -12,20 +12,20 @@ import { inServerOrder } from '../store/object-key.ts'
 import type { Store } from '../store/store.ts'
 import { isPermanent } from '../../retry/classify.ts'
 
-/** What narrows a list, besides its namespace. */
+/** The filters of a cached list, other than its namespace. */
 export interface ListQuery {
   readonly requirements: readonly LabelRequirement[]
   readonly indexed?: { readonly index: string; readonly value: string } | undefined
 }
 
-/** Discovery only explains a mistake, so a read does not wait long for it. */
+/** Discovery gets a short timeout, because a read uses it only to explain a caller's mistake. */
 export const DISCOVERY_LIMITS: CallOptions = { maxWaitMs: 0, timeoutMs: 1000 }
 
-/** One informer of a view, and the reads of its collection. */
+/** One informer of a view, with the methods that read from its store. */
 export class CachedCollection<T extends KubeObject> {
   readonly informer: Informer<T>
   readonly store: Store<T>
-  /** Whether it has served a read, besides subscribers. */
+  /** Whether `get` or `list` has been called. A collection that only subscribers have used stops sooner. */
   hasBeenRead = false
   readonly #freshness: Freshness<T>
   readonly #policy: ReadPolicy
@@ -42,7 +42,7 @@ export class CachedCollection<T extends KubeObject> {
     observers.add(onChange)
   }
 
-  /** Whether the resource has namespaces. Uses discovery if no object or request has shown it, and is false if that fails. */
+  /** Whether the resource is namespaced. Uses discovery if no object has shown that, and returns false if it fails. */
   async isNamespaced(signal: AbortSignal | undefined): Promise<boolean> {
     if (this.#freshness.hasNamespaces) return true
     if (this.store.size > 0) this.#isNamespaced = false
@@ -58,7 +58,7 @@ export class CachedCollection<T extends KubeObject> {
     return this.#isNamespaced ?? false
   }
 
-  /** Until the returned function is called, each change counts as returned by the session. */
+  /** Records each change of the store as seen by the session, until the returned function is called. */
   observe(): () => void {
     return this.#freshness.observe()
   }
@@ -75,7 +75,7 @@ export class CachedCollection<T extends KubeObject> {
   /** Returns objects in the server's order. The caller must still test their namespace and labels. */
   list(scope: ReadScope, { requirements, indexed }: ListQuery, context: ReadContext): Promise<readonly T[]> {
     const { store } = this
-    // An aggregated API may omit the namespace from the objects of the only one.
+    // Do not filter by the informer's own namespace, because an aggregated API may omit it from its objects.
     const namespace = scope.namespace === this.informer.resource.namespace ? '' : scope.namespace
     const isIndexed = (object: T): boolean =>
       !indexed || Boolean(store.indexes.valuesOf(indexed.index, object)?.includes(indexed.value))

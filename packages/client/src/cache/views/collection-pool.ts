@@ -8,14 +8,14 @@ import { type ReadPolicy, closedError } from '../freshness/cached-reads.ts'
 import { CachedCollection } from './cached-collection.ts'
 import { copiesWarning, copyKey } from './view-copies.ts'
 import type { InformerOptions } from '../informer.ts'
-import { IdleTimer } from '../watch/watch-liveness.ts'
+import { IdleTimer } from '../watch/idle-timer.ts'
 
-/** One namespace of a view. Equal ids mean equal clients, resources and options. */
+/** Describes the informer for one namespace of a view. Specs with the same client, resource and options share an id. */
 export interface CollectionSpec<T extends KubeObject> {
   readonly id: string
-  /** For `namespaceSelector`: the id of the collection of Namespaces that has to include this one's namespace. */
+  /** With `namespaceSelector`, the id of the collection that watches the matching Namespaces. */
   readonly namespacesId: string | undefined
-  /** A version at which the Namespace matched, if a read may have found that out before the watch. */
+  /** A version at which the Namespace matched the selector. A read may learn of it before the Namespace watch does. */
   readonly matchedAt: string | undefined
   readonly resource: ResourceClient<T>
   readonly options: InformerOptions<T>
@@ -33,7 +33,7 @@ interface Entry<T extends KubeObject> extends PooledCollection<T> {
   readonly spec: CollectionSpec<T>
   readonly copyKey: string
   users: number
-  /** The newest `matchedAt` of any user. */
+  /** The newest `matchedAt` among the specs that have acquired this entry. */
   matchedAt?: string | undefined
   idleTimer?: IdleTimer | undefined
 }
@@ -42,7 +42,7 @@ interface PoolOptions extends ReadPolicy {
   readonly idleMs: number
 }
 
-/** Long enough for a component to mount again. A browser has few connections, so a UI must not hold them for longer. */
+/** How long a watch outlives its last subscriber: enough for a remount, but brief, as browsers have few connections. */
 const UNSUBSCRIBED_IDLE_MS = 1000
 
 /** Starts each collection on first use, shares it, and stops it after it has been unused for `idleMs`. */
@@ -132,7 +132,7 @@ export class CollectionPool {
     warnOnce(started.spec.resource.client.session, 'duplicate watch', copiesWarning(copies))
   }
 
-  /** Stops an unused collection at once if its client has closed or its namespace has left. Returns whether it did. */
+  /** Stops an unused collection if its client has closed or its namespace no longer matches. Returns whether it did. */
   #stopIfUseless(id: string): boolean {
     const entry = this.#entry(id)
     if (entry?.users !== 0) return false
@@ -144,7 +144,7 @@ export class CollectionPool {
   /** Whether a collection's namespace no longer matches its view's `namespaceSelector`. */
   #hasNamespaceLeft({ spec: { namespacesId, resource }, matchedAt }: Entry<KubeObject>): boolean {
     const informer = namespacesId ? this.#entry(namespacesId)?.collection.informer : undefined
-    // While that watch is down or behind, reads get the namespaces from the server, and the store may lack some.
+    // Trust the Namespace store only if its watch is live and has caught up. Otherwise it may lack a new match.
     return informer?.connection === 'live' && informer.hasReached(matchedAt) && !informer.store.get(resource.namespace)
   }
 

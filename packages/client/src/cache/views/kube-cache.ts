@@ -2,7 +2,6 @@
 // with `KubeCache`, in this file, and then read `informer.ts`. From the top down, the parts are:
 //
 // - `views/` has the views that `KubeCache.of` returns. Equal views share an informer through `collection-pool.ts`.
-// - `wait/` has `waitFor` and the other waits, each of which follows one object with an informer of its own.
 // - `informer.ts` combines the three parts below for one collection, and emits its changes as events.
 // - `freshness/` compares the store with the versions that the session has seen. It decides whether a read uses the
 //   store, waits for the watch, or goes to the server. docs/internals/freshness.md explains the rules.

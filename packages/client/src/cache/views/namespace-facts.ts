@@ -1,7 +1,7 @@
 // A session that has written or read an object knows that its Namespace existed at that version, but not which labels
-// it had. Until the watch of the Namespaces has caught up, a view with `namespaceSelector` must not assume a mismatch.
-// Each fact about an object therefore gives the read of the Namespaces a `changed` fact about that object's Namespace.
-// It is `met-for-now` while the store holds the Namespace.
+// it had. Until the Namespace watch reaches that version, a view with `namespaceSelector` cannot rule out a match. This
+// file therefore turns each fact about an object into a `changed` fact about its Namespace. If the store already holds
+// that Namespace, the read needs no request for it.
 import { isNewer } from '../../protocol/resource-version.ts'
 import {
   type ChangedState,
@@ -20,7 +20,7 @@ import { subjectOf } from '../store/object-key.ts'
 interface Context {
   /** The objects that will be read. */
   readonly scope: Subject
-  /** The view's own. Objects that do not match it stay hidden, whatever labels their Namespace has. */
+  /** The view's object selector. An object that does not match it is irrelevant, whatever labels its Namespace has. */
   readonly selector: Selector
   /** The running informers of the view's resource. */
   readonly siblings: readonly Judge[]
@@ -44,17 +44,18 @@ export function namespaceFacts(facts: readonly Fact[], context: Context): Fact[]
   }))
 }
 
-/** Replaces a listing with facts about the objects that it has shown, as far as those are known. */
+/** Expands a fact about a list into facts about the list's objects, as far as those are known. */
 function expandListing(fact: Fact, { scope, siblings, hasReached }: Context): Fact[] {
   const { state } = fact
   if (state.kind !== 'listing') return [fact]
   if (state.count === 0) return []
   const id = idOf(fact)
   if (state.items) return [...state.items].map(([key, item]) => ({ ...fact, ...subjectOfKey(key), id, state: item }))
-  // A sibling's store shows which objects its events concerned. A list needs only their namespaces.
+  // Get the listed objects from the informer that served the listing. A list read needs only their namespaces, so it
+  // skips this step if the fact already names one.
   const source = fact.namespace && !scope.name ? undefined : siblings.find(({ history }) => history === state.source)
   if (!source) return [{ ...fact, state: { kind: 'changed', version: state.newest ?? state.version } }]
-  // The store may have changed since the listing, which cannot have shown a later version than its own.
+  // Cap each version at the listing's, because the store may have advanced since the listing was served.
   const changed = (subject: Subject, version: string): Fact => ({
     ...fact,
     ...subject,
@@ -76,7 +77,7 @@ function expandListing(fact: Fact, { scope, siblings, hasReached }: Context): Fa
 function toNamespaceFact(fact: Fact): Fact {
   const { namespace, isHashed, sequence } = fact
   const version = versionOf(fact)
-  // The objects of a listing have one id, but different versions.
+  // Include the version in the id, because all objects from one listing have the same fact id.
   const id = `${idOf(fact)} ${version}`
   return { ...createFact({ name: namespace, isHashed }, { kind: 'changed', version }), sequence, id }
 }

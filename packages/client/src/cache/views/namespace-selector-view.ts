@@ -1,5 +1,5 @@
-// A view with `namespaceSelector` is two views: one of the metadata of the matching Namespaces, and one with a watch
-// in each of them. Every read and wait uses the first and then the second, so the guarantees of both apply.
+// A view with `namespaceSelector` combines two views. One watches the metadata of the matching Namespaces, and the
+// other watches the resource in each of them. Every read and wait uses both in that order, with their usual guarantees.
 import { showingCaller } from '../../lib/caller-stack.ts'
 import { anySignal } from '../../lib/any-signal.ts'
 import { authorize, findDenial } from '../../api/access/access-review.ts'
@@ -57,7 +57,10 @@ type InformerWait = <T extends KubeObject>(informer: Informer<T>, signal: AbortS
 /** The versions of the matching Namespaces, by name. */
 type Members = ReadonlyMap<string, string | undefined>
 
-/** Called when a namespace joins. Returns a function that is called when it leaves, or the subscription ends. */
+/**
+ * Called when a namespace starts to match. Returns a clean-up function, which runs when the namespace stops matching or
+ * the subscription ends.
+ */
 type MemberListener<T extends KubeObject> = (member: PooledView<T>) => (hasLeft: boolean) => void
 
 /** A view of the namespaces that match a label selector, called its members. */
@@ -70,9 +73,9 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
   readonly #namespaces: PooledView<KubeObject>
   readonly #selector: Selector
   readonly #snapshots = new Snapshots<T>()
-  /** The members' specs, and the snapshot of the Namespaces that they were built from. */
+  /** Caches the specs for the matching namespaces, with the Namespace snapshot that they were built from. */
   #members: { readonly items?: readonly KubeObject[]; readonly specs: readonly CollectionSpec<T>[] } = { specs: [] }
-  /** From then on, snapshots keep the other members' objects while a new one loads. */
+  /** Whether the first load has finished. After that, snapshots keep their objects while a new namespace loads. */
   #hasLoaded = false
 
   constructor(pool: CollectionPool, monitor: ReadMonitor, resource: ResourceClient<T>, options: ViewOptions<T>) {
@@ -134,7 +137,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
   }
 
   onChange(listener: ChangeListener<T>): () => void {
-    // An exception in the listener must not interrupt a join or a departure.
+    // Call the listener through an Emitter, so that its exceptions cannot interrupt adding or removing a namespace.
     const events = new Emitter<{ change: typeof listener }>().on('change', listener)
     const emit: typeof listener = (object, before) => void events.emit('change', object, before)
     const unfollow = this.#followMembers((member) => {
@@ -168,7 +171,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     const scope = { namespace, name, labelSelector }
     const tracker = session && trackerOf(session)
     const trace = this.#monitor.trace(this)
-    // Both steps count as one read.
+    // Disable the inner view's `finish`, so that reading the namespaces and then their objects counts as one read.
     const tracer: ReadTracer = { trace: () => ({ ...trace, finish() {} }) }
     const run = async (signal: AbortSignal | undefined): Promise<R> => {
       const readMembers = (): Promise<Members> => this.#readMembers(scope, { tracker, signal, trace }, Boolean(user))
@@ -185,7 +188,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     return result
   }
 
-  /** Reads the members once the user has been authenticated, and returns them if the user may read each. */
+  /** Authenticates the user, and returns the matching namespaces. Throws unless the user may read in all of them. */
   async #reviewMembers(
     user: KubeSender,
     scope: ReadScope,
@@ -204,12 +207,12 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
       return members
     } catch (error) {
       if (!isRefusal(error)) throw error
-      // The denial at the cluster scope names neither a member nor the view's own identity.
+      // Throw the cluster-wide denial instead, which reveals neither a matching namespace nor the view's own identity.
       throw denial
     }
   }
 
-  /** The members, or only the namespace of `scope` if it is one. */
+  /** Reads the namespaces that match the selector. If `scope` names a namespace, only that one is checked. */
   #readMembers(scope: ReadScope, given: ReadContext, isForUser: boolean): Promise<Members> {
     const { tracker } = given
     const subject = { namespace: '', name: scope.namespace }
@@ -217,7 +220,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
       const facts = this.#namespaceFacts(collection.informer, scope, tracker)
       let context: ReadContext = { ...given, facts }
       if (isForUser && tracker) {
-        // The user may have no permission to see Namespaces.
+        // Keep these facts out of the user's token, because the user may have no permission to see Namespaces.
         const address = privateAddress({ ...addressOfCollection(this.#namespaces.resource), ...subject })
         facts.push(...tracker.scopes.factsAbout(address))
         context = { ...context, onShown: (fact) => tracker.recordFact(address, fact) }
@@ -229,7 +232,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     })
   }
 
-  /** What the view's session and the reader's know about Namespaces from their objects. */
+  /** Derives facts about Namespaces from the objects that the view's session and the reader's have seen. */
   #namespaceFacts(
     namespaces: Pick<Informer, 'hasReached'>,
     scope: Subject,
@@ -266,7 +269,10 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     )
   }
 
-  /** A cluster-scoped resource fails in every namespace. Discovery is used only if that may have happened. */
+  /**
+   * Returns `result`, but throws a TypeError if the resource is cluster-scoped. To save requests, it checks discovery
+   * only if the server rejected the read, or no namespace matches.
+   */
   async #checkingScope<R>(result: Promise<R>, hasNoMembers: boolean, signal: AbortSignal | undefined): Promise<R> {
     const { client, apiVersion, name } = this.resource
     if (await result.then(() => hasNoMembers, isPermanent)) {
@@ -296,17 +302,17 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     }
     const join = (name: string): void => {
       members.set(name, onJoin(this.#viewOf([name])))
-      // The member's existing objects may have made the listener unsubscribe.
+      // The listener may have unsubscribed while `onJoin` replayed the namespace's existing objects.
       if (!isActive) leave(name, false)
     }
-    // Notices watches that have stopped, before they start again.
+    // This call resets `#hasLoaded` if a watch has stopped. It must run before the subscription restarts the watches.
     this.#running()
     const unsubscribe = this.#namespaces.onChange((namespace, before) => {
       try {
         if (!namespace) leave(nameOf(before!), true)
         else if (!before && isActive) join(nameOf(namespace))
       } catch (error) {
-        // A listener may have closed the cache.
+        // Ignore the error if a listener has closed the cache.
         if (!this.#pool.isClosed) throw error
       }
     })
@@ -317,7 +323,9 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     }
   }
 
-  /** The collection of the Namespaces and then those of the members. `undefined` stands for one that is not running. */
+  /**
+   * Returns the Namespace collection, followed by one per matching namespace. Any that is not running is `undefined`.
+   */
   #running(): (CachedCollection<T> | undefined)[] {
     const specs = [...(this.#namespaces.specs as readonly CollectionSpec<T>[]), ...this.#memberSpecs()]
     const collections = specs.map((spec) => this.#pool.find(spec))
@@ -331,7 +339,10 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     return this.#members.specs
   }
 
-  /** A read may keep a namespace's watch open after it has left. If it returns, snapshots show that store again. */
+  /**
+   * Returns all running per-namespace watches. A read can keep one open after its namespace stops matching. Waits must
+   * cover it too, because snapshots use its store if the namespace matches again.
+   */
   #runningSpecs(): CollectionSpec<T>[] {
     const { specs } = this.#viewOf(this.#pool.namespacesFollowing(this.#namespaces.specs[0]!.id))
     return specs.filter((spec) => {
@@ -347,7 +358,9 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
   }
 }
 
-/** An informer waits for as long as the server refuses it. Here, one forbidden namespace would block the caller. */
+/**
+ * Waits for each informer, but rejects if the server refuses one. A forbidden namespace would otherwise block forever.
+ */
 async function waitUnlessRefused<T extends KubeObject>(
   pool: CollectionPool,
   specs: readonly CollectionSpec<T>[],
@@ -359,7 +372,7 @@ async function waitUnlessRefused<T extends KubeObject>(
   const waitFor = async ({ informer }: CachedCollection<T>): Promise<void> => {
     const earlier = informer.lastError
     const isRefused = (): boolean => informer.lastError !== earlier && isPermanent(informer.lastError)
-    // The permission may have been granted since.
+    // Retry a refused watch now, because the permission may have been granted since.
     if (isPermanent(earlier)) informer.retryNow()
     try {
       await waitUnless(internalsOf(informer).observers, isRefused, (ended) => wait(informer, ended), anyFailed)
@@ -376,7 +389,7 @@ function isLoadedOrRefused<T extends KubeObject>(member: CachedCollection<T> | u
   return member !== undefined && (member.informer.synced || isPermanent(member.informer.lastError))
 }
 
-/** Unlike a snapshot, this includes the objects of an unfinished load. */
+/** Returns a view's stored objects. Unlike a snapshot, this includes those of an unfinished load. */
 function objectsOf<T extends KubeObject>(view: PooledView<T>): T[] {
   const objects: T[] = []
   view.onChange(acceptingSharedParts<T>((object) => objects.push(object!)))()

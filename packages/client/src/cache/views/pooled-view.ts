@@ -45,10 +45,10 @@ import { namespaceWarning } from '../../api/explain/namespaces.ts'
 /** One collection of a view, and the scope that a read covers in it. */
 type Part<T extends KubeObject> = readonly [CollectionSpec<T>, ReadScope]
 
-/** Marks a view as covering members of a `NamespaceSelectorView`, which reviews each read before passing it on. */
+/** Passed to the inner views of a `NamespaceSelectorView`. They skip access reviews, which the outer view performs. */
 interface Membership {
   readonly namespacesId: string
-  /** By namespace, a version at which it matched. */
+  /** For each namespace, a version at which it matched the selector. */
   readonly versions?: ReadonlyMap<string, string | undefined> | undefined
 }
 
@@ -57,11 +57,11 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
   readonly id: string
   readonly resource: ResourceClient<T, KubeObject>
   readonly options: ViewOptions<T>
-  /** One for each namespace, in the server's order. */
+  /** One collection spec for each namespace, in the server's order. */
   readonly specs: readonly CollectionSpec<T>[]
   readonly #pool: CollectionPool
   readonly #monitor: ReadTracer
-  readonly #isOfMembers: boolean
+  readonly #isInnerView: boolean
   readonly #snapshots = new Snapshots<T>()
 
   constructor(
@@ -80,7 +80,7 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
     this.options = options
     this.#pool = pool
     this.#monitor = monitor
-    this.#isOfMembers = membership !== undefined
+    this.#isInnerView = membership !== undefined
     this.specs = ordered.map((namespace) => ({
       id: id + namespace,
       namespacesId,
@@ -134,7 +134,7 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
 
   readonly subscribe = (listener: () => void): (() => void) => {
     if (this.#pool.isClosed) return () => {}
-    // One function may subscribe twice.
+    // Wrap the listener, so that two subscriptions of the same function can be removed separately.
     const notify = (): void => listener()
     return this.#hold(({ events }) => {
       events.on('change', notify)
@@ -145,7 +145,7 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
   onChange(listener: ChangeListener<T>): () => void {
     const isForCaller = !acceptsSharedParts(listener)
     const onSet = (object: T, before?: T): void => listener(object, before)
-    // The last state of a deleted object was never stored.
+    // Freeze a deleted object here, because its final state comes from the event and was never stored.
     const onDelete = (before: T): void => listener(undefined, isForCaller ? expose(before) : before)
     for (const store of this.#running().map((collection) => collection?.store)) {
       for (const object of (isForCaller ? store?.snapshot() : store?.candidates('')) ?? []) onSet(object)
@@ -191,12 +191,12 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
     const tracker = session && trackerOf(session)
     const trace = this.#monitor.trace(this)
     const run = async (signal: AbortSignal | undefined): Promise<(readonly T[])[]> => {
-      if (user && !this.#isOfMembers) await this.#review(user, parts, signal)
+      if (user && !this.#isInnerView) await this.#review(user, parts, signal)
       const readPart = async ([spec, scope]: Part<T>): Promise<readonly T[]> => {
         const userRead = user && new UserRead(tracker!, spec, scope)
         const context = { tracker, signal, trace, onShown: userRead?.onShown }
         const objects = await this.#pool.use(spec, (collection) => read(collection, scope, context))
-        if (this.#isOfMembers && objects.length === 0) userRead?.recordEmptyResult()
+        if (this.#isInnerView && objects.length === 0) userRead?.recordEmptyResult()
         else userRead?.record()
         return objects
       }

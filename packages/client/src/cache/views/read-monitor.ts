@@ -5,11 +5,11 @@ import type { FallbackReason, ReadTrace } from '../freshness/read-trace.ts'
 
 /** The reads of a `KubeCache`, by outcome. A read of several namespaces counts once. */
 export interface KubeCacheStats {
-  /** Served from memory at once. */
+  /** Reads that were served from memory without waiting. */
   readonly fromMemory: number
-  /** Served from memory after waiting for the watch. */
+  /** Reads that were served from memory after waiting for the watch. */
   readonly waited: number
-  /** Needed a request, whether that succeeded or not. */
+  /** Reads that needed a request, whether it succeeded or not. */
   readonly fromServer: number
 }
 
@@ -47,7 +47,7 @@ export type ReadTracer = Pick<ReadMonitor, 'trace'>
 /** Counts the reads of one cache, and reports those that use the server. */
 export class ReadMonitor {
   readonly stats: Record<keyof KubeCacheStats, number> = { fromMemory: 0, waited: 0, fromServer: 0 }
-  /** For metrics. Each is called once per read. */
+  /** Metrics listeners, each of which is called once per read. */
   readonly listeners: Set<(outcome: ReadOutcome) => void> = new Set()
   readonly #cache: Emitter<KubeCacheEvents>
 

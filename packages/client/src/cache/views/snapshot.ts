@@ -14,7 +14,7 @@ export interface ViewSnapshot<T> {
 
 const NOT_STARTED: ViewSnapshot<never> = Object.freeze({ items: undefined, connection: 'connecting', error: undefined })
 
-/** A view with several namespaces has the first state that any of them has. */
+/** If a view's watches are in different states, the view reports the one that comes first in this list. */
 const STATE_PRECEDENCE: readonly ConnectionState[] = ['stopped', 'reconnecting', 'connecting']
 
 /** Builds a view's snapshots, reusing whatever has not changed. */
@@ -23,14 +23,14 @@ export class Snapshots<T extends KubeObject> {
   #parts: readonly (readonly T[] | undefined)[] = []
 
   /**
-   * @param collections `undefined` for one that is not running
+   * @param collections the view's collections, with `undefined` for any that is not running
    * @param shown the collections that provide the items
    */
   of(
     collections: readonly (CachedCollection<T> | undefined)[],
     shown: typeof collections = collections,
   ): ViewSnapshot<T> {
-    // Even before the load, so that objects are frozen as they arrive and not all at once.
+    // Expose the stores even before they load, so that objects are frozen as they arrive instead of all at once.
     for (const each of collections) each?.store.exposeObjects()
     const parts = shown.map((each) => (each?.informer.synced ? each.store.snapshot() : undefined))
     const hasChanged = parts.length !== this.#parts.length || parts.some((part, index) => part !== this.#parts[index])
@@ -42,7 +42,7 @@ export class Snapshots<T extends KubeObject> {
     })
   }
 
-  /** The last objects stay visible after the cache has closed. */
+  /** Returns the snapshot of a closed cache, which keeps the last objects visible. */
   stopped(): ViewSnapshot<T> {
     return this.#update({ ...this.#latest, connection: 'stopped' })
   }

@@ -10,8 +10,8 @@ import { type ReadScope, selectorsOf } from '../freshness/read-scope.ts'
 import type { CollectionSpec } from './collection-pool.ts'
 
 /**
- * Records a read with `as` in the user's session. The user receives that session's token, so it must not describe
- * anything outside the scope that was reviewed, apart from resource versions.
+ * Records a read that has the `as` option in the user's session. The user can read that session's token, so the record
+ * must reveal nothing beyond what the access review allowed, apart from resource versions.
  */
 export class UserRead<T extends KubeObject> {
   readonly #tracker: VersionTracker
@@ -36,8 +36,8 @@ export class UserRead<T extends KubeObject> {
   }
 
   /**
-   * Records an empty result only if the session has seen an object in that namespace, which a later read could bring
-   * back. Any other record would reveal that the namespace matches a `namespaceSelector`.
+   * Records an empty result only if the session has seen an object in that namespace, so that a later read cannot show
+   * the object again. In other cases, the record would reveal that the namespace matches a `namespaceSelector`.
    */
   recordEmptyResult(): void {
     const isSighting = (fact: Fact): boolean =>
@@ -49,7 +49,7 @@ export class UserRead<T extends KubeObject> {
     const scope = this.#scope
     const { state } = fact
     if (scope.name) return fact.name ? fact : versionOnly(fact, scope)
-    // The object may be outside the selectors that were reviewed.
+    // Remove the labels and fields, because the object may be outside the selectors that the access review covered.
     if (state.kind === 'object') return { ...fact, id: idOf(fact), state: { ...state, attributes: undefined } }
     if (state.kind !== 'listing') return fact
     if (fact.name) return versionOnly(fact, fact)

@@ -12,10 +12,10 @@ interface Watched<T extends KubeObject> {
   readonly options: InformerOptions<T>
 }
 
-/** This many copies at once are a mistake. */
+/** This many simultaneous watches of the same objects cause a warning. */
 const WARN_AT_COPIES = 5
 
-/** Equal for copies. Clients with different credentials need their own watches, so those are not copies. */
+/** Returns a key that duplicate watches have in common. Watches with different credentials are not duplicates. */
 export function copyKey<T extends KubeObject>({ resource, options, namespacesId }: Watched<T>): string {
   const { client, apiVersion, name, namespace } = resource
   const transport = findTransport(client)
@@ -24,7 +24,7 @@ export function copyKey<T extends KubeObject>({ resource, options, namespacesId 
   return digest(identityKey([caller, apiVersion, name, namespace, namespacesId, { ...options, ...sources }]))
 }
 
-/** Returns a warning if there are too many of these copies. */
+/** Returns a warning if there are too many duplicate watches. */
 export function copiesWarning(copies: readonly Watched<KubeObject>[]): string | undefined {
   if (copies.length < WARN_AT_COPIES) return undefined
   const clients = new Set(copies.map(({ resource }) => resource.client))

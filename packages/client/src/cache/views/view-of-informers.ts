@@ -2,7 +2,7 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { Informer } from '../informer.ts'
 
 /**
- * Returns a function that is called when the view no longer uses the informer.
+ * Called for each informer of a view. Returns a function that is called when the view no longer uses the informer.
  *
  * @param isOptional the rest of the view works even if the server refuses this informer
  */
@@ -12,7 +12,7 @@ export type ChangeListener<T = KubeObject> = (object: T | undefined, before: T |
 
 const ACCEPTS_SHARED_PARTS = Symbol.for('freshread.acceptsSharedParts')
 
-/** Marks a listener for `onChange` that hands out only copies. Its objects may share parts, so the view stays compact. */
+/** Marks an `onChange` listener that gives callers only copies, so that the view's objects can keep sharing memory. */
 export function acceptingSharedParts<T>(listener: ChangeListener<T>): ChangeListener<T> {
   const marked: ChangeListener<T> = (object, before) => listener(object, before)
   return Object.assign(marked, { [ACCEPTS_SHARED_PARTS]: true })

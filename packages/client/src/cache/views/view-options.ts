@@ -100,13 +100,13 @@ export interface ViewOptions<T> extends Omit<InformerOptions<T>, 'signal'> {
  * it.
  */
 export interface CachedReadOptions extends CallLimits {
-  /** One of the view's namespaces. `get` needs it if the view has several or all. */
+  /** Limits the read to one of the view's namespaces. `get` requires it if the view covers more than one. */
   readonly namespace?: string | undefined
   /**
-   * The read is also as fresh as this session. It still uses the credentials of the view's client.
+   * Another session whose reads and writes the result must reflect. The read still uses the view's credentials.
    *
-   * When the session exceeds its `maxObjects`, it keeps the details of only the newest eighth. The others may then cost
-   * one request.
+   * A session that exceeds its `maxObjects` keeps details for only the newest eighth of its objects. Reading the older
+   * ones may then cost one request.
    */
   readonly session?: FreshReadSession | undefined
   /**
@@ -156,9 +156,9 @@ export const LIST_RULES: Rules<CachedListOptions> = {
   shardSelector: ofType('string'),
 }
 
-/** Like `validateOptions`, but also refuses options that leave the reader in doubt. */
+/** Like `validateOptions`, but also rejects options that make it unclear which user is reading. */
 export function validateRead<O extends CachedReadOptions>(owner: string, options: O | undefined, rules: Rules<O>): O {
-  // A client has a `namespace` and a `session`, so it would pass as options and read without its user's review.
+  // Reject a user's client that is passed as the options. It would look valid, and skip the user's access review.
   if (options && findTransport(options as unknown as KubeSender)?.identity) {
     throw new TypeError(`${owner}: expected options, got a user's client; pass it as { as: client }`)
   }
@@ -201,7 +201,7 @@ export function namespaceRequired({ resource }: ViewScope, name: string): TypeEr
   return new TypeError(`A namespace is required for ${resource.name}: call get(${describeValue(name)}, { namespace })`)
 }
 
-/** The live read that would return the same objects as a cached read. */
+/** Describes the API request that is equivalent to a cached read, for an access review. */
 export function readAttributes(
   { resource, options }: { readonly resource: { apiVersion: string; name: string }; readonly options: Selectors },
   scope: ReadScope,

@@ -17,7 +17,7 @@ const PAGE_SIZE = 500
  * cache. Parsing a larger response would block the event loop and hold every object twice.
  */
 const MAX_UNPAGED = 2000
-/** Per page. kube-apiserver ends a request after a minute, and the session may have waited before sending it. */
+/** The timeout per page. It allows for kube-apiserver's one-minute limit, plus the session's waits before sending. */
 export const REQUEST_TIMEOUT_MS = 120_000
 
 const EVENT_TYPES: ReadonlySet<string> = new Set(['ADDED', 'MODIFIED', 'DELETED', 'BOOKMARK', 'ERROR'])
@@ -31,7 +31,7 @@ interface ListWatchOptions<T> {
   readonly selection: Selection
   readonly metadataOnly: boolean
   transform?(object: T): T | void
-  /** Protects the labels from the transform, for selectors in memory, and its additions from being shared. */
+  /** In a view, a transform cannot remove labels, which selectors need, and the values that it adds are not shared. */
   readonly isView: boolean
   /** Receives each change after the initial objects, as the server sent it. */
   onChange(event: StoreEvent<T>): void
@@ -45,7 +45,7 @@ interface WatchRequest extends RequestOptions {
   readonly onOpen: () => void
 }
 
-/** The requests of a reflector. Objects are returned in the form in which the store keeps them. */
+/** Sends a reflector's list and watch requests, and converts their objects to the form that the store keeps. */
 export class ListWatch<T extends KubeObject> {
   /** Whether every object so far has exactly the labels that the server sent. */
   keepsLabels: boolean
@@ -72,7 +72,7 @@ export class ListWatch<T extends KubeObject> {
     if (!isView) return applyTransform(object, transform, IDENTITY_FIELDS)
     const sent = { ...object.metadata?.labels }
     const result = protectAdditions(object, () => applyTransform(object, transform, VIEW_FIELDS))
-    // The result has the original labels object, which the transform may have edited in place.
+    // Restore any labels that the transform deleted by editing the labels object in place.
     const labels = result.metadata?.labels ?? {}
     if (isEqualJson(labels, sent)) return result
     const restored = { ...sent, ...labels }
@@ -110,7 +110,7 @@ export class ListWatch<T extends KubeObject> {
 
   /** The storage's resourceVersion, which covers every write before this call. */
   async currentVersion(signal: AbortSignal | undefined): Promise<string | undefined> {
-    // A rare label or a narrow shard would make the server scan everything. RBAC may require the field selector.
+    // Drop the label and shard selectors, which could force a full scan. Keep the field selector, which RBAC may need.
     const { labelSelector: _, shardSelector: _shard, ...query } = this.#query
     const pages = this.#resource.list({
       ...query,
@@ -155,14 +155,14 @@ export async function listAll<T extends KubeObject>(
   try {
     return await list({ limit })
   } catch (error) {
-    // The server compacts faster than the pages can be read, or its cache is too far behind to serve the second one.
+    // Retry without paging if the continue token expired, or the server's cache is too far behind for the next page.
     if (!isGone(error) && !(error instanceof KubeError && error.code === 504 && isVersionTooLarge(error.status)))
       throw error
     return list()
   }
 }
 
-/** Also covers servers and transports that ignore the Accept header. `managedFields` is most of a typical metadata. */
+/** Trims an object to its metadata, in case the Accept header was ignored. Also drops the bulky `managedFields`. */
 export function toPartialMetadata<T extends KubeObject>(object: T): T {
   const { managedFields: _, ...metadata } = (object.metadata ?? {}) as { managedFields?: unknown }
   return { apiVersion: 'meta.k8s.io/v1', kind: 'PartialObjectMetadata', metadata } as T
@@ -175,7 +175,7 @@ function applyTransform<T extends KubeObject>(object: T, transform: (object: T) 
   try {
     result = transform(object) ?? object
   } catch (cause) {
-    // Skipping the object would look like its deletion, and keeping it as it is could expose what the transform removes.
+    // Fail the watch. Skipping the object would look like a deletion, and storing it could expose unwanted fields.
     const name = displayName({ metadata: Object.fromEntries(identity) })
     throw new Error(`Informer: "transform" failed for ${name}: ${messageOf(cause)}`, { cause })
   }

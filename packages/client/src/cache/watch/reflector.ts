@@ -12,7 +12,7 @@ import { RetriedRequest } from '../../session/request/retried-request.ts'
 import type { ListWatch } from './list-watch.ts'
 import { storeKey } from '../store/object-key.ts'
 import type { Store, StoreEvent } from '../store/store.ts'
-import { IdleTimer } from './watch-liveness.ts'
+import { IdleTimer } from './idle-timer.ts'
 
 /**
  * | State | Request | On success | On failure |
@@ -35,21 +35,27 @@ const RECONNECTS: Schedule = { initialMs: 100, maxMs: 30_000 }
 const HEALTHY_MS = 30_000
 /** After this many consecutive failed or empty watches, the reflector stops resuming. */
 const MAX_RESUME_ATTEMPTS = 3
-/** A watch asks the server to end it after one to two times this long, so that watches do not all end at once. */
+/** Each watch's timeout is a random one to two times this value, so that watches do not all end at once. */
 const MIN_TIMEOUT_SECONDS = 300
-/** Bookmarks arrive once a minute, so a longer silence is suspicious. */
+/** A watch is probed after this much silence. A healthy one receives a bookmark every minute. */
 const IDLE_MS = 180_000
-/** A server that supports WatchList ends the initial events within seconds of the last one. */
+/**
+ * If the initial events pause for this long without their closing bookmark, assume that the server ignores WatchList. A
+ * server that supports it sends that bookmark within seconds.
+ */
 const WATCH_LIST_IDLE_MS = 60_000
-/** A resumed watch is checked early, because the server may have been restored from a backup in between. */
+/** A resumed watch is probed after this much silence, as the server may have been restored from a backup meanwhile. */
 const RESUME_CHECK_MS = 5000
-/** The server's default compaction interval. An older watch would count as live until its 410 arrived. */
+/**
+ * After a process pause this long, relist instead of resuming the watch. This is the server's default compaction
+ * interval, so a resumed watch would look live and then fail with a 410.
+ */
 const HISTORY_MS = 300_000
 /** How long a watch may outlast its `timeoutSeconds`. */
 const WATCH_GRACE_MS = 30_000
-/** A watch that withholds a change for as long as the server waits for its own cache is stalled. */
+/** A watch counts as stalled once a change is this late. The API server waits equally long for its own watch cache. */
 export const STALLED_MS = 3000
-/** Reads that reach the server cause at most one connection attempt in this time. */
+/** A successful read ends the watch's backoff early, but only after the backoff has lasted this long. */
 const MIN_RETRY_INTERVAL_MS = 1000
 /** The annotation on the bookmark that ends the initial events. */
 const INITIAL_EVENTS_END = 'k8s.io/initial-events-end'
@@ -74,7 +80,7 @@ interface ReflectorOptions<T extends KubeObject> {
   isAwaited(): boolean
   /** Called before the first request and each reconnect. */
   onConnect(): void
-  /** The whole collection is about to be requested, in its most recent state or one not older than the store. */
+  /** Called before a full load. Unless `isMostRecent`, the load only asks for a state not older than the store. */
   onLoading(isMostRecent: boolean): void
   /** The list is about to replace the store's contents. */
   onList(list: KubeList<T>): void
@@ -83,7 +89,7 @@ interface ReflectorOptions<T extends KubeObject> {
   currentVersion(signal: AbortSignal): Promise<string | undefined>
   /** The store is complete, and a watch is open. */
   onOpen(): void
-  /** A connection ended without an error. It is routine if it had lasted, or the reflector ended it. */
+  /** Called when a watch ends without an error. `isRoutine` means that it was long-lived, or the reflector ended it. */
   onClose(isRoutine: boolean): void
   /** The store is complete, initially or after starting over. */
   onSynced(): void
@@ -105,7 +111,7 @@ export class Reflector<T extends KubeObject> {
   readonly #stopped = new AbortController()
   readonly #reconnects: Backoff
   readonly #briefFailures: BriefFailures
-  /** The reflector sends single attempts. It must see each failure, or its view would stay `live` during an outage. */
+  /** Turns off the session's retries. The reflector must see each failure, or it would stay `live` during an outage. */
   readonly #request: RetriedRequest
   #state!: State<T>
   #useWatchList: boolean
@@ -115,13 +121,13 @@ export class Reflector<T extends KubeObject> {
   #emptyWatches = 0
   /** Aborts the list or watch in flight. */
   #connection: AbortController | undefined
-  /** Present between two connections. */
+  /** Ends the delay before the next connection. It is set only during that delay. */
   #backoff: AbortController | undefined
-  /** When the backoff began, if an outage caused it. A refusal or a Retry-After must run its course. */
+  /** When a backoff for an outage began. It is unset after a refusal or a Retry-After, whose delay must not be cut. */
   #outageAt: number | undefined
   /** The Retry-After that the backoff includes. */
   #retryAfter: { readonly receivedAt: Instant; readonly ms: number } | undefined
-  /** The backoff follows a watch that lasted until its timeout. */
+  /** Whether the last watch ended normally, by reaching its timeout. */
   #hasExpired = false
   #isCatchingUp = false
 
@@ -159,12 +165,14 @@ export class Reflector<T extends KubeObject> {
     this.#backoff?.abort()
   }
 
-  /** A caller is waiting. The pause after a routine expiry would hold it up, on a fake clock forever. */
+  /**
+   * Skips the delay after a normal watch timeout, because it would block a waiting caller (forever on a fake clock).
+   */
   onAwaited(): void {
     if (this.#hasExpired) this.skipBackoff()
   }
 
-  /** Another request has just succeeded, so an outage that caused the backoff may be over. */
+  /** Ends the backoff for an outage early, because another request has just reached the server. */
   onServerReached(): void {
     const now = monotonicNow(this.#options.settings.clock)
     if (now - (this.#outageAt ?? now) >= MIN_RETRY_INTERVAL_MS) this.skipBackoff()
@@ -183,8 +191,8 @@ export class Reflector<T extends KubeObject> {
   }
 
   /**
-   * Replaces the watch, whose connection may have been dropped during a pause of the process. A load continues, or a
-   * process that is often frozen would never finish one.
+   * Replaces the watch after a process pause, which may have broken its connection. A load in progress is not
+   * restarted, because a process that is often frozen would then never finish loading.
    */
   recoverFromPause(pausedMs: number): void {
     if (pausedMs >= HISTORY_MS) this.relist(MOST_RECENT)
@@ -221,7 +229,9 @@ export class Reflector<T extends KubeObject> {
     return isStalled
   }
 
-  /** Calls `compare` if the server has reached a version that the watch is slow to report, or may never report. */
+  /**
+   * Calls `compare` if the server has reached `wanted` but the store has not. Reloads instead if the watch is stalled.
+   */
   async catchUp(wanted: string, waitedMs: number, compare: () => Promise<void>): Promise<void> {
     const { clock } = this.#options.settings
     const connection = this.#connection
@@ -233,13 +243,13 @@ export class Reflector<T extends KubeObject> {
       if (!current || isOlder(current, wanted) || this.#store.hasReached(wanted)) return
       if (!this.reloadIfStalled(monotonicNow(clock) - waitingSince)) await compare()
     } catch {
-      // The watch continues, and the waiter calls again.
+      // Ignore the failure. The watch continues, and the waiter calls this method again later.
     } finally {
       this.#isCatchingUp = false
     }
   }
 
-  /** Loads the most recent state: a cache may predate the last writes of a restarted program (kubernetes#59848). */
+  /** Loads the most recent state, as the server's cache may lack a restarted program's writes (kubernetes#59848). */
   #startOver(): void {
     this.#isSynced = false
     this.#request.reset()
@@ -254,7 +264,7 @@ export class Reflector<T extends KubeObject> {
     const connection = (this.#connection = new AbortController())
     const { signal } = connection
     const startedAt = monotonicNow(clock)
-    // The fake timers of node:test advance only the wall clock. If that jumps, the cost is one skipped pause.
+    // Use the wall clock, the only one that node:test's fake timers advance. A clock jump at worst skips one delay.
     const expiresAt = clock.now() + MIN_TIMEOUT_SECONDS * 1000
     const state = this.#state
     let failure: unknown
@@ -281,7 +291,8 @@ export class Reflector<T extends KubeObject> {
       const retryAfterMs = outcome.hintMs ?? 0
       if (retryAfterMs) this.#retryAfter = { receivedAt: instantNow(clock), ms: retryAfterMs }
       if (!isPermanent(error) && outcome.kind !== 'throttled' && !retryAfterMs) this.#outageAt = monotonicNow(clock)
-      // Only the failure of a request has attempts. That of an open stream is always reported.
+      // Retry silently only if the request itself failed, as `triesOf` shows. An open stream's error is always
+      // reported.
       const briefMs = triesOf(error) && this.#briefFailures.next(error, outcome)
       this.#request.retryAfter({ ...failed, outcome }, briefMs)
       if (briefMs) {
@@ -310,9 +321,10 @@ export class Reflector<T extends KubeObject> {
   }
 
   async #list(notOlderThan: string, signal: AbortSignal): Promise<void> {
-    // The store may have passed a checkpoint since the list was planned.
+    // Never list below the store's version, which may have advanced since this list was scheduled.
     const version = notOlderThan && (newerOf(notOlderThan, this.#store.resourceVersion) ?? notOlderThan)
-    // A retry at a named version is only as fresh as the earlier attempt, and may lack the session's writes since then.
+    // After a 429, the list may be retried at the version that the response named. Do not report that as a new load,
+    // because it may lack the session's writes since the first attempt.
     if (!this.#request.named) this.#options.onLoading(version === MOST_RECENT)
     let previous: T | undefined
     const prepare = (object: T): T => (previous = this.#store.prepareListed(object, previous))
@@ -330,7 +342,7 @@ export class Reflector<T extends KubeObject> {
 
   #recover(outcome: Outcome): void {
     const { resourceVersion } = this.#store
-    // These say nothing about the requested version, and relisting would add load.
+    // After a transient error, retry the same request. The version may still be valid, and relisting would add load.
     if (resourceVersion && isTransient(outcome)) return
     if (this.#state.name === 'list' || !resourceVersion) this.#state = { name: 'list', notOlderThan: MOST_RECENT }
     else if (outcome.kind === 'gone' || this.#failures + 1 >= MAX_RESUME_ATTEMPTS) this.#startOver()
@@ -340,7 +352,7 @@ export class Reflector<T extends KubeObject> {
     if (this.#state.name === 'watch-list') throw new WatchListIgnored()
     const { resourceVersion } = this.#store
     this.#emptyWatches = wasHealthy ? 0 : this.#emptyWatches + 1
-    // Some aggregated APIs have no version to resume from.
+    // Resume only if the store has a version, which some aggregated APIs do not provide. Otherwise list again.
     if (resourceVersion && this.#emptyWatches < MAX_RESUME_ATTEMPTS) return
     this.#emptyWatches = 0
     this.#state = { name: 'list', notOlderThan: resourceVersion }
@@ -371,7 +383,7 @@ export class Reflector<T extends KubeObject> {
     }
     let hadEvents = false
     let hasChanges = false
-    // An object created since then may be a change rather than an initial event. The margin allows for clock skew.
+    // An object created after this time may be a live change, not an initial event. The margin allows for clock skew.
     const recent = clock.now() - WATCH_LIST_IDLE_MS
     try {
       for await (const events of listWatch.watch({
@@ -388,7 +400,7 @@ export class Reflector<T extends KubeObject> {
         for (const event of events) {
           this.#onEvent(event, signal)
           if (this.#state.name !== 'watch-list') continue
-          // Later changes must not prolong the wait for a bookmark that a proxy has dropped.
+          // Only initial events extend the wait for their closing bookmark, which a proxy may have dropped.
           hasChanges ||= event.type !== 'ADDED'
           if (!hasChanges && !(Date.parse(String(event.object.metadata?.creationTimestamp)) > recent))
             initialIdle?.touch()
@@ -402,7 +414,7 @@ export class Reflector<T extends KubeObject> {
       cancelResumeCheck?.()
       idle.stop()
       initialIdle?.stop()
-      // A batch may have ended in an error after advancing the store.
+      // Report progress here too, because a batch may have advanced the store before it failed.
       this.#options.onProgress()
     }
   }
@@ -439,7 +451,7 @@ export class Reflector<T extends KubeObject> {
     this.#options.onProgress()
   }
 
-  /** Reconnects if the storage has advanced without a bookmark: that is cheap, and a dead connection is not. */
+  /** Checks a silent watch. If the server's version has advanced, the connection may be dead, so this reconnects. */
   async #onIdle(connection: AbortController): Promise<void> {
     const known = this.#store.resourceVersion
     try {
@@ -456,7 +468,7 @@ export class Reflector<T extends KubeObject> {
   }
 }
 
-/** A connection refers to its first state for as long as it lasts. */
+/** Frees a WatchList's buffered objects, which `#connect` would otherwise retain until the watch ends. */
 function discardObjects<T>(state: State<T>): void {
   if (state.name !== 'watch-list') return
   state.objects.clear()

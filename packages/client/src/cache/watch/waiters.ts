@@ -9,7 +9,7 @@ interface Waiter {
   reject(reason: Error): void
 }
 
-/** A change normally arrives through the watch within this time. */
+/** A wait counts as slow after this long. A change normally arrives through the watch sooner. */
 const SLOW_MS = 200
 
 /** Callers that are waiting for an informer to reach a state. */

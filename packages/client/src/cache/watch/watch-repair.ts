@@ -5,10 +5,10 @@ import type { Store } from '../store/store.ts'
 
 type Repairable = Pick<Reflector<KubeObject>, 'replaceWatch' | 'relist' | 'onServerReached'>
 
-/** Longer than the server waits for its own cache, so that ordinary lag does not cost a connection. */
+/** A lagging watch is replaced after this long. It exceeds the server's own cache wait, to tolerate ordinary lag. */
 const REPLACE_MS = 5000
 
-/** Repairs a watch from what reads find out. It acts on the server's responses, so a forged token cannot trigger it. */
+/** Repairs a watch that reads show to be behind. Only server responses count, so a forged token cannot trigger it. */
 export class WatchRepair {
   readonly #clock: Clock
   readonly #store: Store<KubeObject>
@@ -30,8 +30,8 @@ export class WatchRepair {
   }
 
   /**
-   * The server has a change that the watch must deliver. Unless the watch advances, it counts as stalled after `waitMs`,
-   * and is replaced after five seconds.
+   * Records that the watch has yet to deliver a known change. Unless the watch advances, it counts as stalled after
+   * `waitMs`, and is replaced after five seconds.
    */
   expectEvent(waitMs: number, waitedMs: number): void {
     const position = this.#store.resourceVersion
@@ -53,7 +53,7 @@ export class WatchRepair {
   onProgress(): void {
     if (this.#overdue?.position !== this.#store.resourceVersion) this.#endOverdue()
     if (!this.#store.exclusions.isHiding()) return this.#endHiding()
-    // The store hides an object whose removal was predicted. If that does not come, the prediction was wrong.
+    // The store is hiding an object whose removal event we expect. Reload if that event does not arrive in time.
     const reload = (): void => {
       this.#cancelReload = undefined
       this.#reflector()?.relist('')

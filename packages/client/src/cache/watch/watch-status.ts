@@ -25,11 +25,11 @@ interface StatusListener {
 /** Tracks the state of an informer's watch, and for how long it has been down. */
 export class WatchStatus {
   lastError: unknown
-  /** Unlike `lastError`, this may be a brief failure, which is not reported. */
+  /** The most recent failure. Unlike `lastError`, it includes brief failures that are retried without a report. */
   lastFailure: unknown
   /** The server has rejected a request since the watch was last open. */
   isRefused = false
-  /** An error that any of these accepts causes no warning, such as the 404 of an optional resource. */
+  /** Predicates for expected errors, which cause no warning, such as the 404 of an optional resource. */
   readonly expectations: Set<(error: unknown) => boolean> = new Set()
   readonly #clock: Clock
   readonly #listener: StatusListener
@@ -38,7 +38,7 @@ export class WatchStatus {
   #state: ConnectionState = 'stopped'
   /** When the store was last known to be current. `undefined` while the watch is open. */
   #downSince: number | undefined = -Infinity
-  /** The value of `#downSince` after a pause, until the store is reloaded or the next watch has ended. */
+  /** When the store was last current before a process pause. It is cleared by a reload, or when the next watch ends. */
   #pausedAt: number | undefined
 
   constructor(clock: Clock, listener: StatusListener) {
@@ -94,7 +94,7 @@ export class WatchStatus {
   recordError(error: unknown): void {
     this.lastError = this.lastFailure = error
     this.isRefused ||= isPermanent(error)
-    // The server accepts a watch before it reports that the changes since the pause are gone.
+    // A 410 shows that the resumed watch never caught up, although it opened. Count the downtime from the pause.
     if (isGone(error)) this.#downSince ??= this.#pausedAt
     this.recordClose(false)
   }

@@ -1,7 +1,7 @@
 import type { Finding, Judgement } from './goal.ts'
 import { isFresh } from './verdict.ts'
 
-/** Present if the server's response has ended a read. Otherwise the goal is judged again. */
+/** A step returns a result if the server has served the read. Otherwise the loop checks the store again. */
 export type Outcome<R> = { readonly result: R } | undefined | void
 
 /** How a read or a wait acts on each verdict. */
@@ -14,7 +14,7 @@ export interface Steps<R> {
 }
 
 /** Judges a goal, and waits for the watch or asks the server until the goal is reached. */
-export async function reach<R>(steps: Steps<R>): Promise<R> {
+export async function reachGoal<R>(steps: Steps<R>): Promise<R> {
   for (;;) {
     const { verdict, findings } = steps.judge()
     if (isFresh(verdict)) return steps.onFresh(findings)

@@ -1,6 +1,6 @@
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
 
-/** Calls `onIdle` each time a watch has received nothing for `timeoutMs`. */
+/** Calls `onIdle` each time that `timeoutMs` passes without a call of `touch()`. */
 export class IdleTimer {
   readonly #clock: Clock
   readonly timeoutMs: number
@@ -16,7 +16,7 @@ export class IdleTimer {
     this.#cancel = this.#schedule()
   }
 
-  /** Records activity. It runs for every batch of events, so it leaves the timer alone. */
+  /** Records activity. It does not reschedule the timer, which would be costly for every batch of events. */
   touch(): void {
     this.#lastActivity = monotonicNow(this.#clock)
   }
