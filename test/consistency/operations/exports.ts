@@ -31,7 +31,7 @@ export const SENDS_NO_REQUEST: readonly string[] = [
   ...members('RetryBudget', 'queueFor refill trySpend'),
 ]
 
-/** These only cause the requests of the caller's function, or of an operation in the list. */
+/** Exports that send requests only through the caller's callback, or through an operation that operations.ts covers. */
 export const DELEGATES: readonly string[] = [
   ...words('followInformer freshMutation retryOnConflict Informer.retryNow'),
   // A protected and deprecated form of `request`.

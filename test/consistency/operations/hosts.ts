@@ -33,7 +33,7 @@ export function renderUntil({ signal, defer }: World, useIsDone: () => unknown):
   if (!('window' in globalThis)) {
     Object.assign(globalThis, { window: { HTMLIFrameElement: Map } })
     defer(async () => {
-      // React's scheduler still reads it after the last unmount.
+      // Wait before removing `window`, because React's scheduler still reads it after the last unmount.
       for (let turn = 0; turn < 10; turn++) await nextTask()
       Reflect.deleteProperty(globalThis, 'window')
     })

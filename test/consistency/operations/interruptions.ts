@@ -1,19 +1,22 @@
-// The failures that an operation meets, and the options with which it meets them.
+// The interruptions that each operation is run through, and the client settings for those runs.
 
 export type Fault = 'refused' | 429 | 403 | 502 | 503
 
-/** Any other failure of an attempt. */
+/** A failure that {@link Fault} cannot express. */
 export interface CustomFault {
   /** Returns the response, or the value that the transport throws. */
   create(): unknown
-  /** The server processes the request first. */
+  /** Whether the server applies the request before the failure occurs. */
   readonly isApplied?: boolean
   readonly delayMs?: number
 }
 
 export interface Interruption {
   readonly name: string
-  /** For how long an operation must outlast each column of the manual's table, from the start of the interruption. */
+  /**
+   * How long an operation must keep retrying each kind of failure to succeed, in milliseconds from the interruption's
+   * start. The keys are the columns of the table in docs/client/retries.md.
+   */
   readonly needs: { readonly outage?: number; readonly throttling?: number; readonly startUp?: number }
   /** @param count the number of requests that have failed so far */
   faultAt(elapsedMs: number, count: number, path: string): Fault | CustomFault | undefined
@@ -39,7 +42,7 @@ function throttling(seconds: number, retryAfterSeconds: number): Interruption {
   }
 }
 
-/** The server is back within a read's default retries, so that a read meets the 403s too. */
+/** A short outage, followed by a starting server's 403s. The outage ends within a read's default retries. */
 function restart(fault: 'refused' | 502): Interruption {
   return {
     name: `a restart (${fault}, then 403s)`,
@@ -65,10 +68,10 @@ export const INTERRUPTIONS: readonly Interruption[] = [
 ]
 
 export const LONG_THROTTLING: Interruption = throttling(90, 12)
-/** Outlasts every `timeoutMs`. */
+/** An outage that is longer than every `timeoutMs` in these tests. */
 export const LONG_OUTAGE: Interruption = outage(150)
 
-/** The server is healthy, and the user lacks every permission that RBAC does not grant to all. */
+/** A healthy server that denies the user everything except the public endpoints. */
 export const DENIAL: Interruption = {
   name: 'a real 403',
   needs: {},
@@ -77,13 +80,15 @@ export const DENIAL: Interruption = {
 
 export interface Settings {
   readonly waitForServerMs?: number
-  /** The client's default. */
+  /** The client's default timeout for its calls. */
   readonly timeoutMs?: number
   readonly share?: boolean
   readonly resilient?: boolean
 }
 
-/** Each entry that does not wait comes before those that are compared with it. */
+/**
+ * The settings to test. Each entry without `waitForServerMs` precedes the waiting entries that are compared with it.
+ */
 export const SETTINGS: readonly Settings[] = [
   {},
   { waitForServerMs: 60_000 },
@@ -93,7 +98,7 @@ export const SETTINGS: readonly Settings[] = [
   { resilient: true },
 ]
 
-/** Adds the values that the manual gives for `resilient`. */
+/** Expands `resilient: true` into the option values that the manual documents. */
 export function resolved(settings: Settings): Settings {
   return settings.resilient ? { waitForServerMs: 60_000, timeoutMs: 120_000, ...settings } : settings
 }

@@ -14,7 +14,10 @@ import {
 } from './interruptions.ts'
 
 export interface Attempt {
-  /** Equal for the attempts of one request in any namespace, such as `GET /api/v1/pods?watch=true`. A handshake's method is `WS`. */
+  /**
+   * Identifies the request across attempts and namespaces, such as `GET /api/v1/pods?watch=true`. A WebSocket handshake
+   * has the method `WS`.
+   */
   readonly request: string
   readonly at: number
   readonly fault: Fault | 'custom' | undefined
@@ -66,7 +69,7 @@ export class Network extends EventEmitter {
     return new Response(response.body!.pipeThrough(breakable, signal ? { signal } : {}), response)
   }
 
-  /** Exposes a refused handshake as the `ws` package does. */
+  /** Creates a fake WebSocket, which reports a rejected handshake as the `ws` package does. */
   readonly webSocket = (href: string, protocols: string[]): FakeWebSocket => {
     const url = new URL(href)
     const events = new EventEmitter()

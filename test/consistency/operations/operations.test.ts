@@ -18,7 +18,7 @@ import { TABLE } from './table.ts'
 
 const IS_TRACING = !!process.env['FRESHREAD_TRACE']
 
-// Tens of thousands of attempts fail, and their stacks are slow to capture.
+// Disable stack traces, because capturing them for tens of thousands of failed attempts is slow.
 beforeAll(() => {
   const { stackTraceLimit } = Error
   if (!IS_TRACING) Error.stackTraceLimit = 0
@@ -31,7 +31,9 @@ async function playerOf(operation: Operation) {
   return play
 }
 
-/** The longest interruptions are slow to run, so they get every setting only where that can change the result. */
+/**
+ * Selects the settings to test. Long interruptions are slow, so they skip the settings that cannot change the result.
+ */
 function settingsFor({ kind, timeoutMs }: Operation, interruption: Interruption): readonly Settings[] {
   const hasMoreTime = timeoutMs !== undefined || kind === 'Wait' || kind === 'Stream'
   if (interruption === LONG_THROTTLING) return hasMoreTime ? SETTINGS : [{}]
@@ -90,7 +92,7 @@ describe('follows the rules', () => {
 
 it.for(SETTINGS)('A, a shared read loses no result with %j', async (settings) => {
   const play = await playerOf(OVERLAPPING_READS)
-  // With the fixed jitter, a read's last retry follows after 2.2 s.
+  // A read's last retry comes after 2.2 s, so only the reads that start late outlast this outage.
   const interrupted = { interruption: outage(2.5), start: { request: '', atMs: 0 } }
   const alone = (await play({ ...interrupted, settings: { ...settings, share: false } })).value as boolean[]
   const shared = (await play({ ...interrupted, settings })).value as boolean[]

@@ -58,7 +58,7 @@ async function first<T>(values: AsyncIterable<T>): Promise<T> {
   throw new Error('The stream ended without a value')
 }
 
-/** Resolves when `start` calls back, and rejects if the promise that it returns does. */
+/** Resolves when `start` calls `done`. Rejects if the promise that `start` returns is rejected. */
 export function until(start: (done: () => void) => unknown): Promise<void> {
   return new Promise((resolve, reject) => void Promise.resolve(start(resolve)).catch(reject))
 }
@@ -168,7 +168,7 @@ const WRITES = [
   write('portForward', forwardPort, { ...ON_POD, realIo: 'each', hasClientTimeout: /^GET .*pods\/a$/ }),
 ]
 
-/** A wait with a `timeoutMs`, and one without. */
+/** Returns two variants of a wait operation: with `timeoutMs` and without. */
 function waits(
   name: string,
   run: (w: World, limits: object) => Promise<unknown>,
@@ -200,7 +200,7 @@ async function failedJob(w: World, limits: object): Promise<void> {
 
 const WAITS = [
   wait('waitFor (with timeoutMs)', (w) => client.waitFor(maps(w), 'a', isChanged, LONG), { ...WAIT_FOR, ...LONG }),
-  // It never gives up, like a stream.
+  // Without a timeout, waitFor() retries for ever, like a stream.
   wait('waitFor', (w) => client.waitFor(maps(w), 'a', isChanged), { ...WAIT_FOR, except: [/./, 'Stream'] }),
   ...waits('waitForCondition', (w, limits) => client.waitForCondition(apps(w), 'a', 'Available', limits), ROLLS_OUT),
   ...waits('waitForRollout', (w, limits) => client.waitForRollout(apps(w), 'a', limits), ROLLS_OUT),
@@ -208,7 +208,8 @@ const WAITS = [
     'waitForManifests',
     (w, limits) => client.waitForManifests(w.kube, [DEPLOYMENT, A], limits),
     { ...ROLLS_OUT, given: [DEPLOYMENT, A] },
-    // Discovery may be cached, so all requests up to the first object's GET count as the first, which gives up.
+    // Without a timeout, only a wait's first read gives up. Discovery may be cached, so that rule covers every request
+    // up to the first object's GET.
     { only: /^GET \/apis\/apps\/v1$|watch=true|configmaps/ },
   ),
   ...waits('waitForDeletion', (w, limits) => client.waitForDeletion(maps(w), 'a', limits), {
@@ -218,7 +219,7 @@ const WAITS = [
     'waitForJob',
     failedJob,
     {
-      // The Events only add to the error's message.
+      // Do not interrupt the request for Events, which only add detail to the error's message.
       only: /jobs|pods/,
       except: [/pods/, 'Exit code'],
       given: [JOB, pod(podStatus('Failed', { terminated: { exitCode: 3, reason: 'Error' } }))],
@@ -228,7 +229,8 @@ const WAITS = [
         await jobs({ kube }).status.patch('a', { status: FAILED_JOB_STATUS }, 'merge')
       },
     },
-    // The list of pods is then an ordinary read, which a long interruption of the watch would reach too.
+    // Without a timeout, the list of pods is an ordinary read. Skip the watch, because a long interruption that starts
+    // there would fail that list too.
     { ...OWN_LIMITS, only: /^(?!.*watch=).*(jobs|pods)/, except: [/pods/, 'Read'] },
   ),
   ...waits('podLogs (waitForStart)', (w, all) => client.podLogs(pods(w), 'a', { waitForStart: true, ...all }), STARTS),
@@ -263,9 +265,9 @@ function observe(w: World, see: (data: unknown) => void, query: (queries: QueryC
   w.signal.addEventListener('abort', () => (unsubscribe(), queries.clear()))
 }
 
-/** Interrupts only the list that follows the source's load. */
+/** Starts interruptions only at the list that `waitForServer()` sends after the informer or view has loaded. */
 const LOADED = { only: /^(?!.*watch=true)/, isCached: true, ...OWN_LIMITS }
-/** While its view has not loaded, a read goes to the server. */
+/** Marks a cached read, which falls back to the server until its view has loaded. */
 const FALLS_BACK = { isCached: true }
 
 const STREAMS = [
@@ -303,7 +305,7 @@ const STREAMS = [
           controllers: ({ cache }) => [controller({ ...w, cache }, done)],
         }),
       ),
-    // Once it leads, it stops if it cannot renew its Lease.
+    // Interrupt only the watches and Lease requests. Once the operator leads, it stops if it cannot renew its Lease.
     { realIo: 'first', only: /watch=true|leases/ },
   ),
   stream('followLogs', (w) => first(client.followLogs(pods(w), 'a', { signal: w.signal })), ON_POD),
@@ -387,7 +389,7 @@ export const OPERATIONS: readonly Operation[] = [...READS, ...WRITES, ...WAITS, 
 
 const MANY = Array.from({ length: 50 }, (_, index) => configMap(`many-${index}`))
 
-/** These must wait only once for a dead cluster. */
+/** Operations on many objects. If the cluster is down, they must wait once in total, not once per object. */
 export const BULK_OPERATIONS: readonly Operation[] = [
   write('KubeClient.apply', (w) => w.kube.apply(MANY, { fieldManager: 'checker' })),
   write('diffManifests', (w) => client.diffManifests(w.kube, MANY, { fieldManager: 'checker' })),

@@ -1,4 +1,4 @@
-// Judges runs. Each rule returns its violation, or `undefined`.
+// The retry rules that each run must follow. A rule returns a description of its violation, or `undefined`.
 import { isDeepStrictEqual } from 'node:util'
 import { MENTIONS, resolved } from './interruptions.ts'
 import type { Kind, Operation, Run } from './run.ts'
@@ -6,12 +6,15 @@ import { type Cell, TABLE } from './table.ts'
 
 type Rule = (run: Run, operation: Operation, others: readonly Run[]) => string | undefined
 
-/** A tiny `waitForServerMs` may still give a call the default retries, or the grace of a starting server. */
+/**
+ * Even with a tiny `waitForServerMs`, a call may survive this long through default retries or the start-up grace
+ * period.
+ */
 const GRACE_MS = 10_000
 
-/** The row of the table for the request at which the interruption began. */
+/** Returns the row of the manual's retry table that applies to the first interrupted request. */
 function kindAt({ kind, except }: Operation, { start, attempts }: Run): Kind {
-  // 429s leave an open watch alone, so they first meet the list that follows it.
+  // Throttling does not break an open watch, so the first request to fail may be the list after it.
   const firstFailed = attempts.find(({ fault }) => fault)?.request ?? ''
   if (except?.[1] === 'Exit code' && except[0].test(firstFailed)) return except[1]
   const { request } = start!
@@ -19,7 +22,9 @@ function kindAt({ kind, except }: Operation, { start, attempts }: Run): Kind {
   return kind === 'Write' && request.startsWith('GET ') ? 'Read' : kind
 }
 
-/** Whether the table says that the operation outlasts the interruption. `undefined` allows either result. */
+/**
+ * Whether the manual's retry table says that the operation survives the interruption. `undefined` allows either result.
+ */
 function shouldSucceed(run: Run, operation: Operation): boolean | undefined {
   const { interruption, start, attempts } = run
   const settings = resolved(run.settings)
@@ -44,7 +49,8 @@ function shouldSucceed(run: Run, operation: Operation): boolean | undefined {
     return cell.option === 'waitForServerMs' && waitForServerMs > 0 && neededMs < GRACE_MS ? undefined : false
   })
   if (verdicts.includes(false)) return false
-  // A gateway's error may follow a write. Only a review, a dry run or a handshake that it refused is safe to repeat.
+  // After a gateway's error, a write may have been applied. Only access reviews, dry runs and rejected WebSocket
+  // handshakes are safe to repeat.
   if (kind === 'Write' && interruption!.hasGateway)
     return /^WS |reviews|dryRun/.test(start!.request) ? undefined : false
   return verdicts.includes(undefined) ? undefined : true
@@ -69,7 +75,8 @@ const losesNoResult: Rule = (run, _, others) => {
 
 const honoursRetryAfter: Rule = ({ attempts, interruption }) => {
   for (const [index, { request, at, fault }] of attempts.entries()) {
-    // Each handshake tests the server first, and a 429 passes that test.
+    // A WebSocket handshake first probes /version. A 429 shows that the server is up, so the handshake proceeds at
+    // once.
     if (request === 'GET /version' && attempts[index + 1]?.request.startsWith('WS ')) continue
     const next = fault === 429 && attempts.slice(index + 1).find((each) => each.request === request)
     if (next && next.at - at < interruption!.retryAfterSeconds! * 1000) {
@@ -86,7 +93,10 @@ const outlasts: Rule = (run, operation) =>
 
 const isThrottling = ({ interruption }: Run): boolean => interruption!.needs.outage === undefined
 
-/** An operation may also succeed because it can do without the request that failed. */
+/**
+ * Checks that an operation gives up when the manual says so. It may still succeed if it does not need the failed
+ * request.
+ */
 const givesUp: Rule = (run, operation) => {
   if (run.result === 'failed' || operation.isCached || shouldSucceed(run, operation) !== false) return undefined
   const { attempts, start } = run

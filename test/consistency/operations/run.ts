@@ -13,7 +13,7 @@ export const BASE = 'http://kube.test'
 export const MEANWHILE_MS = 500
 const HORIZON_MS = 300_000
 const MAX_REAL_WAIT_MS = 5000
-/** With `realIo: 'each'`, the clock stops only between steps of this length. */
+/** With `realIo: 'each'`, the fake clock advances in steps of this length, and waits for real I/O between them. */
 export const IO_STEP_MS = 500
 
 export type Kind = 'Read' | 'Write' | 'Review' | 'Wait' | 'Exit code' | 'Event' | 'Stream'
@@ -31,31 +31,37 @@ export interface World {
 }
 
 export interface Operation {
-  /** The exports or methods that it covers, separated by commas. A note in parentheses may follow. */
+  /** The exports or methods that the operation covers, separated by commas. A note in parentheses may follow. */
   readonly name: string
-  /** Its row in the manual's table. The GETs of a write count as reads. */
+  /** The operation's row in the manual's retry table. Any GETs that a write sends count as reads. */
   readonly kind: Kind
-  /** Resolves with the right result or rejects. A stream resolves when it has delivered its data. */
+  /** Performs the operation, and rejects if its result is wrong. A stream resolves once it has delivered its data. */
   run(world: World): Promise<unknown>
-  /** The objects that exist before it starts. */
+  /** The objects that exist before the operation starts. */
   readonly given?: readonly KubeObject[]
   /** Another client's change, which the operation waits for. */
   meanwhile?(admin: KubeClient): Promise<unknown>
   /** The `timeoutMs` that `run` passes. */
   readonly timeoutMs?: number
-  /** The requests that are of another kind than the operation. */
+  /** Requests that match the pattern follow the retry rules of this kind, instead of those of `kind`. */
   readonly except?: readonly [RegExp, Kind]
-  /** Interruptions begin only at these requests. The others are its set-up. */
+  /** Interruptions begin only at matching requests. The other requests are the operation's set-up. */
   readonly only?: RegExp
-  /** Whether a client's `timeoutMs` limits it, or which of its requests. By default, that limits reads and writes. */
+  /**
+   * Whether the client's `timeoutMs` applies, or a pattern of the requests that it applies to. Default: reads and
+   * writes.
+   */
   readonly hasClientTimeout?: boolean | RegExp
-  /** It keeps retrying a real 403, as an informer does. */
+  /** Whether the operation keeps retrying a permanent 403, as an informer does. */
   readonly outlastsDenial?: boolean
-  /** Its writes do not affect the next run, which can therefore use the same objects. */
+  /** Whether the next run can reuse the same objects, because the operation's writes do not affect it. */
   readonly isRepeatable?: boolean
-  /** A read beside a watch, which may supply the result after the read's own retries have ended. */
+  /** Marks a cached read. Its watch may still supply the result after the read's own retries have ended. */
   readonly isCached?: boolean
-  /** It waits for a file, a port or WebCrypto before its first request, or before each. The clock stops meanwhile. */
+  /**
+   * Whether the operation waits for a file, a port or WebCrypto before its first request, or before each request. The
+   * fake clock pauses for that I/O.
+   */
   readonly realIo?: 'first' | 'each'
 }
 
@@ -63,7 +69,7 @@ export interface Case {
   readonly settings: Settings
   readonly interruption?: Interruption
   readonly start?: Start
-  /** An operation that has not ended by then counts as still running. */
+  /** The time limit of the run. An operation that has not ended by then has the result 'kept running'. */
   readonly horizonMs?: number
 }
 
@@ -72,7 +78,7 @@ export interface Run extends Case {
   readonly value?: unknown
   readonly error?: unknown
   readonly attempts: readonly Attempt[]
-  /** From the start of the interruption. */
+  /** The time from the start of the interruption to the end of the operation. */
   readonly elapsedMs: number
   readonly wasInterrupted: boolean
   readonly giveUps: number
@@ -84,11 +90,14 @@ export interface Player {
   readonly close: () => Promise<void>
 }
 
-/** The first and last occurrence of each request of a healthy run, and a time at which a watch is open and idle. */
+/**
+ * Returns the points at which to start an interruption: the first and last occurrence of each request in a healthy run,
+ * and a time at which a watch is open and idle.
+ */
 export function startsOf({ only = /./, meanwhile }: Operation, { attempts }: Run): Start[] {
   const requests = attempts.map(({ request }) => request).filter((request) => only.test(request))
   const starts = requests.flatMap((request, index): Start[] => {
-    // From the very start, so that the interruption also meets a probe that precedes the request.
+    // Interrupt the first request from time 0, so that any probe before it fails too.
     if (index === 0 && request === attempts[0]!.request) return [{ request, atMs: 0 }]
     const nth = requests.slice(0, index).filter((each) => each === request).length
     return nth === 0 || index === requests.lastIndexOf(request) ? [{ request, nth }] : []
@@ -97,7 +106,7 @@ export function startsOf({ only = /./, meanwhile }: Operation, { attempts }: Run
   return watch ? [...starts, { request: watch, atMs: MEANWHILE_MS / 2 }] : starts
 }
 
-/** The cases of an operation share a server, and move to a new namespace after a write. */
+/** Starts a server that all cases of an operation share. After a case has written, the next uses a new namespace. */
 export async function prepare(operation: Operation): Promise<Player> {
   const clock = new FakeClock()
   const storage = new MemoryKV({ clock })
@@ -129,7 +138,7 @@ export async function prepare(operation: Operation): Promise<Player> {
     watch.cancel()
     const keys = Object.keys(stored)
     isClean = keys.length === 0 || (!!operation.isRepeatable && !operation.meanwhile)
-    // A CRD outlives the namespace. Restoring is too slow for every run.
+    // Restore the server only if a CRD was involved, because a new namespace does not reset it. Restoring is slow.
     if (!isClean && keys.some((key) => key.includes('example.com'))) await server.control.restore(empty)
     return { ...run, stored }
   }
@@ -157,7 +166,7 @@ async function runOnce(operation: Operation, server: KubeServer, namespace: stri
   const state: { run?: Run } = {}
   const end = (outcome: Pick<Run, 'result' | 'value' | 'error'>): Run => {
     const attempts = [...network.attempts]
-    // The clock may run on while real I/O cleans up.
+    // With real I/O, use the time of the last attempt, because the fake clock may advance during the clean-up.
     const endedAt = operation.realIo === 'each' ? (attempts.at(-1)?.at ?? 0) : clock.now()
     clock.clearTimeout(timer)
     stop.abort()

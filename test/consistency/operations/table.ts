@@ -2,10 +2,10 @@
 import { readFileSync } from 'node:fs'
 import { readTable } from '../../../scripts/packaging/markdown.ts'
 
-/** For how long an operation outlasts one kind of failure. */
+/** How long an operation keeps retrying one kind of failure. */
 export interface Cell {
   readonly defaultMs: number
-  /** The option that lengthens that time. */
+  /** The option that extends the retry time beyond `defaultMs`. */
   readonly option: string | undefined
 }
 

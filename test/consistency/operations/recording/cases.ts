@@ -7,7 +7,10 @@ import { FAILURES } from './faults.ts'
 const HORIZON_MS = 160_000
 const ALL = /^/
 
-/** One operation for each way of retrying. These of its requests meet every failure, with all settings. */
+/**
+ * One operation for each retry mechanism. Its requests that match the pattern are tested with every failure and
+ * setting.
+ */
 export const REPRESENTATIVES: Readonly<Record<string, RegExp>> = {
   'KubeClient.kind': ALL,
   'ResourceClient.get': ALL,
@@ -36,7 +39,7 @@ export const REPRESENTATIVES: Readonly<Record<string, RegExp>> = {
   'a list after a write': ALL,
 }
 
-/** Every request of every operation meets these. */
+/** The failures that are injected into every request of every operation. */
 const COMMON = new Set(['429 for 8 s once', 'lost response once', 'gateway 503 always'])
 
 export function casesOf(operation: Operation, settings: Settings, healthy: Run): Case[] {
@@ -47,7 +50,7 @@ export function casesOf(operation: Operation, settings: Settings, healthy: Run):
     const isSelected = ({ name }: Interruption): boolean => {
       if (isRepresentative) return true
       const isBrief = name.endsWith(' once')
-      // With `resilient`, a lasting failure costs hundreds of requests.
+      // With `resilient`, inject a permanent failure only at the first request, because it causes hundreds of retries.
       if (settings.resilient) return COMMON.has(name) && (isBrief || index === 0)
       return COMMON.has(name) || (isBrief && index === 0)
     }

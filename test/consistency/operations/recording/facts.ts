@@ -4,18 +4,20 @@ import * as core from '@freshread/core'
 
 export type Fact = readonly [path: string, value: string]
 
-/** These depend on earlier cases, the machine or the real time, so only their presence counts. */
+/** Fields whose values depend on earlier cases, the machine or the real time. Only their presence is recorded. */
 const VOLATILE_FIELD =
   /(\.(uid|resourceVersion|continue|holderIdentity|reportingInstance)|applyset.kubernetes.io\/(id|part-of))$/
 
-/** Namespaces and Events are numbered across cases. A timestamp keeps only its format, because time is compared coarsely. */
+/**
+ * Masks the numbers in the names of Namespaces and Events, which depend on earlier cases, and the digits of timestamps.
+ */
 function withoutNumbers(text: string): string {
   return text
     .replaceAll(/(?<=\brun-)\d+|(?<=\.)[\da-f]{16}\b/g, 'N')
     .replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => time.replaceAll(/\d/g, '0'))
 }
 
-/** One fact for each leaf of plain data. An instance of a class has only its name. */
+/** Flattens plain data into pairs of path and value. For an instance of a class, it records only the class's name. */
 export function factsOf(path: string, value: unknown): Fact[] {
   if (value === undefined) return []
   if (value && VOLATILE_FIELD.test(path)) return [[path, 'present']]
@@ -45,7 +47,7 @@ export function factsOfError(error: unknown): Fact[] {
     code,
     reason,
     status: typeof status === 'number' ? status : undefined,
-    // An operation's assertion has the status or result that it received.
+    // If an operation's own assertion failed, `actual` is the status or result that it received.
     actual,
     cause: cause === undefined ? undefined : classOf(cause),
     errors: Array.isArray(errors) ? errors.map(classOf) : undefined,

@@ -8,19 +8,19 @@ const status = (...parts: Parameters<typeof statusResponse>): CustomFault => ({
 const text = (code: number, headers = {}): CustomFault => ({
   create: () => new Response('Failed', { status: code, headers }),
 })
-// axios changes the `response` of an error, which must not affect later cases.
+// Clone the fields, because axios mutates an error's `response`, which would affect later cases.
 const thrown = (fields: object): CustomFault => ({
   create: () => Object.assign(new Error('Failed'), structuredClone(fields)),
 })
 const causes = (reason: string) => ({ causes: [{ reason }] })
 
-/** A server waits three seconds for its cache. */
+/** The error that a server returns after it has waited three seconds for its watch cache. */
 function lagging(code: number, reason: string, details?: object): CustomFault {
   const message = 'Timeout: Too large resource version: 2, current: 1'
   return { ...status(code, reason, message, after(1), details), delayMs: 3000 }
 }
 
-/** A function receives the number of earlier failures. */
+/** The faults by name. An entry that is a function receives the number of earlier failures. */
 const FAULTS: Readonly<Record<string, Fault | CustomFault | ((count: number) => CustomFault)>> = {
   '401': status(401, 'Unauthorized', 'Unauthorized'),
   '403': 403,
@@ -46,7 +46,7 @@ const FAULTS: Readonly<Record<string, Fault | CustomFault | ((count: number) => 
   'lagging cache 504': lagging(504, 'Timeout', causes('ResourceVersionTooLarge')),
   'refused connection': 'refused',
   'lost response': { create: () => new TypeError('fetch failed', { cause: resetConnection() }), isApplied: true },
-  // It resembles a KubeError, as the errors of Google Cloud Storage and Octokit do.
+  // Another library's error that resembles a KubeError, as those of Google Cloud Storage and Octokit do.
   'SDK error': thrown({ code: 404, response: { headers: {} } }),
   'undici error': thrown({ code: 'UND_ERR_RESPONSE', statusCode: 503, headers: {} }),
   'thrown string': { create: () => 'Failed' },

@@ -14,7 +14,7 @@ import { PROGRAMS } from './programs.ts'
 const output = openSync(process.argv[2]!, 'w')
 const pattern = new RegExp(process.argv[3] ?? '')
 
-// Warnings may change, and stacks are slow to capture.
+// Silence warnings, which may differ between releases, and disable stack traces, which are slow to capture.
 for (const method of ['log', 'info', 'warn', 'error'] as const) console[method] = () => {}
 Error.stackTraceLimit = 0
 Math.random = () => 0.5
@@ -22,7 +22,7 @@ Math.random = () => 0.5
 const SETTINGS: readonly Settings[] = [{}, { resilient: true }].filter(isSupported)
 const observer = new Observer()
 
-/** A release rejects the options that were added after it. */
+/** Whether the installed release accepts these settings. It rejects options that were added later. */
 function isSupported(settings: Settings): boolean {
   try {
     return Boolean(new FreshReadSession(settings))
@@ -40,7 +40,9 @@ function labelsOf({ name }: Operation, { settings, interruption, start }: Case) 
   }
 }
 
-/** Real I/O may finish during a step of the clock or after it, so that step counts whole. */
+/**
+ * Rounds a duration up to whole clock steps if the operation does real I/O, which may finish during or after a step.
+ */
 function stableMs({ realIo }: Operation, ms: number): number {
   return realIo === 'each' ? Math.max(1, Math.ceil(ms / IO_STEP_MS)) * IO_STEP_MS : Math.round(ms)
 }
@@ -48,7 +50,7 @@ function stableMs({ realIo }: Operation, ms: number): number {
 async function recordOperation(operation: Operation): Promise<void> {
   const { play, close } = await prepare({
     ...operation,
-    // Repeating a write would store nothing.
+    // Use new objects for each case, because repeating a write on the same object would store no change.
     isRepeatable: false,
     async run(world) {
       observer.follow(world.session)
@@ -64,9 +66,9 @@ async function recordOperation(operation: Operation): Promise<void> {
       facts: Object.fromEntries([
         ['result', result === 'failed' ? `threw ${classOf(error)}` : result],
         ...(result === 'failed' ? factsOfError(error) : factsOf('value', value)),
-        // Without a write, any change is that of `meanwhile`.
+        // If the operation sent no write, ignore stored changes, because `meanwhile` made them.
         ...factsOf('stored', writes > 0 ? stored : {}),
-        // The informers of other operations are private.
+        // Record emitted events only for streams. Other operations use informers only internally.
         ...observer.drain().filter(([path]) => operation.kind === 'Stream' || !path.startsWith('events.')),
       ]),
       amounts: { ms: stableMs(operation, elapsedMs), requests: attempts.length, writes },
@@ -81,7 +83,7 @@ async function recordOperation(operation: Operation): Promise<void> {
   await close()
 }
 
-// The observer would hide an uncaught failure of the harness itself.
+// Catch the harness's own errors here, because the observer's uncaughtException handler would hide them.
 try {
   for (const operation of [...OPERATIONS, ...PROGRAMS]) await recordOperation(operation)
 } catch (error) {

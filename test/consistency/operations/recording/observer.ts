@@ -1,4 +1,4 @@
-// Collects the events, counters and uncaught exceptions of a run. It changes the whole process.
+// Collects the events, counters and uncaught exceptions of a run. Its patches and handlers affect the whole process.
 import { Controller, type FreshReadSession, Informer, LeaderElector } from '@freshread/client'
 import { type Fact, classOf } from './facts.ts'
 
@@ -10,7 +10,8 @@ export class Observer {
     const facts = this.#facts
     // Node reports unhandled rejections here too.
     process.on('uncaughtException', (error) => facts.set('uncaught', `${classOf(error)}: ${Object(error).message}`))
-    // A listener would change how these report an error, and some instances are out of reach.
+    // Patch emit() instead of listening. A listener would change how errors are reported, and some instances are
+    // private.
     for (const [name, type] of Object.entries({ Controller, Informer, LeaderElector })) {
       const prototype = type.prototype as { emit: (event: string, ...values: unknown[]) => boolean }
       const { emit } = prototype
@@ -28,7 +29,7 @@ export class Observer {
     for (const name of ['retry', 'response', 'wait', 'unpin', 'throttled', 'gone', 'give-up'] as const) {
       session.on(name, ({ request, reason }: { request: object; reason?: string }) => {
         if (reason) this.#facts.set(`session.${name}.${reason}`, 'emitted')
-        // A listener may keep its state in a WeakMap by request.
+        // Detect a request object that no 'try' event had, because listeners may use that object as a WeakMap key.
         if (!requests.has(request)) this.#facts.set(`without-try.${name}`, 'emitted')
       })
     }

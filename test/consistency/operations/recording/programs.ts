@@ -8,7 +8,7 @@ const given = [configMap('a')]
 const AFTER_WRITE = { kind: 'Read', only: /^GET/ } as const
 const CALLS_SERVICE = { given, only: /livez/ }
 
-/** Stands for another library's call, which throws whatever the network injects. */
+/** Simulates a call through another library, which throws the failure that the network injects. */
 async function callService({ network }: World): Promise<void> {
   const response = await network.fetch(`${BASE}/livez`)
   if (!response.ok) throw Object.assign(new Error('The service failed'), { code: response.status, response })
