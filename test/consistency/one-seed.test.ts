@@ -29,9 +29,9 @@ it(`a stall costs a session at most one read with seed ${SEED}`, async () => {
 })
 
 it(`cached reads keep their guarantees and cost rules with seed ${WIDE_SEED}`, async () => {
-  const { story } = await playCache(cacheScriptOf(WIDE_SEED, 200))
-  expect(describeViolations(WIDE_SEED, story).join('\n\n')).toBe('')
-  expect(story.counts.reads).toBeGreaterThan(50)
+  const { log } = await playCache(cacheScriptOf(WIDE_SEED, 200))
+  expect(describeViolations(WIDE_SEED, log).join('\n\n')).toBe('')
+  expect(log.counts.reads).toBeGreaterThan(50)
 })
 
 it(`replicas of the mock server behave as one with seed ${SEED}`, async () => {

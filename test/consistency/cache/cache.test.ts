@@ -11,22 +11,22 @@ const scripts = Array.from({ length: serverVersions.length }, (_, seed) => cache
 it.each(scripts)(
   'cached reads keep their guarantees and cost rules with seed $seed: $profile, on $emulatedVersion',
   async (script) => {
-    const { story } = await playCache(script)
-    expect(describeViolations(script.seed, story).join('\n\n')).toBe('')
-    expect(story.counts.reads).toBeGreaterThan(50)
+    const { log } = await playCache(script)
+    expect(describeViolations(script.seed, log).join('\n\n')).toBe('')
+    expect(log.counts.reads).toBeGreaterThan(50)
   },
 )
 
 // Regression seeds. In one, a read waited for an exclusion that a later write had added. In the other, a conflict
 // recorded in a token caused both a GET and a list.
 it.each([700_496, 700_722])('the fault that seed %i found stays fixed', async (seed) => {
-  const { story } = await playCache(cacheScriptOf(seed, 300))
-  expect(describeViolations(seed, story).join('\n\n')).toBe('')
+  const { log } = await playCache(cacheScriptOf(seed, 300))
+  expect(describeViolations(seed, log).join('\n\n')).toBe('')
 })
 
 // These use Kubernetes 1.37 and 1.38. Replay a seed with `--steady-lag --steps 200`.
 it.each([0, 3])('cached reads outlast a steady lag with seed %i', async (seed) => {
-  const { story } = await playCache(steadyLagScriptOf(seed, 200))
-  expect(describeViolations(seed, story).join('\n\n')).toBe('')
-  expect(story.lines).toContainEqual(expect.stringMatching(/GET .* → 429$/))
+  const { log } = await playCache(steadyLagScriptOf(seed, 200))
+  expect(describeViolations(seed, log).join('\n\n')).toBe('')
+  expect(log.lines).toContainEqual(expect.stringMatching(/GET .* → 429$/))
 })

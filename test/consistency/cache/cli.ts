@@ -60,16 +60,16 @@ const end = Date.now() + Number(values.seconds) * 1000
 for (let seed = Number(values.seed ?? values.from); ; seed++) {
   const script = scriptOf(seed, Number(values.steps))
   if (values.seed === undefined && script.profile !== (values.profile ?? script.profile)) continue
-  const { story, requests, breaches } = await playCache(script, real && (() => real.cluster(script.resource)))
-  const { reads, writes, faults } = story.counts
+  const { log, requests, breaches } = await playCache(script, real && (() => real.cluster(script.resource)))
+  const { reads, writes, faults } = log.counts
   count(byProfile, script.profile, { histories: 1, reads, writes, faults, ...costOf(requests) })
-  if (values.seed !== undefined) console.log(story.lines.join('\n'))
+  if (values.seed !== undefined) console.log(log.lines.join('\n'))
   // A history on real servers cannot be replayed exactly, so each of its violations is printed in full.
-  for (const description of describeViolations(seed, story)) {
+  for (const description of describeViolations(seed, log)) {
     const isNew = !Object.keys(byRule).some((rule) => description.startsWith(rule))
     console.log(isNew || real ? `${description}\n` : description.split('\n')[0])
   }
-  for (const { rule } of story.violations) count(byRule, rule, { violations: 1 })
+  for (const { rule } of log.violations) count(byRule, rule, { violations: 1 })
   for (const [rule, request] of breaches) count(byRule, rule, costOf([request]))
   if (values.seed !== undefined || Date.now() >= end) break
 }

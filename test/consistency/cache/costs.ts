@@ -1,4 +1,4 @@
-import type { Story } from '../sessions/story.ts'
+import type { RunLog } from '../sessions/run-log.ts'
 import { type Doubt, type DoubtContext, doubtsOf, isDoubtfulCall } from './doubts.ts'
 import { areIncomparable, departuresBefore, isAmbiguousDeletion, isUnseenDeletion } from './exceptions.ts'
 import { type CachedRead, type Operation, type Read, isCachedRead, knownTo, mayHaveUsed } from './journal.ts'
@@ -13,7 +13,7 @@ type Breach = readonly [rule: CostRule, reason: string]
 
 export interface CostCheck extends DoubtContext {
   readonly script: CacheScript
-  readonly story: Story
+  readonly log: RunLog
   /** The name of the cache, or of the informers, to check. `requests` has their requests after the initial load. */
   readonly sender: string
   readonly requests: readonly MeteredRequest[]
@@ -44,7 +44,7 @@ export function checkCosts(check: CostCheck): CostResult {
     judge.breaches(request).map(([rule, reason]) => {
       const last = check.journal.operations.findLast(({ began }) => began.order < request.sent.order)
       const line = judge.readsDuring(request).at(-1)?.line ?? last?.line ?? 1
-      check.story.fail(rule, line, `${check.sender} sent ${request.text} (${request.bytes} bytes), ${reason}`)
+      check.log.fail(rule, line, `${check.sender} sent ${request.text} (${request.bytes} bytes), ${reason}`)
       return [rule, request] as const
     }),
   )

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { Status } from '@freshread/client'
-import type { Story } from '../sessions/story.ts'
+import type { RunLog } from '../sessions/run-log.ts'
 import type { Journal, Operation, Read, Write } from './journal.ts'
 import type { Model } from './model.ts'
 import { type Part, type Subject, hasSelector, isNamespaceKey, keyOf, namespaceKeyOf, namespaceOf } from './objects.ts'
@@ -19,13 +19,13 @@ interface Bound {
 }
 
 /** Checks guarantees 1 to 3. Each operation sets minimum revisions, which its session's later reads must reach. */
-export function checkResults({ operations }: Journal, model: Model, story: Story): void {
+export function checkResults({ operations }: Journal, model: Model, log: RunLog): void {
   const bounds = new Map<Operation, Bound[]>()
   for (const operation of operations) {
     if (operation.kind === 'write') bounds.set(operation, boundsOfWrite(operation, model))
     else {
       const required = operation.known.flatMap((earlier) => bounds.get(earlier)!)
-      bounds.set(operation, new ReadCheck(operation, required, model, story).run())
+      bounds.set(operation, new ReadCheck(operation, required, model, log).run())
     }
   }
 }
@@ -35,14 +35,14 @@ class ReadCheck {
   readonly #read: Read
   readonly #required: ReadonlyMap<string, readonly Bound[]>
   readonly #model: Model
-  readonly #story: Story
+  readonly #log: RunLog
 
-  constructor(read: Read, required: readonly Bound[], model: Model, story: Story) {
+  constructor(read: Read, required: readonly Bound[], model: Model, log: RunLog) {
     const applies = ({ process }: Bound): boolean => !process || (process === read.process && read.kind === 'cached')
     this.#read = read
     this.#required = Map.groupBy(required.filter(applies), ({ key }) => key)
     this.#model = model
-    this.#story = story
+    this.#log = log
   }
 
   run(): Bound[] {
@@ -63,7 +63,7 @@ class ReadCheck {
     if (revision === undefined) return this.#fail(`${key} is at version ${version}`, bound)
     if (!isDeepStrictEqual(metadata?.labels, this.#model.labelsAt(key, version))) {
       const labels = JSON.stringify(metadata?.labels)
-      this.#story.fail('guarantee 6', endLine, `${key} has the labels ${labels}, unlike its version ${version}`)
+      this.#log.fail('guarantee 6', endLine, `${key} has the labels ${labels}, unlike its version ${version}`)
     }
     if (!members) return [this.#bound(key, revision)]
     const namespace = namespaceKeyOf(key)
@@ -141,10 +141,10 @@ class ReadCheck {
 
   #fail(state: string, bound: Bound | undefined): Bound[] {
     const { endLine } = this.#read
-    if (!bound) this.#story.fail('guarantee 6', endLine, `${state}, which the server never had in this view`)
+    if (!bound) this.#log.fail('guarantee 6', endLine, `${state}, which the server never had in this view`)
     else {
       const text = `${state}, but line ${bound.source.endLine} requires revision ${bound.revision} or later`
-      this.#story.fail(guaranteeOf(bound.source), endLine, text, bound.source.line)
+      this.#log.fail(guaranteeOf(bound.source), endLine, text, bound.source.line)
     }
     return []
   }
@@ -202,7 +202,7 @@ export function checkWakeUps(
   watched: Part,
   known: readonly Operation[],
   model: Model,
-  story: Story,
+  log: RunLog,
 ): void {
   // With `namespaceSelector`, require reconciles in a namespace only after the view has reported an object there.
   const isWatched = (key: string, at: number): boolean =>
@@ -220,7 +220,7 @@ export function checkWakeUps(
       if (!isWatched(key, changedAt)) continue
       reported.add(key)
       const text = `${key} changed at revision ${changedAt}, after version ${version}, and was not reconciled afterwards`
-      story.fail('guarantee 5', operation.endLine, text, operation.line)
+      log.fail('guarantee 5', operation.endLine, text, operation.line)
     }
   }
 }

@@ -1,4 +1,4 @@
-import type { Story } from '../sessions/story.ts'
+import type { RunLog } from '../sessions/run-log.ts'
 import type { Meter, MeteredRequest, Moment } from './meter.ts'
 import type { Model } from './model.ts'
 import { type Part, type Subject, covers } from './objects.ts'
@@ -83,36 +83,36 @@ export class Journal {
   readonly operations: Operation[] = []
   /** Each reconcile by the controller that watches a view, with the storage's revision at that time. */
   readonly wakeUps: { readonly key: string; readonly revision: number }[] = []
-  readonly #story: Story
+  readonly #log: RunLog
   readonly #meter: Meter
   readonly #model: Model
 
-  constructor(story: Story, meter: Meter, model: Model) {
+  constructor(log: RunLog, meter: Meter, model: Model) {
     this.#model = model
-    this.#story = story
+    this.#log = log
     this.#meter = meter
   }
 
   /** Logs the start of a call, and returns a function that logs its end. */
   begin(process: string, description: string): (result: string) => Omit<Call, 'keys'> {
-    const line = this.#story.tell(description)
+    const line = this.#log.append(description)
     const began = this.#meter.now()
     return (result) => {
-      const endLine = this.#story.tell(`${description} of line ${line} → ${result}`)
+      const endLine = this.#log.append(`${description} of line ${line} → ${result}`)
       return { process, line, began, endLine, ended: this.#meter.now(), revisionAfter: this.#model.revision }
     }
   }
 
   /** Logs a call that starts and ends at the same moment. */
   instant(process: string, description: string): Omit<Call, 'keys'> {
-    const line = this.#story.tell(description)
+    const line = this.#log.append(description)
     const now = this.#meter.now()
     return { process, line, began: now, endLine: line, ended: now, revisionAfter: this.#model.revision }
   }
 
   add<O extends Operation>(operation: O): O {
     this.operations.push(operation)
-    this.#story.counts[operation.kind === 'write' ? 'writes' : 'reads']++
+    this.#log.counts[operation.kind === 'write' ? 'writes' : 'reads']++
     return operation
   }
 }

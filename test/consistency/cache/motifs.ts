@@ -27,7 +27,7 @@ export const deletionBeforeLoad: Motif = (choices) => {
     list,
     wait(lagMs),
     writeBy('outsider', 'delete', choices),
-    { do: 'next request', way: { replica: 1 - server } },
+    { do: 'next request', delivery: { replica: 1 - server } },
     { ...list, onNewReplica: true },
     wait(10),
     list,

@@ -1,4 +1,4 @@
-import type { Story } from '../sessions/story.ts'
+import type { RunLog } from '../sessions/run-log.ts'
 import type { Journal, Operation } from './journal.ts'
 import type { MeteredRequest } from './meter.ts'
 
@@ -15,7 +15,7 @@ export function isUser(sender: string): boolean {
  * Checks cost rule 4 for live GETs. If all of a user's earlier calls returned an object with a version, the GET must
  * carry a resourceVersion, whatever other users have sent. Without one, it would have to wait for storage.
  */
-export function checkPins({ operations }: Journal, requests: readonly MeteredRequest[], story: Story): void {
+export function checkPins({ operations }: Journal, requests: readonly MeteredRequest[], log: RunLog): void {
   for (const read of operations) {
     if (read.kind !== 'live' || read.keys.length > 1 || !read.known.every(hasVersion)) continue
     const unpinned = requests.find(
@@ -26,8 +26,7 @@ export function checkPins({ operations }: Journal, requests: readonly MeteredReq
         sent.order < read.ended.order &&
         !text.includes('resourceVersion='),
     )
-    if (unpinned)
-      story.fail('cost rule 4', read.endLine, `${read.caller} sent ${unpinned.text} without a pin`, read.line)
+    if (unpinned) log.fail('cost rule 4', read.endLine, `${read.caller} sent ${unpinned.text} without a pin`, read.line)
   }
 }
 

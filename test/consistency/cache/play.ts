@@ -1,6 +1,6 @@
-import { withoutChance } from '../sessions/chance.ts'
+import { withFixedRandom } from '../sessions/fixed-random.ts'
 import { BASE, Network } from '../sessions/network.ts'
-import { Story } from '../sessions/story.ts'
+import { RunLog } from '../sessions/run-log.ts'
 import { type Caller, INTERRUPT_MS, describeItems } from './caller.ts'
 import { type Cluster, mockCluster } from './cluster.ts'
 import { type CostRule, checkCosts } from './costs.ts'
@@ -34,7 +34,7 @@ const RECONCILE_MS = 3000
 const NO_TICKET: Ticket = { token: '', known: [] }
 
 export interface Outcome {
-  readonly story: Story
+  readonly log: RunLog
   /** The requests that the caches sent after their initial load. */
   readonly requests: readonly MeteredRequest[]
   readonly breaches: readonly (readonly [CostRule, MeteredRequest])[]
@@ -42,7 +42,7 @@ export interface Outcome {
 
 /** Runs a history of a service with two replicas, and checks it. The default cluster is two mock servers. */
 export function playCache(script: CacheScript, open?: () => Promise<Cluster>): Promise<Outcome> {
-  return withoutChance(async () => {
+  return withFixedRandom(async () => {
     await using cluster = await (open?.() ?? mockCluster(script.resource, script))
     await using run = new Run(script, cluster)
     await run.play()
@@ -51,7 +51,7 @@ export function playCache(script: CacheScript, open?: () => Promise<Cluster>): P
 }
 
 class Run implements AsyncDisposable {
-  readonly #story: Story
+  readonly #log: RunLog
   readonly #script: CacheScript
   readonly #cluster: Cluster
   readonly #stopped = new AbortController()
@@ -79,13 +79,13 @@ class Run implements AsyncDisposable {
       ...script.wideSelections.map((index) => WIDE_SELECTIONS[index]!(script.resource)),
       ...script.selections.map((index) => SELECTIONS[index]!(script.resource)),
     ]
-    this.#story = new Story(clock)
+    this.#log = new RunLog(clock)
     const selections = this.#parts.map(describePart)
-    this.#story.tell(JSON.stringify({ ...script, steps: undefined, wideSelections: undefined, selections }))
-    this.#network = new Network(clock, history, servers, history, this.#story)
+    this.#log.append(JSON.stringify({ ...script, steps: undefined, wideSelections: undefined, selections }))
+    this.#network = new Network(clock, history, servers, history, this.#log)
     this.#meter = new Meter(clock)
     this.#model = new Model(history, script.resource, cluster.hasFakeTime)
-    this.#journal = new Journal(this.#story, this.#meter, this.#model)
+    this.#journal = new Journal(this.#log, this.#meter, this.#model)
     const { fetch } = this.#network
     this.#context = { script, cluster, fetch, meter: this.#meter, journal: this.#journal, model: this.#model }
     this.#replicas = [new Replica('service 0', this.#context), new Replica('service 1', this.#context)]
@@ -94,7 +94,7 @@ class Run implements AsyncDisposable {
   async play(): Promise<void> {
     await this.#load()
     for (const step of this.#script.steps) await this.#step(step)
-    this.#network.ways.length = 0
+    this.#network.deliveries.length = 0
     // The calls must finish while the lag lasts.
     if (this.#script.steadyLagMs) await this.#finishCalls()
     for (const server of [0, 1]) {
@@ -115,13 +115,13 @@ class Run implements AsyncDisposable {
   }
 
   judge(): Outcome {
-    const [story, journal, script] = [this.#story, this.#journal, this.#script]
+    const [log, journal, script] = [this.#log, this.#journal, this.#script]
     const sent = this.#meter.requests.slice(this.#loadingRequests).filter(({ kind }) => kind !== 'other')
     const requests = sent.filter(({ sender }) => !isUser(sender))
-    if (script.profile !== 'faults') checkPins(journal, sent, story)
-    checkResults(journal, this.#model, story)
-    checkWakeUps(journal, this.#parts[0]!, this.#replicas[1].caller.calls, this.#model, story)
-    for (const difference of this.#differences()) story.fail('guarantee 6', story.lines.length, difference)
+    if (script.profile !== 'faults') checkPins(journal, sent, log)
+    checkResults(journal, this.#model, log)
+    checkWakeUps(journal, this.#parts[0]!, this.#replicas[1].caller.calls, this.#model, log)
+    for (const difference of this.#differences()) log.fail('guarantee 6', log.lines.length, difference)
     const [first, second] = this.#replicas
     // Only the second replica's cache has a controller, so the first replica's cache never calls waitForSession().
     const awaitedBySender = {
@@ -130,19 +130,19 @@ class Run implements AsyncDisposable {
       [first.informersName]: first.caller.calls,
       [second.informersName]: second.caller.calls,
     }
-    const run = { script, journal, story, model: this.#model, parts: this.#parts, allRequests: requests }
+    const run = { script, journal, log, model: this.#model, parts: this.#parts, allRequests: requests }
     const costs = Object.entries(awaitedBySender).map(([sender, awaited]) =>
       checkCosts({ ...run, sender, awaited, requests: requests.filter((each) => each.sender === sender) }),
     )
     if (this.#cluster.hasFakeTime) {
       const excused = costs.flatMap((each) => each.excused)
       const loads = costs.flatMap((each) => each.loads)
-      checkWaitLimit(journal, requests, story)
+      checkWaitLimit(journal, requests, log)
       if (['calm', 'forged'].includes(script.profile))
         checkWaits({ ...run, excused, loads, replicas: [first.name, second.name] })
     }
     const breaches = costs.flatMap((each) => each.breaches)
-    return { story, requests: requests.filter(({ sender }) => sender in awaitedBySender), breaches }
+    return { log, requests: requests.filter(({ sender }) => sender in awaitedBySender), breaches }
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -179,13 +179,13 @@ class Run implements AsyncDisposable {
 
   async #step(step: Step): Promise<void> {
     if (step.do === 'wait') return this.#cluster.pass(step.ms)
-    if (step.do === 'next request') return void this.#network.ways.push(step.way)
+    if (step.do === 'next request') return void this.#network.deliveries.push(step.delivery)
     if (step.do === 'new visitor') return void this.#tickets.delete('visitor')
     if (step.do === 'new cache') return this.#replaceCache()
     if (step.do === 'create secret') return this.#createSecret()
     if ('server' in step) {
-      this.#story.counts.faults++
-      this.#story.tell(`API server ${step.server + 1}: ${step.do} ${'ms' in step ? `${step.ms} ms` : ''}`)
+      this.#log.counts.faults++
+      this.#log.append(`API server ${step.server + 1}: ${step.do} ${'ms' in step ? `${step.ms} ms` : ''}`)
       this.#start(step.do, () => this.#cluster.inject(step))
     } else if (step.do === 'import token') this.#importToken(step.replica)
     else {
@@ -198,7 +198,7 @@ class Run implements AsyncDisposable {
 
   #replaceCache(): void {
     const [replica] = this.#replicas
-    this.#story.tell(`${replica.name}: starts a new cache`)
+    this.#log.append(`${replica.name}: starts a new cache`)
     replica.startCache()
     for (const part of this.#parts) this.#start('load', () => replica.view(part).list())
   }
@@ -216,7 +216,7 @@ class Run implements AsyncDisposable {
   #importToken(index: number): void {
     const { caller, name } = this.#replicas[index]!
     const other = this.#replicas[1 - index]!.caller
-    this.#story.tell(`${name}: imports the token of the other replica`)
+    this.#log.append(`${name}: imports the token of the other replica`)
     caller.session.fromToken(other.session.toToken())
     caller.known = [...new Set([...caller.known, ...other.known])]
   }
@@ -253,7 +253,7 @@ class Run implements AsyncDisposable {
     if (TENANTS.includes(step.target.namespace) && !this.#model.exists(namespaceKeyOf(key))) return
     const readBack = (): Promise<void> =>
       this.#read({ ...step, do: 'cached get', selection: 0, copies: 1, interruption: undefined }, caller, replica)
-    if (step.interruption) this.#network.ways.unshift({ backMs: 4 * INTERRUPT_MS })
+    if (step.interruption) this.#network.deliveries.unshift({ responseDelayMs: 4 * INTERRUPT_MS })
     this.#keysBeingWritten.add(key)
     try {
       await caller.write(succeeding(step, this.#model.exists(key)), step.interruption && readBack)
@@ -269,12 +269,12 @@ class Run implements AsyncDisposable {
   }
 
   #start(description: string, run: () => Promise<unknown>, mayFail = false): void {
-    const call = { line: this.#story.lines.length + 1, description }
+    const call = { line: this.#log.lines.length + 1, description }
     this.#unfinished.add(call)
     void run()
       .catch((error: unknown) => {
         if (mayFail || (this.#script.profile === 'faults' && !this.#script.steadyLagMs)) return
-        this.#story.fail('availability', this.#story.lines.length, `${description}: ${String(error)}`, call.line)
+        this.#log.fail('availability', this.#log.lines.length, `${description}: ${String(error)}`, call.line)
       })
       .finally(() => this.#unfinished.delete(call))
   }
@@ -282,7 +282,7 @@ class Run implements AsyncDisposable {
   async #finishCalls(): Promise<void> {
     await this.#until(() => this.#unfinished.size === 0)
     for (const { line, description } of this.#unfinished) {
-      this.#story.fail('availability', line, `${description} never finished`)
+      this.#log.fail('availability', line, `${description} never finished`)
     }
   }
 

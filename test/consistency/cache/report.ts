@@ -1,10 +1,10 @@
-import type { Story, Violation } from '../sessions/story.ts'
+import type { RunLog, Violation } from '../sessions/run-log.ts'
 
 const LINES_BEFORE = 12
 const LINES_AFTER = 4
 
 /** Describes the first violation of each rule, with the lines of the history that lead to it. */
-export function describeViolations(seed: number, { violations, lines }: Story): string[] {
+export function describeViolations(seed: number, { violations, lines }: RunLog): string[] {
   return [...Map.groupBy(violations, ({ rule }) => rule)].map(([rule, all]) => {
     const first = all[0]!
     const title = `${rule}, seed ${seed}, line ${first.line}: ${first.text} (1 of ${all.length})`

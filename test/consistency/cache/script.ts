@@ -11,7 +11,7 @@ import {
   uniqueArray,
 } from 'fast-check'
 import { type ServerVersion, serverVersions } from '../../../packages/client/test/server-versions.ts'
-import type { Way } from '../sessions/network.ts'
+import type { Delivery } from '../sessions/network.ts'
 import {
   type Motif,
   deletionBeforeLoad,
@@ -116,7 +116,7 @@ export type Step =
   /** Advances the storage's revision. */
   | { readonly do: 'create secret' }
   | { readonly do: 'wait'; readonly ms: number }
-  | { readonly do: 'next request'; readonly way: Way }
+  | { readonly do: 'next request'; readonly delivery: Delivery }
 
 export interface CacheScript extends ServerVersion {
   readonly seed: number
@@ -187,7 +187,10 @@ const forgedRead: Arbitrary<Step> = record({
 
 const delay: Arbitrary<Step> = oneof(
   record({ do: constant('lag'), server: zeroOrOne, ms: constantFrom(0, 30, SHORT_LAG_MS) }),
-  record({ do: constant('next request'), way: record({ thereMs: constantFrom(0, 40), backMs: constantFrom(10, 90) }) }),
+  record({
+    do: constant('next request'),
+    delivery: record({ requestDelayMs: constantFrom(0, 40), responseDelayMs: constantFrom(10, 90) }),
+  }),
 )
 
 const fault: Arbitrary<Step> = oneof(
@@ -196,9 +199,9 @@ const fault: Arbitrary<Step> = oneof(
   record({ do: constantFrom('freeze', 'thaw', 'thaw', 'restart', 'dropWatches', 'compact'), server: zeroOrOne }),
   record({
     do: constant('next request'),
-    way: record({
-      backMs: constantFrom(0, 1500),
-      trouble: constantFrom('lost', 'cut', 'refused', 'throttled', 'crashed after it', undefined),
+    delivery: record({
+      responseDelayMs: constantFrom(0, 1500),
+      fault: constantFrom('lost', 'cut', 'refused', 'throttled', 'crashed after it', undefined),
     }),
   }),
 )

@@ -20,7 +20,7 @@ export function steadyLagScriptOf(seed: number, length: number): CacheScript {
   const steps = script.steps.flatMap((step, index): Step[] => {
     if (index % STEPS_PER_CACHE === STEPS_PER_CACHE / 2) return [{ do: 'new cache' }]
     if (step.do === 'wait') return waitWithWrites(Math.min(step.ms * TIME_SCALE, steadyLagMs))
-    return 'server' in step || (step.do === 'next request' && step.way.trouble) ? [] : [step]
+    return 'server' in step || (step.do === 'next request' && step.delivery.fault) ? [] : [step]
   })
   const version = gatedVersionOf(Math.floor(seed / LAGS_MS.length))
   return { ...script, ...version, profile: 'faults', steadyLagMs, steps: [...lags, ...steps] }

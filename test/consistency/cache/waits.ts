@@ -1,4 +1,4 @@
-import type { Story } from '../sessions/story.ts'
+import type { RunLog } from '../sessions/run-log.ts'
 import type { CostResult } from './costs.ts'
 import { type DoubtContext, doubtsOf, isLostDetail } from './doubts.ts'
 import { isAmbiguousDeletion } from './exceptions.ts'
@@ -17,7 +17,7 @@ const GRACE_MS = 100
 export interface WaitCheck extends DoubtContext, Pick<CostResult, 'excused' | 'loads'> {
   /** The processes whose views have loaded. */
   readonly replicas: readonly string[]
-  readonly story: Story
+  readonly log: RunLog
 }
 
 /**
@@ -25,7 +25,7 @@ export interface WaitCheck extends DoubtContext, Pick<CostResult, 'excused' | 'l
  * once the watch has had time to deliver the earlier writes to its objects, and the versions that its session has read.
  */
 export function checkWaits(check: WaitCheck): void {
-  const { journal, allRequests: requests, excused, replicas, model, story } = check
+  const { journal, allRequests: requests, excused, replicas, model, log } = check
   const reads = journal.operations.filter(isCachedRead)
   const forged = reads.filter(({ cache }) => cache.session === 'forged')
   for (const read of reads) {
@@ -46,7 +46,7 @@ export function checkWaits(check: WaitCheck): void {
     if (waitedUntil <= deadline + (hasGrace ? GRACE_MS : 0)) continue
     const meetsForgery = forged.some(({ began, ended }) => began.ms <= read.ended.ms && ended.ms >= read.began.ms)
     const text = `waited ${waitedUntil - read.began.ms} ms, but needed at most ${deadline - read.began.ms} ms`
-    story.fail(meetsForgery ? 'cost rule 4' : 'guarantee 4', read.endLine, text, read.line)
+    log.fail(meetsForgery ? 'cost rule 4' : 'guarantee 4', read.endLine, text, read.line)
   }
 }
 
@@ -77,7 +77,7 @@ function deadlineOf(read: CachedRead, { journal, loads }: WaitCheck): number {
 }
 
 /** In any history, a read that has waited for `waitMs` must have sent a request, or joined one. */
-export function checkWaitLimit({ operations }: Journal, requests: readonly MeteredRequest[], story: Story): void {
+export function checkWaitLimit({ operations }: Journal, requests: readonly MeteredRequest[], log: RunLog): void {
   for (const read of operations.filter(isCachedRead)) {
     const steps = read.part.members ? 2 : 1
     const deadline = read.began.ms + steps * (WAIT_MS + GRACE_MS)
@@ -91,6 +91,6 @@ export function checkWaitLimit({ operations }: Journal, requests: readonly Meter
     if ([...lastByScope.values()].some(({ isComplete, ended }) => !isComplete || ended!.order > read.began.order))
       continue
     const text = `took ${read.ended.ms - read.began.ms} ms, and had sent no request after ${WAIT_MS} ms`
-    story.fail('availability', read.endLine, text, read.line)
+    log.fail('availability', read.endLine, text, read.line)
   }
 }

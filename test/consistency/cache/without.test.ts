@@ -6,14 +6,14 @@ import { PLANTED_BUGS, replaceMethod } from './without.ts'
 // After a change to the histories, `pnpm suite cached-reads --without NAME --from 0` finds another seed.
 it.each(Object.entries(PLANTED_BUGS))('the checker detects a cache without %s', async (_, { rule, seed, plant }) => {
   using _bug = plant()
-  const { story } = await playCache(cacheScriptOf(seed, 300))
-  expect(story.violations.map((violation) => violation.rule)).toContain(rule)
+  const { log } = await playCache(cacheScriptOf(seed, 300))
+  expect(log.violations.map((violation) => violation.rule)).toContain(rule)
 })
 
 it.each([...new Set(Object.values(PLANTED_BUGS).map(({ seed }) => seed))])(
   'seed %i has no violation without a planted bug',
   async (seed) => {
-    expect((await playCache(cacheScriptOf(seed, 300))).story.violations).toEqual([])
+    expect((await playCache(cacheScriptOf(seed, 300))).log.violations).toEqual([])
   },
 )
 

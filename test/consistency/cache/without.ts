@@ -11,7 +11,7 @@ import { Store } from '../../../packages/client/src/cache/store/store.ts'
 import { CollectionPool } from '../../../packages/client/src/cache/views/collection-pool.ts'
 import { SingleFlight } from '../../../packages/client/src/lib/single-flight.ts'
 import type { Fact } from '../../../packages/client/src/session/tracker/facts.ts'
-import type { Violation } from '../sessions/story.ts'
+import type { Violation } from '../sessions/run-log.ts'
 
 export interface PlantedBug {
   /** The rule that the checker must report. */

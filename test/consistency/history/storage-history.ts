@@ -7,14 +7,14 @@ export interface Version {
 }
 
 /** One object of a collection at some revision. */
-export interface Held {
+export interface StoredObject {
   readonly key: string
   readonly revision: number
   readonly object: KubeObject
 }
 
 /** An event that a watch must deliver. */
-export interface Told {
+export interface ExpectedEvent {
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED'
   readonly key: string
   readonly revision: number
@@ -111,18 +111,18 @@ export class StorageHistory {
   }
 
   /** Returns a collection's objects at a revision, sorted by key as in a list response. */
-  list(prefix: string, revision: number, selected: Selected = everything): Held[] {
-    const held: Held[] = []
+  list(prefix: string, revision: number, selected: Selected = everything): StoredObject[] {
+    const stored: StoredObject[] = []
     for (const key of this.keys(prefix).sort()) {
       const { object, revision: since } = this.at(key, revision)
-      if (object !== undefined && selected(object)) held.push({ key, revision: since, object })
+      if (object !== undefined && selected(object)) stored.push({ key, revision: since, object })
     }
-    return held
+    return stored
   }
 
   /** Returns the events that a watch must deliver after revision `after`, up to and including revision `to`. */
-  events(prefix: string, after: number, to: number, selected: Selected = everything): Told[] {
-    const told: Told[] = []
+  events(prefix: string, after: number, to: number, selected: Selected = everything): ExpectedEvent[] {
+    const expected: ExpectedEvent[] = []
     for (const key of this.keys(prefix)) {
       const versions = this.#versions.get(key)!
       for (let i = lastUpTo(versions, after) + 1; i < versions.length && versions[i]!.revision <= to; i++) {
@@ -130,11 +130,11 @@ export class StorageHistory {
         const before = versions[i - 1]?.object
         const was = before !== undefined && selected(before)
         const is = object !== undefined && selected(object)
-        if (is) told.push({ type: was ? 'MODIFIED' : 'ADDED', key, revision })
-        else if (was) told.push({ type: 'DELETED', key, revision })
+        if (is) expected.push({ type: was ? 'MODIFIED' : 'ADDED', key, revision })
+        else if (was) expected.push({ type: 'DELETED', key, revision })
       }
     }
-    return told.sort((a, b) => a.revision - b.revision)
+    return expected.sort((a, b) => a.revision - b.revision)
   }
 }
 

@@ -1,7 +1,7 @@
 // Checks random histories of live reads against the storage's history: `pnpm suite sessions --seconds 600`.
 // A violation is printed with its seed, and `--seed N` prints that whole history.
 import { play } from './play.ts'
-import { GUARANTEES, type Guarantee } from './promise.ts'
+import { GUARANTEES, type Guarantee } from './guarantees.ts'
 import { scriptOf, steadyLagScriptOf } from './script.ts'
 import { readOptions } from '../../../scripts/options.ts'
 

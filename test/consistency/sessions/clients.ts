@@ -4,14 +4,14 @@ import { type HttpRequest, type HttpResponse, axiosSender } from '../../../packa
 import { SENDERS, type Wiring } from '../wiring/senders.ts'
 
 /** Every request of this checker has headers, and can be aborted. */
-export interface Asked extends HttpRequest {
+export interface ClientRequest extends HttpRequest {
   readonly headers: Readonly<Record<string, string>>
   readonly body?: string | undefined
   readonly signal: AbortSignal
 }
 
 /** Sends a request. Rejects only if no response arrives, not for an error status. */
-export type Client = (asked: Asked) => Promise<HttpResponse>
+export type Client = (request: ClientRequest) => Promise<HttpResponse>
 
 /** The HTTP libraries that this checker uses with a session. */
 export const CLIENTS = ['fetch', 'axios', 'client-node'] as const

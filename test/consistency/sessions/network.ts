@@ -1,18 +1,18 @@
 import { type Clock, delay, type MemoryKV } from '@freshread/core'
 import type { KubeServer } from '@freshread/mock-server'
 import type { StorageHistory } from '../history/storage-history.ts'
-import type { Story } from './story.ts'
+import type { RunLog } from './run-log.ts'
 
 /** The API server URL that every client uses. */
 export const BASE = 'http://kube.test'
 
 /** A response header with the attempt's ID, so that the checker can look up how the response was produced. */
-export const TRY = 'x-try'
+export const ATTEMPT_HEADER = 'x-try'
 /** A request header that identifies a write. Retries of the write have the same value. */
-export const WRITE = 'x-write'
+export const WRITE_ID_HEADER = 'x-write'
 
 /** The faults that the network can inject into a request. */
-export const TROUBLES = [
+export const NETWORK_FAULTS = [
   'refused',
   'lost',
   'cut',
@@ -24,21 +24,21 @@ export const TROUBLES = [
   'silent',
 ] as const
 
-export type Trouble = (typeof TROUBLES)[number]
+export type NetworkFault = (typeof NETWORK_FAULTS)[number]
 
 /** The routing, delays and fault to apply to one request. */
-export interface Way {
+export interface Delivery {
   /** The replica that serves the request. Default: round robin. */
   readonly replica?: number | undefined
   /** The delay before the request reaches the server. */
-  readonly thereMs?: number | undefined
+  readonly requestDelayMs?: number | undefined
   /** The delay before the response reaches the client. */
-  readonly backMs?: number | undefined
-  readonly trouble?: Trouble | undefined
+  readonly responseDelayMs?: number | undefined
+  readonly fault?: NetworkFault | undefined
 }
 
 /** One request as it was sent and served. */
-export interface Try {
+export interface Attempt {
   readonly id: number
   readonly request: string
   /** The query's `resourceVersion`; `''` for none. */
@@ -49,7 +49,7 @@ export interface Try {
   readonly history: StorageHistory
   readonly arrivedAt: number
   /** The storage's revision when the server responded, or `undefined` if it has not responded. */
-  answeredAt: number | undefined
+  respondedAt: number | undefined
   /** The response's status, even if the client never received it. 0 if there was no response. */
   status: number
   /** Whether the client cannot know if the request took effect. */
@@ -62,16 +62,16 @@ interface Server {
 
 /** Simulates a load balancer in front of the replicas, with injected delays and faults. */
 export class Network {
-  readonly tries: Try[] = []
+  readonly attempts: Attempt[] = []
   /** The routing, delays and faults for the next requests, in order. */
-  readonly ways: Way[] = []
+  readonly deliveries: Delivery[] = []
   history: StorageHistory
   readonly #clock: Clock
   readonly #storage: Pick<MemoryKV, 'revision'>
   readonly #servers: readonly Server[]
-  readonly #story: Story
+  readonly #log: RunLog
   /** Keeps Requests alive, because a garbage-collected Request no longer follows its caller's signal. */
-  readonly #held: unknown[] = []
+  readonly #retained: unknown[] = []
   /** The storage's revision after each response since the last restore, oldest first. */
   #checkpoints: { readonly time: number; readonly revision: number }[] = []
   #turn = 0
@@ -83,42 +83,42 @@ export class Network {
     storage: Pick<MemoryKV, 'revision'>,
     servers: readonly Server[],
     history: StorageHistory,
-    story: Story,
+    log: RunLog,
   ) {
     this.#clock = clock
     this.#storage = storage
     this.#servers = servers
-    this.#story = story
+    this.#log = log
     this.history = history
   }
 
   /** The `fetch` that clients use to reach the replicas. */
   readonly fetch = async (input: Request | URL | string, init?: RequestInit): Promise<Response> => {
     const request = new Request(input, init)
-    this.#held.push(input, request)
-    const way = this.ways.shift() ?? {}
-    const replica = (way.replica ?? this.#turn++) % this.#servers.length
+    this.#retained.push(input, request)
+    const delivery = this.deliveries.shift() ?? {}
+    const replica = (delivery.replica ?? this.#turn++) % this.#servers.length
     const { pathname, search, searchParams } = new URL(request.url)
-    const { trouble } = way
-    if (trouble !== undefined) this.#story.counts.faults++
-    if (way.thereMs) await delay(this.#clock, way.thereMs, request.signal)
-    const one: Try = {
-      id: this.tries.length,
+    const { fault } = delivery
+    if (fault !== undefined) this.#log.counts.faults++
+    if (delivery.requestDelayMs) await delay(this.#clock, delivery.requestDelayMs, request.signal)
+    const attempt: Attempt = {
+      id: this.attempts.length,
       request: `${request.method} ${decodeURIComponent(pathname + search)}`,
       resourceVersion: searchParams.get('resourceVersion') ?? '',
-      write: request.headers.get(WRITE) ?? undefined,
+      write: request.headers.get(WRITE_ID_HEADER) ?? undefined,
       replica,
       history: this.history,
       arrivedAt: this.#storage.revision,
-      answeredAt: undefined,
+      respondedAt: undefined,
       status: 0,
       open: true,
     }
-    this.tries.push(one)
-    const response = await this.#answer(request, one, trouble)
-    if (way.backMs) await delay(this.#clock, way.backMs, request.signal)
-    one.open = response.status >= 500
-    response.headers.set(TRY, String(one.id))
+    this.attempts.push(attempt)
+    const response = await this.#respond(request, attempt, fault)
+    if (delivery.responseDelayMs) await delay(this.#clock, delivery.responseDelayMs, request.signal)
+    attempt.open = response.status >= 500
+    response.headers.set(ATTEMPT_HEADER, String(attempt.id))
     return response
   }
 
@@ -143,34 +143,34 @@ export class Network {
     this.#down = false
   }
 
-  async #answer(request: Request, one: Try, trouble: Trouble | undefined): Promise<Response> {
-    const tell = (what: string): unknown =>
-      this.#story.tell(`  replica ${one.replica + 1} at ${one.arrivedAt}: ${one.request} → ${what}`)
-    const made = MADE[trouble as keyof typeof MADE]
-    if (this.#down || trouble === 'refused') {
-      tell('connection refused')
+  async #respond(request: Request, attempt: Attempt, fault: NetworkFault | undefined): Promise<Response> {
+    const append = (what: string): unknown =>
+      this.#log.append(`  replica ${attempt.replica + 1} at ${attempt.arrivedAt}: ${attempt.request} → ${what}`)
+    const injected = INJECTED_RESPONSES[fault as keyof typeof INJECTED_RESPONSES]
+    if (this.#down || fault === 'refused') {
+      append('connection refused')
       throw broken('ECONNREFUSED')
     }
-    if (trouble === 'silent') {
-      tell('no answer')
+    if (fault === 'silent') {
+      append('no answer')
       return new Promise((_, reject) => {
         request.signal.addEventListener('abort', () => reject(request.signal.reason as Error))
       })
     }
-    if (made !== undefined) {
-      tell(`${trouble}, ${made.status}`)
-      one.status = made.status
-      return new Response(made.body, { status: made.status, headers: made.headers })
+    if (injected !== undefined) {
+      append(`${fault}, ${injected.status}`)
+      attempt.status = injected.status
+      return new Response(injected.body, { status: injected.status, headers: injected.headers })
     }
-    const response = await this.#servers[one.replica]!.fetch(request)
-    one.status = response.status
-    one.answeredAt = this.#storage.revision
-    this.#checkpoints.push({ time: this.#clock.now(), revision: one.answeredAt })
-    tell(trouble === undefined ? String(response.status) : `${response.status}, ${trouble}`)
-    if (trouble === undefined) return response
-    if (trouble === 'cut') return new Response(response.body && cutOff(response.body), response)
+    const response = await this.#servers[attempt.replica]!.fetch(request)
+    attempt.status = response.status
+    attempt.respondedAt = this.#storage.revision
+    this.#checkpoints.push({ time: this.#clock.now(), revision: attempt.respondedAt })
+    append(fault === undefined ? String(response.status) : `${response.status}, ${fault}`)
+    if (fault === undefined) return response
+    if (fault === 'cut') return new Response(response.body && cutOff(response.body), response)
     await response.body?.cancel()
-    if (trouble === 'lost') throw broken('ECONNRESET')
+    if (fault === 'lost') throw broken('ECONNRESET')
     return new Response('{"kind":"Status","status":"Failure","message":"etcdserver: leader changed","code":500}', {
       status: 500,
       headers: { 'content-type': 'application/json' },
@@ -179,7 +179,9 @@ export class Network {
 }
 
 /** The responses that the network returns itself, without calling an API server. */
-const MADE: Partial<Record<Trouble, { status: number; headers: Record<string, string>; body: string }>> = {
+const INJECTED_RESPONSES: Partial<
+  Record<NetworkFault, { status: number; headers: Record<string, string>; body: string }>
+> = {
   throttled: { status: 429, headers: { 'retry-after': '1', 'content-type': 'text/plain' }, body: 'Too many requests' },
   overloaded: { status: 503, headers: { 'content-type': 'text/plain' }, body: 'upstream connect error' },
   'bad gateway': { status: 502, headers: { 'content-type': 'text/html' }, body: '<h1>502 Bad Gateway</h1>' },

@@ -8,7 +8,7 @@ const MERGE = { 'content-type': 'application/merge-patch+json' }
 const TABLE = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' }
 
 /** A request for a client to send. */
-export interface Wanted {
+export interface RequestSpec {
   readonly method: string
   readonly path: string
   readonly headers: Readonly<Record<string, string>>
@@ -27,7 +27,7 @@ const query = (parameters: Readonly<Record<string, string>>): string => {
   return given.length === 0 ? '' : `?${new URLSearchParams(given)}`
 }
 
-export function getRequest({ target, version, table }: Extract<Step, { do: 'get' }>): Wanted {
+export function getRequest({ target, version, table }: Extract<Step, { do: 'get' }>): RequestSpec {
   return {
     method: 'GET',
     path: `${urlOf(target)}/${target.name}${query({ resourceVersion: version })}`,
@@ -36,7 +36,7 @@ export function getRequest({ target, version, table }: Extract<Step, { do: 'get'
 }
 
 /** Builds the request for a list's first page or, with `continueToken`, a later page. */
-export function listRequest(step: Extract<Step, { do: 'list' }>, continueToken = ''): Wanted {
+export function listRequest(step: Extract<Step, { do: 'list' }>, continueToken = ''): RequestSpec {
   const { target, everywhere, version, selector, limit, table } = step
   return {
     method: 'GET',
@@ -59,7 +59,7 @@ export function selects({ selector, target }: Extract<Step, { do: 'list' }>): (o
 }
 
 /** Builds a request that watches a namespace. If `from` is 'known', the watch resumes from the version `known`. */
-export function watchRequest({ target, from, initial }: Extract<Step, { do: 'watch' }>, known: string): Wanted {
+export function watchRequest({ target, from, initial }: Extract<Step, { do: 'watch' }>, known: string): RequestSpec {
   const resourceVersion = from === 'known' ? known : from
   return {
     method: 'GET',
@@ -76,7 +76,7 @@ export function watchRequest({ target, from, initial }: Extract<Step, { do: 'wat
 }
 
 /** Builds a write that stores `mark` in the object. `seen` is an update's resourceVersion precondition, or `''`. */
-export function writeRequest({ how, target }: Extract<Step, { do: 'write' }>, mark: number, seen: string): Wanted {
+export function writeRequest({ how, target }: Extract<Step, { do: 'write' }>, mark: number, seen: string): RequestSpec {
   const { apiVersion, kind, rest } = KINDS[target.resource]
   const collection = urlOf(target)
   const object = `${collection}/${target.name}`
@@ -86,7 +86,7 @@ export function writeRequest({ how, target }: Extract<Step, { do: 'write' }>, ma
     annotations: { mark: String(mark) },
   }
   const whole = { apiVersion, kind, metadata, ...rest }
-  const send = (method: string, path: string, headers: Wanted['headers'], body: unknown): Wanted => ({
+  const send = (method: string, path: string, headers: RequestSpec['headers'], body: unknown): RequestSpec => ({
     method,
     path,
     headers,

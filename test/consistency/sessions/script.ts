@@ -2,8 +2,8 @@ import { array, boolean, constantFrom, nat, oneof, record, sample, type Arbitrar
 import { serverVersions } from '../../../packages/client/test/server-versions.ts'
 import { gatedVersionOf } from '../stalls/gate.ts'
 import { CLIENTS, type ClientName } from './clients.ts'
-import { TROUBLES, type Way } from './network.ts'
-import { PIN_WINDOW_MS } from './promise.ts'
+import { NETWORK_FAULTS, type Delivery } from './network.ts'
+import { PIN_WINDOW_MS } from './guarantees.ts'
 
 /** The resources under test. They differ in how they are deleted, and in the subresources that write to them. */
 export const KINDS = {
@@ -97,7 +97,7 @@ export type Step =
       readonly awaited: boolean
     }
   | { readonly do: 'abort'; readonly who: number }
-  | { readonly do: 'next request'; readonly way: Way }
+  | { readonly do: 'next request'; readonly delivery: Delivery }
   | { readonly do: 'restart' | 'drop watches'; readonly replica: number }
   | { readonly do: 'freeze' | 'thaw'; readonly replica: number; readonly resource: Resource }
   | { readonly do: 'lag'; readonly replica: number; readonly resource: Resource; readonly ms: number }
@@ -133,7 +133,7 @@ const target: Arbitrary<Target> = record({
 const version = constantFrom('', '0', '0') as Arbitrary<'' | '0'>
 const mostly = constantFrom(true, true, true, false)
 const rarely = constantFrom(false, false, false, false, true)
-const wayMs = constantFrom(undefined, undefined, 5, 300, 1500)
+const delayMs = constantFrom(undefined, undefined, 5, 300, 1500)
 const one = <const T extends string>(text: T): Arbitrary<T> => constantFrom(text)
 
 const steps: Arbitrary<Step> = oneof(
@@ -177,11 +177,11 @@ const steps: Arbitrary<Step> = oneof(
     weight: 8,
     arbitrary: record({
       do: one('next request'),
-      way: record({
+      delivery: record({
         replica: constantFrom(undefined, 0, 1, 2),
-        thereMs: wayMs,
-        backMs: wayMs,
-        trouble: constantFrom(undefined, ...TROUBLES),
+        requestDelayMs: delayMs,
+        responseDelayMs: delayMs,
+        fault: constantFrom(undefined, ...NETWORK_FAULTS),
       }),
     }),
   },

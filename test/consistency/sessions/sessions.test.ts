@@ -8,7 +8,7 @@ const PARTS = 2 * serverVersions.length
 
 // `pnpm suite sessions --seed N` prints the full log of a failing seed.
 it.each([...serverVersions, ...serverVersions].map((version, from) => ({ ...version, from })))(
-  'sessions keep their promises in random histories on $emulatedVersion (429 gate: $skipFallback) from seed $from',
+  'sessions keep their guarantees in random histories on $emulatedVersion (429 gate: $skipFallback) from seed $from',
   async ({ from }) => {
     let reads = 0
     for (let seed = from; reads < READS / PARTS; seed += PARTS) {

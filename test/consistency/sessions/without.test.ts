@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest'
 import { play } from './play.ts'
-import { GUARANTEES } from './promise.ts'
+import { GUARANTEES } from './guarantees.ts'
 import { scriptOf } from './script.ts'
 
-it.each(GUARANTEES)('the judge misses the guarantee that a session lacks: %s', async (lacking) => {
+it.each(GUARANTEES)('the checker detects a session that breaks the guarantee: %s', async (lacking) => {
   const missed: unknown[] = []
   for (let seed = 1; missed.length === 0 && seed < 20; seed++) {
     const { violations } = await play(scriptOf(seed, 300), lacking)
@@ -12,7 +12,7 @@ it.each(GUARANTEES)('the judge misses the guarantee that a session lacks: %s', a
   expect(missed).not.toEqual([])
 })
 
-it('the same seed tells the same story', async () => {
+it('the same seed produces the same log', async () => {
   const { lines } = await play(scriptOf(1, 300))
   expect((await play(scriptOf(1, 300))).lines).toEqual(lines)
 })

@@ -1,6 +1,6 @@
 import type { FreshReadSession } from '@freshread/client'
-import type { Asked, Client } from './clients.ts'
-import type { Guarantee } from './promise.ts'
+import type { ClientRequest, Client } from './clients.ts'
+import type { Guarantee } from './guarantees.ts'
 
 /**
  * Wraps a client to break one guarantee, to show that the checker detects it. Depending on the guarantee, the wrapper
@@ -8,14 +8,14 @@ import type { Guarantee } from './promise.ts'
  */
 export function without(guarantee: Guarantee, session: FreshReadSession, client: Client): Client {
   if (guarantee === 'monotonic writes') return repeating(client)
-  if (guarantee === 'never staler than without a session') return (asked) => client(stale(asked))
-  return async (asked) => {
-    const given = await client(asked)
+  if (guarantee === 'never staler than without a session') return (request) => client(stale(request))
+  return async (request) => {
+    const response = await client(request)
     return {
-      ...given,
+      ...response,
       text: async () => {
-        const text = await given.text()
-        if (guaranteeOf(asked, given.status) === guarantee) session.clear()
+        const text = await response.text()
+        if (guaranteeOf(request, response.status) === guarantee) session.clear()
         return text
       },
     }
@@ -23,23 +23,23 @@ export function without(guarantee: Guarantee, session: FreshReadSession, client:
 }
 
 /** Returns the guarantee that depends on the session remembering this response. */
-function guaranteeOf({ method }: Asked, status: number): Guarantee {
+function guaranteeOf({ method }: ClientRequest, status: number): Guarantee {
   if (method === 'GET') return 'monotonic reads'
   return status < 400 ? 'read your writes' : 'writes follow reads'
 }
 
 function repeating(client: Client): Client {
-  return async (asked) => {
-    const given = await client(asked)
-    return asked.method !== 'GET' && given.status >= 500 ? client(asked) : given
+  return async (request) => {
+    const response = await client(request)
+    return request.method !== 'GET' && response.status >= 500 ? client(request) : response
   }
 }
 
-function stale(asked: Asked): Asked {
-  const [path, query] = asked.path.split('?')
+function stale(request: ClientRequest): ClientRequest {
+  const [path, query] = request.path.split('?')
   const parameters = new URLSearchParams(query)
-  if (asked.method !== 'GET' || ['resourceVersion', 'continue', 'watch'].some((name) => parameters.has(name)))
-    return asked
+  if (request.method !== 'GET' || ['resourceVersion', 'continue', 'watch'].some((name) => parameters.has(name)))
+    return request
   parameters.set('resourceVersion', '0')
-  return { ...asked, path: `${path}?${parameters}` }
+  return { ...request, path: `${path}?${parameters}` }
 }

@@ -1,6 +1,6 @@
-import { type Network, WRITE } from './network.ts'
-import type { Person } from './person.ts'
-import type { Floor } from './promise.ts'
+import { type Network, WRITE_ID_HEADER } from './network.ts'
+import type { User } from './user.ts'
+import type { Floor } from './guarantees.ts'
 import { collectionOf, keyOf, writeRequest } from './requests.ts'
 import type { Step } from './script.ts'
 
@@ -8,43 +8,43 @@ import type { Step } from './script.ts'
  * Sends a write with the ID `mark`, checks that no unsafe retry happened, and records what later reads must reflect.
  */
 export async function write(
-  person: Person,
+  user: User,
   step: Extract<Step, { do: 'write' }>,
   signal: AbortSignal,
   network: Network,
   mark: number,
 ): Promise<void> {
-  const { promised, story } = person
+  const { floors, log } = user
   const key = keyOf(step.target)
   const collection = collectionOf(step.target)
-  const wanted = writeRequest(step, mark, person.seen.get(key) ?? '')
-  const asking = person.asks(wanted)
-  const headers = { ...wanted.headers, [WRITE]: String(mark) }
-  const answer = await person.send({ ...wanted, headers, signal }, asking)
-  story.counts.writes++
-  const line = story.lines.length
-  const tries = network.tries.filter((one) => one.write === String(mark))
-  if (tries.slice(0, -1).some(({ open }) => open)) {
-    story.fail('monotonic writes', line, 'a write that may have happened was sent again')
+  const spec = writeRequest(step, mark, user.seen.get(key) ?? '')
+  const pending = user.beginRequest(spec)
+  const headers = { ...spec.headers, [WRITE_ID_HEADER]: String(mark) }
+  const response = await user.send({ ...spec, headers, signal }, pending)
+  log.counts.writes++
+  const line = log.lines.length
+  const attempts = network.attempts.filter((attempt) => attempt.write === String(mark))
+  if (attempts.slice(0, -1).some(({ open }) => open)) {
+    log.fail('monotonic writes', line, 'a write that may have happened was sent again')
   }
-  const last = tries.at(-1)
-  if (!promised || !last || person.isOutdated(asking) || person.isOutdated(last) || step.how === 'dry run') return
+  const last = attempts.at(-1)
+  if (!floors || !last || user.isOutdated(pending) || user.isOutdated(last) || step.how === 'dry run') return
 
-  if (answer && (answer.status === 404 || answer.status === 409)) {
-    return promised.unversioned(key, { revision: last.arrivedAt, guarantee: 'writes follow reads', line })
+  if (response && (response.status === 404 || response.status === 409)) {
+    return floors.unversioned(key, { revision: last.arrivedAt, guarantee: 'writes follow reads', line })
   }
-  if (last.answeredAt === undefined || last.status >= 300) return
+  if (last.respondedAt === undefined || last.status >= 300) return
   const own = (revision: number): Floor => ({ revision, guarantee: 'read your writes', line })
   const version =
-    answer && answer.status < 300 && answer.body.kind !== 'Status' && answer.body.metadata?.resourceVersion
+    response && response.status < 300 && response.body.kind !== 'Status' && response.body.metadata?.resourceVersion
   if (version && step.how !== 'delete all') {
-    person.seen.set(key, version)
-    promised.version(collection, key, own(Number(version)))
+    user.seen.set(key, version)
+    floors.version(collection, key, own(Number(version)))
   }
   // Later reads must also reflect a write whose response was lost or had no version, so look it up in storage.
   const written = step.how === 'delete all' ? last.history.keys(`${collection}${step.target.namespace}/`) : [key]
   for (const each of written) {
-    const change = last.history.firstChange(each, last.arrivedAt, last.answeredAt)
-    if (change) promised.unversioned(each, own(change.revision))
+    const change = last.history.firstChange(each, last.arrivedAt, last.respondedAt)
+    if (change) floors.unversioned(each, own(change.revision))
   }
 }

@@ -1,6 +1,6 @@
 // Compares reads with and without a session under lag: `pnpm suite stalls --seeds 100`.
 // `--seeds 1 --from N` prints every read of one program, and `--real` uses a real kube-apiserver.
-// `--resilient` gives the sessions `resilient: true`. `--steady-lag` uses the 429 gate, long lags and another writer.
+// `--resilient` gives the sessions `resilient: true`. `--steady-lag` adds long lags and another writer, to cause 429s.
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
 import { GATE_429 } from './gate.ts'

@@ -1,15 +1,15 @@
 import { delay } from '@freshread/core'
 import { linesOf } from '../history/lines.ts'
-import type { WatchEvent } from '../history/watched.ts'
+import type { WatchEvent } from '../history/watch-checker.ts'
 import type { Cluster } from './cluster.ts'
-import type { Mark, Notes, Watching } from './notes.ts'
-import type { Asks, Step } from './plan.ts'
+import type { Mark, Observations, WatchResult } from './observations.ts'
+import type { Consistency, Step } from './plan.ts'
 
 /** The collection that holds all test objects. */
 export const CONFIGMAPS = '/api/v1/namespaces/default/configmaps'
 
 /** Each request is aborted after this time. */
-const PATIENCE_MS = 4000
+const REQUEST_TIMEOUT_MS = 4000
 
 interface ConfigMap {
   readonly metadata: { readonly name: string; readonly resourceVersion: string }
@@ -34,17 +34,17 @@ export interface Round {
 /** Sends reads and writes one at a time, and records their results. */
 export class Client {
   readonly #cluster: Cluster
-  readonly #notes: Notes
+  readonly #observations: Observations
   readonly #round: Round
   /** The last version seen of each object, by name. */
   readonly #seen = new Map<string, ConfigMap>()
   readonly #name: string
   #writes = 0
 
-  constructor(name: string, cluster: Cluster, notes: Notes, round: Round) {
+  constructor(name: string, cluster: Cluster, observations: Observations, round: Round) {
     this.#name = name
     this.#cluster = cluster
-    this.#notes = notes
+    this.#observations = observations
     this.#round = round
   }
 
@@ -62,53 +62,53 @@ export class Client {
     }
   }
 
-  async #get({ replica, object, asks, version }: Extract<Step, { do: 'get' }>): Promise<void> {
-    const notes = this.#notes
+  async #get({ replica, object, consistency, version }: Extract<Step, { do: 'get' }>): Promise<void> {
+    const observations = this.#observations
     const name = this.#nameOf(object)
-    const { since, resourceVersion } = this.#asks(asks, version)
-    const called = notes.now()
+    const { since, resourceVersion } = this.#consistency(consistency, version)
+    const called = observations.now()
     const answer = await this.#send<ConfigMap>(replica, 'GET', `/${name}`, { resourceVersion })
-    notes.counts.reads++
+    observations.counts.reads++
     if (answer?.status !== 200 && answer?.status !== 404) return
     const found = answer.status === 200 ? answer.body : undefined
-    if (asks === 'newest') this.#read(name, called, found?.data?.mark)
-    notes.gets.push({ name, version: found && this.#see(found), since })
+    if (consistency === 'newest') this.#read(name, called, found?.data?.mark)
+    observations.gets.push({ name, version: found && this.#see(found), since })
   }
 
-  async #list({ replica, asks, version, limit }: Extract<Step, { do: 'list' }>): Promise<void> {
-    const notes = this.#notes
-    const { since, resourceVersion } = this.#asks(asks, version)
-    const match = { any: '', newest: '', 'not older': 'NotOlderThan', exact: 'Exact' }[asks]
-    const called = notes.now()
+  async #list({ replica, consistency, version, limit }: Extract<Step, { do: 'list' }>): Promise<void> {
+    const observations = this.#observations
+    const { since, resourceVersion } = this.#consistency(consistency, version)
+    const match = { any: '', newest: '', 'not older': 'NotOlderThan', exact: 'Exact' }[consistency]
+    const called = observations.now()
     const items: ConfigMap[] = []
     let query: Record<string, string> = { resourceVersion, resourceVersionMatch: match }
     let first: number | undefined
     for (let next: string | undefined = ''; next !== undefined; query = { continue: next ?? '' }) {
       const answer = await this.#send<List>(replica, 'GET', '', { ...query, limit: limit ? String(limit) : '' })
-      notes.counts.reads++
+      observations.counts.reads++
       if (answer?.status !== 200) return
       const { metadata, items: more } = answer.body
       const found = Number(metadata.resourceVersion)
       next = metadata.continue || undefined
       items.push(...more)
-      notes.lists.push({
+      observations.lists.push({
         since: first ?? since,
-        exact: first !== undefined || asks === 'exact',
+        exact: first !== undefined || consistency === 'exact',
         version: found,
         items: items.map(({ metadata: { name, resourceVersion: at } }) => `${name}@${at}`),
         whole: next === undefined,
       })
       first ??= found
-      notes.told(found)
+      observations.recordVersion(found)
     }
-    if (asks !== 'newest' || limit > 0) return
+    if (consistency !== 'newest' || limit > 0) return
     for (const name of this.#round.names) {
       this.#read(name, called, items.find(({ metadata }) => metadata.name === name)?.data?.mark)
     }
   }
 
   async #write({ replica, do: how, object }: Extract<Step, { object: number }>): Promise<void> {
-    const notes = this.#notes
+    const observations = this.#observations
     const name = this.#nameOf(object)
     const mark = `${this.#name}${++this.#writes}`
     const seen = this.#seen.get(name)
@@ -126,9 +126,9 @@ export class Client {
       patch: ['PATCH', `/${name}`],
       delete: ['DELETE', `/${name}`],
     }[how] as [string, string]
-    const called = notes.now()
+    const called = observations.now()
     const answer = await this.#send<ConfigMap>(replica, method, path, {}, how === 'delete' ? undefined : body)
-    notes.counts.writes++
+    observations.counts.writes++
     const open = !answer || answer.status >= 500
     const done = answer !== undefined && answer.status < 300
     // Ignore rejections that reveal nothing about the object's state, such as throttling or a conflict from contention.
@@ -138,9 +138,9 @@ export class Client {
     const can = (state: Mark): boolean =>
       how === 'create' ? state === undefined : resourceVersion ? state === seen!.data!.mark : state !== undefined
     const state = how === 'delete' ? undefined : mark
-    notes.operation(name, {
+    observations.operation(name, {
       called,
-      returned: open ? Infinity : notes.now(),
+      returned: open ? Infinity : observations.now(),
       step: (before) => {
         if (can(before)) return done || open ? { state } : undefined
         return done ? undefined : { state: before }
@@ -151,20 +151,20 @@ export class Client {
 
   async #watch({ replica, from, version, reader }: Extract<Step, { do: 'watch' }>): Promise<void> {
     const { over, last, end } = this.#round
-    const since = from === 'seen' ? this.#notes.version(version) : undefined
+    const since = from === 'seen' ? this.#observations.version(version) : undefined
     const query = new URLSearchParams({ watch: '1', allowWatchBookmarks: '1' })
     if (from !== 'newest') query.set('resourceVersion', String(since ?? 0))
     if (from !== 'seen') {
       query.set('sendInitialEvents', 'true')
       query.set('resourceVersionMatch', 'NotOlderThan')
     }
-    const watching: Watching = { since, events: [], over: false }
+    const watching: WatchResult = { since, events: [], over: false }
     try {
       const response = await this.#cluster.fetch(replica % this.#cluster.replicas, `${CONFIGMAPS}?${query}`, {
         signal: end,
       })
       if (response.status !== 200) return void (await response.body?.cancel())
-      this.#notes.watches.push(watching)
+      this.#observations.watches.push(watching)
       if (reader === 'dead') await over
       for await (const lines of linesOf(response.body!)) {
         const events = lines.map((line) => JSON.parse(line) as WatchEvent)
@@ -184,22 +184,25 @@ export class Client {
   }
 
   /** Returns the resourceVersion to request, and the oldest revision that the response may show. */
-  #asks(asks: Asks, version: number): { readonly since: number; readonly resourceVersion: string } {
-    if (asks === 'newest') return { since: this.#notes.newest, resourceVersion: '' }
-    const since = asks === 'any' ? 0 : this.#notes.version(version)
+  #consistency(
+    consistency: Consistency,
+    version: number,
+  ): { readonly since: number; readonly resourceVersion: string } {
+    if (consistency === 'newest') return { since: this.#observations.newest, resourceVersion: '' }
+    const since = consistency === 'any' ? 0 : this.#observations.version(version)
     return { since, resourceVersion: String(since) }
   }
 
   /** Records a read's result for the linearizability check. */
   #read(name: string, called: number, found: Mark): void {
     const step = (state: Mark): { state: Mark } | undefined => (state === found ? { state } : undefined)
-    this.#notes.operation(name, { called, returned: this.#notes.now(), step })
+    this.#observations.operation(name, { called, returned: this.#observations.now(), step })
   }
 
   #see(object: ConfigMap): number {
     this.#seen.set(object.metadata.name, object)
     const version = Number(object.metadata.resourceVersion)
-    this.#notes.told(version)
+    this.#observations.recordVersion(version)
     return version
   }
 
@@ -213,7 +216,7 @@ export class Client {
   ): Promise<{ readonly status: number; readonly body: T } | undefined> {
     const { clock, replicas } = this.#cluster
     const abort = new AbortController()
-    const timer = clock.setTimeout(() => abort.abort(), PATIENCE_MS)
+    const timer = clock.setTimeout(() => abort.abort(), REQUEST_TIMEOUT_MS)
     const type = method === 'PATCH' ? 'application/merge-patch+json' : 'application/json'
     const parameters = new URLSearchParams(Object.entries(query).filter(([, value]) => value !== ''))
     try {
@@ -225,7 +228,7 @@ export class Client {
       })
       return { status: response.status, body: (await response.json()) as T }
     } catch {
-      this.#notes.counts.unanswered++
+      this.#observations.counts.unanswered++
       await delay(clock, 100)
       return undefined
     } finally {

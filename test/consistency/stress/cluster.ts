@@ -20,7 +20,7 @@ export interface Cluster extends AsyncDisposable {
    * The time in milliseconds, excluding waits for a CPU. Deadlines use it, so that a busy machine does not fail the
    * test.
    */
-  readonly calmNow: () => number
+  readonly nowWithoutCpuWaits: () => number
   readonly replicas: number
   /** Returns a direct connection to the storage, which bypasses the servers. */
   storage(): KV

@@ -6,7 +6,7 @@ import type { Cluster, Fault } from './cluster.ts'
 /** An in-process cluster on a fake clock. It ignores the faults that kill or pause the storage. */
 export class InProcessCluster implements Cluster {
   readonly clock = new FakeClock()
-  readonly calmNow: () => number = () => this.clock.now()
+  readonly nowWithoutCpuWaits: () => number = () => this.clock.now()
   readonly replicas: number
   readonly #storage = new MemoryKV({ clock: this.clock })
   readonly #servers: KubeServer[]

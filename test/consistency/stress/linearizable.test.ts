@@ -32,7 +32,7 @@ describe('isLinearizable', () => {
     expect(isLinearizable(undefined, operations)).toBe(right)
   })
 
-  it('accepts whatever one register did, however the answers overlap', () => {
+  it('accepts any history of a single register, however its operations overlap', () => {
     const done = record({
       writes: constantFrom(true, false),
       value: constantFrom('a', 'b', 'c'),

@@ -2,15 +2,20 @@ import { array, constantFrom, nat, oneof, record, sample, type Arbitrary } from 
 import { type Fault, FAULTS } from './cluster.ts'
 
 /** A read's resourceVersion semantics: unset, "0", NotOlderThan or Exact. */
-export type Asks = 'newest' | 'any' | 'not older' | 'exact'
+export type Consistency = 'newest' | 'any' | 'not older' | 'exact'
 
 /**
  * One request of a client. `object` and `replica` are indexes, taken modulo their counts. `version` selects the nth
  * newest version that clients have received.
  */
 export type Step = { readonly replica: number; readonly pauseMs: number } & (
-  | { readonly do: 'get'; readonly object: number; readonly asks: Exclude<Asks, 'exact'>; readonly version: number }
-  | { readonly do: 'list'; readonly asks: Asks; readonly version: number; readonly limit: number }
+  | {
+      readonly do: 'get'
+      readonly object: number
+      readonly consistency: Exclude<Consistency, 'exact'>
+      readonly version: number
+    }
+  | { readonly do: 'list'; readonly consistency: Consistency; readonly version: number; readonly limit: number }
   | { readonly do: 'create' | 'update' | 'patch' | 'delete'; readonly object: number }
   | {
       readonly do: 'watch'
@@ -50,7 +55,7 @@ const step = oneof(
       ...common,
       do: one('get'),
       object,
-      asks: constantFrom('newest', 'newest', 'any', 'not older', 'not older'),
+      consistency: constantFrom('newest', 'newest', 'any', 'not older', 'not older'),
       version,
     }),
   },
@@ -59,7 +64,7 @@ const step = oneof(
     arbitrary: record({
       ...common,
       do: one('list'),
-      asks: constantFrom('newest', 'any', 'not older', 'exact'),
+      consistency: constantFrom('newest', 'any', 'not older', 'exact'),
       version,
       limit: constantFrom(0, 0, 1, 3),
     }),

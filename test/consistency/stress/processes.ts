@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url'
 import { type Clock, delay, type KV, systemClock } from '@freshread/core'
 import { EtcdKV } from '@freshread/core/etcd'
 import { runEtcd, type RunningEtcd } from '../../../packages/core/src/storage/etcd/run-etcd.ts'
-import { calmNow } from './calm.ts'
+import { nowWithoutCpuWaits } from './cpu-waits.ts'
 import type { Cluster, Fault } from './cluster.ts'
 
 const CLI = fileURLToPath(new URL('../../../packages/mock-server/src/cli/main.ts', import.meta.url))
@@ -64,12 +64,12 @@ class ServerProcess {
    * CPU.
    */
   async ready(): Promise<void> {
-    for (const end = calmNow() + 60_000; ;) {
-      if (calmNow() > end) throw new Error(`no server is ready within a minute: ${CLI}`)
+    for (const end = nowWithoutCpuWaits() + 60_000; ;) {
+      if (nowWithoutCpuWaits() > end) throw new Error(`no server is ready within a minute: ${CLI}`)
       if (this.#child.exitCode !== null) await this.restart()
-      const answer = await this.fetch('/readyz', { signal: AbortSignal.timeout(2000) }).catch(() => undefined)
-      await answer?.body?.cancel()
-      if (answer?.status === 200) return
+      const response = await this.fetch('/readyz', { signal: AbortSignal.timeout(2000) }).catch(() => undefined)
+      await response?.body?.cancel()
+      if (response?.status === 200) return
       await delay(systemClock, 50)
     }
   }
@@ -78,7 +78,7 @@ class ServerProcess {
 /** Runs the servers and etcd in real time, as separate processes that can be killed at any moment. */
 export class ProcessCluster implements Cluster {
   readonly clock: Clock = systemClock
-  readonly calmNow: () => number = calmNow
+  readonly nowWithoutCpuWaits: () => number = nowWithoutCpuWaits
   readonly #etcd: RunningEtcd
   readonly #servers: readonly ServerProcess[]
   #storage: EtcdKV
@@ -183,11 +183,11 @@ export class ProcessCluster implements Cluster {
 }
 
 async function connect(etcd: RunningEtcd): Promise<EtcdKV> {
-  for (const end = calmNow() + 20_000; ;) {
+  for (const end = nowWithoutCpuWaits() + 20_000; ;) {
     try {
       return await EtcdKV.connect({ endpoints: etcd.endpoint, timeout: 1000 })
     } catch (error) {
-      if (calmNow() > end) throw error
+      if (nowWithoutCpuWaits() > end) throw error
       await delay(systemClock, 100)
     }
   }
@@ -196,8 +196,8 @@ async function connect(etcd: RunningEtcd): Promise<EtcdKV> {
 /** Calls a server's control API. Errors are ignored, because the server may be paused or down. */
 async function control(server: ServerProcess, operation: string): Promise<void> {
   const options = { method: 'POST', signal: AbortSignal.timeout(2000) }
-  const answer = await server.fetch(`/_freshread/${operation}`, options).catch(() => undefined)
-  await answer?.body?.cancel()
+  const response = await server.fetch(`/_freshread/${operation}`, options).catch(() => undefined)
+  await response?.body?.cancel()
 }
 
 function pause(process: Pick<ServerProcess, 'signal'>, ms: number): void {

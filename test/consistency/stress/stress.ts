@@ -3,7 +3,7 @@ import { StorageHistory } from '../history/storage-history.ts'
 import { Client, CONFIGMAPS, type Round } from './client.ts'
 import type { Cluster } from './cluster.ts'
 import { judge, type Violation } from './judge.ts'
-import { Notes } from './notes.ts'
+import { Observations } from './observations.ts'
 import type { Disturbance, Plan } from './plan.ts'
 
 /** How long a healthy cluster may take to deliver a watch event. */
@@ -49,26 +49,26 @@ export class Stress {
       over: over.promise,
       end: end.signal,
     }
-    const notes = new Notes(this.#history.revision)
+    const observations = new Observations(this.#history.revision)
     const disturbed = this.#disturb(disturbances)
     await Promise.all(
       clients.map(async (steps, i) => {
-        const client = new Client(`client ${i}: `, cluster, notes, round)
+        const client = new Client(`client ${i}: `, cluster, observations, round)
         for (const step of steps) await client.do(step)
       }),
     )
     await disturbed
     await cluster.heal()
-    notes.told(await this.#create(round.last))
+    observations.recordVersion(await this.#create(round.last))
     over.resolve()
-    const late = cluster.calmNow() + LATE_MS
-    const isLate = (): boolean => cluster.calmNow() > late
-    while (!isLate() && notes.watches.some((watch) => !watch.over)) await delay(cluster.clock, 10)
-    while (!isLate() && this.#history.revision < notes.newest) await delay(cluster.clock, 10)
-    const violations = judge(notes, this.#history)
+    const late = cluster.nowWithoutCpuWaits() + LATE_MS
+    const isLate = (): boolean => cluster.nowWithoutCpuWaits() > late
+    while (!isLate() && observations.watches.some((watch) => !watch.over)) await delay(cluster.clock, 10)
+    while (!isLate() && this.#history.revision < observations.newest) await delay(cluster.clock, 10)
+    const violations = judge(observations, this.#history)
     end.abort()
-    const events = notes.watches.reduce((sum, watch) => sum + watch.events.length, 0)
-    return { violations, counts: { ...notes.counts, events, faults: disturbances.length + Number(restore) } }
+    const events = observations.watches.reduce((sum, watch) => sum + watch.events.length, 0)
+    return { violations, counts: { ...observations.counts, events, faults: disturbances.length + Number(restore) } }
   }
 
   async #restore(): Promise<void> {
@@ -97,12 +97,14 @@ export class Stress {
     const body = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } })
     const headers = { 'content-type': 'application/json' }
     for (;;) {
-      const answer = await this.#cluster.fetch(0, CONFIGMAPS, { method: 'POST', headers, body }).catch(() => undefined)
-      if (answer?.status === 201) {
-        const { metadata } = (await answer.json()) as { readonly metadata: { readonly resourceVersion: string } }
+      const response = await this.#cluster
+        .fetch(0, CONFIGMAPS, { method: 'POST', headers, body })
+        .catch(() => undefined)
+      if (response?.status === 201) {
+        const { metadata } = (await response.json()) as { readonly metadata: { readonly resourceVersion: string } }
         return Number(metadata.resourceVersion)
       }
-      await answer?.body?.cancel()
+      await response?.body?.cancel()
       await delay(this.#cluster.clock, 100)
     }
   }

@@ -1,5 +1,5 @@
 import type { Clock } from '@freshread/core'
-import type { Guarantee } from './promise.ts'
+import type { Guarantee } from './guarantees.ts'
 
 /** A broken guarantee, or a response that no correct server could return. */
 export interface Violation {
@@ -12,7 +12,7 @@ export interface Violation {
 }
 
 /** The numbered log of a run, and the violations found in it. */
-export class Story {
+export class RunLog {
   readonly lines: string[] = []
   readonly violations: Violation[] = []
   readonly counts = { reads: 0, writes: 0, events: 0, faults: 0 }
@@ -25,7 +25,7 @@ export class Story {
   }
 
   /** Appends a line, and returns its number. */
-  tell(text: string): number {
+  append(text: string): number {
     const seconds = ((this.#clock.now() - this.#began) / 1000).toFixed(1)
     return this.lines.push(`${String(this.lines.length + 1).padStart(4)} ${seconds.padStart(6)} s  ${text}`)
   }

@@ -1,8 +1,8 @@
-import type { Selected, StorageHistory, Told } from './storage-history.ts'
+import type { Selected, StorageHistory, ExpectedEvent } from './storage-history.ts'
 
 /** A watch event as the client received it. */
 export interface WatchEvent {
-  readonly type: Told['type'] | 'BOOKMARK' | 'ERROR'
+  readonly type: ExpectedEvent['type'] | 'BOOKMARK' | 'ERROR'
   readonly object: {
     readonly metadata?: {
       readonly namespace?: string
@@ -14,7 +14,7 @@ export interface WatchEvent {
 }
 
 /** Compares a watch's events with storage. Every change must arrive exactly once and in order, with no extra events. */
-export class Watched {
+export class WatchChecker {
   readonly #history: StorageHistory
   readonly #collection: string
   readonly #prefix: string
@@ -41,26 +41,26 @@ export class Watched {
   }
 
   /**
-   * Like {@link take}, for servers without WatchList, which do not mark the end of the initial events. At the first
+   * Like {@link check}, for servers without WatchList, which do not mark the end of the initial events. At the first
    * event that is not ADDED, the objects added so far must equal the stored state before that event.
    */
-  takeUnmarked(event: WatchEvent): string | undefined {
-    if (this.#last !== undefined || event.type === 'ADDED') return this.take(event)
+  checkUnmarked(event: WatchEvent): string | undefined {
+    if (this.#last !== undefined || event.type === 'ADDED') return this.check(event)
     const revision = Number(event.object.metadata!.resourceVersion)
-    return this.#endInitialState(event.type === 'BOOKMARK' ? revision : revision - 1) ?? this.take(event)
+    return this.#endInitialState(event.type === 'BOOKMARK' ? revision : revision - 1) ?? this.check(event)
   }
 
   #endInitialState(revision: number): string | undefined {
     this.#last = revision
-    const held = this.#history
+    const stored = this.#history
       .list(this.#prefix, revision, this.#selected)
       .map(({ key, revision }) => `${key}@${revision}`)
-    const right = held.length === this.#initial.size && held.every((one) => this.#initial.has(one))
-    return right ? undefined : `at ${revision} there was ${held.join()}, not ${[...this.#initial].join()}`
+    const right = stored.length === this.#initial.size && stored.every((one) => this.#initial.has(one))
+    return right ? undefined : `at ${revision} there was ${stored.join()}, not ${[...this.#initial].join()}`
   }
 
   /** Checks the next event, which must not be an ERROR. Returns a description of the problem, if there is one. */
-  take({ type, object }: WatchEvent): string | undefined {
+  check({ type, object }: WatchEvent): string | undefined {
     const { namespace, name, resourceVersion, annotations } = object.metadata!
     const revision = Number(resourceVersion)
     const key = `${this.#collection}${namespace ? `${namespace}/` : ''}${name}`
@@ -72,12 +72,14 @@ export class Watched {
       if (annotations?.['k8s.io/initial-events-end'] !== 'true') return undefined
       return this.#endInitialState(revision)
     }
-    const told = this.#history.events(this.#prefix, this.#last, revision, this.#selected).map(textOf).join()
-    const is = type === 'BOOKMARK' ? '' : textOf({ type, key, revision } as Told)
+    const expected = this.#history.events(this.#prefix, this.#last, revision, this.#selected).map(textOf).join()
+    const is = type === 'BOOKMARK' ? '' : textOf({ type, key, revision } as ExpectedEvent)
     const last = this.#last
     this.#last = revision
-    return told === is ? undefined : `after ${last} came ${is || `a bookmark at ${revision}`}, not ${told || 'nothing'}`
+    return expected === is
+      ? undefined
+      : `after ${last} came ${is || `a bookmark at ${revision}`}, not ${expected || 'nothing'}`
   }
 }
 
-const textOf = ({ type, key, revision }: Told): string => `${type} ${key}@${revision}`
+const textOf = ({ type, key, revision }: ExpectedEvent): string => `${type} ${key}@${revision}`

@@ -1,10 +1,10 @@
 import type { StorageHistory } from '../history/storage-history.ts'
 import type { HttpResponse } from '../../../packages/client/test/http-clients.ts'
-import type { Asked, Client } from './clients.ts'
-import { type Network, TRY, type Try } from './network.ts'
-import { type Floor, PIN_WINDOW_MS, Promised, higher } from './promise.ts'
-import type { Wanted } from './requests.ts'
-import type { Story } from './story.ts'
+import type { ClientRequest, Client } from './clients.ts'
+import { type Network, ATTEMPT_HEADER, type Attempt } from './network.ts'
+import { type Floor, PIN_WINDOW_MS, SessionFloors, higher } from './guarantees.ts'
+import type { RequestSpec } from './requests.ts'
+import type { RunLog } from './run-log.ts'
 
 /** The metadata of an object, a list or a Status. */
 export interface Meta {
@@ -25,7 +25,7 @@ export interface Body extends Meta {
 }
 
 /** A request in flight. */
-export interface Asking {
+export interface PendingRequest {
   /** The line of the run's log that records the request. */
   readonly line: number
   readonly history: StorageHistory
@@ -34,33 +34,33 @@ export interface Asking {
 }
 
 /** A response, and the attempt that produced it. */
-export interface Answer {
+export interface ParsedResponse {
   readonly status: number
   readonly body: Body
-  readonly one: Try
+  readonly attempt: Attempt
   readonly line: number
 }
 
 /** A simulated user who reads and writes, with or without a session. */
-export class Person {
+export class User {
   readonly name: string
   /** The session's `plainReads` option, or `undefined` if the user has no session. */
   readonly plainReads: 'after-write' | 'pin' | 'keep' | undefined
   /** The minimum revisions that the session's reads must reflect. */
-  promised: Promised | undefined
+  floors: SessionFloors | undefined
   /** The last resourceVersion seen for each object, by storage key. */
   readonly seen = new Map<string, string>()
   /** The resourceVersion of the last complete list, by storage prefix. */
   readonly lists = new Map<string, string>()
-  readonly story: Story
+  readonly log: RunLog
   readonly #network: Network
   readonly #client: Client
   #mayPin = false
 
-  constructor(name: string, plainReads: Person['plainReads'], client: Client, network: Network, story: Story) {
+  constructor(name: string, plainReads: User['plainReads'], client: Client, network: Network, log: RunLog) {
     this.name = name
     this.plainReads = plainReads
-    this.story = story
+    this.log = log
     this.#client = client
     this.#network = network
     this.forget()
@@ -70,8 +70,8 @@ export class Person {
    * Resets the minimum revisions after a restore from backup. The session may still pin old versions until it notices.
    */
   forget(): void {
-    this.#mayPin = this.promised !== undefined && this.plainReads !== 'keep'
-    this.promised = this.plainReads && new Promised()
+    this.#mayPin = this.floors !== undefined && this.plainReads !== 'keep'
+    this.floors = this.plainReads && new SessionFloors()
   }
 
   /**
@@ -80,8 +80,8 @@ export class Person {
    * @param plain whether the request is a read without a resourceVersion
    * @param known the minimum revision that the session's earlier responses require
    */
-  asks({ method, path }: Wanted, plain = false, known?: Floor): Asking {
-    const line = this.story.tell(`${this.name}: ${method} ${decodeURIComponent(path)}`)
+  beginRequest({ method, path }: RequestSpec, plain = false, known?: Floor): PendingRequest {
+    const line = this.log.append(`${this.name}: ${method} ${decodeURIComponent(path)}`)
     const { history } = this.#network
     // A read without a resourceVersion must be fully consistent if the session has no version to pin, or never pins it.
     const fresh = plain && this.plainReads && (this.plainReads === 'keep' || !(known || this.#mayPin))
@@ -98,37 +98,40 @@ export class Person {
   }
 
   /** Sends a request. Returns `undefined` if no response arrives. */
-  async send(asked: Asked, asking: Asking): Promise<Answer | undefined> {
+  async send(request: ClientRequest, pending: PendingRequest): Promise<ParsedResponse | undefined> {
     try {
-      const given = await this.#client(asked)
-      const text = await given.text()
+      const response = await this.#client(request)
+      const text = await response.text()
       const body = JSON.parse(text.startsWith('{') ? text : '{}') as Body
-      const line = this.#told(asking, `${given.status} ${text.startsWith('{') ? summary(body) : text.slice(0, 40)}`)
-      return { status: given.status, body, one: this.tryOf(given), line }
+      const line = this.#logResult(
+        pending,
+        `${response.status} ${text.startsWith('{') ? summary(body) : text.slice(0, 40)}`,
+      )
+      return { status: response.status, body, attempt: this.attemptOf(response), line }
     } catch (error) {
-      this.#told(asking, String(error))
+      this.#logResult(pending, String(error))
       return undefined
     }
   }
 
   /** Sends a request, and returns the response without reading its body. */
-  async open(asked: Asked, asking: Asking): Promise<HttpResponse | undefined> {
+  async open(request: ClientRequest, pending: PendingRequest): Promise<HttpResponse | undefined> {
     try {
-      return await this.#client({ ...asked, streamed: true })
+      return await this.#client({ ...request, streamed: true })
     } catch (error) {
-      this.#told(asking, String(error))
+      this.#logResult(pending, String(error))
       return undefined
     }
   }
 
   /** Every client's attempts so far. */
-  get tries(): readonly Try[] {
-    return this.#network.tries
+  get attempts(): readonly Attempt[] {
+    return this.#network.attempts
   }
 
   /** Returns the attempt that produced a response. */
-  tryOf(given: HttpResponse): Try {
-    return this.#network.tries[Number(given.header(TRY))]!
+  attemptOf(response: HttpResponse): Attempt {
+    return this.#network.attempts[Number(response.header(ATTEMPT_HEADER))]!
   }
 
   /** Whether a backup was restored after the request was sent. Its response then cannot be checked. */
@@ -136,8 +139,8 @@ export class Person {
     return history !== this.#network.history
   }
 
-  #told({ line }: Asking, what: string): number {
-    return this.story.tell(`${this.name} (${line}): ${what}`)
+  #logResult({ line }: PendingRequest, what: string): number {
+    return this.log.append(`${this.name} (${line}): ${what}`)
   }
 }
 

@@ -25,7 +25,7 @@ export interface Floor {
  * Tracks the minimum revisions that a session's later reads must reflect, based on the responses that it has received.
  * Keys and prefixes are storage keys.
  */
-export class Promised {
+export class SessionFloors {
   /** The minimum revision for any list of a collection, from the versions that the session wrote or read. */
   readonly #collections = new Map<string, Floor>()
   /** The minimum revision for reads of each object, by key. */

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs'
  * A monotonic time in milliseconds that stops while any process waits for a CPU, so that a busy machine causes no
  * timeouts. Without Linux's `/proc/pressure`, it is the ordinary time.
  */
-export function calmNow(): number {
+export function nowWithoutCpuWaits(): number {
   return performance.now() - waitedMs()
 }
 

@@ -1,11 +1,11 @@
-import type { WatchEvent } from '../history/watched.ts'
+import type { WatchEvent } from '../history/watch-checker.ts'
 import type { Operation } from './linearizable.ts'
 
 /** An object's state: the unique ID of its last write, or `undefined` if it does not exist. */
 export type Mark = string | undefined
 
 /** The result of a GET. `version` is undefined after a 404. */
-export interface Got {
+export interface GetResult {
   readonly name: string
   readonly version: number | undefined
   /** The oldest revision that the response may show. */
@@ -13,7 +13,7 @@ export interface Got {
 }
 
 /** The result of a LIST, with the items of all pages so far. */
-export interface Listed {
+export interface ListResult {
   readonly since: number
   readonly exact: boolean
   readonly version: number
@@ -24,7 +24,7 @@ export interface Listed {
 }
 
 /** A watch, and the events that it has received so far. */
-export interface Watching {
+export interface WatchResult {
   /** The version after which the watch starts, or `undefined` if it starts with initial events. */
   readonly since: number | undefined
   readonly events: WatchEvent[]
@@ -33,11 +33,11 @@ export interface Watching {
 }
 
 /** Records all responses of one round. They are checked later, when the storage's history is complete. */
-export class Notes {
+export class Observations {
   readonly operations = new Map<string, Operation<Mark>[]>()
-  readonly gets: Got[] = []
-  readonly lists: Listed[] = []
-  readonly watches: Watching[] = []
+  readonly gets: GetResult[] = []
+  readonly lists: ListResult[] = []
+  readonly watches: WatchResult[] = []
   readonly counts = { reads: 0, writes: 0, unanswered: 0, undecided: 0 }
   #time = 0
   readonly #versions: number[]
@@ -63,7 +63,7 @@ export class Notes {
   }
 
   /** Records a version that a client has received. */
-  told(version: number): void {
+  recordVersion(version: number): void {
     if (version > this.newest) this.#versions.push(version)
   }
 

@@ -8,6 +8,6 @@ Math.random = () => {
 }
 
 /** Makes `Math.random` return a fixed sequence within `run` and its async calls. Other code is unaffected. */
-export function withoutChance<T>(run: () => Promise<T>): Promise<T> {
+export function withFixedRandom<T>(run: () => Promise<T>): Promise<T> {
   return draws.run({ count: 0 }, run)
 }

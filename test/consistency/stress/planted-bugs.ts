@@ -1,14 +1,14 @@
 import type { Cluster } from './cluster.ts'
 import type { Rule } from './judge.ts'
 
-type Ask = (path: string, init: RequestInit) => Promise<Response>
+type Send = (path: string, init: RequestInit) => Promise<Response>
 
 /** A server bug to plant, and the rule that it breaks. */
-export interface Lie {
+export interface PlantedBug {
   readonly breaks: Rule
   /** Whether the bug affects a request. */
   readonly concerns: (method: string, path: string) => boolean
-  readonly answer: (ask: Ask, path: string, init: RequestInit) => Promise<Response>
+  readonly respond: (send: Send, path: string, init: RequestInit) => Promise<Response>
 }
 
 const isGet = (method: string, path: string): boolean => method === 'GET' && /configmaps\/./.test(path)
@@ -16,56 +16,60 @@ const isList = (method: string, path: string): boolean => method === 'GET' && /c
 const isWatch = (method: string, path: string): boolean => method === 'GET' && path.includes('watch=1')
 
 /** Server bugs that are planted to show that the checker detects them. */
-export const LIES: Readonly<Record<string, Lie>> = {
+export const PLANTED_BUGS: Readonly<Record<string, PlantedBug>> = {
   'says that a write was done which was not': {
     breaks: 'linearizable',
     concerns: (method) => method === 'POST' || method === 'PATCH',
-    answer: (ask, path, init) => ask(`${path}${path.includes('?') ? '&' : '?'}dryRun=All`, init),
+    respond: (send, path, init) => send(`${path}${path.includes('?') ? '&' : '?'}dryRun=All`, init),
   },
   'reads from its cache what should be the newest': {
     breaks: 'linearizable',
     concerns: (method, path) => isGet(method, path) && !path.includes('resourceVersion'),
-    answer: (ask, path, init) => ask(`${path}resourceVersion=0`, init),
+    respond: (send, path, init) => send(`${path}resourceVersion=0`, init),
   },
   'does not wait for the version that a GET asks for': {
     breaks: 'get',
     concerns: (method, path) => isGet(method, path) && path.includes('resourceVersion'),
-    answer: (ask, path, init) => ask(path.replace(/resourceVersion=\d+/, 'resourceVersion=0'), init),
+    respond: (send, path, init) => send(path.replace(/resourceVersion=\d+/, 'resourceVersion=0'), init),
   },
   'leaves an object out of a list': {
     breaks: 'list',
     concerns: isList,
-    answer: async (ask, path, init) =>
-      changed(await ask(path, init), ({ items, ...list }) => ({ ...list, items: items?.slice(1) })),
+    respond: async (send, path, init) =>
+      changed(await send(path, init), ({ items, ...list }) => ({ ...list, items: items?.slice(1) })),
   },
   'goes on with a page of another version': {
     breaks: 'list',
     concerns: (_, path) => path.includes('continue='),
-    answer: (ask, path, init) => ask(path.split('?')[0]!, init),
+    respond: (send, path, init) => send(path.split('?')[0]!, init),
   },
-  'leaves events out of a watch': { breaks: 'watch', concerns: isWatch, answer: retold((lines) => lines.slice(1)) },
+  'leaves events out of a watch': {
+    breaks: 'watch',
+    concerns: isWatch,
+    respond: rewriteWatch((lines) => lines.slice(1)),
+  },
   'tells a watch of events twice': {
     breaks: 'watch',
     concerns: isWatch,
-    answer: retold((lines) => [...lines, ...lines]),
+    respond: rewriteWatch((lines) => [...lines, ...lines]),
   },
-  'stops telling a watch of anything': { breaks: 'watch', concerns: isWatch, answer: retold(() => [], 1) },
+  'stops telling a watch of anything': { breaks: 'watch', concerns: isWatch, respond: rewriteWatch(() => [], 1) },
   'sends bookmarks from the future': {
     breaks: 'watch',
     concerns: isWatch,
-    answer: retold((lines) => lines.map((line) => (line.includes('"BOOKMARK"') ? later(line) : line)), 1),
+    respond: rewriteWatch((lines) => lines.map((line) => (line.includes('"BOOKMARK"') ? later(line) : line)), 1),
   },
 }
 
 const later = (line: string): string => line.replace('"resourceVersion":"', '"resourceVersion":"9')
 
 /** Plants a bug in a cluster. It affects every second matching request. */
-export function plant({ concerns, answer }: Lie, cluster: Cluster): void {
-  const honest = cluster.fetch.bind(cluster)
+export function plant({ concerns, respond }: PlantedBug, cluster: Cluster): void {
+  const original = cluster.fetch.bind(cluster)
   let times = 0
   cluster.fetch = (replica, path, init) => {
-    const ask: Ask = (...request) => honest(replica, ...request)
-    return concerns(init.method ?? 'GET', path) && ++times % 2 === 0 ? answer(ask, path, init) : ask(path, init)
+    const send: Send = (...request) => original(replica, ...request)
+    return concerns(init.method ?? 'GET', path) && ++times % 2 === 0 ? respond(send, path, init) : send(path, init)
   }
 }
 
@@ -78,9 +82,9 @@ async function changed(response: Response, change: (body: Body) => Body): Promis
 }
 
 /** Applies `change` to the lines of every nth chunk of a watch response, where n is `every`. */
-function retold(change: (lines: string[]) => string[], every = 3): Lie['answer'] {
-  return async (ask, path, init) => {
-    const response = await ask(path, init)
+function rewriteWatch(change: (lines: string[]) => string[], every = 3): PlantedBug['respond'] {
+  return async (send, path, init) => {
+    const response = await send(path, init)
     let pieces = 0
     const pass = new TransformStream<Uint8Array, Uint8Array>({
       transform(piece, controller) {
