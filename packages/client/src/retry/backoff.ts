@@ -2,37 +2,40 @@ import { type Clock, delay, monotonicNow } from '../lib/clock.ts'
 import { type Outcome, retryAfterOf } from './classify.ts'
 import { START_UP_MS } from './start-up.ts'
 
-/** Delays that double. */
+/** An exponential backoff, in which each delay is twice the previous one. */
 export interface Schedule {
   readonly initialMs: number
   /** Default 8,000. */
   readonly maxMs?: number
 }
 
-/** The delay that follows `earlier` others. This is the only code that doubles one. */
+/** Returns the exponential backoff after `earlier` previous delays. */
 export function doubled({ initialMs, maxMs = 8000 }: Schedule, earlier: number): number {
   return initialMs === 0 ? 0 : Math.min(maxMs, initialMs * 2 ** earlier)
 }
 
-/** Adds up to 50%. It never subtracts, so no retry precedes its Retry-After. */
+/** Lengthens a delay by up to 50%. It never shortens the delay, so no retry precedes its Retry-After. */
 export function withJitter(ms: number, random: number): number {
   return Math.ceil(ms * (1 + random / 2))
 }
 
 export interface Environment {
   readonly clock: Clock
-  /** Without it, the delays have no jitter. */
+  /** The source of jitter. If it is absent, the delays have no jitter. */
   readonly random?: () => number
-  /** Recognizes the errors of an unavailable server. After one, the delays stay short, so that the loop resumes promptly. */
+  /** Recognizes the errors of an unavailable server. Delays stay short after such an error, for a quick recovery. */
   readonly isOutage?: ((error: unknown) => boolean) | undefined
 }
 
-/** With jitter, two such delays fit in three seconds. The second follows a restarted server's 410. */
+/**
+ * The longest delay during an outage. Resuming a watch can take two delays, because a restarted server returns 410.
+ * Even with jitter, both fit in three seconds.
+ */
 const OUTAGE_MAX_MS = 800
 
-/** The delays of a loop that sends single attempts, such as that of a watch. */
+/** Computes the delays for code that has its own retry loop, such as a watch. */
 export class Backoff {
-  /** The delays of the schedule since the last reset. */
+  /** How many backoff delays have been used since the last reset. */
   earlier = 0
   readonly #schedule: Schedule
   readonly #environment: Environment
@@ -43,12 +46,14 @@ export class Backoff {
     this.#environment = environment
   }
 
-  /** The delay after a failure. A Retry-After replaces the schedule, because the server lengthens it by itself. */
+  /**
+   * Returns the delay after a failure. A Retry-After replaces the backoff, because the server increases it by itself.
+   */
   next(error?: unknown): number {
     const { clock, random, isOutage } = this.#environment
     const now = monotonicNow(clock)
     if (isOutage?.(error)) this.#outageAt = now
-    // A server that has just returned may still deny requests.
+    // Keep the delays short for a while after an outage, because a server that is starting may still deny requests.
     const maxMs = now - this.#outageAt < START_UP_MS ? OUTAGE_MAX_MS : Infinity
     const ms = retryAfterOf(error, clock.now()) || Math.min(maxMs, doubled(this.#schedule, this.earlier++))
     return withJitter(ms, random?.() ?? 0)
@@ -64,12 +69,18 @@ export class Backoff {
   }
 }
 
-/** As long as a read's three retries take. */
+/** How long an unavailable server is retried without reporting an error. A read's three retries take this long. */
 const BRIEF_OUTAGE_MS = 1750
 
-/** A loop that never gives up retries transient failures quickly and without a report, for as long as a call would. */
+/**
+ * Lets an endless loop, such as a watch, retry transient failures quickly and silently. A failure is reported only once
+ * it has lasted as long as an ordinary call would retry it.
+ */
 export class BriefFailures {
-  /** With an empty budget, the loop sends only the last attempt of each series, and so adds this time to its own delay. */
+  /**
+   * The duration of the quick retries that were skipped because the retry budget is empty. The loop adds it to its own
+   * delay, and so sends only the last attempt of each series.
+   */
   skippedMs = 0
   readonly #settings: Environment & { readonly maxWaitMs: number }
   readonly #backoff: Backoff
@@ -78,7 +89,7 @@ export class BriefFailures {
   /** The failure has already outlasted one series of quick retries. */
   #isLasting = false
 
-  /** @param trySpend takes a token of the retry budget, without which a lasting failure gets no further quick retry */
+  /** @param trySpend spends a token of the retry budget. After the first series, each quick retry requires a token */
   constructor(settings: Environment & { readonly maxWaitMs: number }, trySpend = (): boolean => true) {
     this.#trySpend = trySpend
     this.#settings = settings
@@ -89,11 +100,11 @@ export class BriefFailures {
   next(error: unknown, { kind, hintMs }: Outcome): number | undefined {
     const { clock, random, maxWaitMs, isOutage } = this.#settings
     const now = monotonicNow(clock)
-    const isAsked = kind === 'throttled' || hintMs !== undefined
-    const limitMs = Math.min(maxWaitMs, isAsked ? Infinity : kind === 'unavailable' ? BRIEF_OUTAGE_MS : 0)
+    const isRetryRequested = kind === 'throttled' || hintMs !== undefined
+    const limitMs = Math.min(maxWaitMs, isRetryRequested ? Infinity : kind === 'unavailable' ? BRIEF_OUTAGE_MS : 0)
     const leftMs = (this.#since ??= now) + limitMs - now
-    // With `isOutage`, the loop's own delays are just as short, so the budget would save no request.
-    const isFree = isAsked || kind !== 'unavailable' || isOutage
+    // With `isOutage`, quick retries cost no token, because the loop's own retries would be just as frequent.
+    const isFree = isRetryRequested || kind !== 'unavailable' || isOutage
     if (isFree) this.skippedMs = 0
     if ((hintMs ?? 0) < leftMs && !this.skippedMs) {
       if (isFree || this.#trySpend() || !this.#isLasting) return Math.max(hintMs ?? 0, this.#backoff.next(error))

@@ -8,13 +8,18 @@ import { ProbeQueue } from './probe-queue.ts'
 export interface RetryBudgetOptions {
   /** Tokens in each cluster's bucket. A retry costs one. Default 100. */
   readonly capacity?: number
-  /** Tokens that each successful response returns. Default 0.2: one retry per five successes. */
+  /**
+   * Tokens that each successful response adds to the bucket. Default 0.2, which allows one retry per five successes.
+   */
   readonly refillPerSuccess?: number
 }
 
 const MAX_ENTRIES = 1000
 
-/** Informers and waiting calls only speed up with their tokens, so they must not use those without which other calls fail. */
+/**
+ * Returns the key of a separate bucket for informers and for calls that wait for the server. Tokens only make these
+ * retry sooner, so they must not drain the main bucket, without which other calls fail.
+ */
 export function waitersBucket(cluster: string): string {
   return `waiters ${cluster}`
 }
@@ -22,9 +27,10 @@ export function waitersBucket(cluster: string): string {
 /**
  * Limits the load that retries add to a failing cluster. Pass one instance to several sessions to share it.
  *
- * While a server keeps throttling, waiting retries go out as four probes a second for each resource, and each success
- * releases two more. If the server rejects at random, the probes increase too. A first attempt is never delayed. The delays in a session's events and counters exclude the time
- * in that queue.
+ * While a server keeps throttling, retries wait in a queue for each resource. The queue sends four retries a second as
+ * probes, and each success releases two more. If the server seems to reject requests at random, the queue sends more
+ * probes. A first attempt is never delayed. The delays in a session's events and counters exclude the time in the
+ * queue.
  */
 export class RetryBudget {
   /** Also accepts instances from other copies of this package. */
@@ -45,7 +51,7 @@ export class RetryBudget {
     markInstances(RetryBudget, 'RetryBudget')
   }
 
-  /** Spends a token on a retry that the server did not ask for. Returns false if none is left. */
+  /** Spends a token to retry a failure that has no `Retry-After`. Returns false if no token is left. */
   trySpend(cluster: string): boolean {
     const tokens = this.#tokens.get(cluster) ?? this.#capacity
     if (tokens < 1) return false
@@ -61,7 +67,7 @@ export class RetryBudget {
     }
   }
 
-  /** The queue for retries that the server asked for. One per resource, so a stalled cache cannot starve the others. */
+  /** Returns the queue for retries after a `Retry-After`. Each resource has its own, so none can starve the others. */
   queueFor(cluster: string, resource: string, clock: Clock): ProbeQueue {
     const key = `${cluster} ${resource}`
     return this.#queues.get(key) ?? this.#queues.set(key, new ProbeQueue(clock))

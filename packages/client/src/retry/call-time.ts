@@ -3,9 +3,15 @@ import { deadlineOf } from '../lib/deadline.ts'
 import { type Instant, instantNow } from '../lib/instant.ts'
 import type { Outcome } from './classify.ts'
 
-/** kube-apiserver asks for at most 32 seconds. A much longer delay is a gateway's quota, which the caller should see. */
+/**
+ * The longest Retry-After that extends a call. kube-apiserver asks for at most 32 seconds. A much longer delay comes
+ * from a gateway's quota, and the caller should see that error.
+ */
 const MAX_EXTRA_DELAY_MS = 60_000
-/** kube-apiserver reaches its longest delay within this time. A delay that grows more slowly must not hold a call. */
+/**
+ * A 429 extends a call only during this initial period, so that a slowly growing Retry-After cannot hold the call.
+ * kube-apiserver reaches its longest Retry-After sooner.
+ */
 const EXTENSION_PERIOD_MS = 120_000
 
 /** How much time one call has. All times are in milliseconds from its start, and may be infinite. */
@@ -30,7 +36,7 @@ interface TimeOptions extends Pick<CallBudget, 'maxWaitMs' | 'pinTimeoutMs' | 'r
 
 export type TimeLimit = 'timeoutMs' | 'maxWaitMs' | 'waitForServerMs'
 
-/** The time of one call. No other code changes its budget. */
+/** Tracks the elapsed time and the time limits of one call. Only this class changes those limits. */
 export class CallTime {
   readonly start: Instant
   /** The budget before any failure. */
@@ -38,7 +44,7 @@ export class CallTime {
   readonly #options: TimeOptions & { readonly clock: Clock }
   #budget: CallBudget
 
-  /** @param forMs the time of an operation, which never gets less than a call */
+  /** @param forMs how long an operation keeps retrying. It can only extend the limits in `options` */
   constructor(options: TimeOptions & { readonly clock: Clock }, signal: AbortSignal | undefined, forMs?: number) {
     this.start = instantNow(options.clock)
     this.initial = this.#budget = budgetOf(options, signal, forMs)
@@ -49,7 +55,9 @@ export class CallTime {
     return this.#budget
   }
 
-  /** An operation also waits for the server without this option. */
+  /**
+   * Whether the `waitForServerMs` option is set. `budget` does not show that, because `forMs` also raises its value.
+   */
   get hasWaitOption(): boolean {
     return !!this.#options.waitForServerMs
   }
@@ -58,7 +66,7 @@ export class CallTime {
     return monotonicNow(this.#options.clock) - this.start.monotonic
   }
 
-  /** The options that end the retries during an outage, and after any other failure. */
+  /** The name of the option that limits retries during an outage, and of the one that limits other retries. */
   get limits(): Record<'outage' | 'other', TimeLimit> {
     const { timeoutMs, maxWaitMs, waitForServerMs } = this.initial
     const other = timeoutMs <= maxWaitMs ? 'timeoutMs' : 'maxWaitMs'
@@ -68,10 +76,10 @@ export class CallTime {
     }
   }
 
-  /** Returns the time for the policy's decision, which a 429 may have extended. */
+  /** Returns the time budget and the elapsed time for the retry policy. A 429 may extend the budget first. */
   afterFailure({ kind, hintMs = 0 }: Outcome): { readonly budget: CallBudget; readonly elapsedMs: number } {
     const { elapsedMs } = this
-    if (kind === 'throttled') this.#budget = withRoomFor(hintMs, this.#budget, elapsedMs)
+    if (kind === 'throttled') this.#budget = extendForRetryAfter(hintMs, this.#budget, elapsedMs)
     return { budget: this.#budget, elapsedMs }
   }
 
@@ -100,17 +108,17 @@ export function budgetOf(options: TimeOptions, signal: AbortSignal | undefined, 
     extendsAboveMs: hasDefaultMaxWait ? 0 : Infinity,
     pinTimeoutMs,
     resilient: options.resilient,
-    // If both end together, the caller should get the error of its timeout.
+    // If the wait would last until the caller's timeout, let that timeout end it, so that the caller gets its error.
     waitForServerMs: serverMs > 0 && serverMs >= timeoutMs ? Infinity : Math.max(serverMs, forMs ?? 0),
   }
 }
 
-/** Extends a default `maxWaitMs`, so that each longer delay of an overloaded server gets one retry. */
-function withRoomFor(retryAfterMs: number, budget: CallBudget, elapsedMs: number): CallBudget {
+/** Extends a default `maxWaitMs` to allow one more retry whenever a 429 asks for a longer delay than before. */
+function extendForRetryAfter(retryAfterMs: number, budget: CallBudget, elapsedMs: number): CallBudget {
   const isLonger = retryAfterMs > budget.extendsAboveMs
   if (!isLonger || retryAfterMs > MAX_EXTRA_DELAY_MS || elapsedMs > EXTENSION_PERIOD_MS) return budget
   const dueMs = elapsedMs + retryAfterMs
-  // The jitter and the queue need time too, but must leave the caller some for the attempt.
+  // Add time for the jitter and the queue, but leave part of the caller's timeout for the attempt itself.
   const spareMs = Math.min(retryAfterMs * 0.75, (budget.timeoutMs - dueMs) / 2)
   if (spareMs <= 0) return budget
   return { ...budget, maxWaitMs: Math.max(budget.maxWaitMs, dueMs + spareMs), extendsAboveMs: retryAfterMs }

@@ -1,5 +1,5 @@
-// Says what a failure means. `classify` has the narrow rules, which are a call's default and the table in the manual.
-// `widen` adds the failures that only a loop which must not end can afford to retry.
+// Classifies failures. `classify` has the default rules for a call, which match the table in the manual. `widen` treats
+// more failures as transient, for loops that must keep running.
 import { causeOf, lastFailureOf } from '../lib/timeout-error.ts'
 import { fieldsOf, tryRead } from '../lib/thrown.ts'
 import { type HeaderLookup, headerValue } from '../protocol/headers.ts'
@@ -46,7 +46,7 @@ export interface Outcome {
     | 'unavailable'
     /** A 400, 422, 500 or 501 that the session's pin may have caused. */
     | 'rejected'
-    /** A 410. With `continueToken`, a list can continue inconsistently. */
+    /** A 410 Gone. A list can resume with `continueToken`, but from a newer snapshot. */
     | 'gone'
     | 'failed'
   /** The server's Retry-After in milliseconds. */
@@ -57,19 +57,19 @@ export interface Outcome {
 export interface AttemptResult extends Failure {
   readonly outcome: Outcome
   readonly error?: unknown
-  /** The request was not sent. The result is that of a probe, which has already been recorded. */
+  /** The write was held back and never sent. This result comes from its probe, and has already been recorded. */
   readonly isUnsent?: boolean
 }
 
-/** A cache that lags or is starting. "Future revision" comes from older servers that read from etcd. */
+/** Matches the errors of a lagging or initializing cache. Older servers that read from etcd say "future revision". */
 const BEHIND = /VersionTooLarge|too large resource version|\(re\)initializing|future revision/i
-/** The API server passes on an error of storage as a 500. Stand-ins for etcd, such as k3s's, send only a gRPC error. */
+/** The API server forwards a storage error as a 500. Replacements for etcd, as in k3s, send only a gRPC error. */
 const ETCD = /etcdserver: /
 const GRPC = /rpc error: code = /
 const GRPC_UNAVAILABLE = /rpc error: code = (Unavailable|DeadlineExceeded)/
-/** Webhooks and container runtimes use gRPC too. */
+/** Matches gRPC errors that come from a webhook or a container runtime rather than from storage. */
 const OTHER_GRPC_SERVER = /\b(webhook|container|sandbox)\b/i
-/** These errors of storage do not end by themselves. A compaction has freed the space of a version for good. */
+/** Matches storage errors that a retry cannot fix: an oversized request, a full database or a compacted revision. */
 const SIZE_OR_SPACE =
   /too (large|big)|(data|value) too long|larger than|too many operations|\bspace\b|is full|compacted/i
 const DISRUPTION_BUDGET = /\bDisruptionBudget\b|disruption budget/i
@@ -99,7 +99,7 @@ export function classify(status: number, headers: HeaderLookup, body: unknown, n
   if (status === 504 && !failure) return { kind: pinned && hasRetryAfter ? 'behind' : 'unavailable', hintMs }
   if (status === 502 || status === 503) return { kind: 'unavailable', hintMs }
   if (status >= 500 && (hasRetryAfter || isStorageFailure(failure))) return { kind: 'unavailable', hintMs }
-  // The wide rule retries a 408.
+  // Keep the Retry-After of a 408, because callers that use `isWidelyTransient` retry it.
   if (status === 408) return { kind: 'failed', hintMs }
   return { kind: pinned && PIN_REJECTIONS.has(status) ? 'rejected' : 'failed' }
 }
@@ -110,17 +110,20 @@ export function isStorageFailure(failure: StatusLike | undefined): boolean {
   return isFromStorage && !mentions(failure, SIZE_OR_SPACE)
 }
 
-/** The API server's own 504 says that it has stopped waiting for a write, which is therefore like a lost response. */
+/** Makes the API server's own 504 retryable. As with a lost response, the write may or may not have been applied. */
 export function forIdempotentWrite(outcome: Outcome, status: number): Outcome {
   return outcome.kind === 'failed' && status === 504 ? { kind: 'unavailable' } : outcome
 }
 
-/** The wide rule for responses. The API server reports an unreachable kubelet or webhook with 500. */
+/**
+ * Whether a status is transient by the broader rule that `resilient` and long-running loops use. That includes 500,
+ * with which the API server reports an unreachable kubelet or webhook.
+ */
 export function isWidelyTransient(status: number): boolean {
   return status === 408 || (status >= 500 && status !== 501)
 }
 
-/** Applies the wide rule, which also covers an attempt that has timed out. */
+/** Reclassifies a timeout, or any status that {@link isWidelyTransient} accepts, as `unavailable`. */
 export function widen(outcome: Outcome, status: number, error: unknown): Outcome {
   const isRetryable = isWidelyTransient(status) || fieldsOf(error).name === 'TimeoutError'
   return isRetryable ? { kind: 'unavailable', hintMs: outcome.hintMs } : outcome
@@ -136,28 +139,31 @@ export function isPermanent(error: unknown): boolean {
   return PERMANENT.has(failureOf(error).status)
 }
 
-/** Whether no API server has responded. It sends an Audit-Id even with the plain text of an aggregated API's 503. */
+/**
+ * Whether a failure is a network error or a gateway's error. An aggregated API's 503 is neither: although it is plain
+ * text, it has the API server's Audit-Id.
+ */
 export function isUnreachable(failure: Failure, { kind }: Outcome): boolean {
   const isFromGateway = [502, 503, 504].includes(failure.status) && !isFromApiServer(failure)
   return kind === 'unavailable' && (failure.status === 0 || isFromGateway)
 }
 
-/** Whether the API server itself has sent an error. Only a gateway sends a 502 without an Audit-Id. */
+/** Whether an error comes from the API server. A 502 without an Audit-Id is a gateway's, even with a Status body. */
 export function isFromApiServer({ status, headers, body }: Failure): boolean {
   return hasHeader(headers, 'audit-id') || (status !== 502 && !!asStatus(body))
 }
 
-/** Whether a failure concerns a whole cluster, unlike that of an aggregated API. */
+/** Whether a failure affects the whole cluster. A 503 from the API server may affect only one aggregated API. */
 export function isClusterWide(failure: Failure, outcome: Outcome): boolean {
   return failure.status !== 503 || isUnreachable(failure, outcome)
 }
 
-/** kube-apiserver sends neither header. A gateway that adds neither is invisible. */
+/** Detects a gateway by its `Server` or `Via` header, which kube-apiserver never sends. Not every gateway adds one. */
 export function hasPassedGateway({ headers }: Failure): boolean {
   return hasHeader(headers, 'server') || hasHeader(headers, 'via')
 }
 
-/** A test double may lack headers, or have a plain object. */
+/** Whether a header is set. It tolerates test doubles whose headers are missing or a plain object. */
 function hasHeader(headers: HeaderLookup | undefined, name: string): boolean {
   return typeof headers?.get === 'function' && headerValue(headers, name) !== ''
 }
@@ -165,13 +171,13 @@ function hasHeader(headers: HeaderLookup | undefined, name: string): boolean {
 /** The response in a `KubeError`, or in an error of the same shape. Any other error has the status 0. */
 export function failureOf(error: unknown): Failure {
   const { code, reason, status, response } = fieldsOf(error)
-  // A subclass may have another name, and early releases have no brand.
+  // Check the error's shape, because a subclass may have another name, and errors of early releases have no brand.
   if (typeof code !== 'number' || !('response' in Object(error))) return { status: 0 }
-  // A look-alike's parts count only if they can be read like ours.
+  // The error may come from another library, so use its body and headers only if reading them does not throw.
   const body = tryRead(() => (JSON.stringify(status) ? asStatus(status) : undefined))
   const headers = fieldsOf(response).headers as HeaderLookup
   const hasLookup = tryRead(() => headerValue(headers, 'retry-after')) !== undefined
-  // Another service's refusal says nothing about the cluster, so it must not end a watch or an operator.
+  // Ignore a 4xx without a Kubernetes reason or Status. Another service's error must not end a watch or an operator.
   if (PERMANENT.has(code) && typeof reason !== 'string' && !body) return { status: 0 }
   return { status: code, headers: hasLookup ? headers : undefined, body }
 }
@@ -207,24 +213,27 @@ export function isVersionTooLarge(body: unknown): boolean {
   return mentions(asStatus(body), /too large resource version/i)
 }
 
-/** Whether a 429 says that the server's cache is not ready, or has a Status in another format. Throttling sends plain text. */
+/**
+ * Whether a 429 may mean that the watch cache is initializing. A YAML, protobuf or CBOR body counts without being
+ * parsed, because ordinary throttling sends plain text.
+ */
 export function mayBeInitializing(body: unknown, headers: HeaderLookup = new Map()): boolean {
   return (
     mentions(asStatus(body), /\(re\)initializing/i) || /yaml|protobuf|cbor/.test(headerValue(headers, 'content-type'))
   )
 }
 
-/** The version that the server's cache did not reach, if that is why it failed. */
+/** Extracts the version that the watch cache did not reach from a "Too large resource version" error. */
 export function awaitedVersion(body: unknown): string | undefined {
   return /too large resource version: (\d+)/i.exec(asStatus(body)?.message ?? '')?.[1]
 }
 
-/** The version that the same response gives for the cache itself. */
+/** Extracts the watch cache's current version from a "Too large resource version" error. */
 export function cachedVersion(body: unknown): string | undefined {
   return /, current: (\d+)/.exec(asStatus(body)?.message ?? '')?.[1]
 }
 
-/** Depending on its version, a server gives the reason in a cause's type, a cause's message or the Status message. */
+/** Searches a Status's reason, message and causes, because server versions differ in where they explain an error. */
 function mentions(status: StatusLike | undefined, pattern: RegExp): boolean {
   return pattern.test(JSON.stringify([status?.reason, status?.message, status?.details?.causes]))
 }

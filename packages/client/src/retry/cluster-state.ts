@@ -1,7 +1,7 @@
-// All that the calls to one cluster know about its availability. Times are monotonic.
+// Tracks the availability of one cluster for all its calls. Times are monotonic.
 //
-// Calls with `waitForServerMs` share its queue of retries and the times of its outage. Only `resilient` calls record
-// doubts, and hold writes back because of them.
+// Calls with `waitForServerMs` share the cluster's retry queue and outage times. Only `resilient` calls record
+// suspected outages (see `doubt.ts`), and hold writes back during them.
 import type { Clock } from '../lib/clock.ts'
 import { LruMap } from '../lib/lru-map.ts'
 import { sharedState } from '../lib/shared-state.ts'
@@ -26,18 +26,21 @@ interface Failures {
 }
 
 export class ClusterState {
-  /** Only a response from storage proves that the cluster is up. */
+  /** Tracks whether the whole cluster may be down. Only a response from storage proves that it is up. */
   readonly doubt: Doubt = new Doubt()
   readonly heldWrites: WriteQueue = new WriteQueue()
-  /** Paces retries. It is absent until a call waits. */
+  /** Paces retries during an outage. It is created when the first call waits for the server. */
   queue: ProbeQueue | undefined
   readonly #groups = new LruMap<Doubt>(MAX_GROUPS)
   #failures: Failures | undefined
   #unreachableAt = -Infinity
-  /** When the first response after that arrived. */
+  /** When the server first responded again after being unreachable. */
   #returnedAt = -Infinity
 
-  /** An aggregated API can stay down in a cluster that is up. Any response but a failure proves that it is back. */
+  /**
+   * Returns the state of one API group, because an aggregated API can be down while its cluster is up. Any response
+   * except a transient failure proves that the group is up.
+   */
   doubtOfGroup(group: string): Doubt {
     return this.#groups.get(group) ?? this.#groups.set(group, new Doubt())
   }
@@ -46,7 +49,7 @@ export class ClusterState {
     return (this.queue ??= new ProbeQueue(clock, ROUND_MS))
   }
 
-  /** Records that an attempt got a response from the API server, or else a network error or a gateway's error. */
+  /** Records whether an attempt reached the API server, as opposed to getting a network error or a gateway's error. */
   recordContact(isReachable: boolean, now: number): void {
     if (isReachable && now - this.#unreachableAt <= MAX_GAP_MS) this.#returnedAt = now
     this.#unreachableAt = isReachable ? -Infinity : now
@@ -58,7 +61,7 @@ export class ClusterState {
     return now - this.#returnedAt < START_UP_MS
   }
 
-  /** Returns true once in each outage, when it has lasted long enough to be logged. */
+  /** Records a failure. Returns true once per outage, when the outage has lasted long enough to be logged. */
   recordFailure(resource: string | undefined, now: number): boolean {
     if (!this.#failures || now - this.#failures.lastAt > MAX_GAP_MS) {
       this.#failures = { since: now, lastAt: now, resource, isReported: false }
@@ -69,7 +72,7 @@ export class ClusterState {
     return isDue
   }
 
-  /** An aggregated API may stay unavailable while other resources are served. */
+  /** Ends the outage, unless it concerns another resource: an aggregated API can stay down while others respond. */
   recordSuccess(resource: string): void {
     if ((this.#failures?.resource ?? resource) === resource) this.#failures = undefined
   }
@@ -77,7 +80,7 @@ export class ClusterState {
 
 const states = /* @__PURE__ */ sharedState('clusterStates', () => new WeakMap<RetryBudget, LruMap<ClusterState>>())
 
-/** Calls that share a retry budget share this too. */
+/** Returns a cluster's state, which is shared by all calls that use the same retry budget. */
 export function clusterStateOf(budget: RetryBudget, cluster: string): ClusterState {
   const clusters = states.get(budget) ?? new LruMap<ClusterState>(MAX_CLUSTERS)
   states.set(budget, clusters)

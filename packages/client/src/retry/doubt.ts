@@ -1,44 +1,50 @@
-// Whether a cluster, or one of its API groups, may be down. Times are monotonic.
+// Tracks whether a cluster, or one of its API groups, may be down. That state is called "in doubt". Times are monotonic.
 //
-//         a failure; or a request is silent, and storage has answered nothing, for a second
+//         a request fails, or waits for a second in which no response comes from storage
 //   up ───────────────────────────────────────────────────────────────────────────────────► in doubt
 //    ▲                                                                                         │
-//    └──────── a response from storage. After a failure, its request must be a later one ──────┘
+//    └────────────── storage responds to a request that was sent after any failure ────────────┘
 //
-// A silent request sets no timer. It is found when a write asks.
+// No timer watches for overdue requests. `isUp` looks for them when a write is about to be sent.
 import type { Clock } from '../lib/clock.ts'
 import { nextSequence } from '../lib/sequence.ts'
 import { ProbeQueue } from './probe-queue.ts'
 
 const SILENCE_MS = 1000
-/** One probe at a time notices a recovery sooner than several together. */
+/** The interval between probes. Evenly spaced probes notice a recovery sooner than a burst each second. */
 export const ROUND_MS = 250
 
 /** When a request was sent. */
-export interface Departure {
+export interface SendTime {
   readonly at: number
   readonly sequence: number
 }
 
-/** What the end of a request shows. A `failure` is a network error or a transient 5xx. */
+/** What a request's result shows. `failure` is a network error or a transient 5xx. `proof` means the server is up. */
 export type Evidence = 'failure' | 'timeout' | 'proof' | 'none'
 
 export class Doubt {
-  /** Describes the latest failure, without anything of its caller's. */
+  /** An error that describes the latest failure. Other callers receive it, so it contains no request data. */
   lastError: unknown
-  /** The start of the minute before a trial: the latest failure, except a probe's that only repeats one, or the latest trial. */
+  /**
+   * When the countdown to the next trial write began (see `held-write.ts`). Each failure or trial restarts it, except a
+   * failed probe that only repeats a known failure.
+   */
   triedAt: number = -Infinity
-  /** When a held write last saw its probe fail or stay silent. */
+  /** When a held write's probe last failed or got no response. */
   probedAt: number = -Infinity
-  /** The sequence number of the latest failure of a probe. It outdates earlier probes, but no other requests. */
+  /**
+   * The sequence number of the latest probe failure. A success of any earlier probe is ignored. Other requests
+   * are not affected.
+   */
   probeFailure = 0
   #probes: ProbeQueue | undefined
-  /** The sequence number of a failure that no proof has followed yet, or 0. */
+  /** The sequence number of the latest failure, or 0 if a later request has proved that the server is up. */
   #failure = 0
   #hasTimedOut = false
   #answeredAt = -Infinity
-  /** Oldest first. */
-  readonly #unanswered = new Set<Departure>()
+  /** The requests that are waiting for a response from storage, oldest first. */
+  readonly #unanswered = new Set<SendTime>()
   #recovery: AbortController | undefined
 
   isUp(now: number): boolean {
@@ -46,53 +52,55 @@ export class Doubt {
     return this.#failure === 0 && !this.#hasTimedOut && !(oldest && this.isSilent(oldest, now))
   }
 
-  /** Whether the doubt comes only from silence or a timeout, so that any response from storage would end it. */
+  /**
+   * Whether only an overdue or timed-out request suggests an outage, so that any response from storage disproves it.
+   */
   isUnconfirmed(now: number): boolean {
     return this.#failure === 0 && !this.isUp(now)
   }
 
-  /** Aborts when the doubt ends. */
+  /** Aborts when the cluster or API group is known to be up again. */
   get recovered(): AbortSignal {
     return (this.#recovery ??= new AbortController()).signal
   }
 
-  /** Paces the probes of the writes that are waiting. */
+  /** Returns the queue that paces the probes of held writes. */
   probesOn(clock: Clock): ProbeQueue {
     return (this.#probes ??= new ProbeQueue(clock, ROUND_MS))
   }
 
-  /** For how long nothing but probes has supported the doubt. A request counts from when it fell silent. */
+  /** How long probes have been the only sign of the outage. A pending request was a sign when it became overdue. */
   untriedMs(now: number): number {
     const [oldest] = this.#unanswered
     return now - Math.max(this.triedAt, (oldest?.at ?? -Infinity) + SILENCE_MS)
   }
 
-  expectResponse(departure: Departure): void {
-    this.#unanswered.add(departure)
+  expectResponse(sendTime: SendTime): void {
+    this.#unanswered.add(sendTime)
   }
 
-  isSilent(departure: Departure, now: number): boolean {
-    return this.#unanswered.has(departure) && now - departure.at >= SILENCE_MS && now - this.#answeredAt > SILENCE_MS
+  isSilent(sendTime: SendTime, now: number): boolean {
+    return this.#unanswered.has(sendTime) && now - sendTime.at >= SILENCE_MS && now - this.#answeredAt > SILENCE_MS
   }
 
   /** Records the end of a request. */
-  record(departure: Departure, evidence: Evidence, now: number): void {
-    this.#unanswered.delete(departure)
+  record(sendTime: SendTime, evidence: Evidence, now: number): void {
+    this.#unanswered.delete(sendTime)
     if (evidence === 'failure') this.#failure = nextSequence()
     if (evidence === 'timeout') this.#hasTimedOut = true
-    if (evidence === 'proof') this.#recordProof(departure, now)
+    if (evidence === 'proof') this.#recordProof(sendTime, now)
     if (!this.#recovery || !this.isUp(now)) return
     this.#recovery.abort()
     this.#recovery = undefined
   }
 
-  #recordProof({ sequence }: Departure, now: number): void {
-    // A draining server still finishes earlier requests.
+  #recordProof({ sequence }: SendTime, now: number): void {
+    // Only a request sent after the failure proves a recovery, because a stopping server still finishes earlier ones.
     if (sequence > this.#failure) this.#failure = 0
     if (this.#failure === 0) this.lastError = undefined
     this.#hasTimedOut = false
     this.#answeredAt = now
-    // Forget the overdue requests, or each would raise the doubt again a second later.
+    // Forget the other overdue requests, or each would make the server look unavailable again a second later.
     for (const other of this.#unanswered) {
       if (now - other.at < SILENCE_MS) break
       this.#unanswered.delete(other)

@@ -4,8 +4,8 @@
 // - `classify.ts` reduces a response to an `Outcome`, such as `throttled`. An attempt returns that with its result.
 // - `policy.ts` chooses a delay for that outcome, or stops. It is a pure function.
 // - `refusals.ts` and `unsent.ts` prove that a write had no effect. Only then, or if it is `idempotent`, is it sent again.
-// - `call-time.ts` has the time of one call.
-// - `traffic-control.ts` has what calls share: the retry budget, the queues that pace retries, and the cluster's state.
+// - `call-time.ts` tracks the time limits of one call.
+// - `traffic-control.ts` has the shared state: the retry budget, the queues that pace retries, and the cluster's state.
 //
 // A probe is a request that tests whether a server or its cache has recovered, while other requests wait or avoid it.
 //
@@ -27,26 +27,26 @@ export interface Retryable<T extends AttemptResult> {
   readonly settings: { readonly clock: Clock; readonly random: () => number }
   readonly time: CallTime
   readonly traffic: TrafficControl
-  /** Ends the loop. It may change between two attempts. */
+  /** Aborts the retry loop. The property may return a different signal for a later attempt. */
   readonly retrySignal: AbortSignal | undefined
-  /** The next attempt is not sent sooner than this, whatever the last one has returned. It may grow during a delay. */
+  /** The minimum delay before the next attempt, regardless of the last response. It may grow during a delay. */
   readonly minDelayMs?: number
   /** Sends one attempt. A rejection ends the loop. */
   attempt(): Promise<T>
   /** Describes a failure for the policy. `earlier` counts the retries after the same kind of outcome. */
   describeFailure(failed: T, earlier: number): Classification
-  /** May return a step that replaces the policy's. */
+  /** May return a step that replaces the one that the retry policy has chosen. */
   overrideStep?(failed: T, step: Step, timing: Timing): NextStep | undefined
   /** Called after each failed attempt, before the delay. */
   onFailure(failed: T, step: NextStep, isOverridden: boolean): void
   /** Called as a delay begins. It may return a signal that ends the delay early. */
   onDelay?(failed: T): AbortSignal | undefined
-  /** May resolve to true, to get another attempt instead. */
+  /** Called before the loop stops after a failure. If it resolves to true, the loop runs another attempt instead. */
   beforeStop?(): Promise<boolean> | undefined
   onGiveUp(reason: GiveUpReason): void
 }
 
-/** Makes p-retry consult `shouldRetry`. */
+/** Thrown for a failed attempt, because p-retry calls `shouldRetry` only after an exception. */
 class AttemptFailed extends Error {}
 
 /** Repeats one request for as long as the policy, the budget and the deadline allow. */
@@ -113,7 +113,7 @@ export class RetryLoop<T extends AttemptResult> {
     return step
   }
 
-  /** Waits for the delay, and then for a turn in its queue. Resolves to false if the call's time ends first. */
+  /** Waits for the step's delay, and then in the retry queue. Resolves to false if the call runs out of time first. */
   async #wait(failed: T, step: Delay, isFirstRetry: boolean): Promise<boolean> {
     const request = this.#request
     const { time, traffic, settings } = request

@@ -12,7 +12,7 @@ export function outageError({ status, error }: AttemptResult): Error {
   return Object.assign(new Error(`The connection failed with ${code}`), { code })
 }
 
-/** Completes "the API server …". */
+/** Describes an outage for a warning, as a phrase that follows the words "the API server". */
 export function describeOutage(failed: AttemptResult, resource: string): string {
   if (failed.status === 0 && isTimeout(failed.error)) return 'is unreachable (it does not respond)'
   if (failed.status === 0) return `is unreachable (${outageError(failed).message.replace('The', 'the')})`

@@ -13,7 +13,7 @@ interface LimitedSchedule extends Schedule {
 const THROTTLED: LimitedSchedule = { retries: 10, initialMs: 500 }
 const UNAVAILABLE: LimitedSchedule = { retries: 3, initialMs: 250 }
 const QUOTA_CONFLICT: LimitedSchedule = { retries: 5, initialMs: 100 }
-/** With its jitter, a call that waits for the server notices a recovery within two seconds. */
+/** The backoff while a call waits for the server. Even with jitter, the call notices a recovery within two seconds. */
 const OUTAGE: Schedule = { initialMs: 250, maxMs: 1000 }
 
 /**
@@ -21,7 +21,7 @@ const OUTAGE: Schedule = { initialMs: 250, maxMs: 1000 }
  *
  * - `behind`: the watch cache has not reached the requested version, or is known to lag.
  * - `storage-behind`: waiting for that version would not help.
- * - `throttled`: a 429, or a 504 for the version that a 429 had named.
+ * - `throttled`: a 429, or a 504 for a retry at the resource version that a 429 had named.
  * - `unavailable`: a network error, or a transient 5xx.
  * - `rejected`: the server refused a read that the session had changed.
  * - `failed`: a write had a conflict on a quota. With `resilient`, also a 408 or any other 5xx.
@@ -34,12 +34,15 @@ export type Reason = Outcome['kind'] | 'broken'
 /** Why retrying stopped: the call's time ran out, the retry budget is empty, or the policy allows no further attempt. */
 export type GiveUpReason = 'deadline' | 'retry-budget' | 'policy'
 
-/** What limits the load of a retry besides its delay: the retry budget, its resource's queue, or its cluster's. */
+/** How a retry is rate-limited after its delay: by the retry budget, its resource's queue or the outage queue. */
 export type Pacing = 'retry-budget' | 'resource' | 'outage'
 
 /** What follows a failed attempt. */
 export type Step =
-  /** With `isDefaultRetry`, the call would also get this retry without `waitForServerMs`, so the queue must not withhold it. */
+  /**
+   * Retry after `ms`. `isDefaultRetry` marks a retry that the call would get even without `waitForServerMs`, so the
+   * outage queue must not withhold it.
+   */
   | {
       readonly action: 'wait'
       readonly ms: number
@@ -64,7 +67,7 @@ export interface RequestState {
   readonly refusal?: 'unsent' | 'starting' | 'not-serving' | 'admission' | 'quota-conflict' | undefined
   /** With `resilient`, the failure is transient by the wide rule. */
   readonly isWidelyTransient?: boolean | undefined
-  /** The request belongs to an operation, so only time limits its retries. */
+  /** The request is part of an operation such as a wait, so its retries are limited by time and not by count. */
   readonly isLasting?: boolean | undefined
 }
 
@@ -72,7 +75,7 @@ export interface Classification extends RequestState {
   readonly outcome: Outcome
 }
 
-/** The inputs that would otherwise make a decision impure. */
+/** The time and randomness that the policy needs. They are passed in, so that the policy is a pure function. */
 export interface Timing {
   readonly budget: CallBudget
   readonly elapsedMs: number
@@ -102,7 +105,7 @@ export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timi
         : retryLater(hintMs, THROTTLED, earlier, timing)
     }
     case 'unavailable': {
-      // Any other write may have been applied.
+      // Retry a write only if it is idempotent or provably had no effect. Any other write may have been applied.
       if (!isRepeatable && !(replayable && refusal)) return NO_RETRY
       const isUsual = refusal !== 'starting' && (isRepeatable || refusal === 'not-serving')
       const usual = isUsual ? retryLater(hintMs, UNAVAILABLE, earlier, timing) : NO_RETRY
@@ -118,7 +121,7 @@ export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timi
   }
 }
 
-/** How often a read asks a lagging cache for a version. A list waits longer, because it is expensive for etcd. */
+/** How many attempts a read gets while the cache lags. A list gets more, because reading it from etcd is expensive. */
 export function attemptsUnderLag(verb: Verb): number {
   return verb === 'get' ? 2 : 5
 }
@@ -136,7 +139,7 @@ function retryLater(
   return waitFor(retryAfterMs === 0 && earlier > 0 ? backoffMs : retryAfterMs, timing, 'resource')
 }
 
-/** @param usual the step without `waitForServerMs`, which may only add retries to those */
+/** @param usual the step that would apply without `waitForServerMs`. That option may add retries, but not remove any */
 function waitForServer(usual: Step, retryAfterMs: number | undefined, earlier: number, timing: Timing): Step {
   const maxWaitMs = timing.budget.waitForServerMs
   const leftMs = maxWaitMs - timing.elapsedMs
@@ -149,7 +152,10 @@ function waitForServer(usual: Step, retryAfterMs: number | undefined, earlier: n
     : step
 }
 
-/** Waits for at least `ms`, if that fits. Near the caller's deadline, the jitter leaves the attempt most of the time. */
+/**
+ * Returns a step that waits for `ms` plus jitter, or gives up if `ms` would exceed `maxWaitMs`. Near the caller's
+ * deadline, the jitter shrinks to leave most of the remaining time for the attempt.
+ */
 export function waitFor(ms: number, { budget, elapsedMs, random }: Timing, pacing?: Pacing): Step {
   const remainingMs = budget.maxWaitMs - elapsedMs
   if (ms > remainingMs) return { action: 'give-up', reason: 'deadline' }

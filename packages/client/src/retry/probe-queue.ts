@@ -2,17 +2,19 @@ import { type Clock, monotonicNow, startTimer } from '../lib/clock.ts'
 import { onAbort } from '../lib/signal.ts'
 
 const PROBES_PER_SECOND = 4
-/** Two for one doubles the rate with each round trip, like TCP slow start. */
+/** Each success releases two more retries, which doubles the rate with each round trip, like TCP slow start. */
 const RELEASES_PER_SUCCESS = 2
 /**
- * Those releases die out if most requests fail. A server at its limit rejects the last probes of a round, so a success
- * behind a failure suggests that it rejects at random instead. Each such success earns this many probes for the next round.
+ * How many probes the next round gets for each probe that succeeds after an earlier one in its round has failed.
+ *
+ * A server at its limit rejects the last probes of a round, so such a success suggests random rejections instead. If
+ * most requests fail at random, `RELEASES_PER_SUCCESS` alone would never raise the rate.
  */
 const PROBES_PER_SUCCESS = 10
 
-/** The admission of one retry. */
+/** The queue's permission to send one retry. */
 export interface Turn {
-  /** It is one of a round's probes, or another retry's success has released it. */
+  /** A `probe` uses the round's allowance. A `release` was allowed by another retry's success. */
   readonly kind: 'probe' | 'release'
   readonly order: number
 }
@@ -25,7 +27,7 @@ export class ProbeQueue {
   readonly #flows = new Map<string, Map<(turn: Turn) => void, string | undefined>>()
   #permits: Record<Turn['kind'], number> = { probe: 0, release: 0 }
   #admitted = 0
-  /** The order of the first probe that has failed in this round. */
+  /** The `Turn.order` of the earliest probe that has failed in this round. */
   #firstFailure = Infinity
   #earnedProbes = 0
   #roundEndsAt = -Infinity
@@ -39,7 +41,7 @@ export class ProbeQueue {
   /**
    * Resolves to true when the retry may be sent, or to false on timeout. Rejects when `signal` aborts.
    *
-   * @param user the users within a flow take turns too
+   * @param user identifies the caller, so that different users within one flow also take turns
    */
   async waitForTurn(
     timeoutMs: number,
@@ -72,9 +74,9 @@ export class ProbeQueue {
 
   /** Records that the server accepted an admitted retry. */
   recordSuccess(turn?: Turn): void {
-    const isBehindFailure = turn?.kind === 'probe' && turn.order > this.#firstFailure
+    const followsFailure = turn?.kind === 'probe' && turn.order > this.#firstFailure
     this.#admitWaiting(RELEASES_PER_SUCCESS)
-    if (isBehindFailure) this.#earnedProbes += PROBES_PER_SUCCESS
+    if (followsFailure) this.#earnedProbes += PROBES_PER_SUCCESS
   }
 
   recordFailure({ kind, order }: Turn): void {
@@ -102,7 +104,7 @@ export class ProbeQueue {
   }
 
   #startRound(now: number): void {
-    // The successes before a pause say nothing about the present.
+    // Discard the earned probes if the queue has been idle for a round, because those successes are outdated.
     const earned = now < this.#roundEndsAt + this.#roundMs ? this.#earnedProbes : 0
     this.#permits = { probe: Math.max(earned, (PROBES_PER_SECOND * this.#roundMs) / 1000), release: 0 }
     this.#earnedProbes = 0

@@ -8,7 +8,7 @@ import { type Failure, asStatus, hasPassedGateway } from './classify.ts'
  */
 const NOT_SERVING =
   /^(the request has been made before all known HTTP paths have been installed|apiserver is shutting down$|wait for storage version registration to complete)/
-/** A webhook's denial and a failed conversion begin with other words. */
+/** Matches a failed webhook call or a quota timeout. It does not match a webhook's denial or a failed conversion. */
 const ADMISSION_UNAVAILABLE =
   /^(Internal error occurred: )?(failed calling (admission )?webhook "|resource quota evaluat(ion timed out|es timeout))/
 const QUOTAS: readonly unknown[] = ['resourcequotas', 'clusterresourcequotas']
@@ -39,10 +39,11 @@ export function isQuotaConflict(request: RequestInfo, { status, body }: Failure)
   return QUOTAS.includes(kind) && !isTarget
 }
 
-/** Whether admission could not call a webhook or evaluate a quota in time, and nothing was stored before. */
+/** Whether a write failed before storing anything, because admission could not call a webhook or evaluate a quota. */
 export function isAdmissionUnavailable(request: RequestInfo, failure: Failure): boolean {
   const { verb, resource } = request
-  // A pod without a grace period is admitted again after its deletionTimestamp has been stored (`store.go`).
+  // These deletes can fail admission after storing a change. A pod without a grace period, for example, passes through
+  // admission again after its deletionTimestamp has been stored (`store.go`).
   const admitsRepeatedly = verb === 'deletecollection' || (verb === 'delete' && resource === 'pods')
   return !admitsRepeatedly && !isPassedOn(request) && reportsAdmissionFailure(failure)
 }
@@ -51,26 +52,29 @@ export function reportsAdmissionFailure({ status, body }: Failure): boolean {
   return status === 500 && ADMISSION_UNAVAILABLE.test(asStatus(body)?.message ?? '')
 }
 
-/** A denial can stop a collection delete midway. */
+/** Whether admission has denied a collection delete, which may already have deleted some objects. */
 export function isPartialDeletion({ verb }: RequestInfo, { body }: Failure): boolean {
   return verb === 'deletecollection' && /denied (the )?request/.test(asStatus(body)?.message ?? '')
 }
 
-/** Whether the status is a refusal. A collection delete stops at the first object that it cannot delete. */
+/** Whether the status shows that the whole write was rejected. A collection delete can also fail partway through. */
 export function isRefused({ verb }: RequestInfo, status: number): boolean {
   if (verb === 'deletecollection') return [401, 404, 405, 429].includes(status)
   return status >= 400 && status < 500
 }
 
-/** A gateway repeats a PUT or DELETE on another replica if the first fails, which may have applied it. */
-function mayRefuseRepeat({ verb }: RequestInfo, failure: Failure): boolean {
+/**
+ * Whether a 404 or 409 may be the response to a gateway's own retry. If one replica fails, a gateway resends a PUT or
+ * DELETE to another, although the first may have applied it.
+ */
+function mayFollowGatewayRetry({ verb }: RequestInfo, failure: Failure): boolean {
   return (verb === 'update' || verb === 'delete') && [404, 409].includes(failure.status) && hasPassedGateway(failure)
 }
 
 /** Whether a response proves that the write changed nothing. A gateway may report its own timeout as 408 or 499. */
 export function provesNoEffect(request: RequestInfo, failure: Failure): boolean {
   if (isPassedOn(request) || isPartialDeletion(request, failure) || [408, 499].includes(failure.status)) return false
-  if (mayRefuseRepeat(request, failure)) return false
+  if (mayFollowGatewayRetry(request, failure)) return false
   return (
     isRefused(request, failure.status) || isNotServing(request, failure) || isAdmissionUnavailable(request, failure)
   )

@@ -1,10 +1,10 @@
-// Notices when a transport sends a second request for one attempt of a write, through the documented diagnostics channels
-// of undici and `node:http`. They do not say which write a request belongs to, so overlapping writes with one method and
-// target share the doubt.
+// Detects when a transport sends a second request for one attempt of a write, as after a redirect or its own retry. It
+// uses the documented diagnostics channels of undici and `node:http`. Those do not say which write a request belongs
+// to, so all overlapping writes with the same method and target count as possibly repeated.
 import { turnsIntoGet } from '../protocol/redirect.ts'
 import { markConnectError, nodeChannels, wasUnsent } from './unsent.ts'
 
-/** How the earlier request ended, from the strongest sign of an effect to the weakest. */
+/** How a request can end before the transport sends another, from most to least likely to have applied the write. */
 const REPEATS = ['redirect', 'lost-response', 'server-error'] as const
 export type Repeat = (typeof REPEATS)[number]
 
@@ -15,7 +15,7 @@ interface Request {
 
 interface Message {
   readonly request: Request
-  /** Only that of `node:http` has the optional members. */
+  /** Only a `node:http` response has `complete` and `once`. */
   readonly response: {
     readonly statusCode: number
     readonly complete?: boolean
@@ -29,15 +29,15 @@ interface Traffic {
   watchers: number
   started: number
   readonly numbers: WeakMap<Request, number>
-  /** The newest request that has ended in each way. */
+  /** For each kind of ending, the number of the newest request that ended that way. */
   readonly ended: Partial<Record<Repeat, number>>
-  /** The same, as it was when another request last followed. */
+  /** A snapshot of `ended` from when the latest request started. Another request has followed each of these endings. */
   followed: Partial<Record<Repeat, number>>
 }
 
 const watched = /* @__PURE__ */ new Map<string, Traffic>()
 
-/** A transport may rewrite the server and the start of the path. */
+/** Identifies a request by its method and last path segment, because a transport may rewrite the rest of the URL. */
 function targetOf({ method, path }: Request): string {
   return `${method} ${String(path).split(/[?#]/, 1)[0]!.split('/').at(-1)}`
 }
@@ -53,7 +53,7 @@ function onEnd(request: Request, how: Repeat): void {
   const traffic = watched.get(targetOf(request))
   if (!traffic) return
   traffic.ended[how] = Math.max(traffic.ended[how] ?? 0, traffic.numbers.get(request) ?? 0)
-  // The request that follows has another method.
+  // Count the redirect as followed now. The next request is a GET, so `onStart` will not match it to this target.
   if (how === 'redirect') traffic.followed.redirect = traffic.ended[how]
 }
 
@@ -65,7 +65,7 @@ function onResponse({ request, response }: Message): void {
 }
 
 function onError(message: Message): void {
-  // `node:http` may have reported no start for a request that could not connect.
+  // Count a failed connection as a started request, because `node:http` may not have reported its start.
   if (wasUnsent(message.error)) onStart(message)
   else onEnd(message.request, 'lost-response')
 }
@@ -85,7 +85,10 @@ function changeSubscriptions(action: 'subscribe' | 'unsubscribe'): void {
   for (const [name, listener] of Object.entries(LISTENERS)) channels?.[action](name, listener)
 }
 
-/** Call this before an attempt. The returned function ends it, and says why its transport may have sent a second request. */
+/**
+ * Starts observing a write's attempt. Call the returned function when the attempt has ended. That function returns why
+ * the transport may have sent a second request, or `undefined` if there is no sign of one.
+ */
 export function watchForRepeats(method: string, url: string): () => Repeat | undefined {
   const target = targetOf({ method: method.toUpperCase(), path: url })
   if (watched.size === 0) changeSubscriptions('subscribe')

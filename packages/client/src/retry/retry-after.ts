@@ -8,8 +8,8 @@ const SEPARATOR = /(?<!Mon|Tue|Wed|Thu|Fri|Sat|Sun|day),/
 const HTTP_DATE = /^[A-Z][a-z]+,? .+ \d\d:\d\d:\d\d (GMT|\d{4})$/
 
 /**
- * How long the server asks the client to wait: the longest of its `Retry-After` values and the Status's
- * `retryAfterSeconds`, which is all that a browser sees across origins. `undefined` if it does not ask.
+ * Returns the delay that the server asks for, or `undefined` if there is none. It is the longest of the `Retry-After`
+ * values and the Status's `retryAfterSeconds`. For a cross-origin request, a browser sees only the latter.
  *
  * @param now wall-clock time, used when the response has no `Date` header
  */
@@ -24,7 +24,7 @@ export function retryAfterMs(headers: HeaderLookup, retryAfterSeconds: unknown, 
 
 function parseWait(value: string, serverNow: number, fallbackMs: number): number {
   if (/^\d+$/.test(value)) return Number(value) * 1000
-  // A fraction is invalid, but retrying before it has passed would ignore the server's intent.
+  // Fractional seconds are invalid, but wait at least that long, as the server intended.
   if (/^\d+\.\d+$/.test(value)) return Math.max(Number(value) * 1000, fallbackMs)
   const date = HTTP_DATE.test(value) ? Date.parse(value.endsWith('GMT') ? value : `${value} GMT`) : NaN
   return Number.isNaN(date) ? fallbackMs : date - serverNow

@@ -1,22 +1,24 @@
-/** kube-apiserver responds before it has loaded its RBAC rules. */
+/**
+ * How long a starting kube-apiserver may return 403s, because it serves requests before it has loaded its RBAC rules.
+ */
 export const START_UP_MS = 10_000
 
-/** Limits how long a starting server can explain a run of 403s, in case the denial is real. */
+/** Limits how long consecutive 403s are blamed on a starting server, because the denial may be real. */
 export class StartUpGrace {
-  /** `undefined` until the first 403 of a run. */
+  /** When the grace period ends. It is `undefined` until a 403 starts the period. */
   #endsAt: number | undefined
 
-  /** @param isAvailable false if the first request must not be denied */
+  /** @param isAvailable false to allow no grace period until `renew` is called, so that an initial 403 is final */
   constructor(isAvailable = true) {
     if (!isAvailable) this.#endsAt = -Infinity
   }
 
-  /** Records a 403, and returns whether the time allows another attempt. */
+  /** Records a 403, and returns whether it falls within the grace period and may be retried. */
   covers(now: number): boolean {
     return now < (this.#endsAt ??= now + START_UP_MS)
   }
 
-  /** Records any other result. */
+  /** Lets the next 403 start a new grace period. Call it after a result other than 403. */
   renew(): void {
     this.#endsAt = undefined
   }

@@ -4,10 +4,10 @@ import { deadlineOf } from '../lib/deadline.ts'
 export const SERVER_WAIT_MS = 3000
 /** How long any attempt may take while the cache is stalled, with a second for the network and other work. */
 export const STALLED_ATTEMPT_MS: number = SERVER_WAIT_MS + 1000
-/** A healthy cache responds sooner. A read that has a second to spare can afford this wait. */
+/** A cache that takes this long counts as slow. The value is low enough for a read with only a second to spare. */
 export const SLOW_MS = 800
-/** A request that has had no response for this long may be stuck. An earlier abort is an ordinary cancellation. */
-export const PROMPT_MS = 400
+/** A request with no response for this long may be stuck. An abort before then counts as an ordinary cancellation. */
+export const MAYBE_STUCK_MS = 400
 
 /**
  * The time until a signal's deadline, for a read that may have to stop waiting for a watch. It is `Infinity` if the
@@ -18,7 +18,9 @@ export function timeLeftMs(signal: AbortSignal | undefined): number {
   return deadline && deadline.timeoutMs > SERVER_WAIT_MS ? deadline.remainingMs() : Infinity
 }
 
-/** How long a read may wait for any cache: half of the time that a consistent list would leave over. */
+/**
+ * How long a read may wait for a cache: half of its timeout, after reserving time for a consistent list if possible.
+ */
 export function affordableWaitMs(timeoutMs: number): number {
   return (timeoutMs > SERVER_WAIT_MS ? timeoutMs - SERVER_WAIT_MS : timeoutMs) / 2
 }

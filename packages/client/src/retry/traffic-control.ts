@@ -19,19 +19,19 @@ export interface Destination {
   readonly retryBudget: RetryBudget
   /** Selects the budget's bucket. */
   readonly cluster: string
-  /** Selects the queue for retries that the server asked for. */
+  /** Selects the queue for retries after a Retry-After. */
   readonly resource: string
   /** Requests of different flows take turns in a queue, as in fair queuing. */
   readonly flow?: string
   /** Asks the server whether it is still starting. */
   readonly isStarting?: (() => Promise<boolean>) | undefined
-  /** The server has already allowed the same request, so a 403 needs no other sign of a restart. */
+  /** The server has allowed this request before, so a 403 is blamed on a restart without further checks. */
   readonly wasAllowed?: boolean | undefined
-  /** Absent if an outage is not logged. */
+  /** Logs a lasting outage. If it is absent, outages are not logged. */
   readonly warn?: ((message: string) => void) | undefined
 }
 
-/** A step that another attempt follows. */
+/** The wait before the next attempt. */
 export interface Delay {
   readonly ms: number
   readonly pacing?: Pacing | undefined
@@ -42,12 +42,12 @@ export class TrafficControl {
   readonly state: ClusterState
   readonly #time: CallTime
   readonly #destination: Destination
-  /** How a queue has admitted the attempt in flight. The queue of another version's budget reports no turn. */
+  /** The queue that admitted the attempt in flight. `turn` is absent if the budget is from another package version. */
   #admission: { readonly queue: ProbeQueue; readonly turn: Turn | undefined } | undefined
   readonly #grace = new StartUpGrace()
-  /** The latest attempt got a 403 from a server that has only just returned. */
-  #isDeniedByStart = false
-  /** The server has also refused the readiness check of an impersonating caller. */
+  /** The latest attempt got a 403 from a server that may still be starting. */
+  #isStartUpDenial = false
+  /** The readiness check has failed for this impersonating caller. That result is not shared with other calls. */
   #isUnreadyForCaller = false
 
   constructor(destination: Destination, time: CallTime) {
@@ -56,38 +56,38 @@ export class TrafficControl {
     this.state = clusterStateOf(destination.retryBudget, destination.cluster)
   }
 
-  /** Returns a promise if it must first find out whether the server is starting. */
+  /** Records an attempt's result. Returns a promise if it must first check whether a 403 is from a starting server. */
   recordAttempt(attempt: AttemptResult): Promise<void> | void {
-    this.#isDeniedByStart = false
+    this.#isStartUpDenial = false
     if (attempt.isUnsent) return
     const mayWait = this.#time.budget.waitForServerMs > 0 && mayBeStartUpDenial(attempt)
     return mayWait ? this.#recordDenial(attempt) : this.recordResult(attempt)
   }
 
-  /** The server's start explains a 403 only for a while, in case the denial is real. */
+  /** Records a 403. It is blamed on a starting server only during a grace period, because the denial may be real. */
   async #recordDenial(attempt: AttemptResult): Promise<void> {
     const now = this.#now
     this.state.recordContact(true, now)
-    this.#isDeniedByStart =
+    this.#isStartUpDenial =
       this.#grace.covers(now) && (this.#destination.wasAllowed || (await this.#isStarting(attempt, now)))
-    if (this.#isDeniedByStart) this.#time.endBeforeTimeout()
-    this.recordResult(attempt, this.#isDeniedByStart)
+    if (this.#isStartUpDenial) this.#time.endBeforeTimeout()
+    this.recordResult(attempt, this.#isStartUpDenial)
   }
 
   async #isStarting(denial: AttemptResult, now: number): Promise<boolean> {
     const { isStarting } = this.#destination
     if (!refusesImpersonation(denial)) return this.state.isStarting(now, isStarting)
-    // A ready server refuses this caller's check too, so its result says nothing about the 403s of others.
+    // Do not share this check's result with other calls: even a ready server fails it if impersonation is forbidden.
     return (await this.state.isStarting(now, undefined)) || (this.#isUnreadyForCaller ||= !!(await isStarting?.()))
   }
 
   /** Treats the 403 of a starting server as an outage. */
   applyStartUpRule(failure: Classification): Classification {
-    return this.#isDeniedByStart ? { ...failure, outcome: { kind: 'unavailable' }, refusal: 'starting' } : failure
+    return this.#isStartUpDenial ? { ...failure, outcome: { kind: 'unavailable' }, refusal: 'starting' } : failure
   }
 
   /** Records what an attempt or a probe shows about the server. */
-  recordResult(attempt: AttemptResult, isDeniedByStart = false): void {
+  recordResult(attempt: AttemptResult, isStartUpDenial = false): void {
     const { retryBudget, cluster, resource } = this.#destination
     const { state } = this
     const { status, outcome } = attempt
@@ -95,7 +95,7 @@ export class TrafficControl {
     if (status > 0 || isDown) state.recordContact(!isDown, this.#now)
     if (isDown) this.#grace.renew()
     // A 404 or 409 also shows that the server is processing requests. A 429 shows only that its outage is over.
-    const isAvailable = status > 0 && status < 500 && !isDeniedByStart
+    const isAvailable = status > 0 && status < 500 && !isStartUpDenial
     const isProcessed = isAvailable && status !== 429
     if (isAvailable) state.recordSuccess(resource)
     if (isProcessed) retryBudget.refill(cluster)
@@ -118,7 +118,7 @@ export class TrafficControl {
     )
   }
 
-  /** Returns the step, unless it needs a token of the retry budget and none is left. */
+  /** Spends a token of the retry budget if the step needs one. Returns the step, or `give-up` if no token is left. */
   charge(step: Step): Step {
     const isAllowed = step.action !== 'wait' || step.pacing !== 'retry-budget' || this.#trySpend()
     return isAllowed ? step : { action: 'give-up', reason: 'retry-budget' }
@@ -137,7 +137,8 @@ export class TrafficControl {
   ): Promise<boolean> {
     const { maxWaitMs, timeoutMs, waitForServerMs } = this.#time.budget
     if (pacing === 'outage') {
-      // The server is reachable, so the calls in the queue may be waiting for something else, such as a dead pod.
+      // If the API server itself responded, a default retry skips the queue. The queued calls may be waiting for
+      // something unrelated, such as a dead pod.
       const skipsQueue =
         isDefaultRetry &&
         this.#time.hasWaitOption &&
@@ -148,7 +149,7 @@ export class TrafficControl {
       this.#time.restartAfterOutage()
       return isAdmitted || (!!isDefaultRetry && this.#trySpend())
     }
-    // A call does not fail without any retry. If its turn does not come, it sends one at the last moment.
+    // Every call gets at least one retry. If the queue does not admit the first in time, it is sent at the last moment.
     const endMs = isFirstRetry ? Math.min(maxWaitMs, timeoutMs - SLOW_MS) : maxWaitMs
     return pacing !== 'resource' || (await this.#enqueue(pacing, endMs, signal)) || isFirstRetry
   }

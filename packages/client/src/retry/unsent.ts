@@ -1,8 +1,8 @@
 // Decides whether a network error proves that a write never reached the server.
 //
-// An error describes only a transport's last request. A redirect or the transport's own retry may have preceded it, after
-// the write was applied. Our HTTP client for Node knows that, and marks its errors. For other transports,
-// `repeats.ts` finds out. It needs Node, so other runtimes can prove nothing.
+// An error describes only the transport's last request. After a redirect or the transport's own retry, an earlier
+// request may have applied the write. Our HTTP client for Node knows whether that happened, and marks its errors. For
+// other transports, `repeats.ts` detects it. That requires Node, so in other runtimes their errors prove nothing.
 import { nodeModule } from '../lib/platform.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { causeOf } from '../lib/timeout-error.ts'
@@ -21,10 +21,12 @@ interface ErrorLike {
 }
 
 const verdicts = /* @__PURE__ */ sharedState('unsentErrors', () => new WeakMap<object, boolean>())
-/** A reset during the TLS handshake looks like any other, so undici has to report it. */
+/**
+ * Errors that undici reported while connecting. A reset during the TLS handshake otherwise looks like a later reset.
+ */
 const connectErrors = /* @__PURE__ */ new WeakSet<object>()
 
-/** Records what a transport knows for certain about its whole request. Returns the error. */
+/** Marks an error with the transport's definite knowledge of whether the request was unsent. Returns the error. */
 export function markUnsent<E>(error: E, isUnsent = true): E {
   verdicts.set(Object(error) as object, isUnsent)
   return error
@@ -54,7 +56,7 @@ function isConnectError(error: ErrorLike): boolean {
 
 type Channels = Record<'subscribe' | 'unsubscribe', (name: string, listener: (message: never) => void) => void>
 
-/** Bun and Deno have the module, but their fetch does not report to it. */
+/** Returns `node:diagnostics_channel`, but not on Bun or Deno, whose fetch does not report to it. */
 export function nodeChannels(): Channels | undefined {
   return 'Bun' in globalThis || 'Deno' in globalThis ? undefined : nodeModule<Channels>('node:diagnostics_channel')
 }

@@ -1,23 +1,25 @@
-// Orders the held writes of one cluster, and spreads their release. Times are monotonic.
+// Keeps one cluster's held writes in order, and releases them in growing batches. Times are monotonic.
 
-/** This many writes leave at once, and twice as many after each step. No step waits for a response. */
+/** The size of the first batch of released writes. It doubles every `STEP_MS`, without waiting for responses. */
 const FIRST_BATCH = 32
 const STEP_MS = 100
-/** After this long without a release, the next backlog starts a new ramp. */
+/** After this long without a release, the batch size returns to `FIRST_BATCH`. */
 const RAMP_RESET_MS = 1000
 
 export interface QueuedWrite {
-  /** The writes of one flow leave in the order of their `sequence`. */
+  /** Identifies the write's API group and user. The writes of one flow are sent in `sequence` order. */
   readonly flow: string
   readonly sequence: number
   readonly collection: string
-  /** No doubt holds the write any more. */
+  /** The write no longer waits for the server, although it may still wait for its turn. */
   readonly isReady: boolean
-  /** Makes the write check again whether it may leave. */
+  /** Makes the write check again whether it may be sent. */
   wake(): void
-  /** Makes the write ready despite the doubt. */
+  /** Lets the write be sent although the server may still be down. */
   release(): void
-  /** Returns whether the write agrees to be sent as a trial, although `scope` is in doubt. */
+  /**
+   * Asks the write to be sent as a test of `scope`, a cluster or group that may be down. Returns whether it accepts.
+   */
   offerTrial(scope: object): boolean
 }
 
@@ -29,12 +31,14 @@ export class WriteQueue {
     return this.#flows.size === 0
   }
 
-  /** The write whose turn it is. One that was released alone passes those that are still in doubt. */
+  /**
+   * Returns a flow's next write to send. A write that was released individually overtakes writes that are still held.
+   */
   nextOf(flow: string): QueuedWrite | undefined {
     return this.#flows.get(flow)?.find((write) => write.isReady)
   }
 
-  /** A write whose first attempt was refused arrives after later calls. */
+  /** Inserts a write in call order. It cannot simply be appended, because a retried write arrives after later calls. */
   add(write: QueuedWrite): void {
     const writes = this.#flows.get(write.flow) ?? []
     writes.splice(writes.findLastIndex(({ sequence }) => sequence < write.sequence) + 1, 0, write)
@@ -48,7 +52,7 @@ export class WriteQueue {
     else if (write.isReady) this.nextOf(write.flow)?.wake()
   }
 
-  /** Releases one write after a probe that neither failed nor ended the doubt: the oldest that has the same probe. */
+  /** Releases the oldest held write of the same flow and collection, after an inconclusive probe such as a 403. */
   releaseOne({ flow, collection }: QueuedWrite): void {
     this.#flows
       .get(flow)!
@@ -56,13 +60,15 @@ export class WriteQueue {
       ?.release()
   }
 
-  /** Offers a trial to the first write of each flow, oldest first. Returns whether one has accepted. */
+  /**
+   * Asks each flow's first write, oldest first, to test whether the server is back. Returns whether one has accepted.
+   */
   startTrial(scope: object): boolean {
     const firsts = [...this.#flows.values()].map((writes) => writes[0]!)
     return firsts.sort((a, b) => a.sequence - b.sequence).some((write) => write.offerTrial(scope))
   }
 
-  /** Reserves the next place on the ramp, and returns the time until then. */
+  /** Reserves a place in the next batch that has room, and returns the delay until that batch is sent. */
   reserve(now: number): number {
     if (now - this.#ramp.lastAt > RAMP_RESET_MS) this.#ramp = { startedAt: now, lastAt: now, released: 0 }
     const ramp = this.#ramp

@@ -305,16 +305,16 @@ export type Settings = Current<Omit<ResolvedOptions, 'share'> & Omit<RequestOpti
   /** The application has set `maxWaitMs` neither for the session nor for the request. */
   readonly hasDefaultMaxWait?: boolean
   /** The session options that the application set explicitly. They override the defaults of a client's `resilient`. */
-  readonly given?: Partial<Switched>
+  readonly given?: Partial<ResilientDefaults>
 }
 
 /** The options whose defaults `resilient` changes. */
-type Switched = Pick<ResolvedOptions, 'waitForServerMs' | 'pinTimeoutMs' | 'plainReads'>
+type ResilientDefaults = Pick<ResolvedOptions, 'waitForServerMs' | 'pinTimeoutMs' | 'plainReads'>
 
-const PLAIN: Switched = { waitForServerMs: 0, pinTimeoutMs: Infinity, plainReads: 'after-write' }
-const RESILIENT: Switched = { waitForServerMs: 60_000, pinTimeoutMs: 250, plainReads: 'keep' }
+const PLAIN: ResilientDefaults = { waitForServerMs: 0, pinTimeoutMs: Infinity, plainReads: 'after-write' }
+const RESILIENT: ResilientDefaults = { waitForServerMs: 60_000, pinTimeoutMs: 250, plainReads: 'keep' }
 
-const DEFAULTS: Omit<Settings, 'servers' | 'retryBudget' | keyof Switched> = {
+const DEFAULTS: Omit<Settings, 'servers' | 'retryBudget' | keyof ResilientDefaults> = {
   pinWindowMs: 10_000,
   rv0: 'pin',
   unpinned: 'consistent',

@@ -3,7 +3,7 @@ import { monotonicNow } from '../../lib/clock.ts'
 import { elapsedMs, instantNow } from '../../lib/instant.ts'
 import { ANY_VERSION, isComparable, isOlder } from '../../protocol/resource-version.ts'
 import { type AttemptResult, isTimeout } from '../../retry/classify.ts'
-import { PROMPT_MS, SERVER_WAIT_MS, SLOW_MS } from '../../retry/time-left.ts'
+import { MAYBE_STUCK_MS, SERVER_WAIT_MS, SLOW_MS } from '../../retry/time-left.ts'
 import type { CacheReport } from '../tracker/cache-health.ts'
 import type { Evidence } from '../tracker/cache-lag.ts'
 import type { Address, ResourceScope } from '../tracker/scope-tree.ts'
@@ -68,19 +68,19 @@ export class CacheObserver {
   isCutOff({ outcome, status, sentAt }: Sent & AttemptResult): boolean {
     if (outcome.kind !== 'unavailable' && !(outcome.kind === 'failed' && status === 504)) return false
     if (status === 504 && this.#input.request.query.has('timeout')) return true
-    return this.#now - sentAt >= this.#resource.latencyMs + PROMPT_MS
+    return this.#now - sentAt >= this.#resource.latencyMs + MAYBE_STUCK_MS
   }
 
   /**
    * Records that an attempt failed or was aborted before any response. Returns whether the pin is the likely cause,
    * rather than a slow server.
    *
-   * An abort after `PROMPT_MS` counts as a timeout, because a timer that calls `abort()` gives no reason.
+   * An abort after `MAYBE_STUCK_MS` counts as a timeout, because a timer that calls `abort()` gives no reason.
    */
   recordSilence(sent: Sent, reason: unknown): boolean {
     if (!this.waitsForCache(sent.plan) || sent.respondedAt !== undefined) return false
     const waitedMs = this.#now - sent.sentAt
-    if (!isTimeout(reason) && waitedMs < PROMPT_MS) return false
+    if (!isTimeout(reason) && waitedMs < MAYBE_STUCK_MS) return false
     this.record('lost', sent)
     return waitedMs > this.#resource.latencyMs
   }

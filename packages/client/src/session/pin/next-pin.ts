@@ -6,7 +6,7 @@
 import type { Verb } from '../../protocol/request-path.ts'
 import type { Outcome } from '../../retry/classify.ts'
 import { type Step, type Timing, attemptsUnderLag } from '../../retry/policy.ts'
-import { PROMPT_MS } from '../../retry/time-left.ts'
+import { MAYBE_STUCK_MS } from '../../retry/time-left.ts'
 import type { CacheReport } from '../tracker/cache-health.ts'
 import { pinMsLeft } from './pin-time.ts'
 
@@ -149,5 +149,8 @@ export function attemptLimits({ name }: Pin, situation: Situation): AttemptLimit
   const cancelMs = budget.pinTimeoutMs < Infinity ? leftMs : Infinity
   if (name === 'pinned') return { abandonMs: leftMs, cancelMs }
   if (name === 'hedged') return { abandonMs: Math.min(leftMs, cache.usualMs + HEDGE_HEAD_START_MS), cancelMs }
-  return { abandonMs: Math.min(leftMs, PROBE_HEAD_START_MS), cancelMs: Math.min(cancelMs, cache.usualMs + PROMPT_MS) }
+  return {
+    abandonMs: Math.min(leftMs, PROBE_HEAD_START_MS),
+    cancelMs: Math.min(cancelMs, cache.usualMs + MAYBE_STUCK_MS),
+  }
 }

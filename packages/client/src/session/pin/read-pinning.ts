@@ -38,7 +38,7 @@ interface PinningInput extends PlanInput {
 type Failure = Sent & AttemptResult & { readonly body?: unknown; readonly reply?: Answered }
 
 /** Records how an abandoned attempt ends, unless it supplies the call's result. */
-export interface LateListener {
+export interface AbandonedAttemptListener {
   onLoss(): void
   /** Called if the abandoned attempt responds shortly after the attempt that supplied the result. */
   onCloseSecond?(): void
@@ -99,7 +99,7 @@ export class ReadPinning {
   }
 
   /** Drops the pin of an attempt that has had no response in time. */
-  abandon(sent: Sent): LateListener {
+  abandon(sent: Sent): AbandonedAttemptListener {
     const now = this.#now
     this.observe({ kind: 'no-response' }, sent.plan)
     const onLoss = (): void => this.observer.recordMiss(sent, now)

@@ -75,7 +75,7 @@ export async function receive<A extends Answered>(
     const thrown = responseIn(error)
     if (thrown) return { ...classified(thrown, jsonOf(thrown.body)), error }
     const isNetworkFailure = !exchange.signal?.aborted && exchange.isBroken(error)
-    // Claim only network errors as ours. Any other error may belong to the application's own transport.
+    // Only a network error may get the caller's stack. Any other error may belong to the application's own transport.
     if (isNetworkFailure) ownError(error)
     return { status: 0, error, outcome: { kind: isNetworkFailure ? 'unavailable' : 'failed' } }
   }

@@ -6,7 +6,7 @@ import type { Status } from '../../protocol/kube-types.ts'
 import { isPassedOn } from '../../protocol/request-path.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
 import type { ClusterState } from '../../retry/cluster-state.ts'
-import type { Departure, Doubt, Evidence } from '../../retry/doubt.ts'
+import type { SendTime, Doubt, Evidence } from '../../retry/doubt.ts'
 import { outageError } from '../../retry/outage-cause.ts'
 import { awaitedVersion, isClusterWide, isTimeout } from '../../retry/classify.ts'
 import { isNotServing, reportsAdmissionFailure } from '../../retry/refusals.ts'
@@ -40,23 +40,23 @@ export class AvailabilityObserver {
     const { request } = this.#call
     // Ignore proxied requests, whose responses come from a node or an application.
     if (isPassedOn(request) && request.subresource !== 'token') return () => {}
-    const departure = this.#depart()
-    if (needsStorage) this.#cluster.expectResponse(departure)
+    const sendTime = this.#sendTimeNow()
+    if (needsStorage) this.#cluster.expectResponse(sendTime)
     return (result) => {
       // Ignore the timeout of a read with a resourceVersion, which may have been waiting for the watch cache.
       const isLate = result.status === 0 && isTimeout(result.error) && result.plan.resourceVersion === undefined
       let evidence: Evidence = 'none'
       if (isInterruption(result)) evidence = 'failure'
-      else if (result.status === 0 && (isLate || this.#cluster.isSilent(departure, this.#now))) evidence = 'timeout'
+      else if (result.status === 0 && (isLate || this.#cluster.isSilent(sendTime, this.#now))) evidence = 'timeout'
       // The result may come from an earlier pinned attempt. The cache served that, so it says nothing about storage.
       else if (needsStorage && !result.plan.pin && isFromStorage(result, request.verb !== 'get')) evidence = 'proof'
-      for (const scope of this.#record(departure, result, evidence, true)) scope.triedAt = this.#now
+      for (const scope of this.#record(sendTime, result, evidence, true)) scope.triedAt = this.#now
     }
   }
 
   /** Records a probe's result. A failed probe of one API group does not mark the cluster as down. */
   observeProbe(scope: Doubt): (result: Received<unknown>) => void {
-    const departure = this.#depart()
+    const sendTime = this.#sendTimeNow()
     return (result) => {
       // A failed probe counts only if it confirms a suspected outage. On some routes every probe fails, and those
       // failures must not override the successes of other requests.
@@ -64,8 +64,8 @@ export class AvailabilityObserver {
       if (hasFailed) for (const each of [scope, this.#group]) each.triedAt = this.#now
       const evidence = isFromStorage(result, false) ? 'proof' : hasFailed ? 'failure' : 'none'
       if (isInterruption(result)) scope.probeFailure = nextSequence()
-      else if (departure.sequence < scope.probeFailure) return
-      this.#record(departure, result, evidence, scope === this.#cluster)
+      else if (sendTime.sequence < scope.probeFailure) return
+      this.#record(sendTime, result, evidence, scope === this.#cluster)
     }
   }
 
@@ -78,19 +78,19 @@ export class AvailabilityObserver {
   }
 
   /** Records evidence for the API group and the cluster. Returns whichever of them it has marked as possibly down. */
-  #record(departure: Departure, result: Received<unknown>, evidence: Evidence, mayBlameCluster: boolean): Doubt[] {
+  #record(sendTime: SendTime, result: Received<unknown>, evidence: Evidence, mayBlameCluster: boolean): Doubt[] {
     const hasFailed = evidence === 'failure' || evidence === 'timeout'
     const concernsCluster =
       mayBlameCluster && (isClusterWide(result, result.outcome) || isNotServing(this.#call.request, result))
-    this.#group.record(departure, result.status > 0 && !isInterruption(result) ? 'proof' : evidence, this.#now)
-    this.#cluster.record(departure, hasFailed && !concernsCluster ? 'none' : evidence, this.#now)
+    this.#group.record(sendTime, result.status > 0 && !isInterruption(result) ? 'proof' : evidence, this.#now)
+    this.#cluster.record(sendTime, hasFailed && !concernsCluster ? 'none' : evidence, this.#now)
     if (!hasFailed) return []
     const blamed = concernsCluster ? [this.#group, this.#cluster] : [this.#group]
     for (const scope of blamed) scope.lastError = outageError(result)
     return blamed
   }
 
-  #depart(): Departure {
+  #sendTimeNow(): SendTime {
     return { at: this.#now, sequence: nextSequence() }
   }
 

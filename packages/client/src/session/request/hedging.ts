@@ -11,7 +11,7 @@ import { type AnswerView, responseIn } from '../../retry/classify.ts'
 import { retryAfterMs } from '../../retry/retry-after.ts'
 import type { Answered } from '../exchange.ts'
 import type { AttemptLimits } from '../pin/next-pin.ts'
-import type { LateListener } from '../pin/read-pinning.ts'
+import type { AbandonedAttemptListener } from '../pin/read-pinning.ts'
 import type { AttemptEvent } from '../session-events.ts'
 import type { AttemptInput, SentAs } from './attempt.ts'
 
@@ -78,14 +78,14 @@ export class AbandonedAttempt<A extends Answered> {
   /** A later attempt has supplied the result. */
   isOutrun = false
   readonly #clock: Clock
-  readonly #listener: LateListener
+  readonly #listener: AbandonedAttemptListener
 
   constructor(
     clock: Clock,
     attempt: InFlight<A>,
     event: AttemptEvent,
     { abandonMs, cancelMs }: AttemptLimits,
-    listener: LateListener,
+    listener: AbandonedAttemptListener,
   ) {
     const cancelled = attempt.controller!.signal
     this.attempt = attempt

@@ -26,7 +26,7 @@ import { reportTimeout } from './read-warnings.ts'
 import { retriedRequestOf } from './retried-request.ts'
 import { checkForRewind, suggestsRewind } from './rewind.ts'
 import { type SharedReads, isShareable } from './shared-reads.ts'
-import { checkCacheForWatch, versionInDoubt } from './stalled-watch.ts'
+import { checkCacheForWatch, versionToCheck } from './stalled-watch.ts'
 
 export interface ReadContext extends CallContext {
   readonly sharedReads: SharedReads
@@ -50,7 +50,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     // Record an abort immediately, because the caller may read again before the transport reports it.
     const removeAbortListener = this.onAbort((reason) => reportTimeout(this, reason))
     try {
-      const version = versionInDoubt(tracker, this)
+      const version = versionToCheck(tracker, this)
       if (version) await checkCacheForWatch(this, version)
       const result = await (isShareable(this) ? sharedReads.share<A>(this) : this.runAttempts())
       if (result.status === 0 && !this.signal?.aborted && isTimeout(result.error)) reportTimeout(this, result.error)

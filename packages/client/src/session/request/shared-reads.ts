@@ -5,7 +5,7 @@ import { type Flight, SingleFlight } from '../../lib/single-flight.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { isObjectRead } from '../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable, isNewer } from '../../protocol/resource-version.ts'
-import { PROMPT_MS } from '../../retry/time-left.ts'
+import { MAYBE_STUCK_MS } from '../../retry/time-left.ts'
 import type { CallResult } from './call.ts'
 import type { Read } from './read.ts'
 import type { Answered } from '../exchange.ts'
@@ -102,7 +102,7 @@ function identityOf({ exchange: { method, identity, options }, request }: Read<A
 function canJoin(leader: Read<Answered>, call: Read<Answered>): boolean {
   const sentAt = leader.inFlight?.baseline.sentAt
   // Do not join a slow request, which may be hanging on a dead connection.
-  if (sentAt && elapsedMs(sentAt, instantNow(leader.settings.clock)) >= PROMPT_MS) return false
+  if (sentAt && elapsedMs(sentAt, instantNow(leader.settings.clock)) >= MAYBE_STUCK_MS) return false
   // A leader that retries at the version from an earlier 429 may miss writes made since that 429.
   if (leader.consistentRetry.named !== call.consistentRetry.named) return false
   // The leader's result may come from an abandoned attempt, whose pin can be too old for this caller.

@@ -13,7 +13,7 @@ import type { Read } from './read.ts'
 const WATCH_PARAMETER = /([?&])(watch|sendInitialEvents|allowWatchBookmarks|timeoutSeconds)(=[^&#]*)?(?=[&#]|$)/g
 
 /** Returns the version to test the cache with before a watch, if the session changed the watch and the cache lags. */
-export function versionInDoubt(tracker: VersionTracker, watch: Read<Answered>): string | undefined {
+export function versionToCheck(tracker: VersionTracker, watch: Read<Answered>): string | undefined {
   const { request, settings } = watch
   if (request.verb !== 'watch' || settings.fallback === 'error' || settings.consistent) return undefined
   const { url, pin } = watch.plan()

@@ -68,8 +68,8 @@ export class CacheHealth {
     const { resource } = this.#scopes.resolve(address)
     const shared = this.#sharedLags?.get(keyOf(address)) ?? HEALTHY
     // A read at an untrusted version cannot close the shared breaker, so it must not act as that breaker's probe.
-    const obeysShared = isTrusted(resource, version) || admissionOf(shared, version, now) === 'bypass'
-    const lag = obeysShared && !isOpen(resource.lag) ? shared : resource.lag
+    const usesSharedBreaker = isTrusted(resource, version) || admissionOf(shared, version, now) === 'bypass'
+    const lag = usesSharedBreaker && !isOpen(resource.lag) ? shared : resource.lag
     const isList = isListVersion(resource, version)
     const idleAt = isList
       ? Math.max(this.#idleAt.get(cluster) ?? -Infinity, this.#unconfirmed.get(cluster)?.at ?? -Infinity)

@@ -208,7 +208,8 @@ export class VersionTracker {
     recordObject(path, version, metadata.uid, baseline)
     recordOwnWrite(target, version, baseline.sentAt)
 
-    // A no-op write returns an old version, so start the pin window of lists at the last time known to precede it.
+    // A no-op write returns an old version. For lists, the pin window therefore starts at the latest time that is known
+    // to precede the returned version.
     if (isEffective) resource.currentAt = laterOf(resource.currentAt, baseline.sentAt)
     else if (isNewer(version, baseline.version)) resource.currentAt = laterOf(resource.currentAt, baseline.currentAt)
     if (!isOlder(version, resource.pin)) recordOwnWrite(resource, version, resource.currentAt)
