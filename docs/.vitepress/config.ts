@@ -154,6 +154,7 @@ const manualSidebar = [
       { text: 'One loop owns a request', link: '/decisions/retry-owners' },
       { text: 'Writes with preconditions', link: '/decisions/write-preconditions' },
       { text: 'Our own YAML and CEL', link: '/decisions/yaml-and-cel' },
+      { text: 'Rejected libraries', link: '/decisions/rejected-libraries' },
       { text: 'Explicit conversions', link: '/decisions/conversions' },
       { text: 'State on globalThis', link: '/decisions/shared-state' },
     ],
