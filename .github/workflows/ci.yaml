@@ -2,10 +2,17 @@ name: ci
 on:
   push: { branches: [main] }
   pull_request:
+  # The release workflow runs these jobs before it publishes.
+  workflow_call:
 permissions: { contents: read }
+# A push to a pull request cancels its earlier run. Any other run has its own group.
+concurrency:
+  group: ${{ github.workflow }}-${{ github.event.pull_request.number || github.run_id }}
+  cancel-in-progress: true
 jobs:
   test:
     runs-on: ubuntu-latest
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix: { stage: [source, built, releases] }
@@ -27,6 +34,7 @@ jobs:
           FRESHREAD_REQUIRE: etcd,kubectl${{ matrix.stage == 'source' && ',firefox,webkit' || '' }}
   stress:
     runs-on: ubuntu-latest
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
@@ -37,6 +45,7 @@ jobs:
       - run: npx -y pnpm@12.21.0 demo
   older-node:
     runs-on: ubuntu-latest
+    timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix: { node: [20, 22] }
@@ -49,6 +58,7 @@ jobs:
       - run: npx -y pnpm@12.21.0 check recipes 'Node ${{ matrix.node }}'
   container:
     runs-on: ubuntu-latest
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - run: docker build -t freshread .
@@ -57,6 +67,7 @@ jobs:
       - run: docker compose --file test/environments/recipes/compose/compose.yaml up --exit-code-from tests
   other-languages:
     runs-on: ubuntu-latest
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
@@ -65,6 +76,7 @@ jobs:
       - run: PYTHON=/tmp/python/bin/python examples/other-languages/run
   dependencies:
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile

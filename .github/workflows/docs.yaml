@@ -3,9 +3,14 @@ on:
   push: { branches: [main] }
   pull_request:
 permissions: { contents: read }
+# A push to a pull request cancels its earlier run. Any other run has its own group.
+concurrency:
+  group: ${{ github.workflow }}-${{ github.event.pull_request.number || github.run_id }}
+  cancel-in-progress: true
 jobs:
   build:
     runs-on: ubuntu-latest
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
@@ -19,6 +24,7 @@ jobs:
     if: github.event_name == 'push'
     needs: build
     runs-on: ubuntu-latest
+    timeout-minutes: 15
     environment: { name: github-pages, url: '${{ steps.deploy.outputs.page_url }}' }
     permissions:
       pages: write

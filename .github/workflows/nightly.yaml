@@ -8,6 +8,7 @@ permissions: { contents: read }
 jobs:
   properties:
     runs-on: ubuntu-latest
+    timeout-minutes: 180
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile

@@ -8,6 +8,7 @@ permissions: { contents: read }
 jobs:
   run:
     runs-on: ubuntu-latest
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
@@ -38,6 +39,7 @@ jobs:
   installs:
     if: github.event_name != 'push'
     runs-on: ubuntu-latest
+    timeout-minutes: 90
     strategy:
       fail-fast: false
       matrix: { task: [installs, pages, 'releases --recipes'] }
@@ -49,6 +51,7 @@ jobs:
       - run: npx -y pnpm@12.21.0 check ${{ matrix.task }}
   next:
     runs-on: ubuntu-latest
+    timeout-minutes: 30
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - run: npx -y pnpm@12.21.0 check next

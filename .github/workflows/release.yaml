@@ -4,8 +4,12 @@ on:
   push: { tags: ['v*'] }
 permissions: { contents: read }
 jobs:
+  ci:
+    uses: ./.github/workflows/ci.yaml
   publish:
+    needs: ci
     runs-on: ubuntu-latest
+    timeout-minutes: 120
     environment: npm
     permissions:
       contents: read
