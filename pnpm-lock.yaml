@@ -108,6 +108,9 @@ importers:
       '@size-limit/preset-small-lib':
         specifier: 14.1.0
         version: 14.1.0(size-limit@14.1.0)
+      '@types/cross-spawn':
+        specifier: ^6.0.6
+        version: 6.0.6
       '@types/mdast':
         specifier: 4.0.4
         version: 4.0.4
@@ -5949,7 +5952,7 @@ snapshots:
 
   '@types/cross-spawn@6.0.6':
     dependencies:
-      '@types/node': 26.6.7
+      '@types/node': 24.19.4
 
   '@types/debug@4.1.13':
     dependencies:

@@ -13,6 +13,7 @@ import { checkInstallSize } from './packaging/install-size.ts'
 import { SBOM_FILE } from './packaging/sbom.ts'
 import { packTarballs } from './packaging/tarballs.ts'
 import { PUBLIC_PACKAGES } from './packaging/workspace.ts'
+import { runCommand } from './run-command.ts'
 
 const IMPORT = /^(?:import|export) (?:[^"';]* from )?"([^."][^"]*)"|\b(?:import|require)\("([^."][^"]*)"\)/gm
 
@@ -47,7 +48,7 @@ function problemsOf(name: string): string[] {
 
 /** Throws unless a tarball contains its licence texts, its SBOM and the manual's entry points. */
 function checkRequiredFiles(tarball: string): void {
-  const files = new Set(execFileSync('tar', ['-tzf', tarball], { encoding: 'utf8' }).split('\n'))
+  const files = new Set(execFileSync('tar', ['-tzf', tarball], { encoding: 'utf8' }).split(/\r?\n/))
   for (const file of [...LEGAL, SBOM_FILE, 'README.md', 'llms.txt'])
     if (!files.has(`package/${file}`)) throw new Error(`${tarball} has no ${file}`)
 }
@@ -85,8 +86,8 @@ try {
   for (const tarball of Object.values(tarballs)) {
     checkRequiredFiles(tarball)
     checkLinks(tarball)
-    execFileSync('publint', [tarball, '--strict'], { stdio: 'inherit' })
-    execFileSync('attw', [tarball], { stdio: 'inherit' })
+    runCommand('publint', [tarball, '--strict'], { stdio: 'inherit' })
+    runCommand('attw', [tarball], { stdio: 'inherit' })
   }
 } finally {
   rmSync(folder, { recursive: true })

@@ -1,5 +1,5 @@
 import { globSync, readFileSync } from 'node:fs'
-import { dirname, join } from 'node:path'
+import { join, posix } from 'node:path'
 
 /** A package whose files stand in layers. */
 export interface LayeredPackage {
@@ -37,10 +37,11 @@ export function isTest(file: string): boolean {
 /** All source files of a package with what they import, by path below its root. Tests may import anything. */
 function readGraph(root: string): Map<string, readonly string[]> {
   const graph = new Map<string, readonly string[]>()
-  for (const file of globSync('**/*.ts', { cwd: root, exclude: ['**/node_modules'] }).sort()) {
+  const paths = globSync('**/*.ts', { cwd: root, exclude: ['**/node_modules'] })
+  for (const file of paths.map((path) => path.replaceAll('\\', '/')).sort()) {
     if (file.endsWith('.d.ts') || isTest(file)) continue
     const targets = importsOf(readFileSync(join(root, file), 'utf8'))
-      .map((target) => join(dirname(file), target))
+      .map((target) => posix.join(posix.dirname(file), target))
       .filter((target) => target.endsWith('.ts') && !target.startsWith('..') && !isTest(target))
     graph.set(file, targets)
   }

@@ -1,6 +1,6 @@
 // Usage: node scripts/run-task.ts GROUP [--no-build] [TASK [ARGUMENT]...]
 // Runs a task or a set from tasks.ts, and stops at the first failure. It builds before the first task that needs it.
-import { spawnSync } from 'node:child_process'
+import spawn from 'cross-spawn'
 import { ROOT } from './packaging/workspace.ts'
 import { groups, type Task } from './tasks.ts'
 
@@ -43,7 +43,7 @@ function runTask({ commands, needsBuild }: Task, extra: readonly string[]): void
 }
 
 function run([command = '', ...args]: readonly string[]): void {
-  const { status, signal, error } = spawnSync(command, args, { cwd: ROOT, stdio: 'inherit' })
+  const { status, signal, error } = spawn.sync(command, args, { cwd: ROOT, stdio: 'inherit' })
   if (status === 0) return
   console.error(`FAILED: ${[command, ...args].join(' ')} (${error?.message ?? signal ?? `exit code ${status}`})`)
   process.exit(status ?? 1)

@@ -1,6 +1,6 @@
 // Usage: node scripts/run-tests.ts COMMAND [VITEST ARGUMENT]...
 // Runs a vitest command on the files that the arguments name, whatever their tier, or otherwise on the quick tier.
-import { spawnSync } from 'node:child_process'
+import spawn from 'cross-spawn'
 import { parseCLI } from 'vitest/node'
 
 // pnpm passes on the `--` that npm users type, and vitest would ignore everything after it.
@@ -11,6 +11,6 @@ const tier = filter.length > 0 || options.project ? [] : ['--project=quick']
 // Ctrl-C also reaches vitest, which needs time to stop its workers.
 process.on('SIGINT', () => {})
 
-const { status, error } = spawnSync('vitest', [...given, ...tier], { stdio: 'inherit' })
+const { status, error } = spawn.sync('vitest', [...given, ...tier], { stdio: 'inherit' })
 if (error) throw error
 process.exitCode = status ?? 1

@@ -16,7 +16,8 @@ const esm = defineConfig({
   fixedExtension: true,
   dts: true,
   sourcemap: true,
-  deps: { neverBundle: [/^[a-z@]/] },
+  // Matches package names and `node:` modules, but not a Windows path such as `c:\src`.
+  deps: { neverBundle: [/^[a-z@][^:]/] },
   plugins: [
     inlinedLicenses,
     checkWebGlobals,

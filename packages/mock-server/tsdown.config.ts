@@ -24,7 +24,8 @@ const esm = defineConfig({
   outputOptions: { comments: { jsdoc: false } },
   // package.json promises .mjs, whatever its type says.
   fixedExtension: true,
-  deps: { neverBundle: [/^[a-z@]/] },
+  // Matches package names and `node:` modules, but not a Windows path such as `c:\src`.
+  deps: { neverBundle: [/^[a-z@][^:]/] },
   inputOptions: {
     transform: { inject: { 'Map.groupBy': [node20, 'groupBy'], 'Promise.withResolvers': [node20, 'withResolvers'] } },
   },

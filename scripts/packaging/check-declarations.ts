@@ -3,6 +3,7 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
+import { runCommand } from '../run-command.ts'
 import { writeRootDist } from './root-dist.ts'
 import { packageDirectory, PUBLIC_PACKAGES, readManifest, ROOT } from './workspace.ts'
 
@@ -94,7 +95,7 @@ function install(project: string, tarballs: Readonly<Record<string, string>>): v
   const modules = join(project, 'node_modules')
   writeFileSync(join(project, 'package.json'), '{}')
   const compilers = [OLDEST, LEGACY].map((version) => `typescript-${version}@npm:typescript@${version}`)
-  execFileSync('npm', ['install', '--prefix', project, '--no-audit', NODE_TYPES, ...compilers])
+  runCommand('npm', ['install', '--prefix', project, '--no-audit', NODE_TYPES, ...compilers])
   link(join(ROOT, 'node_modules/typescript'), join(modules, `typescript-${REPOSITORY}`))
 
   for (const [name, tarball] of Object.entries(tarballs)) {

@@ -1,6 +1,6 @@
-import { execFileSync } from 'node:child_process'
 import { lstatSync, readdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { runCommand } from '../run-command.ts'
 
 const LIMIT_MB = 10
 /** The usual block size. Rounding to it estimates what `du` reports, without depending on the file system. */
@@ -13,7 +13,7 @@ const BLOCK_BYTES = 4096
  */
 export function checkInstallSize(project: string, tarball: string): void {
   writeFileSync(join(project, 'package.json'), '{}')
-  execFileSync('npm', ['install', '--prefix', project, '--no-audit', tarball])
+  runCommand('npm', ['install', '--prefix', project, '--no-audit', tarball])
 
   let bytes = 0
   let blocks = 0

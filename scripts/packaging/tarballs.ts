@@ -1,5 +1,5 @@
-import { execFileSync } from 'node:child_process'
 import { resolve } from 'node:path'
+import { runCommand } from '../run-command.ts'
 import { packageDirectory, PUBLIC_PACKAGES, readManifest } from './workspace.ts'
 
 /** Packs the built packages into a directory. Returns the absolute path of each tarball by package name. */
@@ -9,7 +9,7 @@ export function packTarballs(destination: string): Record<string, string> {
     const directory = packageDirectory(name)
     // Without a version in the name, `*.tgz` never matches an older build.
     const file = resolve(destination, `freshread-${name}.tgz`)
-    execFileSync('pnpm', ['pack', '--out', file], { cwd: directory, encoding: 'utf8' })
+    runCommand('pnpm', ['pack', '--out', file], { cwd: directory })
     tarballs[readManifest(directory).name] = file
   }
   return tarballs

@@ -121,8 +121,8 @@ export const wrong: Widget = { size: 'large' }
       join(folder, 'tsconfig.json'),
       '{"compilerOptions":{"strict":true,"noEmit":true,"types":[],"allowImportingTsExtensions":true,"module":"nodenext"}}',
     )
-    const tsc = fileURLToPath(new URL('../../node_modules/.bin/tsc', import.meta.url))
-    const { stdout, status } = spawnSync(tsc, ['-p', folder], { encoding: 'utf8' })
+    const tsc = fileURLToPath(new URL('../../node_modules/typescript/bin/tsc', import.meta.url))
+    const { stdout, status } = spawnSync(process.execPath, [tsc, '-p', folder], { encoding: 'utf8' })
     expect(stdout).toBe('')
     expect(status).toBe(0)
   } finally {

@@ -162,7 +162,9 @@ describe.each(['HTTP/1.1', 'HTTP/2'])('over %s', (protocol) => {
 
     const closings = CLOSINGS.filter(({ goaway }) => !goaway || protocol === 'HTTP/2')
 
-    it.each(closings)('arrives whole if it was complete ($close, GOAWAY: $goaway)', async (closing) => {
+    it.for(closings)('arrives whole if it was complete ($close, GOAWAY: $goaway)', async (closing, { skip }) => {
+      const resetsUnreadData = protocol === 'HTTP/1.1' && closing.close === 'resetAndDestroy'
+      skip(process.platform === 'win32' && resetsUnreadData, "Windows discards a socket's unread data on a reset")
       expect((await readAfterClose(true, closing)).equals(LOG)).toBe(true)
     })
 
