@@ -1,5 +1,5 @@
-// Copies the built packages into dist/, the contents of the root package that a git URL installs, and writes its
-// llms.txt. npm packs that package in place, so its manual has the repository's links.
+// Assembles the root package, which a git URL installs: copies the built packages into dist/, and writes llms.txt. npm
+// packs the root package in place, so the links in its manual are not rewritten.
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { llmsTxt } from './packaging/llms-txt.ts'

@@ -1,5 +1,5 @@
-// Prints the structural schemas that `builtIn()` embeds in a CRD. Like controller-gen's, they have no enums and no
-// defaults other than those of list keys: the server applies both when an operator creates the real object.
+// Prints the structural schemas that `builtIn()` embeds in a CRD. As in controller-gen, the schemas omit enums, and
+// only list keys have defaults. The server applies enums and defaults when an operator creates the real object.
 import type { GoField, GoType } from '../packages/mock-server/src/lib/go/types.ts'
 import { builtInSchemas } from '../packages/mock-server/src/lib/schema/built-in.ts'
 
@@ -26,7 +26,7 @@ const CUSTOM_SCHEMAS: Readonly<Record<string, Schema>> = {
   Time: TIME,
 }
 
-/** The names that are not structs, with their TypeScript types. */
+/** The embeddable types that are not Go structs. Each has a TypeScript type and a schema. */
 const EXTRAS: Readonly<Record<string, readonly [type: string, schema: Schema]>> = {
   Conditions: [
     'k8s.Condition[]',
@@ -53,7 +53,7 @@ const CONSTRAINTS: Readonly<Record<string, Schema>> = {
   'Condition.message': { maxLength: 32_768 },
 }
 
-/** The fields of embedded metadata. The server sets the others on real objects. */
+/** The ObjectMeta fields that an embedded object keeps. The server sets the other fields on real objects. */
 const METADATA = new Set(['name', 'generateName', 'namespace', 'labels', 'annotations', 'finalizers'])
 
 /** Returns the declarations of the generated file. No struct may be recursive. */
@@ -80,7 +80,7 @@ function openApiOfField(struct: GoType, field: string): Schema {
   return (openApiOf(struct)['properties'] as Record<string, Schema> | undefined)?.[field] ?? {}
 }
 
-/** The fields that identify an item in some list, as `id.field`. */
+/** Returns every field that is a key of a map-type list, as `<Go type ID>.<field name>`. */
 function listKeysOf(structs: readonly Struct[]): ReadonlySet<string> {
   return new Set(
     structs.flatMap(({ type: struct }) =>
@@ -97,7 +97,7 @@ function structSchema({ type, name, required }: Struct, names: Names, listKeys: 
   const optionalKeys = fields.filter(
     (field) => listKeys.has(`${type.id}.${field.name}`) && !required.includes(field.name),
   )
-  // The server insists that a list key is required or has a default.
+  // The server rejects a CRD unless each list key is required or has a default.
   const defaultOf = (field: GoField): unknown =>
     optionalKeys.includes(field) ? openApiOfField(type, field.name)['default'] : undefined
   const allRequired = [
@@ -108,7 +108,7 @@ function structSchema({ type, name, required }: Struct, names: Names, listKeys: 
     field.name,
     {
       ...schemaOf(field.type, names),
-      // Go calls bytes a list, but JSON does not.
+      // Omit the list markers of a `[]byte` field, because it is a string in JSON.
       ...(field.type.kind !== 'bytes' && mergeTypes(openApiOfField(type, field.name))),
       ...CONSTRAINTS[`${name}.${field.name}`],
       default: defaultOf(field),
@@ -122,7 +122,7 @@ function structSchema({ type, name, required }: Struct, names: Names, listKeys: 
   }
 }
 
-/** How server-side apply merges the value. */
+/** Returns the `x-kubernetes-list-*` and `x-kubernetes-map-*` keywords, which control server-side apply's merge. */
 function mergeTypes(openApi: Schema): Schema {
   return Object.fromEntries(Object.entries(openApi).filter(([keyword]) => /^x-kubernetes-(list|map)-/.test(keyword)))
 }

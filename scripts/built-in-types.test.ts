@@ -24,7 +24,7 @@ test.each(Object.keys(files))('%s matches `pnpm generate types`', (path) => {
 test('the objects recorded from kube-apiserver have the generated types', () => {
   const checks = new Set<string>()
   for (const file of globSync('test/conformance/recordings/{kinds,rare-kinds,devices,crd}/*.json', { cwd: ROOT })) {
-    // An explicit 0001-01-01 is returned as null in any timestamp field, which the types do not express.
+    // Skip this recording: the server returns the timestamp 0001-01-01 as null, which the types do not allow.
     if (file.endsWith('zero-times.json')) continue
     for (const response of JSON.parse(readFileSync(join(ROOT, file), 'utf8')).expect) {
       const key = `'${response?.body?.apiVersion}/${response?.body?.kind}'`

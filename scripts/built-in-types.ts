@@ -23,7 +23,10 @@ const CUSTOM_TYPES: Readonly<Record<string, string>> = {
   Time: 'string',
 }
 
-/** Kinds that only a subresource uses, by the id of their Go type. Their own names may belong to released types. */
+/**
+ * TypeScript names for the kinds that only a subresource uses, by Go type ID. Their Go names may clash with types that
+ * we have already released.
+ */
 const SUBRESOURCE_KINDS: Readonly<Record<string, string>> = {
   'api.authentication.v1.TokenRequest': 'ServiceAccountTokenRequest',
 }
@@ -44,7 +47,7 @@ interface Described {
 
 const definitions = (await published()).v2['definitions'] as Readonly<Record<string, Described>>
 
-/** TypeScript names by the id of a Go type. */
+/** Maps a Go type's ID to its TypeScript name. */
 type Names = ReadonlyMap<string, string>
 
 interface Resource {
@@ -82,7 +85,7 @@ export function builtInTypeFiles(): Record<string, string> {
     )
     return printComment(definition) + printObjectType(names.get(struct.id)!, members)
   })
-  // A CRD cannot embed the types of CRDs, which are recursive.
+  // Exclude the apiextensions types, because they are recursive and a CRD's schema cannot be.
   const embeddable = structs
     .filter((type) => resourceParts.includes(type) && !type.id.startsWith('apiextensions'))
     .map((type) => ({
@@ -107,7 +110,9 @@ export function builtInTypeFiles(): Record<string, string> {
   }
 }
 
-/** Prints the types that writes accept: a variant of each struct that contains a quantity, which may be a number there. */
+/**
+ * Prints the types that writes accept. Each struct that contains a quantity gets a variant that also allows a number.
+ */
 function printInputs(resources: readonly Resource[], structs: readonly GoType[], names: Names): string {
   const inputs = structs.filter(containsQuantity)
   const inputNames = new Map(inputs.map(({ id }) => [id, `${names.get(id)}Input`]))
@@ -175,7 +180,10 @@ function shortName({ id }: GoType): string {
   return id.split('.').at(-1)!
 }
 
-/** Where several packages use a name, a kind keeps it, then the core group. The rest add their group and version. */
+/**
+ * Returns a struct's TypeScript name. If Go packages share a name, a top-level kind has priority for it, followed by
+ * the core group's struct. The other structs are prefixed with their group and version.
+ */
 function uniqueName(struct: GoType, all: readonly GoType[], kinds: readonly GoType[]): string {
   const namesakes = all.filter((other) => shortName(other) === shortName(struct))
   const namesakeKinds = namesakes.filter((other) => kinds.includes(other))
@@ -240,7 +248,7 @@ function printType(type: GoType, names: Names, customTypes = CUSTOM_TYPES): stri
 
 /** A doc comment, followed by the indentation of the declaration that it describes. */
 function printComment({ description = '' }: Described = {}, indent = ''): string {
-  // A word that starts with "@" would become a tag.
+  // Escape a leading "@", or the word would become a JSDoc tag.
   const text = description
     .trim()
     .replaceAll('*/', '*\\/')
@@ -251,7 +259,7 @@ function printComment({ description = '' }: Described = {}, indent = ''): string
   return comment.map((line) => `${line}\n${indent}`).join('')
 }
 
-/** An alias, because an interface could not be cast to `Record<string, unknown>`. */
+/** Prints a type alias rather than an interface, because an interface cannot be cast to `Record<string, unknown>`. */
 function printObjectType(name: string, members: readonly string[]): string {
   if (members.length === 0) return `export type ${name} = object`
   return `export type ${name} = {\n${members.map((member) => `  ${member}\n`).join('')}}`

@@ -1,7 +1,8 @@
-// Checks what a page downloads to start the built mock server and send one request. It bundles with Rolldown, as Vite does.
+// Checks how much a page downloads to start the built mock server and send one request. Like Vite, it uses Rolldown.
 //
-// Only features that already wait for a download, such as OpenAPI and the simulated cluster, may move out of this figure.
-// A download during any other request would let later requests overtake it, and stepping a fake clock would not finish it.
+// To reduce the size, lazy-load code only for features that already wait for a download, such as OpenAPI and the
+// simulated cluster. If any other request waited for a download, later requests could overtake it, and stepping a fake
+// clock would not complete it.
 import { join } from 'node:path'
 import { gzipSync } from 'node:zlib'
 import { Rolldown } from 'tsdown'

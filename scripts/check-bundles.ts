@@ -6,7 +6,7 @@ import { build } from 'esbuild'
 interface Program {
   readonly entry: 'index' | 'node' | 'extension'
   readonly imports: string
-  /** Minified and gzipped, with the code that is loaded on demand. */
+  /** The size limit of the minified and gzipped bundle, including the code that is loaded on demand. */
   readonly limitKb: number
 }
 
@@ -21,7 +21,7 @@ const programs: readonly Program[] = [
   { entry: 'extension', imports: 'defineResource', limitKb: 62 },
 ]
 
-/** Text from the messages of functions that no program above imports. */
+/** Strings that no bundle may contain. They come from functions that none of the programs imports. */
 const UNUSED = [
   'restartRollout',
   'copyToPod',

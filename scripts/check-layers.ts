@@ -1,4 +1,4 @@
-// Checks that imports in the packages go down their layers, those of types too; exits 1 where one does not.
+// Checks that each file imports only from its own folder or a lower layer. Type imports count too. Exits with 1 if not.
 import { checkLayers, type LayeredPackage } from './layers.ts'
 
 const packages: readonly LayeredPackage[] = [
@@ -28,9 +28,9 @@ const packages: readonly LayeredPackage[] = [
       ['hosts/fetch.ts'],
       ['hosts/readable-body.ts'],
       ['control/'],
-      // An API client, which the server loads on demand.
+      // The simulated cluster is an API client, which the server loads on demand.
       ['cluster/'],
-      // The request path. `apiserver/` itself has no entry, so a new file or folder in it fails until it gets one.
+      // The stages of a request. `apiserver/` itself is not listed, so a new file or folder in it must be added here.
       ['apiserver/filters/'],
       ['apiserver/endpoints/'],
       ['apiserver/admission/'],
@@ -39,7 +39,7 @@ const packages: readonly LayeredPackage[] = [
       ['apiserver/apiextensions/'],
       ['apiserver/patch/'],
       ['apiserver/storage/'],
-      // The parts that several steps use.
+      // Code that several stages of a request share.
       ['apiserver/webhook-client/', 'apiserver/metadata/'],
       ['apiserver/request/'],
       ['apiserver/audit/'],
@@ -54,7 +54,7 @@ const packages: readonly LayeredPackage[] = [
     root: 'packages/client/src',
     layers: [
       ['extension.ts'],
-      // Built on the public API, so it lies above the other entry points.
+      // The extension folders use the public API, so they are above the other entry points.
       ['extension/manifests/'],
       ['extension/migration/'],
       ['extension/resource/'],
@@ -79,7 +79,7 @@ const packages: readonly LayeredPackage[] = [
       ['workloads/logs/'],
       ['workloads/wait/', 'workloads/exec/'],
       ['workloads/status/'],
-      // The request for a pod's subresource, which the folders above share.
+      // Code for requesting a pod's subresource, which the folders above share.
       ['workloads/'],
       ['cache/views/'],
       ['cache/informer.ts'],
@@ -108,13 +108,13 @@ const packages: readonly LayeredPackage[] = [
       ['protocol/'],
       ['registries/'],
       ['lib/'],
-      // Only types: the deprecated members that public interfaces inherit.
+      // This file has only types: the deprecated members that public interfaces inherit.
       ['compat/deprecated-members.ts'],
     ],
-    // The public classes, which translate released names and options before they call the code below.
+    // These public classes may import `compat/`, because they translate the names and options of earlier releases.
     openTo: { 'compat/': ['session/fresh-read-session.ts', 'api/kube-client.ts', 'controller/controller.ts'] },
-    // The public API, the process-wide registries, and helpers that know nothing of the client. A migration also needs
-    // the retry loop, which is not public.
+    // `extension/` may import only the public API, the process-wide registries and generic helpers. The exception is
+    // the private retry loop, which migrations need.
     limitedTo: { 'extension/': ['index.ts', 'types.ts', 'registries/', 'lib/', 'api/transport/outlast.ts'] },
   },
   {

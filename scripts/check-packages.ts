@@ -1,6 +1,7 @@
-// Packs each public package as npm would get it and checks the tarball with publint and attw, and that it brings what it
-// imports, the texts of its licence and a manual without dead links, and runs nothing where it is installed; and that the
-// built command works, the declarations compile and the client's installation stays small.
+// Packs each public package, and checks that:
+// - the tarball passes publint and attw, and has the licence texts and a manual without dead links
+// - the package declares every dependency that it imports, and has no install script
+// - the built command works, the declarations compile, and the installed client stays within its size limit
 import { execFileSync } from 'node:child_process'
 import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs'
 import { isBuiltin } from 'node:module'
@@ -17,25 +18,25 @@ import { runCommand } from './run-command.ts'
 
 const IMPORT = /^(?:import|export) (?:[^"';]* from )?"([^."][^"]*)"|\b(?:import|require)\("([^."][^"]*)"\)/gm
 
-/** Packages that built files import though only developers have them. */
+/** Returns the packages that the built files import, but that are neither dependencies nor peers. */
 function missingDependencies(name: string): string[] {
   const root = join('packages', name)
   const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as Record<string, object | undefined>
   const kinds = ['dependencies', 'peerDependencies']
-  const brought = new Set([`@freshread/${name}`, ...kinds.flatMap((kind) => Object.keys(manifest[kind] ?? {}))])
+  const declared = new Set([`@freshread/${name}`, ...kinds.flatMap((kind) => Object.keys(manifest[kind] ?? {}))])
   const built = readdirSync(join(root, 'dist'), { recursive: true, encoding: 'utf8' })
   const imported = built
     .filter((file) => /\.[cm]js$/.test(file))
     .flatMap((file) => [...readFileSync(join(root, 'dist', file), 'utf8').matchAll(IMPORT)])
     .map(([, fixed, loaded]) => packageName((fixed ?? loaded)!))
-  return [...new Set(imported)].filter((dependency) => !isBuiltin(dependency) && !brought.has(dependency))
+  return [...new Set(imported)].filter((dependency) => !isBuiltin(dependency) && !declared.has(dependency))
 }
 
 const INSTALL_SCRIPTS = ['preinstall', 'install', 'postinstall', 'prepare']
-/** Each package has its own copies: npm packs no others. */
+/** Each package needs its own copy of these files, because npm packs nothing outside the package's directory. */
 const LEGAL = ['LICENSE', 'NOTICE']
 
-/** What npm would run on people's machines, and legal texts that are not the repository's. */
+/** Describes each install script of a package, and each legal file that differs from the repository's copy. */
 function problemsOf(name: string): string[] {
   const root = join('packages', name)
   const { scripts = {} } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { scripts?: object }
@@ -63,7 +64,7 @@ function checkLinks(tarball: string): void {
 
 const CLIENT = `fetch(process.env.FRESHREAD_URL + '/api/v1/namespaces/default').then(({ ok }) => process.exit(ok ? 0 : 1))`
 
-/** Throws unless the built command line starts a server that answers a client. */
+/** Throws unless the built `freshread` command starts a server that responds to a request. */
 function checkCommand(): void {
   const command = join('packages', 'mock-server', 'dist', 'cli', 'main.mjs')
   execFileSync(process.execPath, [command, 'run', '--no-in-cluster', '--', process.execPath, '-e', CLIENT], {

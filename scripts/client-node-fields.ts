@@ -52,7 +52,7 @@ function isRecursive(type: string): boolean {
   return models.has(type) && typesBelow([type]).has(type)
 }
 
-/** Merges the API versions of a model, which never use one path for different things. */
+/** Prints the differing fields of a model's API versions as one table. A path means the same in every version. */
 function printFields(types: readonly string[]): string {
   const relevant = types.flatMap(attributesOf).filter((each) => differs(each) || hasDifferences(each.type))
   const members = [...Map.groupBy(relevant, ({ name }) => name)].map(
@@ -87,7 +87,7 @@ export function printClientNodeFields(): string {
   const resources = modelsByResource()
   const roots = [...resources.values()].flat()
   const covered = new Set([...roots, ...typesBelow(roots)])
-  // A list's metadata is never written.
+  // Ignore V1ListMeta, because a client never writes a list's metadata.
   const missed = [...models].find(([name, all]) => all.some(differs) && !covered.has(name) && name !== 'V1ListMeta')
   if (missed) throw new Error(`No resource contains ${missed[0]}; add its resource to DISABLED_BY_DEFAULT`)
   return [

@@ -17,7 +17,7 @@ type Tool =
 
 export const SKIP_MESSAGE = 'Skipping the tests that need'
 
-/** The path of a tool, or undefined after {@link reportMissingTool}. */
+/** Returns the path of a tool. If the tool is missing, calls {@link reportMissingTool} and returns undefined. */
 export function externalTool(name: Tool): string | undefined {
   const path = findTool(name)
   if (path === undefined) reportMissingTool(name)
@@ -38,7 +38,7 @@ export function findTool(name: Tool, commands: readonly string[] = [name]): stri
 /**
  * Logs why tests are skipped. Throws instead if `$FRESHREAD_REQUIRE` lists the tool.
  *
- * @param missing the program that was not found, if it is one that the tool needs
+ * @param missing the program that was not found, which may be a dependency of the tool `name`
  */
 export function reportMissingTool(name: Tool, reason = 'not found', missing: Tool = name): void {
   const problem = `${reason} (set ${settingName(missing)} or put it on PATH)`

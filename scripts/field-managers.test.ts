@@ -1,4 +1,4 @@
-// Programs that share the default field manager erase each other's fields, so no sample may teach it.
+// Programs that share the default field manager erase each other's fields, so every sample must set `fieldManager`.
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
@@ -18,7 +18,7 @@ function bracketed(code: string, start: number): string {
   return code.slice(start)
 }
 
-/** The calls that apply, and have `fieldManager` neither in their arguments nor in a constant that those use. */
+/** Returns the server-side apply calls that do not set `fieldManager`, either directly or through a constant. */
 function unnamedApplies(code: string): string[] {
   const named = [...code.matchAll(/const (\w+) = (?=\{)/g)]
     .filter((match) => bracketed(code, match.index + match[0].length).includes('fieldManager'))
@@ -29,7 +29,7 @@ function unnamedApplies(code: string): string[] {
     .filter((call) => (!call.startsWith('.patch') || call.includes("'apply'")) && !hasManager.test(call))
 }
 
-/** Code blocks and inline code. */
+/** Returns a page's code blocks and inline code. */
 function codeOf(markdown: string): string[] {
   return markdown.match(/```.*?```|`[^`]+`/gs) ?? []
 }

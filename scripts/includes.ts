@@ -9,7 +9,7 @@ import { extname, join } from 'node:path'
 const BLOCK =
   /^(<!-- (?:include|excerpt): (examples\/[\w-]+)\/(\S+)(?: ([^\n]+))? -->)\n(?:(?!<!-- (?:include|excerpt)).)*?^<!-- end -->$/gms
 
-/** Replaces each included file and excerpt with its current content, under its name within the example. */
+/** Replaces each included file and excerpt with its current content. The caption is the file's path in the example. */
 export function updateIncludes(markdown: string, root: string): string {
   return markdown.replaceAll(BLOCK, (_, marker: string, example: string, file: string, text: string | undefined) => {
     const source = readFileSync(join(root, example, file), 'utf8').trimEnd()
@@ -21,7 +21,10 @@ export function updateIncludes(markdown: string, root: string): string {
   })
 }
 
-/** The code is formatted, so a statement of several lines ends with the first bracket that is not indented. */
+/**
+ * Returns the multi-line top-level statement whose first line contains `text`. The source is formatted, so the
+ * statement ends at the first closing bracket that is not indented.
+ */
 function statementWith(text: string, source: string): string | undefined {
   const statements = source.match(/^\w.*[{([]\n(?:(?: .*)?\n)*[})\]].*/gm) ?? []
   return statements.find((statement) => statement.split('\n')[0]!.includes(text))

@@ -9,7 +9,7 @@ afterEach(() => root !== undefined && rmSync(root, { recursive: true }))
 
 const layers = [['door.ts'], ['verbs/', 'virtual/'], ['wire/'], ['go/']]
 
-function offences(files: Readonly<Record<string, string>>, openTo = {}, limitedTo = {}): string[] {
+function violations(files: Readonly<Record<string, string>>, openTo = {}, limitedTo = {}): string[] {
   root = mkdtempSync(join(tmpdir(), 'layers-'))
   for (const [file, text] of Object.entries(files)) {
     const path = join(root, file)
@@ -28,12 +28,12 @@ describe('checkLayers', () => {
       'wire/a.ts': '',
       'go/b.ts': '',
     }
-    expect(offences(files, {}, { 'verbs/': ['go/'] })).toEqual([
+    expect(violations(files, {}, { 'verbs/': ['go/'] })).toEqual([
       'verbs/get.ts imports wire/a.ts, but verbs/ may import only go/',
     ])
   })
 
-  it('lets imports go down and stay in their folder', () => {
+  it('allows imports from lower layers and from the same folder', () => {
     const files = {
       'door.ts': "import { get } from './verbs/get.ts'",
       'verbs/get.ts': "import { list } from './list.ts'\nimport type { A } from '../wire/a.ts'",
@@ -42,24 +42,24 @@ describe('checkLayers', () => {
       'go/b.ts': '',
       'go/b.test.ts': "import { get } from '../verbs/get.ts'",
     }
-    expect(offences(files)).toEqual([])
+    expect(violations(files)).toEqual([])
   })
 
   it.each([
     ['a value', "import { get } from '../verbs/get.ts'"],
     ['a side effect', "import '../verbs/get.ts'"],
     ['a type', "import type { Get } from '../verbs/get.ts'"],
-    ['several, over lines', "import {\n  one,\n  type Two,\n} from '../verbs/get.ts'"],
-    ['what is handed on', "export { get } from '../verbs/get.ts'"],
-    ['when it is needed', "const later = () => import('../verbs/get.ts')"],
-  ])('refuses an import upwards of %s', (_, text) => {
-    expect(offences({ 'wire/a.ts': text, 'verbs/get.ts': '' })).toEqual([
+    ['several names on separate lines', "import {\n  one,\n  type Two,\n} from '../verbs/get.ts'"],
+    ['a re-exported value', "export { get } from '../verbs/get.ts'"],
+    ['a module loaded on demand', "const later = () => import('../verbs/get.ts')"],
+  ])('rejects an upward import of %s', (_, text) => {
+    expect(violations({ 'wire/a.ts': text, 'verbs/get.ts': '' })).toEqual([
       'wire/a.ts imports upwards: verbs/get.ts (wire/ → verbs/)',
     ])
   })
 
-  it('refuses an import of a neighbour', () => {
-    expect(offences({ 'virtual/a.ts': "import { get } from '../verbs/get.ts'", 'verbs/get.ts': '' })).toEqual([
+  it('rejects an import from another folder of the same layer', () => {
+    expect(violations({ 'virtual/a.ts': "import { get } from '../verbs/get.ts'", 'verbs/get.ts': '' })).toEqual([
       'virtual/a.ts imports sideways: verbs/get.ts (virtual/ → verbs/)',
     ])
   })
@@ -67,19 +67,19 @@ describe('checkLayers', () => {
   it('opens a higher layer only to the files that are named', () => {
     const text = "import { get } from '../verbs/get.ts'"
     const files = { 'wire/a.ts': `${text}\nimport { b } from '../door.ts'`, 'wire/b.ts': text }
-    expect(offences(files, { 'verbs/': ['wire/a.ts'] })).toEqual([
+    expect(violations(files, { 'verbs/': ['wire/a.ts'] })).toEqual([
       'wire/a.ts imports upwards: door.ts (wire/ → door.ts)',
       'wire/b.ts imports upwards: verbs/get.ts (wire/ → verbs/)',
     ])
   })
 
-  it('refuses circles', () => {
+  it('rejects import cycles', () => {
     const files = { 'go/a.ts': "import type { B } from './b.ts'", 'go/b.ts': "import { a } from './a.ts'" }
-    expect(offences(files)).toEqual(['go/a.ts imports in a circle: go/a.ts → go/b.ts → go/a.ts'])
+    expect(violations(files)).toEqual(['go/a.ts imports in a circle: go/a.ts → go/b.ts → go/a.ts'])
   })
 
-  it('wants a place for every file', () => {
-    expect(offences({ 'new.ts': '' })).toEqual([
+  it('reports a file that is in no layer', () => {
+    expect(violations({ 'new.ts': '' })).toEqual([
       'new.ts is in no layer; move it, or add its folder to scripts/check-layers.ts',
     ])
   })

@@ -1,23 +1,23 @@
 import { globSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 
-/** A package whose files stand in layers. */
+/** The import rules of one package. */
 export interface LayeredPackage {
-  /** Folder of the sources, relative to the root. */
+  /** The source folder, relative to the repository's root. */
   readonly root: string
   /**
-   * From the top down. A layer is one or more folders (`verbs/`, `''` for all) or files (`server.ts`); an import goes to
-   * a layer below, or stays within its own folder.
+   * The layers, from top to bottom. Each lists folders (`verbs/`), files (`server.ts`), or `''` for all other files. A
+   * file may import only from a lower layer or from its own folder.
    */
   readonly layers: readonly (readonly string[])[]
-  /** For an entry of the layers, the lower files that may import it all the same. */
+  /** Exceptions: maps an entry of `layers` to the files in lower layers that may import it. */
   readonly openTo?: Readonly<Record<string, readonly string[]>>
-  /** For a folder, the only other folders and files that it may import. */
+  /** Restrictions: maps a folder to the only other folders and files that it may import. */
   readonly limitedTo?: Readonly<Record<string, readonly string[]>>
 }
 
-/** An import that leads where none may. */
-export interface Offence {
+/** A violation of the import rules. */
+export interface Violation {
   readonly file: string
   readonly message: string
 }
@@ -25,7 +25,7 @@ export interface Offence {
 const IMPORT =
   /(?:^|\n)\s*(?:import|export)\b[^'"\n;]*?(?:\{[^}]*\}[^'"]*?)?from\s*['"](\.[^'"]+)['"]|(?:import\(\s*|\bimport )['"](\.[^'"]+)['"]/g
 
-/** Imports of a file that name other files of its package, those of types too. */
+/** Returns the relative import specifiers in a source file, including those of type imports. */
 function importsOf(text: string): string[] {
   return [...text.matchAll(IMPORT)].map((match) => match[1] ?? match[2]!)
 }
@@ -34,7 +34,7 @@ export function isTest(file: string): boolean {
   return /\.test\.ts$|(^|\/)test-support\.ts$/.test(file)
 }
 
-/** All source files of a package with what they import, by path below its root. Tests may import anything. */
+/** Maps each source file to the files that it imports, relative to `root`. Omits tests, which may import anything. */
 function readGraph(root: string): Map<string, readonly string[]> {
   const graph = new Map<string, readonly string[]>()
   const paths = globSync('**/*.ts', { cwd: root, exclude: ['**/node_modules'] })
@@ -48,59 +48,59 @@ function readGraph(root: string): Map<string, readonly string[]> {
   return graph
 }
 
-/** The entry of the layers that a file belongs to: the longest one that fits. */
-function placeOf(
+/** Finds a file's layer. If several entries match the file's path, the longest one wins. */
+function layerOf(
   file: string,
   layers: LayeredPackage['layers'],
 ): { readonly layer: number; entry: string } | undefined {
   let found: { readonly layer: number; entry: string } | undefined
   for (const [layer, entries] of layers.entries()) {
     for (const entry of entries) {
-      const fits = /^$|\/$/.test(entry) ? file.startsWith(entry) : file === entry
-      if (fits && (found === undefined || entry.length > found.entry.length)) found = { layer, entry }
+      const matches = /^$|\/$/.test(entry) ? file.startsWith(entry) : file === entry
+      if (matches && (found === undefined || entry.length > found.entry.length)) found = { layer, entry }
     }
   }
   return found
 }
 
-/** Says which imports of a package lead upwards, sideways or round in a circle. */
-export function checkLayers({ root, layers, openTo = {}, limitedTo = {} }: LayeredPackage): Offence[] {
+/** Reports the imports that break a package's rules, import cycles, and files that belong to no layer. */
+export function checkLayers({ root, layers, openTo = {}, limitedTo = {} }: LayeredPackage): Violation[] {
   const graph = readGraph(root)
-  const offences: Offence[] = []
+  const violations: Violation[] = []
   for (const [file, targets] of graph) {
-    const from = placeOf(file, layers)
+    const from = layerOf(file, layers)
     if (from === undefined) {
-      offences.push({ file, message: 'is in no layer; move it, or add its folder to scripts/check-layers.ts' })
+      violations.push({ file, message: 'is in no layer; move it, or add its folder to scripts/check-layers.ts' })
       continue
     }
     for (const [folder, allowed] of Object.entries(limitedTo)) {
       if (!file.startsWith(folder)) continue
       for (const target of targets.filter((one) => ![folder, ...allowed].some((entry) => one.startsWith(entry)))) {
-        offences.push({ file, message: `imports ${target}, but ${folder} may import only ${allowed.join(', ')}` })
+        violations.push({ file, message: `imports ${target}, but ${folder} may import only ${allowed.join(', ')}` })
       }
     }
     for (const target of targets) {
-      const to = placeOf(target, layers)
+      const to = layerOf(target, layers)
       if (to === undefined || to.layer > from.layer || to.entry === from.entry) continue
       if (openTo[to.entry]?.includes(file)) continue
-      const way = to.layer === from.layer ? 'sideways' : 'upwards'
-      offences.push({ file, message: `imports ${way}: ${target} (${from.entry} → ${to.entry})` })
+      const direction = to.layer === from.layer ? 'sideways' : 'upwards'
+      violations.push({ file, message: `imports ${direction}: ${target} (${from.entry} → ${to.entry})` })
     }
   }
-  for (const circle of circlesOf(graph)) {
-    offences.push({ file: circle[0]!, message: `imports in a circle: ${[...circle, circle[0]].join(' → ')}` })
+  for (const cycle of findCycles(graph)) {
+    violations.push({ file: cycle[0]!, message: `imports in a circle: ${[...cycle, cycle[0]].join(' → ')}` })
   }
-  return offences
+  return violations
 }
 
-/** Circles of files that import each other: the first one found of each knot. */
-function circlesOf(graph: ReadonlyMap<string, readonly string[]>): string[][] {
-  const circles: string[][] = []
+/** Finds import cycles by depth-first search. If cycles overlap, it may report only the first. */
+function findCycles(graph: ReadonlyMap<string, readonly string[]>): string[][] {
+  const cycles: string[][] = []
   const done = new Set<string>()
   const visit = (file: string, path: string[]): void => {
     const at = path.indexOf(file)
     if (at >= 0) {
-      circles.push(path.slice(at))
+      cycles.push(path.slice(at))
       return
     }
     if (done.has(file)) return
@@ -108,5 +108,5 @@ function circlesOf(graph: ReadonlyMap<string, readonly string[]>): string[][] {
     done.add(file)
   }
   for (const file of graph.keys()) visit(file, [])
-  return circles
+  return cycles
 }

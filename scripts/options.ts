@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs'
 import { parseArgs, type ParseArgsConfig } from 'node:util'
 
 /**
- * What a program of this repository was called with. `--help` shows the comment at the program's head, which says how it
- * is called; so does anything that it does not know, and then the program ends with 2.
+ * Parses a script's command-line arguments. `--help` prints the script's header comment as its usage, and exits. An
+ * invalid argument prints the error and the usage, and exits with 2.
  */
 export function readOptions<T extends ParseArgsConfig>(config: T): ReturnType<typeof parseArgs<T>> {
   if (process.argv.includes('--help')) {
@@ -18,7 +18,7 @@ export function readOptions<T extends ParseArgsConfig>(config: T): ReturnType<ty
   }
 }
 
-/** The comment at the head of the program that runs. */
+/** Returns the running script's header comment, which describes its usage. */
 export function howToCall(): string {
   const comment = /^(?:\/\/.*\n)+/.exec(readFileSync(process.argv[1]!, 'utf8'))?.[0] ?? ''
   return comment.replaceAll(/^\/\/ ?/gm, '').trimEnd()

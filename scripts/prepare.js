@@ -3,13 +3,13 @@ import { execSync } from 'node:child_process'
 
 const { npm_execpath: packageManager = '', INIT_CWD, _PACOTE_NO_PREPARE_ } = process.env
 
-// pnpm runs `prepare` on every install in a checkout, which needs no build. It builds git dependencies through `prepack`.
+// Build only under npm. pnpm runs `prepare` on every install in a checkout, and builds git dependencies with `prepack`.
 const isNpm = /\bnp[mx]-cli\.js$/.test(packageManager)
 // npm runs `prepare` twice: when it installs the clone's dependencies, and again when it packs the clone.
 const isFirstPass = _PACOTE_NO_PREPARE_ !== undefined && INIT_CWD === process.cwd()
 
 if (isNpm && !isFirstPass) {
-  // Flags of the user's command apply to their project, not to this build.
+  // Drop the settings of the user's npm command, because they are meant for the user's project and not for this build.
   const projectSetting = /^(NODE_ENV|npm_config_(call|dry_run|global|location|omit|package|production|workspaces?))$/i
   const env = {
     ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !projectSetting.test(name))),
@@ -19,7 +19,7 @@ if (isNpm && !isFirstPass) {
     pnpm_config_verify_deps_before_run: 'false',
   }
   for (const command of ['install --frozen-lockfile --filter freshread --filter "./packages/*"', 'run prepack']) {
-    // npm's own output, such as that of `npm pack --json`, needs stdout.
+    // Send the build's output to stderr, so that it does not corrupt npm's stdout, as in `npm pack --json`.
     execSync(`npx -y pnpm@12.21.0 ${command}`, { env, stdio: ['ignore', process.stderr, process.stderr] })
   }
 }

@@ -21,7 +21,7 @@ function isComplete({ code }: Sample): boolean {
   )
 }
 
-// Inside examples/, whose dependencies the samples import. The dot hides the folder from other tools.
+// Write the samples inside examples/, so that they can import its dependencies. The dot hides them from other tools.
 const folder = mkdtempSync(join(root, 'examples', '.readme-'))
 afterAll(() => rmSync(folder, { recursive: true }))
 
@@ -32,7 +32,7 @@ function write({ page, line, code }: Sample): string {
   return file
 }
 
-/** The samples reach these through a global. */
+/** The output recorder of each sample. Samples access this array through the global `sampleOutputs`. */
 const outputs: SampleOutput[] = []
 vi.stubGlobal('sampleOutputs', outputs)
 
@@ -54,7 +54,7 @@ async function useTemporaryCluster(): Promise<void> {
 /** Declares a sample's tests, and checks that they fail with every line of `error`. */
 async function declareFailingSuite(sample: Sample, error: string): Promise<void> {
   let message = ''
-  // `test.fails` accepts any error, and discards it after this hook.
+  // Save the error's message here, because `test.fails` accepts any error and discards it after this hook.
   afterEach(({ task }) => void (message ||= task.result?.errors?.[0]?.message ?? ''))
   await run({ ...sample, page: `failing ${sample.page}`, code: sample.code.replace(/^test\(/m, 'test.fails(') })
   test('fails with the documented error', () => {
@@ -88,13 +88,13 @@ describe('the samples in the READMEs and docs/', () => {
         files: samples.map(write),
       }),
     )
-    // Parallel checkers repeat each other's work, and other tests need the cores.
+    // Use one thread, because parallel type checkers repeat each other's work, and other tests need the cores.
     const flags = ['-p', folder, '--pretty', 'false', '--singleThreaded']
     const { stdout, stderr } = spawnSync(join(root, 'node_modules/.bin/tsc'), flags, {
       cwd: root,
       encoding: 'utf8',
     })
-    // The packages have their own type check.
+    // Ignore errors in the packages' sources, which have their own type check.
     const errors = stdout.split('\n').filter((line) => /^(examples\/\.readme|error)/.test(line))
     expect([...errors, stderr].join('\n')).toBe('')
   })
@@ -119,7 +119,7 @@ describe('the samples in the READMEs and docs/', () => {
     )
   })
 
-  // First, because explore() would capture the timers of connections that other samples leave open.
+  // Run the explore() samples first, or they would capture the timers of connections that other samples leave open.
   describeSuites(suites.filter(explores))
 
   test.each(programs)('run: $page, line $line', { timeout: 60_000 }, async (sample) => {

@@ -12,7 +12,7 @@ if (!group) throw new Error(`Unknown group "${groupName}"; expected one of ${Obj
 const tasks = new Map(Object.entries(group.tasks))
 const sets = new Map(Object.entries(group.sets ?? {}))
 
-// Ctrl-C also reaches the command, which may need time to stop its servers.
+// Ignore Ctrl-C and wait for the command, which also receives the signal and may need time to stop its servers.
 process.on('SIGINT', () => {})
 
 const task = tasks.get(name)

@@ -3,12 +3,12 @@
 import spawn from 'cross-spawn'
 import { parseCLI } from 'vitest/node'
 
-// pnpm passes on the `--` that npm users type, and vitest would ignore everything after it.
+// Drop the `--` that npm users type. pnpm passes it on, and vitest would ignore every argument after it.
 const given = process.argv.slice(2).filter((argument) => argument !== '--')
 const { filter, options } = parseCLI(['vitest', ...given])
 const tier = filter.length > 0 || options.project ? [] : ['--project=quick']
 
-// Ctrl-C also reaches vitest, which needs time to stop its workers.
+// Ignore Ctrl-C and wait for vitest, which also receives the signal and needs time to stop its workers.
 process.on('SIGINT', () => {})
 
 const { status, error } = spawn.sync('vitest', [...given, ...tier], { stdio: 'inherit' })

@@ -3,7 +3,7 @@ import { format } from 'node:util'
 
 const COMMENTED_LOG = /console\.log\((.*\)) \/\/ (.*)$/
 
-/** The commented calls of one sample, and what they printed. */
+/** Records the output of a sample's `console.log` calls, and compares it with their trailing comments. */
 export class SampleOutput {
   /** The sample, with each commented `console.log(…)` replaced by `${recorder}(line, …)`. */
   readonly code: string
@@ -20,7 +20,7 @@ export class SampleOutput {
   }
 
   record(line: number, ...args: readonly unknown[]): void {
-    // A comment has one line.
+    // Collapse whitespace, because the output is compared with a one-line comment.
     this.#calls.get(line)!.printed.push(
       format(...args)
         .replaceAll(/\s+/g, ' ')

@@ -6,10 +6,10 @@ import { ROOT } from './packaging/workspace.ts'
 
 const ONE_PROGRAM = '<!-- one program -->'
 
-/** A TypeScript code block, or all those of a page that is one program. */
+/** A TypeScript code block. On a page marked `<!-- one program -->`, all blocks are joined into one sample. */
 export interface Sample {
   readonly page: string
-  /** Its first line in the page, from 1. */
+  /** The 1-based line number at which the code starts in the page. */
   readonly line: number
   readonly code: string
   /** The next code block if it has no language, or else an empty string. */
@@ -30,7 +30,7 @@ export function samplesOf(page: string): Sample[] {
   return text.includes(ONE_PROGRAM) ? [samples.reduce(append)] : samples
 }
 
-/** Empty lines replace the text between the two, so that the line numbers stay those of the page. */
+/** Joins two samples, with blank lines between them so that line numbers still match the page. */
 function append(program: Sample, next: Sample): Sample {
   const endLine = program.line + program.code.split('\n').length - 1
   return { ...program, code: program.code + '\n'.repeat(next.line - endLine) + next.code }

@@ -1,11 +1,11 @@
 import type { Reporter, TestModule } from 'vitest/node'
 import { SKIP_MESSAGE } from './external-tool.ts'
 
-/** Ends the output with the missing tools, and with `N passed, N failed`, the line that CI and scripts read. */
+/** Prints the missing tools at the end of a run, and then the `N passed, N failed` line that CI and scripts read. */
 export default class SummaryReporter implements Reporter {
   readonly #skipReasons = new Set<string>()
 
-  // The main reporter hides the output of files that pass.
+  // Collect the skip messages, because the main reporter hides the output of files that pass.
   onUserConsoleLog({ content }: { readonly content: string }): void {
     for (const line of content.split('\n')) if (line.startsWith(SKIP_MESSAGE)) this.#skipReasons.add(line)
   }

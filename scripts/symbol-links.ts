@@ -4,7 +4,7 @@ import type { Nodes } from 'mdast'
 import { linkedSymbol } from '../docs/symbols.ts'
 import { nodesOf, parseMarkdown, referencesOf } from './packaging/markdown.ts'
 
-/** Stands for a link to a symbol in a paragraph's text. */
+/** The placeholder that replaces a link to a symbol in a paragraph's text. */
 const LINK = '[symbol]'
 const DOC_COMMENT = String.raw`/\*\*(?:(?!\*/)[^])*\*/\n(?: *//.*\n)*`
 
@@ -45,7 +45,10 @@ export function symbolLinkProblems(page: string, read: (file: string) => string 
   return problems
 }
 
-/** The code is formatted, so a declaration's own lines are indented or start with a bracket, and its members by two spaces. */
+/**
+ * Whether the source declares `symbol` with a doc comment. This relies on formatted code: a declaration continues while
+ * lines are indented or start with a bracket, and its members are indented by two spaces.
+ */
 function documents(source: string, symbol: string): boolean {
   const [name, member] = symbol.split('.')
   const declaration = String.raw`^export (?:abstract |async )?(?:class|interface|type|const|function\*?) ${name}\b`

@@ -1,5 +1,6 @@
 // Usage: pnpm generate manifests, or pnpm check manifests to fail instead of writing
-// Updates each package's `publishConfig`, and the root package's exports and dependencies, from the packages' own.
+// Derives each package's `publishConfig`, and the root package's exports and dependencies, from
+// packages/*/package.json.
 import { writeFileSync } from 'node:fs'
 import { join, relative } from 'node:path'
 import { isDeepStrictEqual } from 'node:util'

@@ -5,7 +5,7 @@ type Command = string
 
 export interface Task {
   readonly purpose: string
-  /** Run in order. The last one receives the caller's arguments. */
+  /** The commands run in order. The last one receives the caller's arguments. */
   readonly commands: readonly Command[]
   /** The task reads the built packages. */
   readonly needsBuild?: boolean
@@ -13,7 +13,7 @@ export interface Task {
 
 export interface Group {
   readonly tasks: Readonly<Record<string, Task>>
-  /** Names for several tasks, which share one build. `default` runs if the caller names nothing. */
+  /** Named lists of tasks. A list's tasks share one build. The `default` list runs if the caller names no task. */
   readonly sets?: Readonly<Record<string, readonly string[]>>
 }
 
@@ -22,7 +22,7 @@ const SOURCE = 'node --conditions=@freshread/source'
 
 const task = (purpose: string, ...commands: Command[]): Task => ({ purpose, commands })
 const afterBuild = (purpose: string, ...commands: Command[]): Task => ({ purpose, commands, needsBuild: true })
-/** Some tools have their own lockfile, to keep them out of the workspace's install. */
+/** Installs a tool that has its own lockfile, which keeps the tool out of the workspace's install. */
 const install = (folder: string): Command => `pnpm --dir ${folder} install --frozen-lockfile`
 
 const API = 'test/compatibility/api'

@@ -1,13 +1,13 @@
-// Type-checks every package, and all programs at once; exits 1 when one has errors.
+// Type-checks each package, and then the root project. Exits with 1 if any of them has errors.
 import { basename, resolve } from 'node:path'
 import spawn from 'cross-spawn'
 
 const projects = ['packages/core', 'packages/client', 'packages/mock-server', 'packages/page', '.']
 let failed = 0
 for (const project of projects) {
-  // What has not changed since the last time is not checked again.
-  const known = resolve('node_modules/.cache/tsc', `${basename(resolve(project))}.tsbuildinfo`)
-  const options = ['--incremental', '--tsBuildInfoFile', known]
+  // Keep the build info, so that the next run skips unchanged files.
+  const buildInfo = resolve('node_modules/.cache/tsc', `${basename(resolve(project))}.tsbuildinfo`)
+  const options = ['--incremental', '--tsBuildInfoFile', buildInfo]
   const { status, error } = spawn.sync('tsc', ['-p', project, ...options], { stdio: 'inherit' })
   if (error) throw error
   if (status !== 0) failed++

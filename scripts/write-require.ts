@@ -1,5 +1,5 @@
-// Run in a package after its build: writes the file and the types that require() gets for each entry point. That file
-// loads the ES module wherever it can, so that import and require share one copy, and the CommonJS build elsewhere.
+// Runs in a package after its build, and writes a .cjs wrapper and declarations for each entry point. The wrapper loads
+// the ES module if it can, so that import and require() share one copy. Otherwise it loads the CommonJS build.
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, posix } from 'node:path'
 import { writeCommonJsDeclarations } from './packaging/commonjs-declarations.ts'

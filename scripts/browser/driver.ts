@@ -1,13 +1,15 @@
 /** One tab of a running browser. */
 export interface Driver {
   goto(url: string): Promise<void>
-  /** Runs a function in the page. It cannot use variables of its scope, and its arguments and result must be JSON. */
+  /**
+   * Runs a function in the page. The function cannot use outer variables, and its arguments and result must be JSON.
+   */
   evaluate<Args extends unknown[], Result>(run: (...args: Args) => Result, ...args: Args): Promise<Result>
   /** Clicks the first element that matches, and rejects if there is none. */
   click(xpath: string): Promise<void>
   /** Types into the first element that matches, and rejects if there is none. */
   type(xpath: string, text: string): Promise<void>
-  /** Ends the browser. */
+  /** Quits the browser. */
   close(): Promise<void>
 }
 

@@ -16,7 +16,10 @@ const FIREFOX_COMMANDS = [
   'C:/Program Files/Mozilla Firefox/firefox',
 ]
 
-/** Returns undefined after {@link reportMissingTool} if the browser is not installed. */
+/**
+ * Returns a function that launches the browser. If it is missing, calls {@link reportMissingTool} and returns
+ * undefined.
+ */
 export async function findEngine(engine: Engine): Promise<Launch | undefined> {
   if (engine === 'chromium') {
     const found = await findBrowser()

@@ -1,4 +1,4 @@
-// Finds a browser for Playwright. Run as a program, prints its path or fails.
+// Finds a browser for Playwright. When run as a program, this file prints the browser's path or fails.
 import { execFileSync } from 'node:child_process'
 import pRetry from 'p-retry'
 import { findTool, reportMissingTool } from '../external-tool.ts'
@@ -23,7 +23,7 @@ export async function requireBrowser(): Promise<LaunchOptions> {
   return executablePath === undefined ? bundledBrowser() : { executablePath, args: ARGS }
 }
 
-/** Like {@link requireBrowser}, for tests that are skipped without a browser. */
+/** Like {@link requireBrowser}, but reports a missing browser and returns undefined, so that tests can be skipped. */
 export async function findBrowser(): Promise<LaunchOptions | undefined> {
   try {
     return await requireBrowser()
@@ -39,7 +39,8 @@ async function bundledBrowser(): Promise<LaunchOptions> {
   const { default: chromium } = await import('@sparticuz/chromium')
   chromium.setGraphicsMode = false
   const executablePath = await chromium.executablePath()
-  // Fails where the system lacks its shared libraries. ETXTBSY means that another test file is still unpacking it.
+  // Check that the browser starts, because the system may lack its shared libraries. Retry on ETXTBSY, which means that
+  // another test file is still unpacking the browser.
   await pRetry(() => execFileSync(executablePath, ['--version'], { stdio: 'pipe' }), {
     shouldRetry: ({ error }) => (error as NodeJS.ErrnoException).code === 'ETXTBSY',
   })

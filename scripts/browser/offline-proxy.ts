@@ -12,7 +12,7 @@ export interface OfflineProxy {
 
 /** An HTTP proxy that keeps a browser off the network: it serves {@link EMPTY_PAGE}, and forwards nothing. */
 export async function startOfflineProxy(): Promise<OfflineProxy> {
-  // Node closes the connection of a CONNECT request that has no listener.
+  // HTTPS needs no handler: without a `connect` listener, Node closes the connection of a CONNECT request.
   const server = createServer((request, response) => {
     if (request.url === EMPTY_PAGE) response.setHeader('content-type', 'text/html').end('<!doctype html><body>')
     else response.destroy()

@@ -17,7 +17,7 @@ export function launchFirefox(executablePath: string, proxyPort: number): Promis
       'network.proxy.http_port': proxyPort,
       'network.proxy.ssl': '127.0.0.1',
       'network.proxy.ssl_port': proxyPort,
-      // Firefox would repeat its own requests without the proxy, and look up their hosts.
+      // Without these settings, Firefox retries its background requests without the proxy, and looks up their hosts.
       'network.proxy.allow_bypass': false,
       'network.proxy.failover_direct': false,
       'network.dns.disabled': true,

@@ -11,7 +11,7 @@ function eventually<T>(action: () => Promise<T>): Promise<T> {
   return pRetry(action, { retries: Infinity, factor: 1, minTimeout: 100, maxRetryTime: 100_000 })
 }
 
-/** What tests do with a page, in any engine. Elements are selected by XPath, which every driver supports. */
+/** Controls a page in any browser engine. Elements are selected by XPath, which every driver supports. */
 export class Tab {
   readonly #driver: Driver
 
@@ -43,7 +43,7 @@ export class Tab {
     return JSON.parse(await this.waitFor('//body[starts-with(., "{")]'))
   }
 
-  /** The text of each element that matches now. */
+  /** Returns the text of each matching element, without waiting. */
   texts(xpath: string): Promise<string[]> {
     return this.#driver.evaluate((path) => {
       const found = document.evaluate(path, document, null, XPathResult.ORDERED_NODE_SNAPSHOT_TYPE)
@@ -63,7 +63,7 @@ export class Tab {
 
   async click(xpath: string): Promise<void> {
     await this.waitFor(xpath)
-    // The page may replace the element between the lookup and the click.
+    // Retry, because the page may replace the element between the lookup and the click.
     await eventually(() => this.#driver.click(xpath))
   }
 

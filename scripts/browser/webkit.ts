@@ -16,7 +16,7 @@ export async function launchWebKit(driverPath: string, xvfbPath: string, proxyPo
   const home = mkdtempSync(join(tmpdir(), 'freshread-webkit-'))
   cleanup.defer(() => rmSync(home, { recursive: true, force: true, maxRetries: 5 }))
   const display = await startDisplay(xvfbPath, cleanup)
-  // Compositing without a GPU costs more CPU time than the tests.
+  // Disable compositing, because without a GPU it uses more CPU time than the tests themselves.
   const env = { HOME: home, DISPLAY: display, LANG: 'C.UTF-8', WEBKIT_DISABLE_COMPOSITING_MODE: '1' }
   const driverUrl = await startDriver(driverPath, env, cleanup)
 
@@ -66,7 +66,7 @@ async function startDriver(path: string, env: NodeJS.ProcessEnv, cleanup: AsyncD
   return url
 }
 
-/** The driver cannot choose a port by itself. */
+/** Finds a free port, because WebKitWebDriver cannot choose one itself. */
 async function freePort(): Promise<number> {
   await using server = createServer().listen(0, '127.0.0.1')
   await once(server, 'listening')

@@ -7,8 +7,8 @@ const stringify = {
   property: { type: '', name: 'stringify' },
 }
 
-/** How often the rule speaks of `JSON.stringify(…)` between these texts. */
-function found(...texts: string[]): number {
+/** Counts the rule's reports for a template literal that has `JSON.stringify(…)` between these strings. */
+function countReports(...texts: string[]): number {
   let count = 0
   const rule = plugin.rules['no-json-in-text'].create({ report: () => count++ })
   const parent = { type: 'TemplateLiteral', quasis: texts.map((raw) => ({ value: { raw } })) }
@@ -18,11 +18,11 @@ function found(...texts: string[]): number {
 
 describe('no-json-in-text', () => {
   it('finds JSON within a sentence', () => {
-    expect(found('no kind ', ' is registered')).toBe(1)
+    expect(countReports('no kind ', ' is registered')).toBe(1)
   })
 
-  it('lets JSON be made of JSON', () => {
-    expect(found('{"kind":', ',"items":[]}')).toBe(0)
-    expect(found('', '\\n')).toBe(0)
+  it('allows a template that builds JSON', () => {
+    expect(countReports('{"kind":', ',"items":[]}')).toBe(0)
+    expect(countReports('', '\\n')).toBe(0)
   })
 })

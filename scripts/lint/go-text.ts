@@ -1,6 +1,6 @@
-// Rules of oxlint for texts that imitate Go's.
+// An oxlint rule that forbids `JSON.stringify` in messages that imitate Go's, because Go quotes strings differently.
 
-/** As much of ESTree as is looked at here. */
+/** The fields of an ESTree node that this rule reads. */
 interface Node {
   readonly type: string
   readonly parent?: Node
@@ -15,7 +15,7 @@ interface Context {
   report(problem: { readonly node: Node; readonly message: string }): void
 }
 
-/** What stands between the values is a sentence, not more JSON. */
+/** Whether a template literal's fixed text contains words, rather than only JSON keys and punctuation. */
 function hasWords({ quasis = [] }: Node): boolean {
   const text = quasis.map(({ value }) => value.raw).join(' ')
   return /[a-z]{2}/i.test(text.replaceAll(/"\w+":|\\./g, ''))

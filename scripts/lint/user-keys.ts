@@ -1,6 +1,6 @@
-// A rule of oxlint for maps whose keys users choose.
+// An oxlint rule that forbids unsafe assignments to objects whose keys come from users.
 
-/** As much of ESTree as is looked at here. */
+/** The fields of an ESTree node that this rule reads. */
 interface Node {
   readonly type: string
   readonly left?: Node
@@ -15,18 +15,18 @@ interface Context {
   report(problem: { readonly node: Node; readonly message: string }): void
 }
 
-/** Names that this code gives to places in lists. */
-const PLACES: ReadonlySet<string | undefined> = new Set(['i', 'j', 'at', 'index', 'last', 'next'])
+/** Variable names that this repository uses for array indexes, which are safe as keys. */
+const INDEX_NAMES: ReadonlySet<string | undefined> = new Set(['i', 'j', 'at', 'index', 'last', 'next'])
 
 const message = 'a key called __proto__ is lost by an assignment: use setOwn, a spread or Object.fromEntries'
 
-/** `map[key] = value` and `Object.assign(map, other)` take `__proto__` for the prototype. */
+/** Reports `map[key] = value` and `Object.assign(map, other)`, which set the prototype if a key is `__proto__`. */
 const noAssignment = {
   create: (context: Context) => ({
     AssignmentExpression(node: Node) {
       const { type, computed, property } = node.left!
       if (type !== 'MemberExpression' || computed !== true || property?.type !== 'Identifier') return
-      if (!PLACES.has(property.name)) context.report({ node, message })
+      if (!INDEX_NAMES.has(property.name)) context.report({ node, message })
     },
     CallExpression(node: Node) {
       const { object, property } = node.callee!

@@ -6,7 +6,7 @@ export interface Advisory {
   readonly severity: string
   readonly title: string
   readonly url: string
-  /** The affected versions in the lockfile. `dev` means that only devDependencies lead to one. */
+  /** The affected versions in the lockfile. `dev` is true if only devDependencies need that version. */
   readonly findings: readonly { readonly version: string; readonly dev: boolean }[]
 }
 

@@ -1,5 +1,5 @@
-// Compiles the declarations of every entry point for the oldest target in docs/guides/install.md, with the oldest
-// compiler there and with the repository's. `skipLibCheck` stays off, because it hides every error in them.
+// Compiles every entry point's declarations with the oldest supported TypeScript and the repository's own, for the
+// oldest supported target (see docs/guides/install.md). `skipLibCheck` stays off, as it would hide all errors.
 import { execFileSync, spawnSync } from 'node:child_process'
 import { cpSync, existsSync, mkdirSync, realpathSync, symlinkSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
@@ -8,7 +8,9 @@ import { writeRootDist } from './root-dist.ts'
 import { packageDirectory, PUBLIC_PACKAGES, readManifest, ROOT } from './workspace.ts'
 
 const OLDEST = '5.4.2'
-/** Not supported, but programs of 0.2.0 compile with it unless they import `client/extension`. */
+/**
+ * An unsupported TypeScript version. Programs written for 0.2.0 compile with it, unless they import `client/extension`.
+ */
 const LEGACY = '4.9.5'
 const REPOSITORY = readManifest(join(ROOT, 'node_modules/typescript')).version!
 const NODE_TYPES = '@types/node@20.19.43'
@@ -24,7 +26,10 @@ const ENTRY_POINTS = Object.keys(readManifest(ROOT).exports)
 const IMPORTS_PEER = /\/(client-node|opentelemetry|tanstack-query|msw|browser|vitest|playwright)$/
 const STANDALONE = ENTRY_POINTS.filter((entry) => !IMPORTS_PEER.test(entry))
 
-/** A `/// <reference lib>` changes the whole program. With `es2022.error`, this class would need `override`. */
+/**
+ * Source that fails to compile if our declarations load a newer library with `/// <reference lib>`, which would affect
+ * the user's whole program. For example, with `es2022.error` this class would need `override`.
+ */
 const NO_LATER_LIBRARY = `
 export class Failure extends Error { cause?: Error }
 // @ts-expect-error
@@ -40,7 +45,7 @@ interface Program {
 
 const PROGRAMS = {
   browser: {
-    // The declarations of gRPC load those of Node.
+    // Exclude `core/etcd`, because gRPC's declarations load Node's types.
     entries: STANDALONE.filter((entry) => entry !== 'core/etcd'),
     flags: WITHOUT_NODE,
     source: `${NO_LATER_LIBRARY}\n// @ts-expect-error\nprocess`,
@@ -49,7 +54,8 @@ const PROGRAMS = {
   peers: {
     entries: ENTRY_POINTS.filter((entry) => IMPORTS_PEER.test(entry)),
     flags: '--types node',
-    // The peers' own declarations need later compilers. A syntax error (TS1…) still counts, because it stops the check.
+    // Ignore errors in the peers' declarations, which need newer compilers. Keep syntax errors (TS1…), because they
+    // stop the type check.
     ignored: /^[^(]*node_modules\/\.pnpm\/.*: error TS(?!1\d{3}:)/,
   },
   mainEntries: { entries: PUBLIC_PACKAGES, flags: WITHOUT_NODE },
@@ -63,8 +69,8 @@ type Run = readonly [
 ]
 
 /**
- * Every combination would take minutes. The CommonJS declarations and those of the root package are copies that differ
- * only in their specifiers, so the runs alternate between them.
+ * The combinations to compile, because trying all would take minutes. The runs alternate between module formats and
+ * between the scoped and root packages, whose declarations differ only in their import specifiers.
  */
 const RUNS: readonly Run[] = [
   [OLDEST, '@freshread', 'browser', 'mts'],
@@ -105,7 +111,7 @@ function install(project: string, tarballs: Readonly<Record<string, string>>): v
   writeRootDist(join(modules, 'freshread/dist'))
   cpSync(join(ROOT, 'package.json'), join(modules, 'freshread/package.json'))
 
-  // Links are faster than an install, and have the versions of the lockfile.
+  // Link the dependencies instead of installing them. That is faster, and uses the lockfile's versions.
   for (const directory of PUBLIC_PACKAGES.map(packageDirectory)) {
     const { dependencies, peerDependencies } = readManifest(directory)
     for (const name of Object.keys({ ...dependencies, ...peerDependencies })) {
@@ -127,7 +133,7 @@ function compile(project: string, [version, scope, program, extension]: Run): st
   writeFileSync(join(project, file), [...imports, source].join('\n'))
   const args = `node_modules/typescript-${version}/bin/tsc ${FLAGS} ${flags} ${file}`.split(' ')
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: project, encoding: 'utf8' })
-  // The details of an error are indented.
+  // Split the output into errors. An indented line continues the previous error.
   const errors = stdout.split(/\n(?! )/).filter((error) => error !== '')
   if (status !== 0 && errors.length === 0) throw new Error(`TypeScript ${version} failed on ${file}:\n${stderr}`)
   return errors.filter((error) => !ignored?.test(error)).map((error) => `TypeScript ${version}, ${file}: ${error}`)

@@ -2,7 +2,10 @@ import { globSync, readFileSync, writeFileSync } from 'node:fs'
 import { basename, join } from 'node:path'
 
 const RELATIVE_SPECIFIER = /(["']\.{1,2}\/[^"']+\.)mjs(["'])/g
-/** An import may resolve differently in CommonJS, and `export *` leaves out a default export. Skips doc comments. */
+/**
+ * Matches code, outside doc comments, that prevents both module formats from sharing a declaration file. An import may
+ * resolve differently in CommonJS, and `export *` leaves out a default export.
+ */
 const DEPENDS_ON_FORMAT = /^(?! *\/?\*).*(?:\bimport\b|\bfrom ["']|\bdeclare module\b|\bexport\b.*\bdefault\b)/m
 
 /**

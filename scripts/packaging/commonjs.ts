@@ -48,7 +48,10 @@ export function packageName(specifier: string): string {
   return /^(@[^/]+\/)?[^/]*/.exec(specifier)![0]
 }
 
-/** An inlined package brings its own dependencies, even one that is an optional peer of ours. */
+/**
+ * Whether the importer is in prom-client. Its imports are inlined with it, even if one is also an optional peer of
+ * ours.
+ */
 export function isInlinedPackage(importer: string | undefined): boolean {
   return /[\\/]node_modules[\\/]prom-client[\\/]/.test(importer ?? '')
 }
@@ -58,5 +61,5 @@ function isEsmOnly(directory: string): boolean {
   return type === 'module' && !JSON.stringify(exports).includes('"require"')
 }
 
-/** Without the deferred parsing, which rewrites ES module output. */
+/** The `dataAsText` plugin without lazy parsing, which works only on ES module output. */
 const jsonAsText: Rolldown.Plugin = { name: dataAsText.name, load: dataAsText.load }

@@ -9,7 +9,7 @@ export function deadLinks(directory: string): string[] {
 
   function isAlive(page: string, path: string, hash: string): boolean {
     const target = path === '' ? page : join(dirname(page), path)
-    // A file outside the package may exist here, but not where the package is installed.
+    // A link that leaves the package is dead: its target may exist here, but not on a user's machine.
     if (path.startsWith('/') || target.split(sep)[0] === '..') return false
     const tree = pages.get(target)
     if (tree === undefined) return existsSync(join(directory, target))

@@ -32,7 +32,7 @@ export const inlinedLicenses: Rolldown.Plugin = {
   },
 }
 
-/** The packages that any bundle under `dist` inlines, once per version and in order. */
+/** Returns the packages that the bundles under `dist` inline, sorted, with one entry per version. */
 export function readInlinedPackages(dist: string): InlinedPackage[] {
   const packages = new Map<string, InlinedPackage>()
   for (const file of globSync(`**/${FILE}`, { cwd: dist })) {

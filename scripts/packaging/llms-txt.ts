@@ -43,7 +43,7 @@ export function llmsTxt(layout: Layout, manifest: Pick<Manifest, 'name' | 'versi
   return `${blocks.join('\n\n')}\n`
 }
 
-/** A link to a page, and its topics. */
+/** Returns a list item that links to a page and names its section headings. */
 function entry(path: string, markdown: string): string {
   const [title = path, ...topics] = nodesOf(parseMarkdown(markdown), 'heading')
     .filter(({ depth }) => depth <= 2)

@@ -100,13 +100,14 @@ function publishedExports(entries: readonly EntryPoint[]): Record<string, Export
     const wrapper = file.replace(/mjs$/, 'cjs')
     const browser =
       browserFile === undefined ? {} : { browser: { module: browserFile, require: wrapper, default: browserFile } }
-    // Bundlers match `module`. From the wrapper they would include both builds.
+    // Give bundlers the ES module through the `module` condition. With the .cjs wrapper, they would include both
+    // builds.
     return [subpath, { ...browser, module: file, 'module-sync': file, require: wrapper, default: file }]
   })
   return { ...Object.fromEntries(targets), './package.json': './package.json' }
 }
 
-/** For TypeScript's `node10` resolution, which ignores `exports`. */
+/** Builds `typesVersions`, which TypeScript's `node10` resolution needs because it ignores `exports`. */
 function typesVersions(entries: readonly EntryPoint[]): Fields {
   const paths = entries
     .filter(({ subpath }) => subpath !== '.')

@@ -9,10 +9,10 @@ import { parseMarkdown, rangeOf, type Reference, referencesOf } from './markdown
 import { PUBLIC_PACKAGES } from './workspace.ts'
 
 const PAGES = ['docs/**/*.md', ...PUBLIC_PACKAGES.map((name) => `packages/${name}/README.md`), 'SECURITY.md']
-/** The site's build creates these. */
+/** Folders that the site's build creates, which are not part of the manual. */
 const GENERATED = ['docs/{api-reference,dist,node_modules}']
 
-/** Where a package has the pages, and where its readers find the other files. */
+/** Settings for copying the manual into one package. */
 export interface Layout {
   /** The root of the repository. */
   readonly root: string
@@ -39,12 +39,12 @@ export function manualFiles(layout: Layout): Map<string, string> {
 function relink(page: string, paths: ReadonlyMap<string, string>, { root, sourceUrl }: Layout): string {
   const markdown = readFileSync(join(root, page), 'utf8')
 
-  /** Returns `undefined` to keep the node as it is. */
+  /** Returns the Markdown that replaces a link or image, or `undefined` to keep it. */
   function replacementOf({ node, path, hash }: Reference): string | undefined {
     const target = posix.join(posix.dirname(page), path)
     // A link that is dead in the repository stays, so that the package check reports it.
     if (path === '' || !existsSync(join(root, target))) return undefined
-    // Screenshots would double the manual's size.
+    // Remove images, because screenshots would double the manual's size.
     if (node.type === 'image' || (node.type === 'html' && node.value.startsWith('<picture>'))) return ''
     if (node.type !== 'link') return undefined
 
@@ -57,7 +57,7 @@ function relink(page: string, paths: ReadonlyMap<string, string>, { root, source
     return toString(node) === target ? `${label} (in the repository)` : `${label} (\`${target}\` in the repository)`
   }
 
-  // A `<picture>` has several references. Edits go from the end, so that the earlier offsets stay valid.
+  // Edit each node once, although a `<picture>` has several references. Edit backwards, so that offsets stay valid.
   const references = new Map(referencesOf(parseMarkdown(markdown)).map((reference) => [reference.node, reference]))
   let text = markdown
   for (const reference of [...references.values()].sort((a, b) => rangeOf(b.node)[0] - rangeOf(a.node)[0])) {

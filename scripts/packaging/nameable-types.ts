@@ -1,6 +1,7 @@
 // With `declaration: true`, TypeScript writes an import for the inferred type of `export const kube = connect()`. It
-// considers only the entry points that the program has loaded. If none exports the type, it fails with TS2742, or imports
-// a chunk whose name changes with each release. So each entry point loads those that export the types that it uses.
+// searches only the entry points that the program has loaded. If none exports the type, TypeScript fails with TS2742,
+// or imports a chunk whose name changes with each release. To prevent that, each entry point's declarations import the
+// entry points that export its types.
 import { posix } from 'node:path'
 import type { Rolldown } from 'tsdown'
 
@@ -8,7 +9,7 @@ import type { Rolldown } from 'tsdown'
  * Makes the declarations of every entry point load the package's main entry point.
  *
  * @param entries the names of the build's entries, such as `hosts/http`
- * @param further the other entries that one must load. They must not need a peer dependency that it does not need.
+ * @param further maps an entry to additional entries to load, which must not require an additional peer dependency
  */
 export function nameableTypes(
   entries: readonly string[],

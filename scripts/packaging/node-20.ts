@@ -1,6 +1,6 @@
 // Built-ins that Node 20 lacks. The server's build calls these in their place, so that no global is patched.
 
-/** `Map.groupBy` */
+/** A substitute for `Map.groupBy`. */
 export function groupBy<Key, Item>(items: Iterable<Item>, keyOf: (item: Item, index: number) => Key): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>()
   let index = 0
@@ -13,7 +13,7 @@ export function groupBy<Key, Item>(items: Iterable<Item>, keyOf: (item: Item, in
   return groups
 }
 
-/** `Promise.withResolvers` */
+/** A substitute for `Promise.withResolvers`. */
 export function withResolvers<T>(): PromiseWithResolvers<T> {
   let resolvers!: Omit<PromiseWithResolvers<T>, 'promise'>
   const promise = new Promise<T>((resolve, reject) => (resolvers = { resolve, reject }))

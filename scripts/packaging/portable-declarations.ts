@@ -2,18 +2,20 @@
 import type { Rolldown } from 'tsdown'
 
 /**
- * When the bundler removes an unused type, it keeps its module as `import "node:tls"`. These imports fail without Node's
- * types, or with msw 2. The others stay, because programs may rely on the globals that they load.
+ * Matches imports to remove, because they fail without Node's types or with msw 2. The bundler leaves a bare import
+ * such as `import "node:tls"` when it drops an unused type. Other bare imports stay, because programs may rely on the
+ * globals that they load.
  */
 const LEFTOVER_IMPORT = /^import "(?:node:[^"]+|msw\/experimental|@mswjs\/interceptors)";\n/gm
 
-/** Skips doc comments. */
+/** Matches a use of `AggregateError` outside doc comments. */
 const USES_AGGREGATE_ERROR = /^(?! *\/?\*).*\bAggregateError\b/m
 
 /**
- * The bundler drops a `reference lib` in the source, so it is added here. A library changes the user's whole program, so
- * prefer a type that needs none. For example, `es2022.error` would break a subclass of `Error` that declares `cause`
- * under `noImplicitOverride`.
+ * The directive that declares `AggregateError`. The plugin adds it, because the bundler drops directives in the source.
+ *
+ * Avoid adding other libraries, because each affects the user's whole program. For example, under `noImplicitOverride`,
+ * `es2022.error` would break a subclass of `Error` that declares `cause`.
  */
 const AGGREGATE_ERROR_LIBRARY = '/// <reference lib="es2021.promise" />\n'
 

@@ -47,7 +47,7 @@ describe('the inlined packages', () => {
     ])
   })
 
-  it('are not taken to be none if a list has another format', () => {
+  it('cause an error if licenses.md has an unknown format', () => {
     const dist = createDirectory({ 'page/licenses.md': '* ws 8.1.0\n' })
     expect(() => readInlinedPackages(dist)).toThrow('lists no package')
   })

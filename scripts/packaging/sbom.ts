@@ -1,7 +1,7 @@
 // A CycloneDX 1.6 software bill of materials for a tarball: https://cyclonedx.org/docs/1.6/json/
 import type { InlinedPackage } from './inlined.ts'
 
-/** The path in a package and its tarball. */
+/** The SBOM's path within a package and its tarball. */
 export const SBOM_FILE = 'dist/sbom.cdx.json'
 
 interface Component {

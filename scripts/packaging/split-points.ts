@@ -3,8 +3,9 @@ import type { Rolldown } from 'tsdown'
 /**
  * Starts a chunk at each of these modules, so that their dependencies share no file with unrelated code.
  *
- * An application's bundler skips a file that it does not need, because the package declares `sideEffects: false`. In any
- * other file, it keeps each top-level call, such as those in a table of option rules, and all that the call refers to.
+ * This keeps applications small. Their bundler drops a whole unused file, because the package declares
+ * `sideEffects: false`. But if a file is partly used, the bundler keeps all its top-level calls (such as those that
+ * build option rules) and the code that they refer to.
  *
  * @param modules absolute paths
  */
@@ -15,7 +16,7 @@ export function splitPoints(modules: readonly string[]): Rolldown.Plugin {
     buildStart() {
       references = modules.map((id) => this.emitFile({ type: 'chunk', id, preserveSignature: false }))
     },
-    // Rolldown writes an empty entry file for a module that it puts in a shared chunk. Nothing imports that file.
+    // Delete the empty, unused entry file that Rolldown writes for a module that it has put in a shared chunk.
     generateBundle(_options, bundle) {
       for (const reference of references) {
         const file = bundle[this.getFileName(reference)]

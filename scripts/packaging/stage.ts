@@ -1,5 +1,5 @@
-// A README needs other links in a package than in the repository. pnpm therefore packs a copy of the package
-// (`publishConfig.directory`), and packing never edits a committed file.
+// A README's links must be rewritten for the published package. pnpm therefore packs a staged copy of the package
+// (`publishConfig.directory`), so that packing never edits a committed file.
 import { cpSync, existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { llmsTxt } from './llms-txt.ts'
@@ -29,7 +29,7 @@ export function stagePackage(root: string, name: string): void {
   }
 }
 
-/** Comments link to the repository's `docs/`, which is two levels above the package's copy. */
+/** Rewrites links in doc comments from the repository's `docs/` to the package's copy, which is two levels closer. */
 function relinkDeclarations(staging: string): void {
   for (const name of globSync('**/*.d.{mts,cts}', { cwd: staging })) {
     const file = join(staging, name)
@@ -37,12 +37,12 @@ function relinkDeclarations(staging: string): void {
   }
 }
 
-/** The release workflow sets `repository`, and runs for the tag `vX.Y.Z`. */
+/** Returns the URL of the source files at the tag `vX.Y.Z`. Only the release workflow sets `repository`. */
 function sourceUrlOf({ repository, version }: Manifest): string | undefined {
   return repository && `${repository.url.replaceAll(/^git\+|\.git$/g, '')}/blob/v${version}`
 }
 
-/** Leaves out the settings for staging, so that an unpacked tarball can be packed again. */
+/** Returns the manifest without scripts and staging settings, so that an unpacked tarball can be packed again. */
 function stagedManifest({ files = [], scripts: _scripts, publishConfig = {}, ...fields }: Manifest): object {
   const { directory: _directory, linkDirectory: _linkDirectory, ...published } = publishConfig
   // Without `files`, pnpm leaves out llms.txt.

@@ -7,7 +7,7 @@ export function packTarballs(destination: string): Record<string, string> {
   const tarballs: Record<string, string> = {}
   for (const name of PUBLIC_PACKAGES) {
     const directory = packageDirectory(name)
-    // Without a version in the name, `*.tgz` never matches an older build.
+    // Omit the version from the name, so that each build overwrites the last and `*.tgz` never matches an old one.
     const file = resolve(destination, `freshread-${name}.tgz`)
     runCommand('pnpm', ['pack', '--out', file], { cwd: directory })
     tarballs[readManifest(directory).name] = file

@@ -7,8 +7,8 @@ const MESSAGE =
   "Set testEnvironment to 'node', or install jest-fixed-jsdom and set it to 'jest-fixed-jsdom'."
 
 /**
- * Starts each file that cannot load without `TextEncoder` or `TextDecoder` with a check that names the remedy. An import
- * in the source would not do: bundling drops it, or moves other modules ahead of it.
+ * Prepends a check with a helpful error to each chunk that needs `TextEncoder` or `TextDecoder` to load. Importing the
+ * check in the source would not work, because the bundler drops that import or moves other modules ahead of it.
  */
 export const checkWebGlobals: Rolldown.Plugin = {
   name: 'check-web-globals',
