@@ -19,7 +19,7 @@ export interface Cut {
   how: 'end' | 'reset' | 'message' | 'hang'
 }
 
-interface LogNode {
+export interface LogNode {
   clock: FakeClock
   server: KubeServer
   /** Reaches the node's logs. The only pod is "p", with the container "c". */
