@@ -111,11 +111,11 @@ describe('API errors', () => {
       newGenericServerResponse(502, { serverMessage: 'bad "gateway"', unexpected: true }),
       '"message":"an error on the server (\\"bad \\\\\\"gateway\\\\\\"\\") has prevented the request from succeeding","reason":"InternalError","details":{"causes":[{"reason":"UnexpectedServerResponse","message":"bad \\"gateway\\""}]},"code":502',
     ],
-  ])('answers %s', (error, expected) => {
+  ])('serializes %s as a Status', (error, expected) => {
     expect(wire(error)).toBe(expected)
   })
 
-  it('says all that is invalid, each with a cause of its own', () => {
+  it('lists every invalid field as a separate cause', () => {
     const kind = { group: 'meta.k8s.io', kind: 'ListOptions' }
     const errors = [forbidden('resourceVersionMatch', 'not here'), notSupported('resourceVersionMatch', 'x', ['y'])]
     expect(wire(newInvalid(kind, '', errors))).toBe(
@@ -126,7 +126,7 @@ describe('API errors', () => {
     )
   })
 
-  it('keeps the error it stands for as its cause', () => {
+  it('keeps the wrapped error as its cause', () => {
     const cause = new Error('changed')
     expect(newConflict(pods, 'a', cause).cause).toBe(cause)
   })

@@ -25,7 +25,7 @@ describe('deepEqual', () => {
     expect(deepEqual(a, b)).toBe(same)
   })
 
-  it('finds a value like its copy, and only like its equals', () => {
+  it('treats a value as equal to its copy, and unequal to different values', () => {
     fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (a, b) => {
         expect(deepEqual(a, structuredClone(a))).toBe(true)
@@ -37,7 +37,7 @@ describe('deepEqual', () => {
 })
 
 describe('withPartsOf', () => {
-  it('gives an equal value, with the very parts that the other has, too', () => {
+  it('returns an equal value that reuses the matching parts of the other value', () => {
     const small = fc.jsonValue({ maxDepth: 3 })
     fc.assert(
       fc.property(small, small, small, (a, b, shared) => {
@@ -60,7 +60,7 @@ describe('withPartsOf', () => {
     [[1], [1, 2]],
     [{}, []],
     [new JSONNumber('1.0'), new JSONNumber('1')],
-  ])('leaves %o, which is not %o', (value, other) => {
+  ])('returns %o unchanged, because it differs from %o', (value, other) => {
     expect(withPartsOf(value, other)).toBe(value)
   })
 })

@@ -57,17 +57,17 @@ describe('field errors', () => {
     expect(`${error.field}: ${error.body}`).toBe(message)
   })
 
-  it('lists several messages in brackets, and equal ones once', () => {
+  it('lists several messages in brackets, without duplicates', () => {
     expect(aggregateMessage(['a'])).toBe('a')
     expect(aggregateMessage(['a', 'b', 'a'])).toBe('[a, b]')
     expect(aggregateMessage(['a', 'a'])).toBe('a')
   })
 
-  describe('of a validation', () => {
+  describe('collected by errorsOf', () => {
     const validate = (items: number): FieldError[] =>
       Array.from({ length: items }, (_, i) => required(`items[${i}]`, ''))
 
-    it('take no memory where nobody would be told of them', () => {
+    it('are not allocated beyond the reporting limit', () => {
       const found = errorsOf(() => validate(60_000))
       expect(found).toHaveLength(60_000)
       expect(new Set(found).size).toBeLessThan(55_000)
@@ -76,7 +76,7 @@ describe('field errors', () => {
       expect(errorsOf(() => [passedOn.push(...validate(200_000))] as never).length).toBeGreaterThan(1000)
     })
 
-    it('count only where they are returned', () => {
+    it('are reported only if the validator returns them', () => {
       expect(errorsOf(() => validate(60_000).slice(0, 0))).toEqual([])
       const found = errorsOf(() => [...errorsOf(() => validate(60_000).slice(0, 0)), required('a', '')])
       expect(found.map(({ message }) => message)).toEqual(['a: Required value'])

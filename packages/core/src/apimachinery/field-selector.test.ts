@@ -36,7 +36,7 @@ describe('FieldSelector', () => {
     value: fc.string({ unit: fc.constantFrom('a', '=', ',', '\\', '!', ' ') }),
   })
 
-  it('prints a text that means the same', () => {
+  it('prints an equivalent selector', () => {
     fc.assert(
       fc.property(fc.array(requirement, { maxLength: 4 }), (requirements) => {
         const again = FieldSelector.parse(String(new FieldSelector(requirements)))
@@ -46,26 +46,26 @@ describe('FieldSelector', () => {
     )
   })
 
-  it('takes a missing field for an empty one', () => {
+  it('treats a missing field as empty', () => {
     expect(FieldSelector.parse('a=').matches({})).toBe(true)
     expect(FieldSelector.parse('a!=x').matches({})).toBe(true)
     expect(FieldSelector.parse('toString=x').matches({})).toBe(false)
     expect(FieldSelector.parse('a=x,b!=y').matches({ a: 'x', b: 'y' })).toBe(false)
   })
 
-  it('matches what meets each requirement, however many there are', () => {
+  it('matches only if every requirement is met', () => {
     const others = Array.from({ length: 20 }, (_, i) => `a!=${i}`).join(',')
     const fits = (selector: string): boolean => FieldSelector.parse(`${selector},${others}`).matches({ a: 'x', b: 'y' })
     expect(['b=y', 'b=z', 'a!=x', 'c=', 'c!='].map(fits)).toEqual([true, false, false, true, false])
     expect(['b=y,b=y', 'b=y,b=z'].map(fits)).toEqual([true, false])
   })
 
-  it('knows the one value it requires', () => {
+  it('returns the exact value that it requires for a field', () => {
     expect(FieldSelector.parse('a!=1,a=2').requiresExactMatch('a')).toBe('2')
     expect(FieldSelector.parse('a!=1').requiresExactMatch('a')).toBeUndefined()
   })
 
-  it('is converted term by term, and may lose some', () => {
+  it('transforms each term, and drops terms that become empty', () => {
     const selector = FieldSelector.parse('spec.host=n,drop=x,a!=b')
     const converted = selector.transform((field, value) => {
       if (field === 'drop') return ['', '']

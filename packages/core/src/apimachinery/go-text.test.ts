@@ -18,7 +18,7 @@ describe('goQuote', () => {
     expect(goQuote(text)).toBe(quoted)
   })
 
-  it('quotes ASCII so that JSON reads it back, but for the escapes JSON does not have', () => {
+  it('quotes ASCII as valid JSON, except for Go-only escapes', () => {
     fc.assert(
       fc.property(fc.stringMatching(/^[ -~\n\t]*$/), (text) => {
         expect(JSON.parse(goQuote(text))).toBe(text)

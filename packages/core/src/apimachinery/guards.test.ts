@@ -21,7 +21,7 @@ const pods = { group: '', resource: 'pods' }
 const errorWith = (fields: object): Error => ({ name: 'Error', message: 'failed', ...fields })
 
 describe('guards', () => {
-  it('tell errors by their reason', () => {
+  it('identify errors by their reason', () => {
     expect(isNotFound(newNotFound(pods, 'a'))).toBe(true)
     expect(isNotFound(newBadRequest('no'))).toBe(false)
     expect(isNotFound(new Error('not found'))).toBe(false)
@@ -29,7 +29,7 @@ describe('guards', () => {
     expect(isResourceExpired(newResourceExpired('old'))).toBe(true)
   })
 
-  it('go by the code where the reason is unknown', () => {
+  it('use the status code if the reason is unknown', () => {
     expect(isNotFound(new StatusError({ metadata: {}, code: 404 }))).toBe(true)
     expect(isNotFound(new StatusError({ metadata: {}, code: 404, reason: 'SomethingNew' }))).toBe(true)
     expect(isNotFound(new StatusError({ metadata: {}, code: 404, reason: 'BadRequest' }))).toBe(false)
@@ -43,7 +43,7 @@ describe('guards', () => {
     expect(findStatusError(wrapped)).toBe(status)
   })
 
-  it('tell a resource version that is not there yet from any other timeout', () => {
+  it('distinguish ResourceVersionTooLarge from other timeouts', () => {
     expect(isTooLargeResourceVersion(newTooLargeResourceVersionError(5, 4, 0))).toBe(true)
     const plain = newTimeoutError('request did not complete within the allotted timeout', 0)
     expect(isTimeout(plain)).toBe(true)

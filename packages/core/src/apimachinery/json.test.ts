@@ -31,7 +31,7 @@ const values = fc.letrec((tie) => ({
 })).value
 
 describe('JSON with 64-bit integers', () => {
-  it('comes back as it was', () => {
+  it('survives a round trip', () => {
     fc.assert(
       fc.property(values, (value) => {
         expect(parseJSON(goJSON(value))).toEqual(value)
@@ -39,7 +39,7 @@ describe('JSON with 64-bit integers', () => {
     )
   })
 
-  it('has a number for every integer that one can hold exactly, and a bigint for the others', () => {
+  it('parses safe integers as numbers, and larger integers as bigints', () => {
     expect(parseJSON('[9007199254740991,9007199254740992,-9223372036854775808]')).toEqual([
       9007199254740991,
       9007199254740992n,
@@ -54,11 +54,11 @@ describe('JSON with 64-bit integers', () => {
     ['1.5', 1.5],
     ['-0', 0],
     ['1e400', undefined],
-  ])('makes of %s what Go does for no type', (literal, value) => {
+  ])('decodes the untyped number %s as Go does', (literal, value) => {
     expect(untypedNumber(literal)).toBe(value)
   })
 
-  it('is printed by our own code as by JSON.stringify', () => {
+  it('is printed as JSON.stringify prints it', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(printJSON(value)).toBe(JSON.stringify(value))
@@ -66,7 +66,7 @@ describe('JSON with 64-bit integers', () => {
     )
   })
 
-  it('is read by our own code as by JSON.parse', () => {
+  it('is parsed as JSON.parse parses it', () => {
     fc.assert(
       fc.property(fc.jsonValue(), fc.nat(3), (value, indent) => {
         const text = JSON.stringify(value, null, indent)
@@ -75,7 +75,7 @@ describe('JSON with 64-bit integers', () => {
     )
   })
 
-  it('is spread over lines as JSON.stringify does', () => {
+  it('is indented as JSON.stringify indents it', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         expect(indentJSON(JSON.stringify(value))).toBe(JSON.stringify(value, null, 2))
@@ -83,12 +83,12 @@ describe('JSON with 64-bit integers', () => {
     )
   })
 
-  it('has no limit but that of Go on its depth', () => {
+  it('has the same depth limit as in Go', () => {
     const text = `${'['.repeat(9_990)}9007199254740993${']'.repeat(9_990)}`
     expect(goJSON(parseJSON(text))).toBe(text)
   })
 
-  it('escapes what would not be safe within HTML', () => {
+  it('escapes characters that are unsafe in HTML', () => {
     expect(goJSON({ b: '<&>\u2028', a: [1, null, true] })).toBe(
       '{"b":"\\u003c\\u0026\\u003e\\u2028","a":[1,null,true]}',
     )
@@ -98,7 +98,7 @@ describe('JSON with 64-bit integers', () => {
 })
 
 describe('copyJSON', () => {
-  it('copies what structuredClone does', () => {
+  it('returns the same copy as structuredClone', () => {
     fc.assert(
       fc.property(values, (value) => {
         const copy = copyJSON(value)
@@ -108,7 +108,7 @@ describe('copyJSON', () => {
     )
   })
 
-  it('copies what is nested as deeply as Go reads', () => {
+  it("copies values that are nested up to Go's depth limit", () => {
     const text = '{"a":[1,'.repeat(5000) + '2' + ']}'.repeat(5000)
     expect(stringifyJSON(copyJSON(parseJSON(text)))).toBe(text)
   })

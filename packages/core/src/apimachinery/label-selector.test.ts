@@ -49,7 +49,7 @@ describe('LabelSelector.parse', () => {
     expect(() => LabelSelector.parse(text)).toThrow(new SyntaxError(message))
   })
 
-  it('tells wrong values in their order, and no more than anybody reads', () => {
+  it('reports invalid values in sorted order, and truncates a long list', () => {
     expect(() => LabelSelector.parse('a in (-c,b,-a)')).toThrow(
       /\[values\[0\]\[a\]: .* "-a": .*, values\[1\]\[a\]: .* "-c": /,
     )
@@ -57,7 +57,7 @@ describe('LabelSelector.parse', () => {
     expect(() => LabelSelector.parse(`a in (${values.join(',')})`)).toThrow(/, more errors\]$/)
   })
 
-  it('names all that is wrong with a requirement', () => {
+  it('reports every error in a requirement', () => {
     expect(() => LabelSelector.parse('a>-,b')).toThrow(
       /^unable to parse requirement: \[values\[0\]: Invalid value: "-": .*, values\[0\]\[a\]: Invalid value: "-": a valid label must be .*\]$/,
     )
@@ -88,7 +88,7 @@ const requirement = fc
 const labels: fc.Arbitrary<LabelSet> = fc.dictionary(identifier, labelValue)
 
 describe('LabelSelector', () => {
-  it('prints a text that means the same', () => {
+  it('prints an equivalent selector', () => {
     fc.assert(
       fc.property(fc.array(requirement, { maxLength: 4 }), fc.array(labels), (requirements, sets) => {
         const selector = new LabelSelector(requirements)
@@ -124,7 +124,7 @@ describe('LabelSelector', () => {
     expect(LabelSelector.parse(text).matches(set)).toBe(expected)
   })
 
-  it('matches what meets each requirement, however many there are', () => {
+  it('matches only if every requirement is met', () => {
     const key = fc.constantFrom('a', 'b', 'c', '__proto__')
     const value = fc.constantFrom('0', '1', '2')
     const requirement = fc.oneof(
@@ -146,7 +146,7 @@ describe('LabelSelector', () => {
     )
   })
 
-  it('knows the one value it requires', () => {
+  it('returns the exact value that it requires for a label', () => {
     const required = (text: string): string | undefined => LabelSelector.parse(text).requiresExactMatch('a')
     expect(['a=x', 'a==x', 'a in (x)'].map(required)).toEqual(['x', 'x', 'x'])
     expect(['a!=x', 'a in (x,y)', 'a', 'b=x', 'a>1'].map(required)).toEqual(Array(5).fill(undefined))

@@ -36,11 +36,11 @@ describe('decoding', () => {
     ['watch=0', false],
     ['watch=False', false],
     ['watch=0&watch=1', false],
-  ])('takes the watch of %j for %s', (query, expected) => {
+  ])('decodes %j as watch: %s', (query, expected) => {
     expect(decodeListOptions(new URLSearchParams(query)).watch).toBe(expected)
   })
 
-  it('tells not saying from saying no', () => {
+  it('distinguishes an absent sendInitialEvents from false', () => {
     const sent = (query: string): unknown => decodeListOptions(new URLSearchParams(query)).sendInitialEvents
     expect([sent(''), sent('sendInitialEvents=false'), sent('sendInitialEvents')]).toEqual([undefined, false, true])
   })
@@ -56,7 +56,7 @@ describe('decoding', () => {
     expect(refusal(query)).toBe(message)
   })
 
-  it('passes on what it need not understand', () => {
+  it('passes resourceVersion and continue through, and parses limit and timeoutSeconds', () => {
     const zeros = '0'.repeat(30)
     expect(read(`resourceVersion=007&continue=x&limit=-${zeros}5&timeoutSeconds=30`)).toMatchObject({
       resourceVersion: '007',
@@ -75,11 +75,14 @@ describe('defaults', () => {
     ['watch=1&resourceVersion=5', undefined, ''],
     ['watch=1&sendInitialEvents=false&resourceVersionMatch=NotOlderThan', false, 'NotOlderThan'],
     ['', undefined, ''],
-  ])('make of %j: sendInitialEvents %s, match %j', (query, sendInitialEvents, resourceVersionMatch) => {
-    expect(read(query)).toMatchObject({ sendInitialEvents, resourceVersionMatch })
-  })
+  ])(
+    'for %j are sendInitialEvents %s and resourceVersionMatch %j',
+    (query, sendInitialEvents, resourceVersionMatch) => {
+      expect(read(query)).toMatchObject({ sendInitialEvents, resourceVersionMatch })
+    },
+  )
 
-  it('are left out without the feature', () => {
+  it('are not applied if WatchList is disabled', () => {
     expect(read('watch=1', { watchList: false }).sendInitialEvents).toBeUndefined()
   })
 })
@@ -118,7 +121,7 @@ describe('validation', () => {
     expect(refusal(query)).toBe(invalid(message))
   })
 
-  it('knows the feature', () => {
+  it('rejects sendInitialEvents if WatchList is disabled', () => {
     expect(refusal('watch=1&sendInitialEvents=1&resourceVersionMatch=NotOlderThan', { watchList: false })).toBe(
       invalid(
         'sendInitialEvents: Forbidden: sendInitialEvents is forbidden for watch unless the WatchList feature gate is enabled',
@@ -128,7 +131,7 @@ describe('validation', () => {
 })
 
 describe('field labels and names', () => {
-  it('converts labels, or says in the words of the kind that it cannot', () => {
+  it('converts field labels, and rejects an unknown field', () => {
     expect(refusal('fieldSelector=spec.foo=x')).toBe(
       '400 "spec.foo" is not a known field selector: only "metadata.name", "metadata.namespace"',
     )
@@ -136,7 +139,7 @@ describe('field labels and names', () => {
     expect(String(read('fieldSelector=a=x', { convertFieldLabel }).fieldSelector)).toBe('new.a=x')
   })
 
-  it('selects the name of the path', () => {
+  it('turns the name in the path into a field selector', () => {
     expect(String(read('', { name: 'a' }).fieldSelector)).toBe('metadata.name=a')
     expect(String(read('fieldSelector=metadata.name=a', { name: 'a' }).fieldSelector)).toBe('metadata.name=a')
     for (const selector of ['metadata.name=b', 'metadata.namespace=x']) {

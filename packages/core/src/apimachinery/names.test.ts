@@ -43,7 +43,7 @@ describe('names', () => {
     ],
     [isDNS1123Subdomain, 'a.b-c', []],
     [isDNS1123Subdomain, 'a.'.repeat(127), expect.arrayContaining(['must be no more than 253 bytes'])],
-  ])('%o says of %j: %j', (check, value, errors) => {
+  ])('%o validates %j with the errors %j', (check, value, errors) => {
     expect(check(value)).toEqual(errors)
   })
 

@@ -13,7 +13,7 @@ describe('ShardSelector', () => {
     expect(hash.toString()).toBe('85944171f73967e8')
   })
 
-  it('puts every object into one of the shards that cover everything', () => {
+  it('assigns every object to one shard if the shards cover the whole range', () => {
     const shards = [new ShardSelector([lower]), new ShardSelector([upper])]
     const counts = [0, 0]
     for (let i = 0; i < 1_000; i++) {
@@ -25,17 +25,17 @@ describe('ShardSelector', () => {
     expect(new ShardSelector([lower, upper]).matches({ metadata: {} })).toBe(true)
   })
 
-  it('reads ranges of more digits as higher numbers', () => {
+  it('compares hexadecimal bounds numerically', () => {
     expect([hexLess('0xffffffffffffffff', '0x10000000000000000'), hexLess(half, half)]).toEqual([true, false])
   })
 
-  it('says itself as a request does', () => {
+  it('prints itself in the syntax of the query parameter', () => {
     expect(String(new ShardSelector([lower]))).toBe(
       "shardRange(object.metadata.uid, '0x0000000000000000', '0x8000000000000000')",
     )
   })
 
-  it('refuses ranges of several keys', () => {
+  it('rejects ranges over different keys', () => {
     expect(() => new ShardSelector([lower, { ...upper, key: 'object.metadata.namespace' }])).toThrow(TypeError)
   })
 })

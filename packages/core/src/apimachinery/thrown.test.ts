@@ -7,13 +7,13 @@ import { isError, isErrorNamed, messageOf, toError } from './thrown.ts'
 const foreign = runInNewContext('new RangeError("too deep")') as Error
 
 describe('an Error of another realm', () => {
-  it('is an Error, by its name too', () => {
+  it('is recognized as an Error, and by its name', () => {
     expect(isError(foreign)).toBe(true)
     expect(isErrorNamed(foreign, 'RangeError')).toBe(true)
     expect(isErrorNamed(foreign, 'SyntaxError')).toBe(false)
   })
 
-  it('is passed on as it is, and says what it says', () => {
+  it('passes through toError unchanged, and keeps its message', () => {
     expect(toError(foreign)).toBe(foreign)
     expect(messageOf(foreign)).toBe('too deep')
   })
@@ -24,7 +24,7 @@ describe('an Error of another realm', () => {
   })
 })
 
-it.each([undefined, null, 'gone', 7, {}])('takes %j, which is no Error, as what an Error says', (thrown) => {
+it.each([undefined, null, 'gone', 7, {}])('wraps the thrown non-Error %j in an Error', (thrown) => {
   expect(isError(thrown)).toBe(false)
   expect(toError(thrown).message).toBe(String(thrown))
 })

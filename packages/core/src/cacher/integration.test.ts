@@ -319,7 +319,7 @@ it('stops requesting progress when the last of several reads is served', async (
   expect(requestProgress).not.toHaveBeenCalled()
 })
 
-it('sets one timer for bookmarks, for when they are due', async () => {
+it('sets one timer for the time when the next bookmark is due', async () => {
   at = await setup()
   const setTimeout = vi.spyOn(at.clock, 'setTimeout')
   const watcher = await watch('0', { allowWatchBookmarks: true })

@@ -24,7 +24,7 @@ describe('FeatureGates', () => {
     expect(new FeatureGates().emulatedVersion).toBe('1.37')
   })
 
-  it('can be told otherwise', () => {
+  it('accepts options that override the defaults', () => {
     const gates = new FeatureGates({ overrides: { WatchList: false, ShardedListAndWatch: true } })
     expect([gates.enabled('WatchList'), gates.enabled('ShardedListAndWatch')]).toEqual([false, true])
     expect(gates.list().find(({ name }) => name === 'WatchList')).toEqual({
@@ -34,7 +34,7 @@ describe('FeatureGates', () => {
     })
   })
 
-  it('tells which of those asked for do nothing here', () => {
+  it('lists the overridden gates that have no effect', () => {
     const overrides = { EtcdRangeStream: false, WatchList: false }
     expect(new FeatureGates({ overrides }).withoutEffect).toEqual(['EtcdRangeStream'])
     const hook = { WatchCacheInitializationPostStartHook: true }
@@ -66,7 +66,7 @@ describe('FeatureGates', () => {
     expect(() => new FeatureGates(options)).toThrow(new TypeError(message))
   })
 
-  it('lets a locked feature be set to what it is', () => {
+  it('lets a locked feature be set to its locked value', () => {
     const gates = new FeatureGates({ overrides: { WatchCacheInitializationPostStartHook: true } })
     expect(gates.enabled('WatchCacheInitializationPostStartHook')).toBe(true)
   })
@@ -76,7 +76,7 @@ describe('FeatureGates', () => {
     expect(() => new FeatureGates({ overrides })).toThrow('invalid value of WatchList=yes')
   })
 
-  it('knows each feature by versions that grow', () => {
+  it("lists each feature's versions in ascending order", () => {
     for (const versions of Object.values(knownFeatures)) {
       const minors = versions.map(({ version }) => Number(version.split('.')[1]))
       expect(minors).toEqual(minors.toSorted((a, b) => a - b))

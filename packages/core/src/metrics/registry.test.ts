@@ -17,7 +17,7 @@ function samples(text: string): Record<string, Readonly<Record<string, string>>[
 }
 
 describe('MetricsRegistry', () => {
-  it('prints what a real Prometheus parser reads', () => {
+  it('prints output that a real Prometheus parser accepts', () => {
     const registry = new MetricsRegistry()
     const awkward = 'a "quoted" \\ back\nslash'
     registry
@@ -51,7 +51,7 @@ describe('MetricsRegistry', () => {
     })
   })
 
-  it('prints every metric of the cache and the storage so that it can be read', () => {
+  it('prints every cache and storage metric in a parseable form', () => {
     const registry = new MetricsRegistry()
     const gr = { group: 'apps', resource: 'deployments' }
     const metrics = cacherMetrics(registry, gr)
@@ -117,7 +117,7 @@ describe('MetricsRegistry', () => {
     )
   })
 
-  it('shows a series from its first use on', () => {
+  it('exposes a series only after its first use', () => {
     const registry = new MetricsRegistry()
     const counter = registry.counter({ name: 'a_total', help: 'A.', labelNames: ['x'] })
     const series = counter.labels({ x: '1' })
@@ -127,21 +127,21 @@ describe('MetricsRegistry', () => {
     expect(counter.labels({ x: '1' })).toBe(series)
   })
 
-  it('gives a metric to everybody who asks for it by name, as what it is', () => {
+  it('returns the same metric for the same name, and rejects a different type', () => {
     const registry = new MetricsRegistry()
     const options = { name: 'a_total', help: 'A.' }
     expect(registry.counter(options)).toBe(registry.counter(options))
     expect(() => registry.gauge(options)).toThrow(new TypeError('metric a_total is already registered as a counter'))
   })
 
-  it('refuses labels that a metric does not have, and counting down', () => {
+  it('rejects unknown labels and negative counter increments', () => {
     const counter = new MetricsRegistry().counter({ name: 'a_total', help: 'A.', labelNames: ['x'] })
     expect(() => counter.labels()).toThrow(new TypeError('metric a_total: label x is missing'))
     expect(() => counter.labels({ x: '', y: '' })).toThrow(new TypeError('metric a_total: unknown label y'))
     expect(() => counter.labels({ x: '' }).inc(-1)).toThrow(TypeError)
   })
 
-  it('brings gauges up to date before it is read', () => {
+  it('updates gauges before it is read', () => {
     const registry = new MetricsRegistry()
     const gauge = registry.gauge({ name: 'g', help: 'G.' }).labels()
     let value = 1
@@ -152,7 +152,7 @@ describe('MetricsRegistry', () => {
     expect(registry.toText()).toContain('\ng 2\n')
   })
 
-  it('counts a value that several share at once', () => {
+  it('records several equal observations in one call', () => {
     const series = new MetricsRegistry().histogram({ name: 'h', help: 'H.', buckets: [1, 2] }).labels()
     series.observe(1.5, 10)
     expect([series.count, series.sum]).toEqual([10, 15])

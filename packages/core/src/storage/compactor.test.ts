@@ -19,7 +19,7 @@ function setUp() {
 }
 
 describe('Compactor', () => {
-  it('compacts at each tick what was current at the tick before', async () => {
+  it('compacts at each tick up to the revision of the previous tick', async () => {
     const { clock, kv, start, write } = setUp()
     const compactor = start()
     await write()
@@ -39,7 +39,7 @@ describe('Compactor', () => {
     expect(clock.pendingTimers).toBe(0)
   })
 
-  it('compacts at once when asked, and every other learns of it', async () => {
+  it('compacts immediately on request, and other compactors see the new revision', async () => {
     const { clock, kv, start, write } = setUp()
     const [one, two] = [start(), start()]
     const reached = await write()
@@ -50,7 +50,7 @@ describe('Compactor', () => {
     two.close()
   })
 
-  it('shares the work with another', async () => {
+  it('shares the work with another compactor', async () => {
     const { clock, kv, start, write } = setUp()
     const one = start(1000)
     await clock.step(500)
@@ -71,7 +71,7 @@ describe('Compactor', () => {
     two.close()
   })
 
-  it('learns of what others compact without compacting itself', async () => {
+  it("tracks other compactors' compactions without compacting itself", async () => {
     const { clock, kv, start } = setUp()
     const compactor = start(0)
     await clock.step(0)
@@ -82,7 +82,7 @@ describe('Compactor', () => {
     compactor.close()
   })
 
-  it('knows what was compacted before it started', async () => {
+  it('detects a compaction from before it started', async () => {
     const { clock, kv, start } = setUp()
     await kv.txn({ key: compactRevisionKey, expectedRevision: 0, put: StoredValue.fromText('7') })
     const compactor = start()
@@ -102,7 +102,7 @@ describe('Compactor', () => {
     compactor.close()
   })
 
-  it('forgets what was compacted when the store goes back to before that', async () => {
+  it('resets the compacted revision when storage is restored to an earlier state', async () => {
     const { clock, kv, start, write } = setUp()
     const compactor = start(1000)
     const snapshot = kv.snapshot()
@@ -118,7 +118,7 @@ describe('Compactor', () => {
     compactor.close()
   })
 
-  it('goes on after a tick that failed', async () => {
+  it('continues after a failed tick', async () => {
     const { clock, kv, start, write, errors } = setUp()
     const compactor = start(1000)
     await clock.step(1000)
@@ -133,7 +133,7 @@ describe('Compactor', () => {
     compactor.close()
   })
 
-  it('refuses an interval that is none', () => {
+  it('rejects an invalid interval', () => {
     expect(() => setUp().start(-1)).toThrow(TypeError)
   })
 })

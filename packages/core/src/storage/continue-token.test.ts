@@ -7,7 +7,7 @@ const token = (rv: string, start: string): string =>
   encode(`{"v":"meta.k8s.io/v1","rv":${rv},"start":${JSON.stringify(start)}}`)
 
 describe('continue tokens', () => {
-  it('have the form that other servers make, too', () => {
+  it('use the same format as kube-apiserver', () => {
     expect(Buffer.from(encodeContinue('/registry/pods/ns/a\0', '/registry/pods/', 5), 'base64url').toString()).toBe(
       '{"v":"meta.k8s.io/v1","rv":5,"start":"ns/a\\u0000"}',
     )
@@ -16,7 +16,7 @@ describe('continue tokens', () => {
     )
   })
 
-  it('come back as they went', () => {
+  it('survive a round trip', () => {
     const segment = fc
       .string({ unit: 'grapheme', minLength: 1 })
       .filter((text) => !/[/]/.test(text) && !/^\.\.?$/.test(text))
@@ -32,7 +32,7 @@ describe('continue tokens', () => {
     )
   })
 
-  it('mean the same with and without a slash at the start', () => {
+  it('are equivalent with and without a leading slash', () => {
     expect(decodeContinue(token('5', 'a\0'), '/p/').startKey).toBe('/p/a\0')
     expect(decodeContinue(token('5', '/a\0'), '/p/').startKey).toBe('/p/a\0')
     expect(decodeContinue(token('5', '/'), '/p/').startKey).toBe('/p/')
@@ -59,11 +59,11 @@ describe('continue tokens', () => {
       token('5', start),
       start,
     ]),
-  ])('are refused when they are broken: %s', (broken, why) => {
+  ])('are rejected if malformed: %s', (broken, why) => {
     expect(() => decodeContinue(broken!, '/p/')).toThrow(new SyntaxError(`continue key is not valid: ${why}`))
   })
 
-  it('cannot start outside of their list', () => {
+  it("cannot point outside their list's prefix", () => {
     expect(() => encodeContinue('/other/a', '/pods/', 5)).toThrow(
       'unable to encode next field: the key and key prefix do not match',
     )
@@ -71,7 +71,7 @@ describe('continue tokens', () => {
 })
 
 describe('prepareContinueToken', () => {
-  it('tells what remains unless a selector hides it', () => {
+  it('returns remainingItemCount only if there is no selector', () => {
     const page = { limit: 2, empty: true }
     expect(prepareContinueToken('/p/b', '/p/', 5, 7, true, page)).toEqual({
       continue: encodeContinue('/p/b\0', '/p/', 5),

@@ -89,23 +89,23 @@ const errors = {
 describe('interpretation of storage errors', () => {
   for (const [name, [error, expected]] of Object.entries(errors)) {
     for (const operation of ['get', 'list', 'create', 'update', 'delete'] as const) {
-      it(`makes ${expected[operation]} of ${name} on ${operation}`, () => {
+      it(`maps ${name} on ${operation} to ${expected[operation]}`, () => {
         const result = interpret[operation](error)
         expect(result === error ? same : (result as StatusError).reason).toBe(expected[operation])
       })
     }
   }
 
-  it('names no object in a list', () => {
+  it("omits the object name from a list's error", () => {
     expect((interpret.list(errors['not found'][0]) as StatusError).message).toBe('pods "" not found')
   })
 
-  it('asks for two seconds where another try helps', () => {
+  it('sets retryAfterSeconds to 2 if storage is unreachable', () => {
     const error = interpret.update(errors.unreachable[0]) as StatusError
     expect(error.status.details).toEqual({ name: 'update', kind: 'pods', retryAfterSeconds: 2 })
   })
 
-  it("shows the storage's own text in a conflict", () => {
+  it("includes the storage error's message in a conflict", () => {
     expect((interpret.update(errors.conflict[0]) as StatusError).message).toBe(
       'Operation cannot be fulfilled on pods "a": StorageError: resource version conflicts, Code: 3, Key: /registry/pods/ns/a, ResourceVersion: 5, AdditionalErrorMsg: <nil>',
     )
@@ -116,12 +116,12 @@ describe('interpretation of storage errors', () => {
 })
 
 describe('errorToStatus', () => {
-  it('answers a Status as it is', () => {
+  it('returns an existing Status unchanged', () => {
     const error = newNotFound(pods, 'a')
     expect(errorToStatus(error)).toEqual(error.status)
   })
 
-  it('completes a Status that lacks the ordinary', () => {
+  it('fills in the missing fields of a Status', () => {
     expect(JSON.stringify(errorToStatus(new StatusError({ code: 418, message: 'tea', metadata: {} })))).toBe(
       '{"kind":"Status","apiVersion":"v1","metadata":{},"status":"Failure","message":"tea","code":418}',
     )
@@ -129,7 +129,7 @@ describe('errorToStatus', () => {
     expect(errorToStatus(new StatusError({ metadata: {}, status: 'Success' })).code).toBe(200)
   })
 
-  it('answers any other error without a reason', () => {
+  it('converts any other error to a Status without a reason', () => {
     const expected = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message: 'broken', code: 500 }
     expect(errorToStatus(new Error('broken'))).toEqual(expected)
     expect(errorToStatus('broken')).toEqual(expected)

@@ -12,7 +12,7 @@ const text = fc.string({
 const bytes = (key: string): Buffer => Buffer.from(key, 'utf8')
 
 describe('the order of keys', () => {
-  it('is that of their UTF-8 bytes', () => {
+  it('follows their UTF-8 bytes', () => {
     fc.assert(
       fc.property(text, text, (a, b) => {
         const expected = Buffer.compare(bytes(a), bytes(b))
@@ -22,7 +22,7 @@ describe('the order of keys', () => {
     )
   })
 
-  it('puts all keys of a prefix before its end, and nothing else', () => {
+  it('puts exactly the keys with a prefix between that prefix and its prefixEnd', () => {
     const prefix = text.filter((key) => /[^\u{10ffff}]/u.test(key))
     fc.assert(
       fc.property(prefix, text, (prefix, key) => {
@@ -34,7 +34,7 @@ describe('the order of keys', () => {
     )
   })
 
-  it('knows no end of everything', () => {
+  it('has no prefixEnd for the empty prefix', () => {
     expect(() => prefixEnd('')).toThrow(RangeError)
   })
 })
@@ -53,7 +53,7 @@ describe('hasPathPrefix', () => {
 })
 
 describe('prepareKey', () => {
-  it('makes a prefix of a recursive key', () => {
+  it('turns a recursive key into a prefix', () => {
     expect(prepareKey('/pods', '/pods/ns', true)).toBe('/pods/ns/')
     expect(prepareKey('/pods', '/pods/', true)).toBe('/pods/')
     expect(prepareKey('/pods', '/pods/ns/a', false)).toBe('/pods/ns/a')

@@ -18,7 +18,7 @@ function setUp() {
 }
 
 describe('LeaseManager', () => {
-  it('grants a minute more for an hour, and shares the lease for that long', async () => {
+  it('adds a minute to a one-hour TTL, and reuses the lease for that minute', async () => {
     const { clock, granted, leases } = setUp()
     const first = await leases.getLease(3600)
     await clock.step(59_000)
@@ -29,7 +29,7 @@ describe('LeaseManager', () => {
     expect(granted).toEqual([3660, 3660])
   })
 
-  it('grants a twentieth more for less', async () => {
+  it('adds 5% to a shorter TTL', async () => {
     const { granted, leases } = setUp()
     await leases.getLease(100)
     await leases.getLease(10)
@@ -43,7 +43,7 @@ describe('LeaseManager', () => {
     expect(granted).toEqual([3660, 1860])
   })
 
-  it('gives a lease to a thousand objects at most', async () => {
+  it('attaches at most 1,000 objects to a lease', async () => {
     const { leases, granted, replaced } = setUp()
     await Promise.all(Array.from({ length: 1001 }, () => leases.getLease(3600)))
     expect(granted).toHaveLength(2)

@@ -18,7 +18,7 @@ function sorted(model: ReadonlyMap<string, number>): Entry[] {
 }
 
 describe('OrderedMap', () => {
-  it('behaves as a sorted list, and no earlier state changes', () => {
+  it('behaves like a sorted list, and never mutates earlier versions', () => {
     const operation = fc.record({ key: keyArbitrary, value: fc.nat(), remove: fc.boolean(), kept: fc.boolean() })
     fc.assert(
       fc.property(
@@ -73,14 +73,14 @@ describe('OrderedMap', () => {
     expect(map.toArray()).toEqual([])
   })
 
-  it('starts a list at a key with a NUL at its end after that key', () => {
+  it('starts a list just after a key if NUL is appended to that key', () => {
     const map = OrderedMap.from(['/a/1', '/a/2', '/a/3', '/ab/1'].map((key) => ({ key, value: 0 })))
     expect(map.withPrefix('/a/', '/a/1\0').map((entry) => entry.key)).toEqual(['/a/2', '/a/3'])
     expect(map.withPrefix('/a/', '/a/2').map((entry) => entry.key)).toEqual(['/a/2', '/a/3'])
     expect(map.count('/a/', '/a/1\0')).toBe(2)
   })
 
-  it('gives itself back when there is nothing to remove', () => {
+  it('returns the same map if there is nothing to remove', () => {
     const map = OrderedMap.from([{ key: 'a', value: 1 }])
     expect(map.delete('b')).toBe(map)
   })

@@ -4,7 +4,7 @@ import type { KubeObject } from '../apimachinery/types.ts'
 import { prepareObjectForStorage, sameStoredForm } from './prepare-object.ts'
 
 describe('prepareObjectForStorage', () => {
-  it('takes away what says where an object lies, and changes nothing itself', () => {
+  it('removes resourceVersion and selfLink without mutating its input', () => {
     const object = { metadata: { name: 'a', resourceVersion: '5', selfLink: '/x' }, spec: {} }
     const prepared = prepareObjectForStorage(object)
     expect(prepared).toEqual({ metadata: { name: 'a' }, spec: {} })
@@ -16,7 +16,7 @@ describe('prepareObjectForStorage', () => {
 describe('sameStoredForm', () => {
   const object = (spec: unknown): KubeObject => ({ metadata: {}, spec })
 
-  it('is equality of JSON', () => {
+  it('compares values as JSON', () => {
     fc.assert(
       fc.property(fc.jsonValue({ maxDepth: 3 }), fc.jsonValue({ maxDepth: 3 }), (a, b) => {
         // A copy, for what is the same object is the same without looking.
@@ -31,14 +31,14 @@ describe('sameStoredForm', () => {
     )
   })
 
-  it('does not mind the order of keys, or keys without a value', () => {
+  it('ignores key order and undefined values', () => {
     expect(sameStoredForm(object({ a: 1, b: 2 }), object({ b: 2, a: 1, c: undefined }))).toBe(true)
     expect(sameStoredForm(object([1, 2]), object([2, 1]))).toBe(false)
     expect(sameStoredForm(object([]), object({}))).toBe(false)
     expect(sameStoredForm(object(null), object({}))).toBe(false)
   })
 
-  it('does not look at resource versions, but where they are data', () => {
+  it('ignores resourceVersion and selfLink only directly under metadata', () => {
     const a = { metadata: { resourceVersion: '1', selfLink: 'x' }, spec: { resourceVersion: '1' } }
     expect(sameStoredForm(a, { metadata: {}, spec: { resourceVersion: '1' } })).toBe(true)
     expect(sameStoredForm(a, { metadata: {}, spec: { resourceVersion: '2' } })).toBe(false)

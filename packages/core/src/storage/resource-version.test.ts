@@ -34,7 +34,7 @@ describe('parseResourceVersion', () => {
 })
 
 describe('printing', () => {
-  it('leaves 0 out of objects and refuses it for lists', () => {
+  it('omits resourceVersion 0 from objects, and rejects it for lists', () => {
     expect([printResourceVersion(0), printResourceVersion(0n), printResourceVersion(7)]).toEqual(['', '', '7'])
     expect(printListResourceVersion(highest)).toBe('18446744073709551615')
     expect(() => printListResourceVersion(0)).toThrow('illegal resource version from storage: 0')

@@ -29,7 +29,7 @@ describe('SelectionPredicate', () => {
     expect(new SelectionPredicate({ getAttributes }).matches({ metadata: {} })).toBe(true)
   })
 
-  it('knows the one name and the one namespace that can match', () => {
+  it('returns the single name and namespace that its selector requires', () => {
     expect(predicate('', 'metadata.name=a,metadata.namespace=ns').matchesSingle()).toBe('a')
     expect(predicate('', 'metadata.name=a,metadata.namespace=ns').matchesSingleNamespace()).toBe('ns')
     expect(predicate('', 'metadata.name!=a').matchesSingle()).toBeUndefined()

@@ -25,14 +25,14 @@ function setUp(transform: (received: number) => number | undefined = (received) 
 }
 
 describe('StoreWatch', () => {
-  it('gives events in the order they came in, and none that are not wanted', () => {
+  it('delivers events in order, and skips filtered events', () => {
     const { watch, take } = setUp((received) => (received % 2 === 0 ? undefined : received))
     for (let i = 1; i <= 5; i++) watch.push(i)
     expect([take(), take(), take(), take()]).toEqual([1, 3, 5, undefined])
     expect(watch.ended).toBe(false)
   })
 
-  it('stays in order and lets go of what was taken, though its reader is always behind', async () => {
+  it('keeps the order and releases delivered events, even if its reader always lags', async () => {
     let last = 0
     const objects: WeakRef<object>[] = []
     const watch = new StoreWatch<{ readonly i: number }, never>(
@@ -71,7 +71,7 @@ describe('StoreWatch', () => {
     expect.assertions(2)
   })
 
-  it('tells an error last, and nothing after it', () => {
+  it('delivers an error as its last event', () => {
     const { watch, take, onStop } = setUp()
     watch.push(1)
     watch.fail(new Error('broken'))
@@ -84,7 +84,7 @@ describe('StoreWatch', () => {
     expect(take()).toBeUndefined()
   })
 
-  it('ends with an error when it cannot make an event', () => {
+  it('ends with an error if it cannot convert an event', () => {
     const { watch, take, onStop } = setUp((received) => {
       if (received === 2) throw new Error('cannot')
       return received
@@ -95,7 +95,7 @@ describe('StoreWatch', () => {
     expect(onStop).toHaveBeenCalledTimes(1)
   })
 
-  it('still gives what it has when it is ended from below, and nothing when it is stopped', () => {
+  it('delivers buffered events after its source ends, but none after stop()', () => {
     const ended = setUp()
     ended.watch.push(1)
     ended.watch.end()

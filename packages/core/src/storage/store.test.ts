@@ -30,7 +30,7 @@ function setUp(options: Partial<StoreOptions> = {}) {
 }
 
 describe('Store', () => {
-  it('refuses a prefix that is none', () => {
+  it('rejects an invalid prefix', () => {
     for (const resourcePrefix of ['', '/', 'widgets']) expect(() => setUp({ resourcePrefix })).toThrow(TypeError)
   })
 
@@ -50,7 +50,7 @@ describe('Store', () => {
     expect((await touch()).resourceVersion).toBe(rewritten.resourceVersion)
   })
 
-  it('puts its keys under a prefix of their own', async () => {
+  it('stores its keys under pathPrefix', async () => {
     for (const pathPrefix of ['other', '/other', '/other/']) {
       const { kv, store, create } = setUp({ pathPrefix })
       await create('a')
@@ -59,7 +59,7 @@ describe('Store', () => {
     }
   })
 
-  it('shares one object, and so one encoding, among all who see a version', async () => {
+  it('shares one object and its encoding among all readers of a version', async () => {
     const { store, create } = setUp()
     const watch = await store.watch('/widgets', all)
     const created = await create('a')
@@ -92,7 +92,7 @@ describe('Store', () => {
     expect(deleted[0]!.resourceVersion).toBe(deleted[1]!.resourceVersion)
   })
 
-  it('takes a new lease when a restored backup does not know the last one', async () => {
+  it('requests a new lease if a restored backup lacks the previous lease', async () => {
     const { clock, kv, store, create } = setUp()
     const snapshot = kv.snapshot()
     await create('a', {}, 100)
@@ -105,7 +105,7 @@ describe('Store', () => {
     expect(await store.get('/widgets/ns/a', { ignoreNotFound: true })).toBeUndefined()
   })
 
-  it('asks for more and more at a time when a selector drops much', async () => {
+  it('increases the page size when a selector filters out many objects', async () => {
     const limits: number[] = []
     class CountingKV extends MemoryKV {
       override range(options: Parameters<MemoryKV['range']>[0]): ReturnType<MemoryKV['range']> {
@@ -126,7 +126,7 @@ describe('Store', () => {
     expect(limits).toEqual([5, 0])
   })
 
-  it('gives up a list whose caller has', async () => {
+  it('aborts a list when its signal aborts', async () => {
     const { store, create } = setUp()
     await create('a')
     const aborted = new AbortController()
@@ -145,12 +145,12 @@ describe('Store', () => {
     expect(await store.stats()).toEqual({ objectCount: 2 })
   })
 
-  it('says what is compacted, if anybody knows', () => {
+  it("returns the compactor's revision, or 0 without a compactor", () => {
     expect(setUp().store.compactRevision()).toBe(0)
     expect(setUp({ compactor: { compactRevision: () => 7 } }).store.compactRevision()).toBe(7)
   })
 
-  it('says who served a read', async () => {
+  it('records that storage served a read', async () => {
     const { store, create } = setUp()
     await create('a')
     const trace = {}
@@ -159,7 +159,7 @@ describe('Store', () => {
   })
 
   describe('without the WatchList feature', () => {
-    it('begins a watch with what is there only where it always did', async () => {
+    it('sends initial events only to a watch without a resourceVersion', async () => {
       const { store, create } = setUp({ watchList: false })
       const { resourceVersion } = await create('a')
       const initial = await store.watch('/widgets', all)
@@ -185,7 +185,7 @@ describe('Store', () => {
       return made
     }
 
-    it('says so on a get', async () => {
+    it('reports the corruption on a get', async () => {
       const { store } = await setUpCorrupt()
       const error = await store.get('/widgets/ns/c').catch((error: unknown) => error)
       expect(error).toMatchObject({
@@ -196,7 +196,7 @@ describe('Store', () => {
       expect((interpretGetError(error, groupResource, 'c') as StatusError).reason).toBe('InternalError')
     })
 
-    it('says of encrypted data that it cannot be read', async () => {
+    it('reports encrypted data as unreadable', async () => {
       const { kv, store } = setUp()
       const key = '/registry/widgets/ns/e'
       const value = StoredValue.fromBytes(new TextEncoder().encode('k8s:enc:aescbc:v1:key1:…'))
@@ -207,7 +207,7 @@ describe('Store', () => {
       await expect(store.getList('/widgets', all)).rejects.toThrow(why)
     })
 
-    it('reads what its decoder reads', async () => {
+    it('reads any data that its decoder accepts', async () => {
       const { kv } = setUp()
       const decode = ({ text }: StoredValue) => ({ metadata: { name: text } })
       const store = new Store({ kv, groupResource, resourcePrefix: '/widgets', decode })
@@ -215,7 +215,7 @@ describe('Store', () => {
       expect((await store.get('/widgets/ns/x')).object).toEqual({ metadata: { name: 'x', resourceVersion: '2' } })
     })
 
-    it('names all of it on a list', async () => {
+    it('names every corrupt object on a list', async () => {
       const { store } = await setUpCorrupt()
       const error = (await store.getList('/widgets', all).catch((error: unknown) => error)) as StatusError
       const { details, message, reason, code } = error.status
@@ -229,7 +229,7 @@ describe('Store', () => {
       )
     })
 
-    it('stops after a hundred on a list', async () => {
+    it('stops a list after 100 corrupt objects', async () => {
       const { kv, store } = setUp()
       for (let i = 0; i < 150; i++) {
         await kv.txn({ key: `/registry/widgets/ns/${i}`, expectedRevision: 0, put: StoredValue.fromText('x') })
@@ -242,7 +242,7 @@ describe('Store', () => {
       })
     })
 
-    it('ends a watch that shows its deletion', async () => {
+    it('ends a watch when a corrupt object is deleted', async () => {
       const { kv, store } = await setUpCorrupt()
       const watch = await store.watch('/widgets', { ...all, resourceVersion: String(kv.revision) })
       await kv.txn({ key: '/registry/widgets/ns/c', expectedRevision: 4, put: undefined })
@@ -259,7 +259,7 @@ describe('Store', () => {
     })
   })
 
-  describe('observed', () => {
+  describe('metrics', () => {
     function observed() {
       const seen: unknown[] = []
       const observer: StorageObserver = {
@@ -272,7 +272,7 @@ describe('Store', () => {
       return { ...setUp({ observer }), seen, take: () => seen.splice(0) }
     }
 
-    it('names what it asks of the KV', async () => {
+    it('record each KV request by operation', async () => {
       const { store, create, take } = observed()
       await create('a')
       await store.get('/widgets/ns/a')
@@ -294,7 +294,7 @@ describe('Store', () => {
       ])
     })
 
-    it('counts what a list costs, a failed one, too', async () => {
+    it('count the cost of a list, even if it fails', async () => {
       const { kv, store, create, take } = observed()
       for (const name of ['a', 'b', 'c']) await create(name)
       take()
@@ -317,7 +317,7 @@ describe('Store', () => {
       ])
     })
 
-    it('counts what comes on watches', async () => {
+    it('count the events that watches receive', async () => {
       const { kv, store, create, take } = observed()
       await store.watch('/widgets', { ...all, resourceVersion: '1', progressNotify: true })
       await create('a')
@@ -327,7 +327,7 @@ describe('Store', () => {
   })
 })
 
-it('lets go of a form that was made anew after another one had gone', () => {
+it('drops a cached encoding that was replaced after another encoding was dropped', () => {
   const stored = new StoredObject('/pods/a', 1, { metadata: { name: 'a' } })
   stored.keepForm('json', 'first')
   stored.keepForm('table', 'old')

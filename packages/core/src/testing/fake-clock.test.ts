@@ -2,8 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { delay } from '../clock.ts'
 import { FakeClock } from './fake-clock.ts'
 
-describe('a clock that is stepped', () => {
-  test('fires what falls due in order, each at its time', async () => {
+describe('FakeClock.step', () => {
+  test('fires due timers in order, each at its own time', async () => {
     const clock = new FakeClock(0)
     const fired: string[] = []
     clock.setTimeout(() => fired.push(`b at ${clock.now()}`), 20)
@@ -14,7 +14,7 @@ describe('a clock that is stepped', () => {
     expect([clock.now(), clock.pendingTimers]).toEqual([30, 1])
   })
 
-  test('lets what a timer starts begin at the time of that timer', async () => {
+  test('starts a nested timer at the time of the timer that created it', async () => {
     const clock = new FakeClock(0)
     const times: number[] = []
     const chain = async (): Promise<void> => {
@@ -29,7 +29,7 @@ describe('a clock that is stepped', () => {
     expect(times).toEqual([10, 20, 30])
   })
 
-  test('does not fire what was cleared', async () => {
+  test('does not fire a cleared timer', async () => {
     const clock = new FakeClock()
     let fired = false
     clock.clearTimeout(clock.setTimeout(() => (fired = true), 1))

@@ -31,7 +31,7 @@ function setUp(prefix = '/registry/pods/'): {
 }
 
 describe('a KV without lag', () => {
-  test('tells its watches of a write before the write returns', async () => {
+  test('notifies its watches before a write returns', async () => {
     const { put, seen } = setUp()
     await put('/registry/pods/a')
     expect(seen).toEqual(['/registry/pods/a'])
@@ -49,7 +49,7 @@ describe('a frozen KV', () => {
     expect((await lagged.get('/registry/pods/a')).kv).toBeDefined()
   })
 
-  test('lets everything go in order when it thaws', async () => {
+  test('delivers held responses in order when it thaws', async () => {
     const { lagged, put, seen } = setUp()
     lagged.freeze()
     await put('/registry/pods/a')
@@ -59,7 +59,7 @@ describe('a frozen KV', () => {
     expect(seen).toEqual(['/registry/pods/a', '/registry/pods/b', 'progress 3'])
   })
 
-  test('tells a cancelled watch nothing', async () => {
+  test('delivers nothing to a cancelled watch', async () => {
     const { clock, lagged, put, seen, cancel } = setUp()
     lagged.freeze()
     await put('/registry/pods/a')
@@ -93,7 +93,7 @@ describe('a frozen KV', () => {
 })
 
 describe('a lagging KV', () => {
-  test('delays each response by that much', async () => {
+  test('delays each response by the configured lag', async () => {
     const { clock, lagged, put, seen } = setUp()
     lagged.lag(500)
     await put('/registry/pods/a')
@@ -124,7 +124,7 @@ describe('a lagging KV', () => {
   })
 })
 
-test('whatever is frozen, thawed and delayed: everything arrives once, in order', async () => {
+test('delivers every event once and in order after any mix of freezes, thaws and lag', async () => {
   const step = fc.oneof(
     fc.record({ do: fc.constant('put' as const), key: fc.constantFrom('a', 'b', 'c') }),
     fc.record({ do: fc.constant('freeze' as const) }),

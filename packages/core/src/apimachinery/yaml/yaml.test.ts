@@ -5,7 +5,7 @@ import recorded from './recorded.json' with { type: 'json' }
 
 const texts: readonly { text: string; json?: string; strict?: string; error?: string }[] = recorded
 
-describe('a YAML text', () => {
+describe('YAML input', () => {
   it.each(texts)('is read as Go reads it: $text', ({ text, json, strict, error }) => {
     if (error !== undefined) {
       expect(() => parseYAML(text)).toThrow(new YAMLSyntaxError(error))
@@ -76,7 +76,7 @@ describe('allowOverrides', () => {
 describe('aliases', () => {
   const excessive = new YAMLSyntaxError('yaml: document contains excessive aliasing')
 
-  it('do not make a small text large', () => {
+  it('cannot expand a small document into a huge one', () => {
     const lists = Array.from({ length: 12 }, (_, i) => {
       const items = i === 0 ? 'x' : Array.from({ length: 9 }, () => `*l${i - 1}`).join(',')
       return `l${i}: &l${i} [${items}]`
@@ -84,12 +84,12 @@ describe('aliases', () => {
     expect(() => parseYAML(lists.join('\n'))).toThrow(excessive)
   })
 
-  it('do not make a small text large when they merge maps', () => {
+  it('cannot expand a small document into a huge one through merge keys', () => {
     const maps = Array.from({ length: 2000 }, (_, i) => `a${i + 1}: &a${i + 1} {<<: *a${i}, k${i}: 1}`)
     expect(() => parseYAML(`a0: &a0 {x: 1}\n${maps.join('\n')}`)).toThrow(excessive)
   })
 
-  it('may be many', () => {
+  it('are accepted in large numbers', () => {
     const keys = Array.from({ length: 2000 }, (_, i) => `k${i}: *a`)
     expect(Object.keys(parseYAML(`a: &a x\n${keys.join('\n')}`).value as object)).toHaveLength(2001)
   })

@@ -66,47 +66,43 @@ describe.skipIf(binary === undefined)('EtcdKV on three members (skipped without 
     expect(await create(kv, '/start')).toBeGreaterThan(0)
   })
 
-  it(
-    'loses nothing and repeats nothing while one member after the other is started anew, or dies',
-    { timeout: 120_000 },
-    async () => {
-      const kv = await connect({ endpoints: members.map(({ endpoint }) => endpoint).join(',') })
-      const seen: [key: string, revision: number][] = []
-      const { revision } = await kv.get('/rolling/')
-      kv.watch({
-        key: '/rolling/',
-        prefix: true,
-        startRevision: revision + 1,
-        onResponse: (response) => {
-          if (response.type !== 'events') return
-          for (const event of response.events) seen.push([event.kv.key, event.kv.modRevision])
-        },
-      })
-      const writers = ['a', 'b', 'c'].map((name) => writeAll(kv, `/rolling/${name}/`))
-      const first = members[0]!
-      for (const [member, signal] of [...members.map((m) => [m, 'SIGTERM'] as const), [first, 'SIGKILL'] as const]) {
-        await member.kill(signal)
-        await Promise.all(writers.map((writer) => writer.more(20)))
-        member.start()
-        // It has caught up when it answers for itself.
-        await (await connect({ endpoints: member.endpoint })).get('/rolling/')
-      }
-      await Promise.all(writers.map((writer) => writer.stop()))
-      const last = await create(kv, '/rolling/last')
-      while (seen.at(-1)?.[1] !== last) await new Promise((resolve) => setTimeout(resolve, 5))
+  it('neither loses nor repeats events while members restart or die in turn', { timeout: 120_000 }, async () => {
+    const kv = await connect({ endpoints: members.map(({ endpoint }) => endpoint).join(',') })
+    const seen: [key: string, revision: number][] = []
+    const { revision } = await kv.get('/rolling/')
+    kv.watch({
+      key: '/rolling/',
+      prefix: true,
+      startRevision: revision + 1,
+      onResponse: (response) => {
+        if (response.type !== 'events') return
+        for (const event of response.events) seen.push([event.kv.key, event.kv.modRevision])
+      },
+    })
+    const writers = ['a', 'b', 'c'].map((name) => writeAll(kv, `/rolling/${name}/`))
+    const first = members[0]!
+    for (const [member, signal] of [...members.map((m) => [m, 'SIGTERM'] as const), [first, 'SIGKILL'] as const]) {
+      await member.kill(signal)
+      await Promise.all(writers.map((writer) => writer.more(20)))
+      member.start()
+      // It has caught up when it answers for itself.
+      await (await connect({ endpoints: member.endpoint })).get('/rolling/')
+    }
+    await Promise.all(writers.map((writer) => writer.stop()))
+    const last = await create(kv, '/rolling/last')
+    while (seen.at(-1)?.[1] !== last) await new Promise((resolve) => setTimeout(resolve, 5))
 
-      const { kvs } = await kv.range({ start: '/rolling/', end: '/rolling0' })
-      const stored = new Map(kvs.map(({ key, modRevision }) => [key, modRevision]))
-      for (const { acknowledged, errors } of writers) {
-        for (const [key, at] of acknowledged) expect(stored.get(key)).toBe(at)
-        // Of what was under way nobody knows whether it was done; nothing else may fail.
-        for (const error of errors) expect(error).toMatchObject({ name: 'KVError', code: 'unavailable' })
-      }
-      expect(seen).toEqual([...stored].sort((a, b) => a[1] - b[1]))
-    },
-  )
+    const { kvs } = await kv.range({ start: '/rolling/', end: '/rolling0' })
+    const stored = new Map(kvs.map(({ key, modRevision }) => [key, modRevision]))
+    for (const { acknowledged, errors } of writers) {
+      for (const [key, at] of acknowledged) expect(stored.get(key)).toBe(at)
+      // Of what was under way nobody knows whether it was done; nothing else may fail.
+      for (const error of errors) expect(error).toMatchObject({ name: 'KVError', code: 'unavailable' })
+    }
+    expect(seen).toEqual([...stored].sort((a, b) => a[1] - b[1]))
+  })
 
-  it('leaves a member that is there and has no leader', { timeout: 60_000 }, async () => {
+  it('fails over from a reachable member that has no leader', { timeout: 60_000 }, async () => {
     const [lonely, ...others] = await runEtcdCluster(binary!, 3)
     // Of another cluster, to be told apart by what it holds.
     const other = await runEtcd(binary!)
@@ -124,7 +120,7 @@ describe.skipIf(binary === undefined)('EtcdKV on three members (skipped without 
     expect(await create(kv, '/written')).toBeGreaterThan(0)
   })
 
-  it('says in words what it waited for in vain', async () => {
+  it('times out while its member is down, and never applies the write later', async () => {
     const kv = await connect({ endpoints: members[0]!.endpoint, timeout: 200 })
     await members[0]!.kill()
     const refused = { name: 'KVError', code: 'timeout', message: 'context deadline exceeded' }
@@ -137,70 +133,73 @@ describe.skipIf(binary === undefined)('EtcdKV on three members (skipped without 
   })
 })
 
-describe.skipIf(binary === undefined)('EtcdKV on an etcd that asks (skipped without etcd: set FRESHREAD_ETCD)', () => {
-  it('speaks TLS with whom it trusts', { timeout: 60_000 }, async () => {
-    // grpc-js sends the endpoint's address as the server name.
-    allowWarning('Setting the TLS ServerName to an IP address')
-    const etcd = await runEtcd(binary!, { tls: true })
-    onTestFinished(() => etcd.stop())
-    const certificate = join(etcd.folder, 'data/fixtures/client/cert.pem')
-    let ca = ''
-    // etcd makes the file before it fills it.
-    while (!ca.includes('END CERTIFICATE')) ca = await readFile(certificate, 'utf8').catch(() => '')
-    const kv = await connect({ endpoints: etcd.endpoint, tls: { ca: Buffer.from(ca) } })
-    expect(await create(kv, '/tls')).toBeGreaterThan(0)
-    await expect(EtcdKV.connect({ endpoints: etcd.endpoint, connectTimeout: 300 })).rejects.toThrow(
-      /^no etcd member responded: https:.*: self-signed certificate/,
-    )
-  })
-
-  it('names itself to etcd, again when etcd has forgotten it', { timeout: 30_000 }, async () => {
-    const etcd = await runEtcd(binary!)
-    onTestFinished(() => etcd.stop())
-    const user = { name: 'root', password: 'secret' }
-    // Nobody asks yet.
-    const early = await connect({ endpoints: etcd.endpoint, user })
-    const startRevision = await create(early, '/early')
-    const watching = await connect({ endpoints: etcd.endpoint, user })
-    const anonymous = await connect({ endpoints: etcd.endpoint })
-    for (const [path, body] of [
-      ['user/add', user],
-      ['role/add', { name: 'root' }],
-      ['user/grant', { user: 'root', role: 'root' }],
-      ['enable', {}],
-    ] as const) {
-      const response = await fetch(`${etcd.endpoint}/v3/auth/${path}`, { method: 'POST', body: JSON.stringify(body) })
-      expect(response.status).toBe(200)
-    }
-    // Connections made before auth was enabled log in now, if they can.
-    const firstResponse = (of: EtcdKV) =>
-      new Promise((onResponse) => of.watch({ key: '/early', startRevision, onResponse }))
-    expect(await create(early, '/late')).toBeGreaterThan(startRevision)
-    expect(await firstResponse(watching)).toMatchObject({ type: 'events' })
-    expect(await firstResponse(anonymous)).toMatchObject({ type: 'error' })
-    const kv = await connect({ endpoints: etcd.endpoint, user })
-    const events: string[] = []
-    kv.watch({
-      key: '/auth/',
-      prefix: true,
-      startRevision: (await kv.get('/auth/')).revision + 1,
-      onResponse: (response) => {
-        if (response.type === 'events') events.push(...response.events.map((event) => event.kv.key))
-      },
+describe.skipIf(binary === undefined)(
+  'EtcdKV with TLS and authentication (skipped without etcd: set FRESHREAD_ETCD)',
+  () => {
+    it('connects over TLS only to a trusted server', { timeout: 60_000 }, async () => {
+      // grpc-js sends the endpoint's address as the server name.
+      allowWarning('Setting the TLS ServerName to an IP address')
+      const etcd = await runEtcd(binary!, { tls: true })
+      onTestFinished(() => etcd.stop())
+      const certificate = join(etcd.folder, 'data/fixtures/client/cert.pem')
+      let ca = ''
+      // etcd makes the file before it fills it.
+      while (!ca.includes('END CERTIFICATE')) ca = await readFile(certificate, 'utf8').catch(() => '')
+      const kv = await connect({ endpoints: etcd.endpoint, tls: { ca: Buffer.from(ca) } })
+      expect(await create(kv, '/tls')).toBeGreaterThan(0)
+      await expect(EtcdKV.connect({ endpoints: etcd.endpoint, connectTimeout: 300 })).rejects.toThrow(
+        /^no etcd member responded: https:.*: self-signed certificate/,
+      )
     })
-    await create(kv, '/auth/a')
-    while (events.length < 1) await new Promise((resolve) => setTimeout(resolve, 5))
-    await etcd.kill()
-    etcd.start()
-    // A write that meets the broken connection would fail.
-    await kv.get('/auth/')
-    await create(kv, '/auth/b')
-    while (events.length < 2) await new Promise((resolve) => setTimeout(resolve, 5))
-    expect(events).toEqual(['/auth/a', '/auth/b'])
-    const wrong = EtcdKV.connect({ endpoints: etcd.endpoint, user: { name: 'root', password: 'wrong' } })
-    await expect(wrong).rejects.toThrow(
-      `etcd at ${etcd.endpoint}: etcdserver: authentication failed, invalid user ID or password`,
-    )
-    await expect(wrong).rejects.toBeInstanceOf(KVError)
-  })
-})
+
+    it('authenticates, and authenticates again when etcd invalidates its token', { timeout: 30_000 }, async () => {
+      const etcd = await runEtcd(binary!)
+      onTestFinished(() => etcd.stop())
+      const user = { name: 'root', password: 'secret' }
+      // Nobody asks yet.
+      const early = await connect({ endpoints: etcd.endpoint, user })
+      const startRevision = await create(early, '/early')
+      const watching = await connect({ endpoints: etcd.endpoint, user })
+      const anonymous = await connect({ endpoints: etcd.endpoint })
+      for (const [path, body] of [
+        ['user/add', user],
+        ['role/add', { name: 'root' }],
+        ['user/grant', { user: 'root', role: 'root' }],
+        ['enable', {}],
+      ] as const) {
+        const response = await fetch(`${etcd.endpoint}/v3/auth/${path}`, { method: 'POST', body: JSON.stringify(body) })
+        expect(response.status).toBe(200)
+      }
+      // Connections made before auth was enabled log in now, if they can.
+      const firstResponse = (of: EtcdKV) =>
+        new Promise((onResponse) => of.watch({ key: '/early', startRevision, onResponse }))
+      expect(await create(early, '/late')).toBeGreaterThan(startRevision)
+      expect(await firstResponse(watching)).toMatchObject({ type: 'events' })
+      expect(await firstResponse(anonymous)).toMatchObject({ type: 'error' })
+      const kv = await connect({ endpoints: etcd.endpoint, user })
+      const events: string[] = []
+      kv.watch({
+        key: '/auth/',
+        prefix: true,
+        startRevision: (await kv.get('/auth/')).revision + 1,
+        onResponse: (response) => {
+          if (response.type === 'events') events.push(...response.events.map((event) => event.kv.key))
+        },
+      })
+      await create(kv, '/auth/a')
+      while (events.length < 1) await new Promise((resolve) => setTimeout(resolve, 5))
+      await etcd.kill()
+      etcd.start()
+      // A write that meets the broken connection would fail.
+      await kv.get('/auth/')
+      await create(kv, '/auth/b')
+      while (events.length < 2) await new Promise((resolve) => setTimeout(resolve, 5))
+      expect(events).toEqual(['/auth/a', '/auth/b'])
+      const wrong = EtcdKV.connect({ endpoints: etcd.endpoint, user: { name: 'root', password: 'wrong' } })
+      await expect(wrong).rejects.toThrow(
+        `etcd at ${etcd.endpoint}: etcdserver: authentication failed, invalid user ID or password`,
+      )
+      await expect(wrong).rejects.toBeInstanceOf(KVError)
+    })
+  },
+)

@@ -67,13 +67,13 @@ function record(kv: KV, key: string, startRevision: number) {
 }
 
 describe('EtcdKV', () => {
-  it('refuses endpoints that are none', async () => {
+  it('rejects invalid endpoints', async () => {
     await expect(EtcdKV.connect({ endpoints: [] })).rejects.toThrow('etcd needs at least one endpoint')
     await expect(EtcdKV.connect({ endpoints: 'nonsense' })).rejects.toThrow('invalid etcd endpoint "nonsense"')
     await expect(EtcdKV.connect({ endpoints: 'ftp://x' })).rejects.toThrow(TypeError)
   })
 
-  it('says whom it cannot reach', async () => {
+  it('names the endpoint that it cannot reach', async () => {
     // Nothing listens on port 1.
     const connecting = EtcdKV.connect({ endpoints: 'http://127.0.0.1:1', connectTimeout: 50 })
     await expect(connecting).rejects.toThrow(
@@ -90,14 +90,14 @@ describe.skipIf(binary === undefined)('EtcdKV on a real etcd (skipped without on
   })
   afterAll(() => etcd.stop())
 
-  it('knows the version and what it can do', async () => {
+  it("detects etcd's version and capabilities", async () => {
     const kv = await EtcdKV.connect({ endpoints: etcd.endpoint })
     expect(kv.version).toMatch(/^3\.\d+\.\d+/)
     expect(kv.supportsProgress).toBe(true)
     await kv.close()
   })
 
-  it('takes an etcd that was only slow to answer', async () => {
+  it('connects even if its first request times out', async () => {
     const late = new KVError('timeout', 'context deadline exceeded')
     vi.spyOn(EtcdConnection.prototype, 'call').mockRejectedValueOnce(late)
     vi.spyOn(EtcdConnection.prototype, 'faults').mockResolvedValueOnce(undefined)
@@ -106,7 +106,7 @@ describe.skipIf(binary === undefined)('EtcdKV on a real etcd (skipped without on
     await kv.close()
   })
 
-  it('goes on watching after its connection broke, without a gap and without a repetition', async () => {
+  it('resumes a watch after a broken connection, without gaps or duplicates', async () => {
     const proxy = await startProxy(etcd.endpoint)
     const kv = await EtcdKV.connect({ endpoints: proxy.endpoint })
     const direct = await EtcdKV.connect({ endpoints: etcd.endpoint })
@@ -129,7 +129,7 @@ describe.skipIf(binary === undefined)('EtcdKV on a real etcd (skipped without on
     proxy.close()
   })
 
-  it('goes on after etcd was killed and started again', async () => {
+  it('recovers after etcd is killed and restarted', async () => {
     const kv = await EtcdKV.connect({ endpoints: etcd.endpoint })
     const first = await put(kv, '/restart/a')
     const watched = record(kv, '/restart/', first)
@@ -143,7 +143,7 @@ describe.skipIf(binary === undefined)('EtcdKV on a real etcd (skipped without on
     await kv.close()
   })
 
-  it('tells progress to all, though a watch has just begun and nothing was written since', async () => {
+  it('reports progress to every watch, even a new watch with no writes since its start', async () => {
     const kv = await EtcdKV.connect({ endpoints: etcd.endpoint })
     const revision = await put(kv, '/fresh/a')
     const old = record(kv, '/fresh/', revision)
@@ -185,7 +185,7 @@ describe.skipIf(binary === undefined)('EtcdKV on a real etcd (skipped without on
     await kv.close()
   })
 
-  it('says that an object is too large', async () => {
+  it('reports that an object is too large', async () => {
     const kv = await EtcdKV.connect({ endpoints: etcd.endpoint })
     const large = StoredValue.fromObject({ metadata: { name: 'x'.repeat(1_600_000) } })
     await expect(kv.txn({ key: '/large', expectedRevision: 0, put: large })).rejects.toMatchObject({
@@ -200,7 +200,7 @@ describe.skipIf(binary === undefined)('EtcdKV on a real etcd (skipped without on
     await kv.close()
   })
 
-  it('gives up a request whose caller has', async () => {
+  it('aborts a request when its signal aborts', async () => {
     const kv = await EtcdKV.connect({ endpoints: etcd.endpoint })
     const aborted = new AbortController()
     const asked = kv.get('/a', { signal: aborted.signal })

@@ -62,7 +62,7 @@ function setUp() {
 }
 
 describe('WatchStream', () => {
-  it('asks for one revision more than it tells of', async () => {
+  it("starts one revision early, and drops that revision's events", async () => {
     const { streams, watch, event } = setUp()
     const { responses } = await watch(50)
     streams[0]!.answer({ watch_id: 1, created: true })
@@ -72,7 +72,7 @@ describe('WatchStream', () => {
     expect(responses).toMatchObject([{ type: 'events', events: [{ kv: { modRevision: 50 } }] }])
   })
 
-  it('asks for exactly what is wanted when the one before is compacted', async () => {
+  it('starts at the requested revision if the previous revision is compacted', async () => {
     const { streams, watch } = setUp()
     const { responses } = await watch(50)
     streams[0]!.answer({ watch_id: 1, canceled: true, compact_revision: 50 })
@@ -85,7 +85,7 @@ describe('WatchStream', () => {
     expect(responses).toEqual([{ type: 'compacted', compactRevision: 51 }])
   })
 
-  it('goes on after what it has told when the stream breaks, waiting longer each time', async () => {
+  it('resumes after the last delivered event when the stream breaks, with backoff', async () => {
     const { clock, streams, watch, event } = setUp()
     await watch(50)
     streams[0]!.answer({ watch_id: 1, created: true })
@@ -118,7 +118,7 @@ describe('WatchStream', () => {
     expect(streams).toHaveLength(2)
   })
 
-  it('tells a watch that it is not permitted, though etcd leaves out its number', async () => {
+  it('reports a permission error to the right watch, although etcd omits the watch ID', async () => {
     const { streams, watch } = setUp()
     const permitted = await watch(50)
     const refused = await watch(50)
@@ -133,7 +133,7 @@ describe('WatchStream', () => {
     expect(permitted.responses).toEqual([])
   })
 
-  it('tells progress to all that the server knows of and that have begun', async () => {
+  it('reports progress only to confirmed watches whose start revision is reached', async () => {
     const { streams, watch } = setUp()
     const [begun, future, unknown] = [await watch(50), await watch(101), await watch(50)]
     streams[0]!.answer({ watch_id: 1, created: true })
@@ -171,7 +171,7 @@ describe('WatchStream', () => {
     expect(second.responses).toEqual([])
   })
 
-  it('hangs up with its last watch', async () => {
+  it('closes the stream when its last watch ends', async () => {
     const { clock, streams, watch, watches } = setUp()
     const [one, two] = [await watch(50), await watch(50)]
     one.cancel()

@@ -28,7 +28,7 @@ describe('MemoryKV', () => {
     expect(setUp().kv.revision).toBe(1)
   })
 
-  it('tells its watches before a write returns', async () => {
+  it('notifies its watches before a write returns', async () => {
     const { kv, watch } = setUp()
     const responses = watch()
     const written = kv.txn({ key: '/a/x', expectedRevision: 0, put: value })
@@ -36,7 +36,7 @@ describe('MemoryKV', () => {
     await written
   })
 
-  it('tells everybody of one write before the next, though a listener writes', async () => {
+  it('delivers each write to every watch before the next, even if a listener writes', async () => {
     const { kv, put, watch } = setUp()
     const order: string[] = []
     const note = (name: string) => (response: KVWatchResponse) => {
@@ -56,7 +56,7 @@ describe('MemoryKV', () => {
     expect(order).toEqual(['first2', 'second2', 'first3', 'second3'])
   })
 
-  it('keeps on though a listener throws', async () => {
+  it('continues if a listener throws', async () => {
     const { kv, put, watch } = setUp()
     const thrown: (() => void)[] = []
     vi.stubGlobal('queueMicrotask', (callback: () => void) => thrown.push(callback))
@@ -78,7 +78,7 @@ describe('MemoryKV', () => {
     }
   })
 
-  it('tells a watch that starts while others are told nothing twice', async () => {
+  it('sends no duplicates to a watch that starts during dispatch', async () => {
     const { kv, put, watch } = setUp()
     let late: KVWatchResponse[] = []
     kv.watch({
@@ -94,7 +94,7 @@ describe('MemoryKV', () => {
   })
 
   describe('progress', () => {
-    it('is told to watches that are there, not to those that start in the future', async () => {
+    it('is reported to current watches, but not to watches at a future revision', async () => {
       const { kv, put, watch } = setUp()
       const now = watch()
       const past = watch({ startRevision: 1 })
@@ -107,7 +107,7 @@ describe('MemoryKV', () => {
       expect(now).toEqual([{ type: 'progress', revision: 2 }])
     })
 
-    it('is told by itself every ten minutes, if nothing else was', async () => {
+    it('is reported every ten minutes to an idle watch', async () => {
       const { clock, put, watch } = setUp()
       const asked = watch({ progressNotify: true })
       const silent = watch()
@@ -122,7 +122,7 @@ describe('MemoryKV', () => {
       expect(silent.map((response) => response.type)).toEqual(['events'])
     })
 
-    it('needs no timer when nobody wants it', async () => {
+    it('uses no timer if no watch requests it', async () => {
       const { clock, kv, watch } = setUp()
       watch()
       expect(clock.pendingTimers).toBe(0)
@@ -132,7 +132,7 @@ describe('MemoryKV', () => {
       expect(clock.pendingTimers).toBe(0)
     })
 
-    it('can be switched off and refuses to be told all the time', () => {
+    it('can be disabled, and rejects an interval that is too short', () => {
       expect(setUp().kv.supportsProgress).toBe(true)
       expect(setUp({ supportsProgress: false }).kv.supportsProgress).toBe(false)
       expect(() => setUp({ progressNotifyInterval: 50 })).toThrow(TypeError)
@@ -140,7 +140,7 @@ describe('MemoryKV', () => {
   })
 
   describe('leases', () => {
-    it('live for two seconds at least, and are looked at every half', async () => {
+    it('last at least two seconds, and are checked every 500 ms', async () => {
       const { clock, kv, put } = setUp()
       await put('/a/x', await kv.grantLease(1))
       await clock.step(1_999)
@@ -158,7 +158,7 @@ describe('MemoryKV', () => {
       await expect(kv.grantLease(0)).rejects.toThrow(TypeError)
     })
 
-    it('let go of a key that is written without one', async () => {
+    it('release a key that is rewritten without a lease', async () => {
       const { clock, kv, put } = setUp()
       const lease = await kv.grantLease(5)
       await put('/a/x', lease)
@@ -167,7 +167,7 @@ describe('MemoryKV', () => {
       expect((await kv.get('/a/x')).kv).toBeDefined()
     })
 
-    it('may last longer than a timer can', async () => {
+    it('can last longer than the maximum timer delay', async () => {
       const { clock, kv, put } = setUp()
       const days = 100 * 24 * 3600
       await put('/a/x', await kv.grantLease(days))
@@ -179,7 +179,7 @@ describe('MemoryKV', () => {
   })
 
   describe('snapshot and restore', () => {
-    it('goes back in time, and ends the watches as compacted', async () => {
+    it('restores the earlier state, and ends the watches as compacted', async () => {
       const { kv, put, watch } = setUp()
       await put('/a/x')
       const snapshot = kv.snapshot()
@@ -196,7 +196,7 @@ describe('MemoryKV', () => {
       expect(responses).toHaveLength(1)
     })
 
-    it('can be done again and again', async () => {
+    it('can restore a snapshot repeatedly', async () => {
       const { kv, put } = setUp()
       await put('/a/x')
       const snapshot = kv.snapshot()
@@ -210,7 +210,7 @@ describe('MemoryKV', () => {
       }
     })
 
-    it('can be quiet about it where no watch was told of what came after', async () => {
+    it('rewinds without ending watches only if no watch has received a later event', async () => {
       const { kv, put } = setUp()
       await put('/a/x')
       const snapshot = kv.snapshot()
@@ -227,7 +227,7 @@ describe('MemoryKV', () => {
       expect((await kv.get('/b/x')).kv).toBeDefined()
     })
 
-    it('brings leases back', async () => {
+    it('restores leases', async () => {
       const { clock, kv, put } = setUp()
       await put('/a/x', await kv.grantLease(5))
       const snapshot = kv.snapshot()
@@ -249,7 +249,7 @@ describe('MemoryKV', () => {
     const write = (put: StoredValue, expectedRevision = 0) => setUp().kv.txn({ key, expectedRevision, put })
 
     // Both limits as a real etcd was seen to draw them for a key of that length.
-    it('fits up to the size that etcd takes', async () => {
+    it("succeeds up to etcd's request size limit", async () => {
       expect((await write(sized(1_572_754))).succeeded).toBe(true)
       await expect(write(sized(1_572_755))).rejects.toMatchObject({
         code: 'too-large',
@@ -257,7 +257,7 @@ describe('MemoryKV', () => {
       })
     })
 
-    it('is not even sent when it is larger than what the client of etcd sends', async () => {
+    it("is rejected before sending if it exceeds the etcd client's limit", async () => {
       await expect(write(sized(2_200_199))).rejects.toMatchObject({
         code: 'too-large',
         message:
@@ -265,7 +265,7 @@ describe('MemoryKV', () => {
       })
     })
 
-    it('counts bytes, not characters, and escapes, wherever they are', async () => {
+    it('is measured in bytes, including escape sequences', async () => {
       const texts = ['€'.repeat(600_000), '"'.repeat(800_000), '\u0001'.repeat(300_000)]
       for (const text of texts) {
         for (const data of [text, [[text]], { [text]: 1 }]) {
@@ -280,7 +280,7 @@ describe('MemoryKV', () => {
       ).toBe(true)
     })
 
-    it('is refused before anybody looks whether the key is as expected, and changes nothing', async () => {
+    it("is rejected before the key's revision is compared, and changes nothing", async () => {
       const { kv, put } = setUp({ maxRequestBytes: 1_000 })
       await put(key)
       await expect(kv.txn({ key, expectedRevision: 0, put: sized(1_000) })).rejects.toThrow('too large')

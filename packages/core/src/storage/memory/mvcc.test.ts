@@ -129,7 +129,7 @@ function take(step: Step, mvcc: Mvcc, model: Model): [actual: string | undefined
 }
 
 describe('Mvcc', () => {
-  it('shows at each revision what a copy of everything would show', () => {
+  it('matches a model that keeps a full copy of each revision', () => {
     fc.assert(
       fc.property(fc.array(step, { maxLength: 25 }), (steps) => {
         const mvcc = new Mvcc()
@@ -156,7 +156,7 @@ describe('Mvcc', () => {
     expect(mvcc.range('a', 'c', 0, 0, false).count).toBe(1)
   })
 
-  it('looks at no key to count what there is, and at a page to read one', () => {
+  it('visits no key for a count, and only one page of keys for a limited range', () => {
     const mvcc = new Mvcc()
     const key = (i: number): string => `k${String(i).padStart(3, '0')}`
     for (let i = 0; i < 500; i++) mvcc.commit([{ key: key(i), value: StoredValue.fromText(String(i)) }])
