@@ -486,9 +486,9 @@ class HeapWatch {
   }
 }
 
-describe('whatever a client sends', () => {
+describe('an arbitrary request', () => {
   test(
-    'is answered by what the API answers, and what is refused changes nothing',
+    'gets a valid API response, and changes nothing if it is rejected',
     async () => {
       const heap = new HeapWatch()
       await fc.assert(

@@ -17,7 +17,7 @@ async function file(name: string, text: string): Promise<string> {
   return join(folder, name)
 }
 
-describe('the flags about who may do what', () => {
+describe('authentication, authorization and audit flags', () => {
   it('read tokens as kube-apiserver does', async () => {
     const tokenAuthFile = await file('tokens.csv', 'a,jane,1,"dev,ops"\nb,bob,2\n"c ""d""",joe,3,dev\n')
     expect(await accessOptions({ authorizationMode: 'RBAC', tokenAuthFile })).toEqual({
@@ -61,7 +61,7 @@ describe('the flags about who may do what', () => {
     await expect(accessOptions(paths)).rejects.toThrow(why)
   })
 
-  it('write each event into a line of its own', async () => {
+  it('write one audit event per line', async () => {
     const log = new MemoryAuditLog(10)
     const end = writeAuditLog(log, join(folder, 'audit.log'))
     for (const verb of ['get', 'create']) log.add({ verb } as AuditEvent)

@@ -4,8 +4,8 @@ import { connectEtcd, type EtcdFlags } from './etcd-flags.ts'
 // Nothing listens on port 1.
 const etcd = 'http://127.0.0.1:1'
 
-describe('the flags of etcd', () => {
-  it('are none by default', async () => {
+describe('etcd flags', () => {
+  it('are unset by default', async () => {
     expect(await connectEtcd({}, {})).toBeUndefined()
   })
 
@@ -20,7 +20,7 @@ describe('the flags of etcd', () => {
     ],
     [{ etcd: '127.0.0.1' }, 'invalid etcd endpoint "127.0.0.1"'],
     [{ etcd: ',' }, 'etcd needs at least one endpoint'],
-  ])('are refused when they are wrong: %o', async (flags, why) => {
+  ])('are rejected if invalid: %o', async (flags, why) => {
     await expect(connectEtcd(flags, {})).rejects.toThrow(why)
   })
 })

@@ -42,7 +42,7 @@ describe('freshread explore', { timeout: 60_000 }, () => {
     )
   })
 
-  test('needs something that can fail', async () => {
+  test('requires --always or --eventually', async () => {
     await expect(exploreCommand([node], flags)).rejects.toThrow('--always or --eventually')
   })
 })

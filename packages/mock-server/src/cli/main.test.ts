@@ -44,7 +44,7 @@ async function dockerHealthCheck(port: number): Promise<unknown> {
 }
 
 describe('freshread serve', { timeout: 60_000 }, () => {
-  it('tells in JSON when it is ready, leads there by a kubeconfig, and takes it away when it is ended', async () => {
+  it('reports readiness as JSON, writes a kubeconfig, and removes it on exit', async () => {
     const file = join(folder, 'kubeconfig')
     const objects = join(folder, 'objects.yaml')
     const crd = JSON.stringify(widgetDefinition({ 'x-kubernetes-preserve-unknown-fields': true }))
@@ -88,7 +88,7 @@ describe('freshread serve', { timeout: 60_000 }, () => {
     expect(existsSync(file)).toBe(false)
   })
 
-  it('says in a line what is wrong', async () => {
+  it('prints an error on one line', async () => {
     const words = join(folder, 'words.txt')
     await writeFile(words, 'my secret')
     expect(await freshread('serve', '--port=0', '--load', words)).toEqual({
@@ -126,7 +126,7 @@ describe('freshread run', { timeout: 60_000 }, () => {
     expect(stdout).toBe(`${status} 401\n`)
   })
 
-  it('runs a command that finds the server, and ends as it does', async () => {
+  it("runs a command against the server, and exits with the command's exit code", async () => {
     const program = `
       const core = await import('node:fs/promises')
       const { KUBECONFIG, FRESHREAD_URL } = process.env
@@ -163,7 +163,7 @@ describe('freshread run', { timeout: 60_000 }, () => {
     expect(config.getContextObject(config.currentContext)?.namespace).toBe('ops')
   })
 
-  it('ends as a shell does when a command is missing or killed', async () => {
+  it("uses a shell's exit codes if the command is missing or killed", async () => {
     const [missing, killed] = await Promise.all([
       freshread('run', '--no-tls', 'no-such-command'),
       freshread('run', '--no-tls', 'sh', '-c', 'kill -9 $$'),
@@ -174,7 +174,7 @@ describe('freshread run', { timeout: 60_000 }, () => {
 })
 
 describe('files for clients', () => {
-  it('a kubeconfig replaces only one that was left behind, and goes only as it came', async () => {
+  it('a kubeconfig overwrites only an empty or leftover file, and is removed only if unchanged', async () => {
     const file = join(folder, 'config')
     await writeFile(file, 'mine')
     await expect(writeKubeconfig(file, 'a: 1\n')).rejects.toThrow(`refusing to overwrite ${file}`)
@@ -247,7 +247,7 @@ describe('files for clients', () => {
     expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('another run'))
   })
 
-  it('a service account has its three files, and leaves nothing behind', async () => {
+  it("a service account's three files are written and later removed", async () => {
     const account = join(folder, 'secrets/kubernetes.io/serviceaccount')
     const remove = await writeServiceAccount({ token: 't', ca: 'c', namespace: 'n' }, account)
     const read = (name: string): Promise<string> => readFile(join(account, name), 'utf8')

@@ -27,7 +27,7 @@ async function read(...args: string[]): Promise<ServerFlags | ExploreFlags | str
 }
 
 describe('the command line', () => {
-  it('tells what to explore from the command that is explored', async () => {
+  it('separates the flags of explore from the explored command', async () => {
     const given = await read(
       'explore',
       '--faults',
@@ -54,7 +54,7 @@ describe('the command line', () => {
     })
   })
 
-  it('takes lists with commas and by repetition, and files as they are', async () => {
+  it('accepts comma-separated and repeated list flags, and does not split file names', async () => {
     const lists = ['--cors', 'https://a.example,https://b.example', '--cors=https://c.example', '--host-name', 'kube']
     expect(await read('serve', ...lists, '--load', 'a,b.yaml', '--load', 'c.yaml')).toMatchObject({
       cors: ['https://a.example', 'https://b.example', 'https://c.example'],
@@ -72,7 +72,7 @@ describe('the command line', () => {
     })
   })
 
-  it('takes the tuning of the watch cache by name', async () => {
+  it('accepts watch cache tuning options by name', async () => {
     const values = [
       '--tuning',
       'blockTimeout=300,eagerProgress=true,history.capacity=50',
@@ -83,13 +83,13 @@ describe('the command line', () => {
     })
   })
 
-  it('takes where the webhooks of services are', async () => {
+  it('accepts the URLs of webhook services', async () => {
     expect(await read('serve', '--webhook-service', 'a/b=https://127.0.0.1:1,c/d=http://e')).toMatchObject({
       webhookService: { 'a/b': 'https://127.0.0.1:1', 'c/d': 'http://e' },
     })
   })
 
-  it('leaves to a command what is its own', async () => {
+  it("passes a command's own flags through", async () => {
     expect(await read('run', '--controllers', 'namespace', '--', 'npm', 'test', '--port', '1')).toMatchObject({
       command: ['npm', 'test', '--port', '1'],
       controllers: ['namespace'],
@@ -118,7 +118,7 @@ describe('the command line', () => {
     expect(await read('serve', ...args)).toContain(why)
   })
 
-  it('says its version wherever it is asked, and starts nothing', async () => {
+  it('prints its version from any subcommand, and starts nothing', async () => {
     expect(await read('--version')).toMatch(/^\d+\.\d+\.\d+\n$/)
     expect(await read('serve', '--port', '0', '--version')).toMatch(/^\d+\.\d+\.\d+\n$/)
   })
@@ -155,7 +155,7 @@ describe('the command line', () => {
     expect(exposureWarning((await read(...args, '--no-tls')) as ServerFlags)).toContain('Anyone who can reach ::')
   })
 
-  it('says to whom a server is open', async () => {
+  it('warns if the server is exposed to other origins or machines', async () => {
     const open = async (...args: string[]): Promise<string | undefined> =>
       exposureWarning((await read('serve', ...args)) as ServerFlags)
     expect(await open()).toBeUndefined()

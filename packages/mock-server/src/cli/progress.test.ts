@@ -13,11 +13,11 @@ function load(isTTY: boolean, msEach: number): string {
   return written
 }
 
-test('a terminal is told of a load that takes long, on one line', () => {
+test('shows the progress of a slow load on one terminal line', () => {
   expect(load(true, 300)).toBe('\r\u001b[KLoaded 2 of 4 objects\r\u001b[K')
   expect(load(true, 1)).toBe('')
 })
 
-test('a file is told nothing', () => {
+test('prints no progress if the output is not a terminal', () => {
   expect(load(false, 300)).toBe('')
 })

@@ -31,7 +31,7 @@ it.each([
   await expect(start(`--custom-kind ${value}`)).rejects.toThrow(message)
 })
 
-it('--seed repeats uids', async () => {
+it('--seed makes UIDs reproducible', async () => {
   const firstUid = async () => (await (await start('--seed 0')).dump('namespaces'))[0]!.metadata.uid
   expect(await firstUid()).toBe(await firstUid())
 })

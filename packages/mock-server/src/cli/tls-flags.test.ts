@@ -5,7 +5,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { makeCertificate } from '../hosts/node/certificate.ts'
 import { readTls } from './tls-flags.ts'
 
-it('reads a certificate and its key, and says what is wrong with them', async () => {
+it('reads a certificate and its key, and reports invalid files', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'freshread-tls-'))
   onTestFinished(() => rm(folder, { recursive: true }))
   const write = async (name: string, text: string): Promise<string> => {

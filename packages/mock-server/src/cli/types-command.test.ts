@@ -134,7 +134,7 @@ test.each([
   ['a deprecation warning', withVersion({ deprecationWarning: 'old' })],
   ['a CEL rule', crd({ a: { ...string, 'x-kubernetes-validations': [{ rule: 'self.newFunction()' }] } })],
   ['a pattern', crd({ a: { ...string, pattern: '(?!a)' } })],
-])('ignores what types do not need: %s', async (_, fields) => {
+])('ignores CRD content that does not affect types: %s', async (_, fields) => {
   const plain = crd({ a: string })
   expect(await generate([plain, { ...plain, ...fields }])).toBe(await generate([plain]))
 })

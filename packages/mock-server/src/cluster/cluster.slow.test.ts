@@ -92,7 +92,7 @@ describe('settled()', () => {
     expect(kube.control.snapshot().revision).toBe(revision)
   })
 
-  test('names a frozen cache, behind which no duplicates appear', async () => {
+  test('names a frozen cache, and controllers create no duplicates while it is frozen', async () => {
     const { kube, clock, list, settled } = await startCluster()
     kube.control.freeze({ resource: 'pods' })
     await kube.load(deployment(2))

@@ -195,7 +195,7 @@ describe('mode chart', () => {
     expect(warnings).toEqual([])
   })
 
-  it('keeps a finished Job until Helm can have seen it', async () => {
+  it('keeps a finished Job long enough for Helm to see it', async () => {
     const { api, list, step } = await setUp({ mode: 'chart' })
     await api('jobs').create({ metadata: { name: 'hook' }, spec: jobSpec('exit 1', { ttlSecondsAfterFinished: 0 }) })
     await step(29_000)

@@ -40,7 +40,7 @@ describe('without anonymous access', () => {
     expect((await send(server, 'POST', '/_freshread/freeze')).status).toBe(200)
   })
 
-  test.each(['fail', 'failNext'])('%s needs an admin only for an effect', async (route) => {
+  test.each(['fail', 'failNext'])('%s needs an admin only if the fault has an effect', async (route) => {
     const server = start({ tokens, anonymousAuth: false })
     const status = async (fault: object, headers = {}) =>
       (await send(server, 'POST', `/_freshread/${route}`, fault, headers)).status
@@ -71,7 +71,7 @@ describe('tokens', () => {
     expect(review.status).toMatchObject({ authenticated: true, user: { username: 'admin' } })
   })
 
-  test('stored exchanges hold none', async () => {
+  test('are absent from recorded requests and responses', async () => {
     const server = start({ journalBodies: true })
     const token = await accountToken(server)
     await send(

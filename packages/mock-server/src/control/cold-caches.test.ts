@@ -72,7 +72,7 @@ describe("explore's cold fault", () => {
     await expect(explore({ run: installer(false), eventually, schedules })).rejects.toThrow(/'1 cold'[^]*404/)
   })
 
-  it('passes one that waits', async () => {
+  it('passes an installer that waits for its CRD', async () => {
     expect(await explore({ run: installer(true), eventually, schedules })).toMatchObject({ unmet: [] })
   })
 

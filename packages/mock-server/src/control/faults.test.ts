@@ -12,7 +12,7 @@ afterAll(() => kube.close())
 
 const statusOf = async (path: string): Promise<number> => (await kube.fetch(`/api/v1/${path}`)).status
 
-it('fail() fails every matching request until its own function ends it', async () => {
+it('fail() fails every matching request until the returned function is called', async () => {
   const allowSecrets = kube.control.fail({ status: 403, match: { resource: 'secrets' } })
   kube.control.fail({ status: 500, match: { resource: 'pods' } })
   const paths = ['secrets', 'secrets?watch=true', 'secrets', 'services']
@@ -31,7 +31,7 @@ it.each(['clearFaults', 'reset'] as const)('the fail route lasts until %s', asyn
   expect(await statusOf('pods')).toBe(200)
 })
 
-it('names the mistake in a lasting fault', () => {
+it('names the invalid option of a persistent fault', () => {
   expect(() => kube.control.fail({ status: 403, times: 2 } as never)).toThrow('fail: unknown field times')
   expect(() => kube.control.fail({ status: 403, match: { resource: 'pod' } })).toThrow('fail: no such resource')
   expect(() => kube.control.failNext({ status: 403, times: Infinity })).toThrow('fail() has no limit')
@@ -146,7 +146,7 @@ it('close() leaves a request to the responder that holds it', async () => {
   expect((await held).status).toBe(418)
 })
 
-it('keeps the forms of response that a responder could always return', async () => {
+it('still accepts every response form from earlier releases', async () => {
   const send = (response: object): Promise<Response> => {
     kube.control.failNext(() => response as never)
     return kube.fetch('/api/v1/pods')

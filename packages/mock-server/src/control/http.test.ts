@@ -27,7 +27,7 @@ async function given<T>(method: string, path: string, body?: string): Promise<T>
 const statusOf = async (path: string): Promise<number> => (await kube.fetch(path)).status
 
 describe('control over HTTP', () => {
-  it('lets requests fail, told in the query or as JSON, until the faults are cleared', async () => {
+  it('injects failures from query parameters or JSON until the faults are cleared', async () => {
     start()
     await control('POST', 'failNext?status=503&retryAfterSeconds=2&verb=list&resource=pods')
     expect(await statusOf('/api/v1/namespaces')).toBe(200)
@@ -40,7 +40,7 @@ describe('control over HTTP', () => {
     expect(await statusOf('/api/v1/namespaces/default')).toBe(200)
   })
 
-  it('tells the journal, or the part that is asked for', async () => {
+  it('returns the journal, optionally filtered', async () => {
     start()
     await statusOf('/api/v1/pods')
     await statusOf('/api/v1/namespaces/none')
@@ -51,7 +51,7 @@ describe('control over HTTP', () => {
     expect(await journal()).toEqual([])
   })
 
-  it('tells the audit log, or the part that is asked for', async () => {
+  it('returns the audit log, optionally filtered', async () => {
     kube = createKubeServer({ audit: 'Metadata' })
     await statusOf('/api/v1/pods')
     await statusOf('/api/v1/namespaces/none')
@@ -62,7 +62,7 @@ describe('control over HTTP', () => {
     expect(await audit()).toEqual([])
   })
 
-  it('takes snapshots and goes back to them by name', async () => {
+  it('saves and restores snapshots by name', async () => {
     start()
     await control('POST', 'load', '{apiVersion: v1, kind: Namespace, metadata: {name: a}}')
     const first = await given<{ snapshot: string }>('POST', 'snapshot')
@@ -99,7 +99,7 @@ describe('control over HTTP', () => {
     })
   })
 
-  it('lets happen what a schedule says before the next requests', async () => {
+  it("applies a schedule's events to the next requests", async () => {
     start()
     await given('POST', 'schedule', '{"schedule":"1 unavailable, 2 conflict, 3 stale, 4 lost"}')
     const namespace = {
@@ -114,7 +114,7 @@ describe('control over HTTP', () => {
     expect((await kube.control.state()).frozen).toBe(true)
   })
 
-  it('lets another replica answer, and who runs the program do the rest', async () => {
+  it('serves a scheduled read from a replica, and calls the handlers for crashes and actors', async () => {
     const clock = new FakeClock()
     kube = createKubeServer({ clock })
     const done: string[] = []
@@ -159,7 +159,7 @@ describe('control over HTTP', () => {
     expect((await kube.control.state()).watches).toBe(1)
   })
 
-  it('tells what happens as it happens, and ends with the server', async () => {
+  it('streams live events until the server closes', async () => {
     const clock = new FakeClock()
     kube = createKubeServer({ clock })
     await statusOf('/api/v1/pods')
@@ -188,7 +188,7 @@ describe('control over HTTP', () => {
     expect(await lines.read()).toMatchObject({ done: true })
   })
 
-  it('reads the API without a trace, and nothing else that way', async () => {
+  it('allows only reads under unseen/, which bypass faults and the journal', async () => {
     start()
     kube.control.failNext({ status: 503 })
     expect(await given('GET', 'unseen/api/v1/namespaces/default')).toMatchObject({ kind: 'Namespace' })
@@ -197,7 +197,7 @@ describe('control over HTTP', () => {
     expect(await statusOf('/api/v1/namespaces')).toBe(503)
   })
 
-  it('has another server before the same storage, with a cache, control and journal of its own', async () => {
+  it('serves a replica on the same storage, with its own cache, control routes and journal', async () => {
     start()
     await given('POST', 'replica/_freshread/freeze')
     const body = '{"metadata":{"name":"a"}}'
@@ -217,7 +217,7 @@ describe('control over HTTP', () => {
     expect(await control('GET', 'replica/_freshread/replica/api')).toMatchObject({ status: 404 })
   })
 
-  it('has a request whole where bodies are kept, without the secrets in its headers', async () => {
+  it('returns a full request if bodies are recorded, with credential headers redacted', async () => {
     kube = createKubeServer({ journalBodies: true })
     const body = '{"metadata":{"name":"a"}}'
     const headers = { 'content-type': 'application/json', authorization: 'Bearer abc' }
@@ -237,7 +237,7 @@ describe('control over HTTP', () => {
     await reader.cancel()
   })
 
-  it('starts one cache anew, whose watches alone end', async () => {
+  it("restarts one cache, and ends only that cache's watches", async () => {
     start()
     const watches = ['pods', 'secrets'].map((name) => kube.fetch(`/api/v1/${name}?watch=true&resourceVersion=1`))
     const [pods] = await Promise.all(watches)
@@ -271,7 +271,7 @@ describe('control over HTTP', () => {
     expect([status, text]).toEqual([400, expect.stringContaining(why)])
   })
 
-  it('says that the storage does not answer, without waiting for it', async () => {
+  it('reports unresponsive storage without waiting for it', async () => {
     const clock = new FakeClock()
     const storage = new MemoryKV({ clock })
     kube = createKubeServer({ clock, storage })

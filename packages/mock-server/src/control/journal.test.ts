@@ -35,7 +35,7 @@ test('keeps the latest entries and forgets older ones', () => {
   ])
 })
 
-test('tells reads from writes and from what is for no resource', () => {
+test('distinguishes reads, writes and non-resource requests', () => {
   const journal = new Journal(10)
   for (const verb of ['get', 'list', 'watch', 'create', 'deletecollection']) journal.add(entry({ verb }))
   journal.add(entry({ verb: 'get', resource: '' }))
@@ -51,7 +51,7 @@ test('filters by fields or by a function', () => {
   expect(journal.reads(({ waitedMs = 0 }) => waitedMs > 10)).toHaveLength(1)
 })
 
-test('counts on after it is cleared', () => {
+test('continues its numbering after it is cleared', () => {
   const journal = new Journal(10)
   journal.add(entry({}))
   journal.clear()

@@ -103,7 +103,7 @@ it("does not pass on another server's refusal for a write that was stored", asyn
   await expect(server.fetch(PATH, POST)).rejects.toMatchObject({ cause: { code: 'ECONNRESET' } })
 })
 
-it('lasts until the last outage ends, whatever is ended twice or restarted', async () => {
+it('lasts until the last outage ends, despite repeated end calls and restarts', async () => {
   const { server, control } = start()
   const [first, second] = [control.outage(), control.outage()]
   await first()

@@ -172,13 +172,13 @@ describe('rbacRules', () => {
     expect(brief(rules(namespace))).toBe(expected)
   })
 
-  it('names the namespaces that it saw when one has no requests', async () => {
+  it('lists the recorded namespaces if the given namespace has no requests', async () => {
     const { asJane, rules } = await start()
     await asJane('GET', MAPS)
     expect(() => rules('ops')).toThrow(/no request in the namespace "ops".*: "default"\.$/)
   })
 
-  it('names the users that it saw when one has no requests', async () => {
+  it('lists the recorded users if the given user has no requests', async () => {
     const { server, rules } = await start()
     await send(server, 'GET', MAPS)
     expect(() => rules()).toThrow('no request by user "jane". Users seen: "admin".')

@@ -79,12 +79,12 @@ describe('explore', () => {
     await expect(explored).rejects.toThrow(String.raw`only: 'v1: 1 other a user\'s pod'`)
   })
 
-  test('plays the schedule of a failure again', async () => {
+  test('replays the schedule of a failure', async () => {
     const again = explore({ run: naive, always: atMostOnePod, schedules: { only: '2 stale' } })
     await expect(again).rejects.toThrow("under the schedule '2 stale'")
   })
 
-  test('tries every schedule of a controller that holds', async () => {
+  test('tries every schedule if the controller is correct', async () => {
     const explored = await explore({ run: careful, always: atMostOnePod, eventually: onePod, schedules: { upTo: 2 } })
     expect(explored).toMatchObject({ complete: true })
     expect(explored.schedules + explored.equivalent).toBeGreaterThan(20)
@@ -104,7 +104,7 @@ describe('explore', () => {
     expect([...received]).toEqual([code])
   })
 
-  test('takes code that asks how often it was called to remember the other calls', async () => {
+  test('assumes that code which reads `call` keeps state between calls', async () => {
     let failures = 0
     const run = async ({ fetch, call }: RunContext): Promise<void> => {
       if (call === 0) failures = 0
@@ -119,7 +119,7 @@ describe('explore', () => {
     await expect(explored).rejects.toThrow("'1 unavailable, 2 unavailable'")
   })
 
-  test('finds what another actor breaks', async () => {
+  test('finds a failure that another actor causes', async () => {
     const claim = async ({ fetch }: RunContext): Promise<void> => {
       const { items } = (await (await fetch(PODS)).json()) as List
       if (items.length > 0) await send(fetch, 'PUT', `${PODS}/${items[0]!.metadata.name}/nope`, {})
@@ -133,7 +133,7 @@ describe('explore', () => {
     await expect(run).rejects.toThrow("'1 other a user makes a pod'")
   })
 
-  test('gives programs that go on for ever their time, and ends them', async () => {
+  test('lets an endless program reach its goal, then aborts it', async () => {
     const warn = vi.spyOn(console, 'warn').mockReturnValue()
     let ended = 0
     const explored = await explore({
@@ -167,7 +167,7 @@ describe('explore', () => {
     await expect(explored).rejects.toThrow(/under the schedule '1 slow 10001 ms'[^]*the response to request 1 arrives/)
   })
 
-  test('finds timers that fire in another order than they are due', async () => {
+  test('finds a failure that occurs when timers fire out of order', async () => {
     const run = async ({ fetch, call }: RunContext): Promise<void> => {
       if (call > 0) return
       const begun = wait(200).then(() => send(fetch, 'POST', PODS, pod({ name: 'web' })))
@@ -182,7 +182,7 @@ describe('explore', () => {
     )
   })
 
-  test('notices code that does something else each time', async () => {
+  test('detects nondeterministic code', async () => {
     let runs = 0
     const run = async ({ fetch }: RunContext): Promise<void> => {
       runs++
@@ -297,7 +297,7 @@ describe('explore', () => {
     expect(drawn.size).toBe(1)
   })
 
-  test('draws the same random numbers whatever background work draws', async () => {
+  test('generates the same random numbers regardless of background work', async () => {
     let wake = (): void => {}
     const background = new Promise<void>((resolve) => (wake = resolve)).then(() => Math.random())
     const drawn = new Set<number>()

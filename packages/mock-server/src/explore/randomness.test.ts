@@ -76,7 +76,7 @@ test('state that changes only once causes a warning', async () => {
   expect(await generated(() => (++calls <= 6 ? 'cold' : 'warm'))).toEqual(['cold', 'warm'])
 })
 
-test('the code does not draw the UUIDs of `setup`', async () => {
+test('the program does not generate the same UUIDs as `setup`', async () => {
   const ids = new Set<string>()
   const draw = () => Array.from({ length: 300 }, () => randomUUID())
   await explore({

@@ -132,7 +132,7 @@ it.each([
   ['2 replica first', "as in '2 replica 1'"],
   ['2 other', "as in '2 other NAME'"],
   ['1 silent stored', "use 'silent' or 'silent dropped'"],
-])("gives the right form of '%s'", async (only, message) => {
+])("suggests the correct syntax for '%s'", async (only, message) => {
   const run: ExploreOptions['run'] = ({ fetch }) => fetch('/api/v1/pods').then(() => fetch('/api/v1/pods'))
   await expect(explore({ run, schedules: { only } })).rejects.toThrow(message)
 })
@@ -140,7 +140,7 @@ it.each([
 it.each([
   [{ only: ['2 stale'] }, "schedules.only must be one string, such as '2 stale, 4 crash'"],
   [{ faults: 'delayedWrite' }, "schedules.faults must be an array, such as ['delayedWrite']"],
-])('gives the right form of %j', async (schedules, message) => {
+])('suggests the correct syntax for %j', async (schedules, message) => {
   await expect(explore({ run() {}, schedules: schedules as never })).rejects.toThrow(message)
 })
 

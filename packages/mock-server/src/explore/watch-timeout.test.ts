@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { explore } from './explore.ts'
 
-it("does not count the client's limit of a watch as a timer of the program", async () => {
+it("does not count the client's watch timeout as a timer of the program", async () => {
   expectWarning('never injected')
   const schedules = new Set<string>()
   await explore({

@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { createKubeServer } from '../server/kube-server.ts'
 
-it('ends a watch when its caller aborts, though nobody has the request any more', async () => {
+it('ends a watch on abort, even after its Request is garbage-collected', async () => {
   const server = createKubeServer()
   const abort = new AbortController()
   const { body } = await server.fetch('http://h/api/v1/configmaps?watch=1', { signal: abort.signal })

@@ -23,7 +23,7 @@ const post = (url: string, body: unknown): Promise<Response> =>
   fetch(url, { method: 'POST', headers: json, body: JSON.stringify(body) })
 
 describe('serve', () => {
-  it('answers a write whatever the warning about it says', async () => {
+  it('responds to a write whatever characters its warning contains', async () => {
     const { url } = await start()
     const maps = `${url}/api/v1/namespaces/default/configmaps`
     let count = 0
@@ -41,7 +41,7 @@ describe('serve', () => {
     expect(warned.headers.get('warning')).toBe('299 - "unknown field \\"\xc4\x80\\""')
   })
 
-  it('takes the user agent for UTF-8', async () => {
+  it('decodes the User-Agent header as UTF-8', async () => {
     const { url } = await start()
     const headers = { ...json, 'user-agent': '\xc4\x80/1.0' }
     const body = JSON.stringify({ metadata: { name: 'a' }, data: { k: 'v' } })
@@ -49,7 +49,7 @@ describe('serve', () => {
     expect(await made.json()).toMatchObject({ metadata: { managedFields: [{ manager: '\u0100' }] } })
   })
 
-  it('answers writes, reads and watches on a real port', async () => {
+  it('serves writes, reads and watches on a real port', async () => {
     const { url } = await start()
     const maps = `${url}/api/v1/namespaces/default/configmaps`
     const watching = await fetch(`${maps}?watch=true&resourceVersion=1`)
@@ -66,7 +66,7 @@ describe('serve', () => {
     await expect.poll(async () => (await served!.server.control.state()).watches).toBe(0)
   })
 
-  it('takes control from this machine and refuses a page of another origin', async () => {
+  it('accepts local control requests, and rejects cross-origin ones', async () => {
     const { url } = await start()
     const freeze = (headers: Record<string, string>): Promise<number> =>
       fetch(`${url}/_freshread/freeze`, { method: 'POST', headers }).then((response) => response.status)
@@ -76,7 +76,7 @@ describe('serve', () => {
     expect((await served!.server.control.state()).frozen).toBe(true)
   })
 
-  it('answers who takes it for a proxy, by the name that stands in the URL', async () => {
+  it("serves proxy-style requests with an absolute URL, and checks that URL's host", async () => {
     const { url, port } = await start()
     const ask = (target: string): Promise<number | undefined> =>
       new Promise((resolve, reject) => {
@@ -91,12 +91,12 @@ describe('serve', () => {
     ])
   })
 
-  it('has no control paths when they are off', async () => {
+  it('serves no control routes if they are disabled', async () => {
     const { url } = await start({ control: 'off' })
     expect((await fetch(`${url}/_freshread/freeze`, { method: 'POST' })).status).toBe(404)
   })
 
-  it('answers a preflight and exposes what a page must read', async () => {
+  it('responds to a CORS preflight, and exposes the headers that a page needs', async () => {
     const { url } = await start({ cors: ['https://page.example'] })
     const headers = {
       origin: 'https://page.example',
@@ -114,7 +114,7 @@ describe('serve', () => {
     await answer.text()
   })
 
-  it('lets no page of another origin in, nor under a name it does not know', async () => {
+  it('rejects foreign origins and unknown host names', async () => {
     const { url, port, server } = await start()
     const create = (headers: Record<string, string>): Promise<number | undefined> =>
       new Promise((resolve, reject) => {
@@ -145,7 +145,7 @@ describe('serve', () => {
     expect(await answer.json()).toMatchObject({ kind: 'Status', reason: 'RequestEntityTooLarge' })
   })
 
-  it('restarts as a server that shuts down: connections end, and who is waiting is told to come again', async () => {
+  it('closes connections on restart, and asks waiting clients to retry', async () => {
     const clock = new FakeClock()
     const { port, server } = await start({ clock })
     const ask = async (path: string): Promise<string> => {
@@ -175,14 +175,14 @@ describe('serve', () => {
     }
   })
 
-  it('takes headers of up to a mebibyte, as kube-apiserver does', async () => {
+  it('accepts up to 1 MiB of headers, as kube-apiserver does', async () => {
     const { url } = await start()
     const statusWith = async (bytes: number): Promise<number> =>
       (await fetch(`${url}/version`, { headers: { 'x-long': 'a'.repeat(bytes) } })).status
     expect([await statusWith(1_000_000), await statusWith(1_100_000)]).toEqual([200, 431])
   })
 
-  it('survives a client that goes away in the middle of its body', async () => {
+  it('survives a client that disconnects while sending its body', async () => {
     const { url, port } = await start()
     await new Promise<void>((resolve) => {
       const request = httpRequest({
@@ -217,7 +217,7 @@ describe('serve', () => {
     ['cors', { cors: 'yes' }],
     ['cors', { cors: ['page.example'] }],
     ['hostNames', { hostNames: ['kube:80'] }],
-  ])('refuses a wrong %s and names it', async (name, options) => {
+  ])('rejects an invalid %s and names it', async (name, options) => {
     await expect(serve(options as ServeOptions)).rejects.toThrow(new RegExp(`option ${name}`))
   })
 
@@ -226,7 +226,7 @@ describe('serve', () => {
     ['server', { server: 1 }],
     ['clock', { server: createKubeServer(), clock: new FakeClock() }],
     ['prot', { prot: 1 }],
-  ])('refuses a wrong %s and names it', async (name, options) => {
+  ])('rejects an invalid %s and names it', async (name, options) => {
     await expect(serve(options as ServeOptions)).rejects.toThrow(new RegExp(`option ${name}\\b`))
   })
 

@@ -79,7 +79,7 @@ describe('setupKubeServer', () => {
     ],
     ['axios over http', async (url, body) => (await axios.post<unknown>(url, body, { adapter: 'http' })).data],
     ['axios over fetch', async (url, body) => (await axios.post<unknown>(url, body, { adapter: 'fetch' })).data],
-  ])('answers %s', async (_, post) => {
+  ])('responds to %s', async (_, post) => {
     await start()
     await expect(post(CONFIG_MAPS, { metadata: { name: 'a' }, data: { k: 'v' } })).resolves.toMatchObject({
       kind: 'ConfigMap',
@@ -87,7 +87,7 @@ describe('setupKubeServer', () => {
     })
   })
 
-  it('answers the generated APIs of client-node', async () => {
+  it('serves the generated APIs of client-node', async () => {
     await start()
     const core = kubeConfig().makeApiClient(CoreV1Api)
     await core.createNamespacedConfigMap({ namespace: 'default', body: { metadata: { name: 'a' }, data: { k: 'v' } } })
@@ -99,7 +99,7 @@ describe('setupKubeServer', () => {
     await expect(missing).rejects.toMatchObject({ code: 404 })
   })
 
-  it('keeps a connection open for the next request, as a new one costs more than an answer', async () => {
+  it('keeps a connection alive for the next request', async () => {
     await start()
     const agent = new Agent({ keepAlive: true })
     const isReused = (): Promise<boolean> =>
@@ -133,7 +133,7 @@ describe('setupKubeServer', () => {
     await expect.poll(async () => (await server.control.state()).watches).toBe(0)
   })
 
-  it('lets an aborted fetch watch go', async () => {
+  it('releases a watch when its fetch is aborted', async () => {
     const server = await start()
     const abort = new AbortController()
     const response = await fetch(`${CONFIG_MAPS}?watch=true&resourceVersion=1`, { signal: abort.signal })
@@ -144,7 +144,7 @@ describe('setupKubeServer', () => {
   })
 
   // Node 22 opens a connection anew after an abort, before it has a request for it.
-  it('answers the requests after an aborted watch', async () => {
+  it('serves requests after an aborted watch', async () => {
     await start()
     await axios.post(CONFIG_MAPS, { metadata: { name: 'a' } })
     const abort = new AbortController()
@@ -162,7 +162,7 @@ describe('setupKubeServer', () => {
     await expect(text).resolves.toBe('')
   })
 
-  it('serves several clusters by URL, but for routes that handlers of one’s own answer', async () => {
+  it("serves several clusters by URL, and gives the user's handlers precedence", async () => {
     const other = createKubeServer()
     await start({
       baseUrl: CLUSTER,
@@ -191,7 +191,7 @@ describe('setupKubeServer', () => {
     await other.close()
   })
 
-  it('lets out what nobody handles, fails it, or asks', async () => {
+  it('passes an unhandled request through, fails it, or calls onUnhandledRequest', async () => {
     const real = await outside()
     await start({ baseUrl: CLUSTER })
     expect(await (await fetch(real.url)).text()).toBe('outside')
@@ -217,7 +217,7 @@ describe('setupKubeServer', () => {
     real.close()
   })
 
-  it('leaves the refusal of unhandled requests to a set-up of your own', async () => {
+  it("lets the user's own set-up reject unhandled requests", async () => {
     expectWarning('without a matching request handler')
     const real = await outside()
     const server = createKubeServer()
@@ -242,15 +242,15 @@ describe('setupKubeServer', () => {
     ['clusters\\[0\\]\\.server', { clusters: [{ baseUrl: 'https://my.cluster' }] }],
     ['clusters\\[0\\]\\.baseUrl', { clusters: [{ server: createKubeServer() }] }],
     ['handlers\\[0', { handlers: [5] }],
-  ])('refuses a wrong %s and names it', async (name, options) => {
+  ])('rejects an invalid %s and names it', async (name, options) => {
     await expect(setupKubeServer(options as SetupKubeServerOptions)).rejects.toThrow(new RegExp(`^.*${name}\\b`))
   })
 
-  it('has no handlers for what is no server', () => {
+  it('refuses to create handlers for a value that is not a server', () => {
     expect(() => kubeHandlers(undefined as never)).toThrow('kubeHandlers: server must be a server')
   })
 
-  it('has no handlers for an option that it does not know: they would take the requests for every host', () => {
+  it('refuses to create handlers with an unknown option, because they would match every host', () => {
     const options = { baseURL: 'https://my.cluster' } as never
     expect(() => kubeHandlers(createKubeServer(), options)).toThrow('kubeHandlers: unknown option baseURL')
   })

@@ -6,11 +6,11 @@ it.each([
   ['Deno', { deno: '2.6.0', node: '24.2.0' }],
   ['Node 22\\.12 or later, and this is 20\\.20\\.2', { node: '20.20.2' }],
   ['Node 22\\.12 or later, and this is 22\\.11\\.0', { node: '22.11.0' }],
-])('names %s, and the way that works there', (name, versions) => {
+])('names %s in its error, and suggests serve()', (name, versions) => {
   expect(() => checkRuntime('setupKubeServer', versions)).toThrow(new RegExp(`^setupKubeServer .*${name}.*serve\\(`))
 })
 
-it.each(['22.12.0', '24.0.0'])('takes Node %s', (node) => {
+it.each(['22.12.0', '24.0.0'])('accepts Node %s', (node) => {
   checkRuntime('setupKubeServer', { node })
 })
 

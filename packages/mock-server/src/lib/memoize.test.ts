@@ -6,20 +6,20 @@ const setUp = () => {
   return { make, get: memoize(make, { most: 2, longest: 3 }) }
 }
 
-it('makes one value of each text', () => {
+it('computes a value once per string', () => {
   const { make, get } = setUp()
   expect(get('a')).toBe(get('a'))
   expect(get('b')).toEqual({ text: 'b' })
   expect(make).toHaveBeenCalledTimes(2)
 })
 
-it('keeps no more texts, and no longer ones, than it may', () => {
+it('limits the number and length of cached keys', () => {
   const { make, get } = setUp()
   for (const text of ['a', 'b', 'c', 'a', 'long', 'long']) get(text)
   expect(make).toHaveBeenCalledTimes(6)
 })
 
-it('keeps no errors', () => {
+it('does not cache errors', () => {
   const make = vi.fn((): object => {
     throw new Error('no')
   })
@@ -28,7 +28,7 @@ it('keeps no errors', () => {
   expect(make).toHaveBeenCalledTimes(2)
 })
 
-it('makes one value of each object, be it undefined', () => {
+it('computes a value once per object, even if the value is undefined', () => {
   const make = vi.fn(({ name }: { readonly name?: string }) => name)
   const get = onceForEach(make)
   const [named, nameless] = [{ name: 'a' }, {}]

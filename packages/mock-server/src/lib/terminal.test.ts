@@ -12,7 +12,7 @@ it('keeps tabs, backslashes and text in any script', () => {
   expect(escapeControls(text)).toBe(text)
 })
 
-it('keeps the value of JSON', () => {
+it('escapes JSON without changing its parsed value', () => {
   const value = { userAgent: '\u001b\u009b\u202e\n' }
   expect(JSON.parse(escapeControls(JSON.stringify(value)))).toEqual(value)
 })

@@ -72,7 +72,7 @@ test.each([
   expect(bytes).toBeLessThanOrEqual(most)
 })
 
-test('a write reads its body once, and writes its object once for all who watch', async () => {
+test('a write decodes its body once, and encodes its object once for all watchers', async () => {
   const told: number[] = []
   for (let i = 0; i < 20; i++) {
     const { body } = await send('GET', `${configMaps}?watch=true&fieldSelector=metadata.name%3Dc-2`)
@@ -91,7 +91,7 @@ test('a write reads its body once, and writes its object once for all who watch'
   expect(bytes).toBeLessThan(2 * TEXT.length)
 })
 
-test('what a write made is read without being encoded again, also by those who have waited for it', async () => {
+test("reads reuse a write's encoding, even if they waited for that write", async () => {
   kube.control.freeze({ resource: 'configmaps' })
   await send('PATCH', `${configMaps}/c-4`, { data: { more: 'x' } })
   const [written] = kube.journal.entries({ verb: 'patch' }).slice(-1)
@@ -105,13 +105,13 @@ test('what a write made is read without being encoded again, also by those who h
   expect(cost).toEqual({ parses: 0, bytes: 0 })
 })
 
-test('loading an object does not encode what nobody reads', async () => {
+test('a loaded object is not encoded until it is read', async () => {
   const { parses, bytes } = await costOf(() => kube.load(configMap(OBJECTS)))
   expect(parses).toBe(1)
   expect(bytes).toBeLessThan(1.5 * TEXT.length)
 })
 
-test('a read looks at the objects that it finds, however many there are', async () => {
+test('a read examines only the objects that it returns, however many are stored', async () => {
   const look = vi.spyOn(SelectionPredicate.prototype, 'matchesAttributes')
   onTestFinished(() => look.mockRestore())
   const looks = async (target: string): Promise<number> => {
@@ -131,7 +131,7 @@ test('a read looks at the objects that it finds, however many there are', async 
   expect(await looks(`${configMaps}?watch=true&fieldSelector=metadata.name%3Dc-1`)).toBe(1)
 })
 
-test('an answer on a port is one write', async () => {
+test('a response on a port needs one socket write', async () => {
   const { url, port, close } = await serve({ server: kube })
   onTestFinished(async () => {
     vi.restoreAllMocks()

@@ -58,17 +58,17 @@ describe('options', () => {
     ['user', { user: 'me' }],
     ['authorize', { authorize: true }],
     ['nope', { nope: 1 }],
-  ])('that are wrong are named: %s', (name, options) => {
+  ])('are named in the error if invalid: %s', (name, options) => {
     expect(() => createKubeServer(options as KubeServerOptions)).toThrow(new RegExp(`option ${name}`))
   })
 
-  test('name a feature gate that does not exist', () => {
+  test('report an unknown feature gate by name', () => {
     expect(() => createKubeServer({ featureGates: { Nope: true } })).toThrow(/unrecognized feature gate: Nope/)
   })
 })
 
 describe('a new server', () => {
-  test('holds what a new control plane holds', async () => {
+  test('contains the objects of a new control plane', async () => {
     const { kube } = await setUp()
     const { items } = await json<{ items: KubeObject[] }>(send(kube, 'GET', '/api/v1/namespaces'))
     expect(items.map(({ metadata }) => metadata.name)).toEqual([
@@ -84,7 +84,7 @@ describe('a new server', () => {
   test.each([
     ['namespaces', 4],
     ['services', 1],
-  ])('has all its history: a watch of %s from the beginning sees what it was made with', async (resource, count) => {
+  ])('replays its initial objects to a watch of %s from the first revision', async (resource, count) => {
     const { kube, clock } = await setUp()
     const response = await send(kube, 'GET', `/api/v1/${resource}?watch=true&resourceVersion=1&timeoutSeconds=1`)
     const { lines, ended } = readLines(response)
@@ -94,15 +94,15 @@ describe('a new server', () => {
     expect(types).toEqual(Array.from({ length: count }, () => 'ADDED'))
   })
 
-  test('answers before it is ready by waiting', async () => {
+  test('holds requests until it is ready', async () => {
     const kube = createKubeServer()
     onTestFinished(() => kube.close())
     expect((await send(kube, 'GET', CONFIG_MAPS)).status).toBe(200)
   })
 })
 
-describe('a cache that nobody has asked for', () => {
-  test('is made when somebody does, and knows what it would know had it been there from the start', async () => {
+describe('an unused cache', () => {
+  test('is created on first use, with the same state as if it had run from the start', async () => {
     const told = async (early: boolean): Promise<unknown> => {
       const { kube, clock } = await setUp()
       if (early) kube.control.caches()
@@ -141,7 +141,7 @@ describe('a cache that nobody has asked for', () => {
 })
 
 describe('a lagging cache', () => {
-  test('says how long a read has waited when it gives up, after as long as it is told to', async () => {
+  test('times out a read after blockTimeout, and reports the wait in Server-Timing', async () => {
     const { kube, clock } = await setUp({ tuning: { blockTimeout: 300 } })
     kube.control.freeze()
     const { metadata } = await json(send(kube, 'POST', CONFIG_MAPS, configMap('a')))
@@ -152,7 +152,7 @@ describe('a lagging cache', () => {
     expect(kube.metrics()).toMatch(/^apiserver_request_total\{.*code="504".*verb="GET".*\} 1$/m)
   })
 
-  test('lets go of what the server has compacted, and not of what somebody else has', async () => {
+  test('expires a continue token only after a compaction that the server knows about', async () => {
     const { kube } = await setUp()
     for (const name of ['a', 'b']) await send(kube, 'POST', CONFIG_MAPS, configMap(name))
     const first = await json(send(kube, 'GET', `${CONFIG_MAPS}?limit=1`))
@@ -164,7 +164,7 @@ describe('a lagging cache', () => {
     expect((await send(kube, 'GET', next)).status).toBe(410)
   })
 
-  test('shows the shards of a list that are asked for', async () => {
+  test('lists only the requested shards', async () => {
     const { kube } = await setUp({ featureGates: { ShardedListAndWatch: true } })
     for (const name of ['a', 'b', 'c', 'd', 'e', 'f']) await send(kube, 'POST', CONFIG_MAPS, configMap(name))
     const shard = (start: string, end: string): Promise<{ items: unknown[]; metadata: object }> => {
@@ -179,7 +179,7 @@ describe('a lagging cache', () => {
     })
   })
 
-  test('keeps a pinned read waiting until it has caught up, and the journal tells', async () => {
+  test('holds a pinned read until it catches up, and records the wait in the journal', async () => {
     const { kube, clock } = await setUp()
     kube.control.freeze()
     const { metadata } = await json(send(kube, 'POST', CONFIG_MAPS, configMap('a')))
@@ -215,7 +215,7 @@ describe('a lagging cache', () => {
     expect(kube.journal.reads().at(-1)).toMatchObject({ status: 504, reason: 'Timeout', waitedMs: 3000 })
   })
 
-  test('can be that of one resource alone', async () => {
+  test('can be limited to one resource', async () => {
     const { kube } = await setUp()
     kube.control.freeze({ resource: 'secrets' })
     await send(kube, 'POST', CONFIG_MAPS, configMap('a'))
@@ -233,7 +233,7 @@ describe('a lagging cache', () => {
     expect(caches).toHaveProperty(['deployments.apps'])
   })
 
-  test('names a resource that does not exist', async () => {
+  test('reports an unknown resource by name', async () => {
     const { kube } = await setUp()
     expect(() => kube.control.freeze({ resource: 'widgets' })).toThrow('freeze: no such resource: widgets')
     expect(() => kube.control.freeze('pods' as never)).toThrow('freeze: expected {resource}, got pods')
@@ -244,7 +244,7 @@ describe('a lagging cache', () => {
     )
   })
 
-  test('refuses to compact up to what is no revision', async () => {
+  test('refuses to compact to an invalid revision', async () => {
     const { kube } = await setUp()
     await expect(kube.control.compact('5' as never)).rejects.toThrow('compact: expected {revision}, got 5')
     await expect(kube.control.compact({ revison: 5 } as never)).rejects.toThrow('compact: unknown field revison')
@@ -280,7 +280,7 @@ describe('reset', () => {
 })
 
 describe('a snapshot', () => {
-  test('takes the storage back, its revision too', async () => {
+  test('restores storage, including its revision', async () => {
     const { kube } = await setUp()
     await send(kube, 'POST', CONFIG_MAPS, configMap('a'))
     const snapshot = kube.control.snapshot()
@@ -294,7 +294,7 @@ describe('a snapshot', () => {
   })
 })
 
-test('an option that is spelt as other libraries spell it is named with its spelling here', () => {
+test('suggests the correct name for an option that is spelled as in other libraries', () => {
   expect(() => createKubeServer({ baseURL: 'https://my.cluster' } as KubeServerOptions)).toThrow(
     'unknown option baseURL; did you mean baseUrl?',
   )
@@ -306,14 +306,14 @@ test.each<[object, string]>([
   [{ admissionPlugins: { PodSec: true } }, 'unknown option admissionPlugins.PodSec (valid keys: Name'],
   [{ admissionPlugins: { PodSecurity: 'no' } }, 'option admissionPlugins.PodSecurity must be a boolean'],
   [{ tokens: { secret: 'jane' } }, 'option tokens must be an object of users {username, groups} by token'],
-])('%j is refused with the part that is wrong', (options, message) => {
+])('rejects %j and names the invalid part', (options, message) => {
   const create = (): unknown => createKubeServer(options)
   expect(create).toThrow(message)
   expect(create).not.toThrow('[object Object]')
 })
 
 describe('custom resources', () => {
-  test('can be listed as soon as their definition is there', async () => {
+  test('can be listed as soon as their CRD exists', async () => {
     const { kube } = await setUp()
     await kube.load(widgetDefinition())
     expect((await send(kube, 'GET', WIDGETS)).status).toBe(200)
@@ -331,7 +331,7 @@ describe('custom resources', () => {
     expect((await send(kube, 'GET', WIDGETS)).status).toBe(404)
   })
 
-  test('go with a snapshot from before their definition', async () => {
+  test('are removed by restoring a snapshot from before their CRD', async () => {
     const { kube } = await setUp()
     const snapshot = kube.control.snapshot()
     await kube.load(widgetDefinition())
@@ -341,7 +341,7 @@ describe('custom resources', () => {
 })
 
 describe('requests during a reset', () => {
-  test('wait for it', async () => {
+  test('wait until the reset finishes', async () => {
     const { kube } = await setUp()
     const resets = [kube.reset(), kube.control.restart(), kube.reset()]
     const statuses = await Promise.all(Array.from({ length: 5 }, () => send(kube, 'GET', CONFIG_MAPS)))
@@ -371,7 +371,7 @@ describe('faults', () => {
     expect((await send(kube, 'POST', CONFIG_MAPS, configMap('a'))).status).toBe(201)
   })
 
-  test('can be a function that answers, or lets pass', async () => {
+  test('can be a function that responds or passes the request through', async () => {
     const { kube } = await setUp()
     kube.control.failNext(() => ({ status: 418, headers: {} }))
     expect((await send(kube, 'GET', CONFIG_MAPS)).status).toBe(418)
@@ -379,7 +379,7 @@ describe('faults', () => {
     expect((await send(kube, 'GET', CONFIG_MAPS)).status).toBe(200)
   })
 
-  test('that are wrong are named', async () => {
+  test('are named in the error if invalid', async () => {
     const { kube } = await setUp()
     expect(() => kube.control.failNext({ status: 200 })).toThrow(/status must be/)
     expect(() => kube.control.failNext({ status: 500, time: 2 } as never)).toThrow(/unknown field time;/)
@@ -387,7 +387,7 @@ describe('faults', () => {
     expect(() => kube.control.latency(-1)).toThrow(/ms must be/)
   })
 
-  test('delay what matches', async () => {
+  test('delay matching requests', async () => {
     const { kube, clock } = await setUp()
     kube.control.latency(250, { resource: 'configmaps' })
     let answered = false
@@ -413,7 +413,7 @@ describe('faults', () => {
 })
 
 describe('replicas', () => {
-  test('share objects, and lag each by themselves', async () => {
+  test('share objects, but lag independently', async () => {
     const storage = new MemoryKV()
     const { kube: one } = await setUp({ storage })
     const { kube: two } = await setUp({ storage })
@@ -433,7 +433,7 @@ describe('replicas', () => {
 })
 
 describe('load and dump', () => {
-  test('take YAML, make namespaces, keep statuses and replace what is there', async () => {
+  test('accept YAML, create namespaces, keep statuses and replace existing objects', async () => {
     const { kube } = await setUp()
     const yaml = `
 apiVersion: v1
@@ -459,7 +459,7 @@ items:
     expect(dumped.find(({ metadata }) => metadata.name === 'a')!['data']).toEqual({ k: 'w' })
   })
 
-  test('carry one server into another', async () => {
+  test("copy one server's objects to another", async () => {
     const { kube: one } = await setUp()
     await one.load({
       apiVersion: 'v1',
@@ -472,7 +472,7 @@ items:
     expect((await send(two, 'GET', `${CONFIG_MAPS}/a`)).status).toBe(200)
   })
 
-  test('refuse what is no object, or what the API refuses, by name', async () => {
+  test('reject non-objects and invalid objects, and name them', async () => {
     const { kube } = await setUp()
     await expect(kube.load('hello')).rejects.toThrow(TypeError)
     await expect(kube.load({ metadata: {} })).rejects.toThrow(/needs apiVersion and kind/)
@@ -486,8 +486,8 @@ items:
   })
 })
 
-describe('who may do what', () => {
-  test('is asked of the authorizer', async () => {
+describe('authorization', () => {
+  test('is decided by the authorize option', async () => {
     const { kube } = await setUp({
       user: { username: 'jane', groups: [] },
       authorize: ({ verb }) => (verb === 'create' ? 'read only' : true),
@@ -511,7 +511,7 @@ describe('deleted namespaces', () => {
     expect(await json(send(kube, 'GET', '/api/v1/namespaces/n'))).toMatchObject({ status: { phase: 'Terminating' } })
   })
 
-  test('are emptied and ended by the namespace controller', async () => {
+  test('are emptied and removed by the namespace controller', async () => {
     const { kube, clock } = await setUp({ controllers: ['namespace'] })
     await kube.load([
       { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', namespace: 'n' } },
@@ -528,7 +528,7 @@ describe('deleted namespaces', () => {
     expect((await kube.dump('pods')).length).toBe(0)
   })
 
-  test('wait for finalizers of what is in them', async () => {
+  test('wait for the finalizers of their objects', async () => {
     const { kube, clock } = await setUp({ controllers: ['namespace'] })
     await kube.load({
       apiVersion: 'v1',
@@ -560,7 +560,7 @@ describe('control over HTTP', () => {
     })
   const state = (body: unknown): unknown => JSON.parse(new TextDecoder().decode(body as Uint8Array))
 
-  test('does what the methods do and answers the state', async () => {
+  test('mirrors the control methods, and returns the state', async () => {
     const { kube } = await setUp()
     expect(state((await control(kube, 'POST', 'freeze')).body)).toMatchObject({ frozen: true })
     expect(state((await control(kube, 'POST', 'lag', 'ms=20')).body)).toMatchObject({ frozen: true, lagMs: 20 })
@@ -569,7 +569,7 @@ describe('control over HTTP', () => {
     expect(state((await control(kube, 'GET', 'state')).body)).toMatchObject({ watches: 0, pending: 0 })
   })
 
-  test('refuses other names, methods and values', async () => {
+  test('rejects unknown routes, wrong methods and invalid values', async () => {
     const { kube } = await setUp()
     expect((await control(kube, 'POST', 'constructor')).status).toBe(404)
     expect((await control(kube, 'GET', 'freeze')).status).toBe(405)
@@ -580,7 +580,7 @@ describe('control over HTTP', () => {
 })
 
 describe('versions of one kind', () => {
-  test('are the same objects: autoscalers', async () => {
+  test('share the same HorizontalPodAutoscalers', async () => {
     const { kube } = await setUp()
     const path = (version: string): string => `/apis/autoscaling/${version}/namespaces/default/horizontalpodautoscalers`
     const scaleTargetRef = { kind: 'Deployment', name: 'd', apiVersion: 'apps/v1' }
@@ -602,7 +602,7 @@ describe('versions of one kind', () => {
     })
   })
 
-  test('are the same objects: events', async () => {
+  test('share the same Events', async () => {
     const { kube } = await setUp()
     const event = {
       metadata: { name: 'e' },
@@ -620,7 +620,7 @@ describe('versions of one kind', () => {
   })
 })
 
-test('events are gone after an hour, and their watches hear of it', async () => {
+test('Events expire after an hour, and watches receive the deletion', async () => {
   const { kube, clock } = await setUp()
   const events = '/api/v1/namespaces/default/events'
   const event = { metadata: { name: 'e' }, involvedObject: { namespace: 'default' }, reason: 'Tested', type: 'Normal' }
@@ -635,8 +635,8 @@ test('events are gone after an hour, and their watches hear of it', async () => 
   expect(watched).toEqual(['ADDED', 'DELETED'])
 })
 
-describe('writes at the same time', () => {
-  test('lose nothing: of two with the same resourceVersion one is refused', async () => {
+describe('concurrent writes', () => {
+  test('conflict if they have the same resourceVersion, so no update is lost', async () => {
     const { kube } = await setUp()
     const { metadata } = await json(send(kube, 'POST', CONFIG_MAPS, configMap('a')))
     const put = (v: string): Promise<Response> =>

@@ -30,15 +30,15 @@ async function exists(name: string): Promise<boolean> {
   return (await server.dump('namespaces')).some(({ metadata }) => metadata.name === name)
 }
 
-describe('the door of the server’s own parts', () => {
-  it('is open to load, whoever may do what', async () => {
+describe('the loopback client', () => {
+  it('bypasses authorization for load()', async () => {
     await start(onlyAlice).load(settings)
     expect(await configMaps('team')).toEqual(['settings'])
     const asked = await server.fetch('/api/v1/namespaces/team/configmaps')
     expect(asked.status).toBe(403)
   })
 
-  it('is open to controllers, whoever may do what', async () => {
+  it('bypasses authorization for controllers', async () => {
     await start({ ...onlyAlice, user: { username: 'alice', groups: [] } }).load(settings)
     const deleted = await server.fetch('/api/v1/namespaces/team', { method: 'DELETE' })
     expect(deleted.status).toBe(200)
@@ -46,20 +46,20 @@ describe('the door of the server’s own parts', () => {
     expect(await configMaps('team')).toEqual([])
   })
 
-  it('serves definitions that only some may read', async () => {
+  it('serves CRDs that only some users may read', async () => {
     await start(onlyAlice).load(widgetDefinition())
     await server.load({ apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'a', namespace: 'default' } })
     expect(await server.dump('widgets')).toHaveLength(1)
   })
 
-  it('keeps faults for clients', async () => {
+  it('does not consume injected faults', async () => {
     start().control.failNext({ status: 503, reason: 'ServiceUnavailable' })
     await server.load(settings)
     expect((await server.fetch('/api/v1/namespaces/team/configmaps/settings')).status).toBe(503)
     expect((await server.fetch('/api/v1/namespaces/team/configmaps/settings')).status).toBe(200)
   })
 
-  it('keeps latency for clients', async () => {
+  it('is not delayed by injected latency', async () => {
     start().control.latency(60_000)
     // The clock stands still: what had to wait would wait for ever.
     await server.load(settings)
@@ -73,7 +73,7 @@ describe('the door of the server’s own parts', () => {
     expect(server.journal.entries()).toMatchObject([{ method: 'DELETE', url: '/api/v1/namespaces/team' }])
   })
 
-  it('does not spare its users validation', async () => {
+  it('does not bypass validation', async () => {
     const broken = { ...settings, metadata: { ...settings.metadata, name: 'Not a name' } }
     await expect(start().load(broken)).rejects.toThrow('load ConfigMap team/Not a name')
   })

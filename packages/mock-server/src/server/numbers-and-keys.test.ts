@@ -31,7 +31,7 @@ const widget = (name: string, fields: string): string =>
 describe('integers beyond 2^53', () => {
   const big = '9007199254740993'
 
-  it('stay what they are in custom resources, in every way to write them', async () => {
+  it('stay exact in custom resources, with every write method', async () => {
     const made = await send(
       'POST',
       WIDGETS,
@@ -61,7 +61,7 @@ describe('integers beyond 2^53', () => {
     expect((await send('GET', WIDGETS)).text).toContain(`"n":${big}`)
   })
 
-  it('are floats to a schema when they are written as such', async () => {
+  it('fail an integer schema if they are written as floats', async () => {
     for (const [n, float] of ['9000000000000000000.0', '9e18', '9007199254740994e0'].entries()) {
       const bad = await send('POST', WIDGETS, widget(`float-${n}`, `"typed":${float}`))
       expect(bad).toMatchObject({ status: 422, text: expect.stringContaining('typed in body must be of type int64') })
@@ -74,20 +74,20 @@ describe('integers beyond 2^53', () => {
     expect(same.text).toContain('"generation":1,')
   })
 
-  it('are integers to a schema', async () => {
+  it('pass an integer schema', async () => {
     const good = await send('POST', WIDGETS, widget('typed', '"typed":9007199254740993'))
     expect(good.text).toContain('"typed":9007199254740993')
     const bad = await send('POST', WIDGETS, widget('bad', '"typed":9007199254740994'))
     expect(bad).toMatchObject({ status: 422, text: expect.stringContaining('should be a multiple of 3') })
   })
 
-  it('are not their neighbours', async () => {
+  it('do not compare equal to adjacent integers', async () => {
     await send('POST', WIDGETS, widget('b', `"n":${big}`))
     const test = '[{"op":"test","path":"/n","value":9007199254740992}]'
     expect(await send('PATCH', `${WIDGETS}/b`, test, 'application/json-patch+json')).toMatchObject({ status: 422 })
   })
 
-  it('stay in the fields of built-in kinds', async () => {
+  it('stay exact in built-in kinds', async () => {
     const pod = `{"apiVersion":"v1","kind":"Pod","metadata":{"name":"p"},"spec":{"terminationGracePeriodSeconds":${big},"containers":[{"name":"c","image":"i"}]}}`
     expect((await send('POST', pods, pod)).text).toContain(`"terminationGracePeriodSeconds":${big}`)
     const patch = '{"metadata":{"labels":{"a":"b"}}}'
@@ -99,7 +99,7 @@ describe('integers beyond 2^53', () => {
 })
 
 describe('floats', () => {
-  it('that no int64 holds stay what Go prints', async () => {
+  it('are printed as Go prints them if they do not parse as an int64', async () => {
     const body = widget(
       'huge-ones',
       '"low":-9223372036854775809,"whole":1152921504606846976.0,"exact":1152921504606846976',
@@ -109,7 +109,7 @@ describe('floats', () => {
       expect(text).toContain(field)
   })
 
-  it('are rounded before a schema has its say', async () => {
+  it('are rounded before schema validation', async () => {
     const good = '"float":3.4028235e38,"either":1.0000000000000002'
     expect(await send('POST', `${WIDGETS}?dryRun=All`, widget('rounded', good))).toMatchObject({ status: 201 })
     for (const bad of ['"float":3.5e38', '"either":1.00001'])
@@ -117,7 +117,7 @@ describe('floats', () => {
   })
 })
 
-describe('numbers that Go does not take', () => {
+describe('numbers that Go cannot decode', () => {
   it('are refused', async () => {
     expect(await send('POST', WIDGETS, widget('inf', '"n":1e400'))).toMatchObject({ status: 400 })
     const pod = '{"apiVersion":"v1","kind":"Pod","spec":{"terminationGracePeriodSeconds":1e3}}'
@@ -129,13 +129,13 @@ describe('numbers that Go does not take', () => {
   })
 })
 
-it('takes a number that no float64 holds for a text in an apply, which is YAML', async () => {
+it('treats a number beyond float64 as a string in an apply, because the body is YAML', async () => {
   const body = widget('huge', '"free":1e400')
   const { status, text } = await send('PATCH', `${WIDGETS}/huge?fieldManager=m`, body, 'application/apply-patch+yaml')
   expect([status, text]).toEqual([201, expect.stringContaining('"free":"1e400"')])
 })
 
-it('refuses what is nested deeper than it can walk, in every way to write it', async () => {
+it('rejects excessive nesting with every write method', async () => {
   const deep = (text: string, levels: number): string => `${'{"a":'.repeat(levels)}${text}${'}'.repeat(levels)}`
   for (const levels of [9_000, 10_001]) {
     const body = widget('deep', `"x":${deep('1', levels)}`)

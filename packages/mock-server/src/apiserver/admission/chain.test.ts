@@ -16,7 +16,7 @@ const start = (options: KubeServerOptions): void => void (server = createKubeSer
 const pod = (name: string): object => ({ metadata: { name }, spec: { containers: [{ name: 'a', image: 'a' }] } })
 
 describe('ServiceAccount', () => {
-  it('gives pods an account that has to exist, and its token', async () => {
+  it('assigns pods a service account and its token, and requires the account to exist', async () => {
     start({ admissionPlugins: { ServiceAccount: true } })
     expect(await send('POST', `${NAMESPACE}/pods`, pod('a'))).toMatchObject({
       code: 403,
@@ -38,7 +38,7 @@ describe('ServiceAccount', () => {
   })
 })
 
-it('does without plugins that are off', async () => {
+it('skips disabled plugins', async () => {
   start({ admissionPlugins: { PodSecurity: false, Priority: false } })
   const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' }
   await send('PATCH', NAMESPACE, { metadata: { labels } })
@@ -49,7 +49,7 @@ it('does without plugins that are off', async () => {
 describe('ResourceQuota', () => {
   const quota = async (): Promise<unknown> => (await send('GET', `${NAMESPACE}/resourcequotas/q`))['status']
 
-  it('lets no more through than there is room for, and counts what goes', async () => {
+  it('admits pods only up to the quota, and frees it when they are deleted', async () => {
     start({ controllers: ['resourcequota'] })
     const hard = { pods: '2', 'count/configmaps': '9' }
     await send('POST', `${NAMESPACE}/resourcequotas`, { metadata: { name: 'q' }, spec: { hard } })

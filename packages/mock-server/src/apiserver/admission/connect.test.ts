@@ -83,7 +83,7 @@ it.each([
   ['allows it', {}, {}],
   ['has rules for other operations', DENY, { rules: [{ ...rule, operations: ['CREATE'] }] }],
   ['has an objectSelector', DENY, { objectSelector: { matchExpressions: [{ key: 'q', operator: 'DoesNotExist' }] } }],
-])('an exec goes on if the webhook %s', async (_, response, hook) => {
+])('an exec proceeds if the webhook %s', async (_, response, hook) => {
   const { server } = await start(response, hook)
   const body = await (await server.fetch(`${POD}/exec?command=ls`)).json()
   expect(body).toMatchObject({ code: 400, message: 'pod a does not have a host assigned' })

@@ -37,7 +37,7 @@ const create = async (server: KubeServer, name: string): Promise<number> =>
   (await ask(server, 'POST', MAPS, { metadata: { name } })).code
 
 describe('a bound policy', () => {
-  it('holds from the moment it is bound until it is no more', async () => {
+  it('applies only while it is bound', async () => {
     const server = newServer()
     await bind(server, 'object.metadata.name != "bad"')
     expect([await create(server, 'good'), await create(server, 'bad')]).toEqual([201, 422])
@@ -45,7 +45,7 @@ describe('a bound policy', () => {
     expect(await create(server, 'bad')).toBe(201)
   })
 
-  it('holds in every replica, after a restart, and ends with a reset', async () => {
+  it('applies in every replica and after a restart, but not after a reset', async () => {
     const storage = new MemoryKV()
     const [first, second] = [newServer({ storage }), newServer({ storage })]
     await Promise.all([first.ready(), second.ready()])
@@ -59,7 +59,7 @@ describe('a bound policy', () => {
     await storage.close()
   })
 
-  it('can ask the authorizer', async () => {
+  it('can query the authorizer', async () => {
     const server = newServer({
       authorize: ({ verb, resource }) => verb !== 'bless' || (resource === 'pods' && 'never'),
     })
@@ -70,7 +70,7 @@ describe('a bound policy', () => {
   })
 })
 
-it('says which expressions do not fit the kinds of a policy, where that controller runs', async () => {
+it('reports type errors in its expressions if the status controller runs', async () => {
   const server = newServer({ controllers: ['validatingadmissionpolicy-status'] })
   await bind(server, 'object.dat.a == "b"')
   const { status } = (await (await server.fetch(`${API}/validatingadmissionpolicies/p`)).json()) as { status: unknown }

@@ -51,7 +51,7 @@ describe('parseJsonPath', () => {
     expect(() => parseJsonPath(path)).toThrow(/./)
   })
 
-  it('never hangs and never fails with anything but an Error', () => {
+  it('never hangs, and throws only Errors', () => {
     const parts = fc.constantFrom(
       '.',
       'a',

@@ -18,7 +18,7 @@ const conditionsOf = (crd: CustomResourceDefinition): string[] =>
   (crd.status?.conditions ?? []).map(({ type, status, reason, message }) => `${type} ${status} ${reason}: ${message}`)
 
 describe('withNames', () => {
-  it('accepts names that nobody has, and the definition is established then', () => {
+  it('accepts unused names, and marks the CRD as established', () => {
     const named = withNames(definition('as', 'A', { shortNames: ['x'] }), [], now)
     expect(named.status!.acceptedNames).toEqual(named.spec!.names)
     expect(conditionsOf(withEstablished(named, now))).toEqual([
@@ -27,7 +27,7 @@ describe('withNames', () => {
     ])
   })
 
-  it('keeps what it can of names that another definition of the group has', () => {
+  it('accepts only the names that no other CRD in the group uses', () => {
     const first = withNames(definition('as', 'A', { shortNames: ['x', 'y'] }), [], now)
     const second = withNames(definition('bs', 'A', { singular: 'b', shortNames: ['x', 'y'] }), [first], now)
     expect(second.status!.acceptedNames).toEqual({ plural: 'bs', singular: 'b' })
@@ -38,13 +38,13 @@ describe('withNames', () => {
     expect(withEstablished(second, now)).toBe(second)
   })
 
-  it('does not mind definitions of other groups', () => {
+  it('ignores CRDs of other groups', () => {
     const first = withNames(definition('as', 'A'), [], now)
     const other = { ...first, spec: { ...first.spec, group: 'other.example.com' } }
     expect(withNames(definition('as', 'A'), [other], now).status!.acceptedNames!.kind).toBe('A')
   })
 
-  it('leaves a definition alone whose names are accepted already', () => {
+  it('does not change a CRD whose names are already accepted', () => {
     const named = withNames(definition('as', 'A'), [], now)
     expect(withNames(named, [named], now)).toBe(named)
   })

@@ -146,14 +146,14 @@ describe.each(examples)('$definition', (example) => {
   })
   afterAll(() => server.close())
 
-  it('is installed without complaints', async () => {
+  it('installs cleanly', async () => {
     const stored = await call('GET', `/apis/apiextensions.k8s.io/v1/customresourcedefinitions/${plural}.${group}`)
     const { conditions } = stored.body['status'] as unknown as { conditions: { type: string; status: string }[] }
     expect(conditions.map(({ status }) => status)).not.toContain('False')
     expect(conditions.map(({ type }) => type)).toContain('Established')
   })
 
-  it('is served and takes a real object', async () => {
+  it('is served, and accepts a real object', async () => {
     const created = await call('POST', `${collection}?fieldValidation=Strict`, object('good', example.good))
     expect(created.body.message).toBeUndefined()
     expect(created.status).toBe(201)
@@ -162,14 +162,14 @@ describe.each(examples)('$definition', (example) => {
     expect(path.reduce<unknown>((at, key) => (at as Record<string, unknown>)[key], created.body)).toEqual(value)
   })
 
-  it('refuses a broken object', async () => {
+  it('rejects an invalid object', async () => {
     const refused = await call('POST', collection, object('bad', example.bad))
     expect(refused.status).toBe(422)
     const texts = (refused.body.details?.causes ?? []).map(({ field, message }) => `${field}: ${message}`)
     for (const cause of example.causes) expect(texts).toContain(cause)
   })
 
-  it('refuses fields that nobody knows', async () => {
+  it('rejects unknown fields', async () => {
     const refused = await call(
       'POST',
       `${collection}?fieldValidation=Strict`,

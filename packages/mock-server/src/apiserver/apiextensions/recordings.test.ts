@@ -65,7 +65,7 @@ const definitions = recordings.flatMap((recording) =>
     .map((post) => ({ ...post, name: `${recording.name} ${post.id}` })),
 )
 
-describe('definitions that a real kube-apiserver took or refused', () => {
+describe('CRDs that a real kube-apiserver accepted or rejected', () => {
   it.each(definitions)('$name', ({ object, answer }) => {
     const crd = object as CustomResourceDefinition
     setDefinitionDefaults(crd)
@@ -92,7 +92,7 @@ const objects = recordings.flatMap((recording) => {
   })
 })
 
-describe('objects that a real kube-apiserver took or refused', () => {
+describe('objects that a real kube-apiserver accepted or rejected', () => {
   it.each(objects)('$name', ({ object, answer, crd, version }) => {
     const strategy = customResourceStrategy(crd, version)
     object.metadata ??= {}
@@ -107,7 +107,7 @@ describe('objects that a real kube-apiserver took or refused', () => {
   })
 })
 
-it('looks at enough of them to mean something', () => {
+it('covers a minimum number of recorded cases', () => {
   expect(definitions.length).toBeGreaterThan(60)
   expect(objects.length).toBeGreaterThan(100)
 })

@@ -87,7 +87,7 @@ function coerced({ coerce }: Strategy, given: object): KubeObject | undefined {
   }
 }
 
-it('never fails on a schema, and never on an object that comes with it', () => {
+it('never crashes on a random schema or object', () => {
   fc.assert(
     fc.property(schema, fields, (root, given) => {
       const crd = definition(root)
@@ -104,7 +104,7 @@ it('never fails on a schema, and never on an object that comes with it', () => {
   )
 })
 
-it('prunes and defaults to something that does not change any more', () => {
+it('prunes and applies defaults idempotently', () => {
   fc.assert(
     fc.property(schema, fields, (root, given) => {
       const crd = definition(root)

@@ -58,8 +58,8 @@ subjects: [{ kind: Group, name: dev, apiGroup: rbac.authorization.k8s.io }, { ki
 `)
 }
 
-describe('who asks', () => {
-  it('is told by a token; others are refused, and without one it is nobody', async () => {
+describe('authentication', () => {
+  it('accepts a known token, rejects an unknown token, and treats no token as anonymous', async () => {
     await start()
     expect((await send(`GET ${PODS}`, { token: 'jane' })).status).toBe(200)
     expect(await send(`GET ${PODS}`, { token: 'joe' })).toMatchObject({
@@ -69,12 +69,12 @@ describe('who asks', () => {
     expect((await send(`GET ${PODS}`)).body.message).toMatch('User "system:anonymous" cannot list')
   })
 
-  it('must be said where nobody may come without', async () => {
+  it('is required if anonymousAuth is false', async () => {
     await start({ tokens, anonymousAuth: false })
     expect((await send(`GET ${PODS}`)).status).toBe(401)
   })
 
-  it('is a service account whose token has not expired, and whose pod is there', async () => {
+  it('accepts a service account token only while it is unexpired and its pod exists', async () => {
     const clock = new FakeClock(Date.UTC(2026, 0))
     await start({ tokens, clock })
     const pod = {
@@ -114,13 +114,13 @@ describe('roles', () => {
     ['GET /api/v1/pods', 403],
     ['PUT /api/v1/namespaces/default/configmaps/yours', 403],
     ['PUT /api/v1/namespaces/default/configmaps/mine', 404],
-  ])('decide: %s is %i', async (call, status) => {
+  ])('decide that %s returns %i', async (call, status) => {
     await start()
     const body = call.startsWith('PUT') ? { metadata: { name: call.split('/').at(-1) } } : undefined
     expect((await send(call, { token: 'jane', body })).status).toBe(status)
   })
 
-  it('give nobody more than they have, unless they may escalate', async () => {
+  it('cannot grant permissions that their author lacks, except with the escalate verb', async () => {
     await start()
     const role = (...verbs: string[]): unknown => ({
       metadata: { name: 'r' },
@@ -135,7 +135,7 @@ describe('roles', () => {
     expect(own.status).toBe(201)
   })
 
-  it('refuse at once what would take long to tell', async () => {
+  it('are rejected if they have too many combinations to check for escalation', async () => {
     await start()
     const many = Array.from({ length: 200 }, (_, i) => `x${i}`)
     const body = { metadata: { name: 'r' }, rules: [{ apiGroups: many, resources: many, verbs: many }] }
@@ -143,7 +143,7 @@ describe('roles', () => {
     expect(refused).toMatchObject({ status: 403, body: { message: expect.stringMatching('too many combinations') } })
   })
 
-  it('gather the rules of others', async () => {
+  it('aggregate the rules of other roles', async () => {
     await start()
     const view = async (): Promise<unknown> => (await send(`GET ${RBAC}/clusterroles/view`, { token: 'root' })).body
     const rule = { apiGroups: ['shop.example'], resources: ['orders'], verbs: ['get'] }
@@ -156,7 +156,7 @@ describe('roles', () => {
     expect(await view()).toMatchObject({ rules: expect.not.arrayContaining([rule]) })
   })
 
-  it('decide who may be taken for whom', async () => {
+  it('control impersonation', async () => {
     await start()
     const headers = { 'impersonate-user': 'joe' }
     expect((await send(`GET ${PODS}`, { token: 'jane', headers })).status).toBe(403)

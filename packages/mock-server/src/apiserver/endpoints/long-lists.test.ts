@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import type { Resource } from '../resources/resource.ts'
 import { LongLists } from './long-lists.ts'
 
-it('long lists are made one in a turn, others at once', async () => {
+it('builds one long list per event loop turn, and other lists immediately', async () => {
   const lists = new LongLists()
   const [pods, nodes] = [{}, {}] as Resource[]
   lists.note(pods!)

@@ -110,7 +110,7 @@ describe('selectRoute', () => {
     ['GET', '/apis/nope.example.com/v1/x', '404 text'],
     ['GET', '//api/v1/pods', '404 text'],
     ['GET', '/apis//v1/pods', '404 text'],
-  ])('takes %s %s for: %s', (method, path, expected) => {
+  ])('routes %s %s to: %s', (method, path, expected) => {
     expect(route(method, path, method === 'PATCH' ? { 'content-type': 'application/json-patch+json' } : {})).toBe(
       expected,
     )
@@ -130,11 +130,11 @@ describe('selectRoute', () => {
       '/apis/example.com/v1/namespaces/a/widgets/b/status',
       '405 create is not supported on resources of kind "widgets.example.com"',
     ],
-  ])('takes %s %s of custom resources for: %s', (method, path, expected) => {
+  ])('routes %s %s for custom resources to: %s', (method, path, expected) => {
     expect(route(method, path)).toBe(expected)
   })
 
-  it('refuses types before a handler is asked', () => {
+  it('rejects unsupported media types before calling a handler', () => {
     expect(route('PATCH', '/api/v1/namespaces/a', { 'content-type': 'application/json' })).toBe(
       '415 415: Unsupported Media Type',
     )

@@ -3,7 +3,7 @@ import { builtInResources } from '../registry/catalogue.ts'
 import recorded from './recorded-warnings.json' with { type: 'json' }
 import { typeWarnings } from './type-warnings.ts'
 
-describe('what the type checker of a real server says of policies', () => {
+describe('policy type warnings recorded from a real server', () => {
   const resources = builtInResources()
 
   it.each(recorded.map(({ spec, warnings }) => [spec.validations[0]!.expression, spec, warnings] as const))(

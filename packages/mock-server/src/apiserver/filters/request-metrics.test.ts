@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { send } from '../../../test/requests.ts'
 import { createKubeServer } from '../../server/kube-server.ts'
 
-test('counts requests by what is served, and nothing that clients make up', async () => {
+test('counts only requests for served resources, and keeps arbitrary client input out of labels', async () => {
   const server = createKubeServer()
   const configMaps = '/api/v1/namespaces/default/configmaps'
   const count = async (method: string, path: string): Promise<string[]> => {

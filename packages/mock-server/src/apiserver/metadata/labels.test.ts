@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { validateLabelSelector, validateLabels } from './labels.ts'
 
 describe('validateLabelSelector', () => {
-  it('says what is wrong with expressions', () => {
+  it('reports invalid matchExpressions', () => {
     const selector = {
       matchExpressions: [
         { key: 'a', operator: 'In' },
@@ -19,7 +19,7 @@ describe('validateLabelSelector', () => {
 })
 
 describe('validateLabels', () => {
-  it('refuses keys and values that are none', () => {
+  it('rejects invalid keys and values', () => {
     expect(validateLabels('metadata.labels', { 'example.com/a': 'b', ok: '' })).toEqual([])
     expect(validateLabels('metadata.labels', { 'a b': 'c', d: 'not ok!' })).toHaveLength(2)
   })

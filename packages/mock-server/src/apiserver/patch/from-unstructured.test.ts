@@ -25,7 +25,7 @@ describe('fromUnstructuredError', () => {
     expect(fromUnstructuredError(object, schema)).toBe(message)
   })
 
-  it('is undefined for what fits, nulls and fields that nobody knows included', () => {
+  it('is undefined for valid values, nulls and unknown fields', () => {
     const object = {
       metadata: { name: 'd', labels: null },
       spec: { replicas: null, nope: 1 },
@@ -34,7 +34,7 @@ describe('fromUnstructuredError', () => {
     expect(fromUnstructuredError(object, schema)).toBeUndefined()
   })
 
-  it('is undefined for what Go makes fit', () => {
+  it('is avoided for out-of-range integers, which are converted as in Go', () => {
     const numbers = [2 ** 31, 2 ** 32 + 5, 9223372036854775807n, 2 ** 63, -(2 ** 80), 7]
     const fitting = numbers.map((replicas) => {
       const object = { spec: { replicas, minReadySeconds: 1, nope: replicas } }

@@ -74,7 +74,7 @@ describe('applyJsonPatch', () => {
     ['no operation', [{}]],
     ['no path', [{ op: 'remove' }]],
     ['null', [null]],
-  ])('answers 422 for %s', (_, patch) => {
+  ])('returns 422 for %s', (_, patch) => {
     expect(failure(patch)).toEqual({
       kind: 'Status',
       apiVersion: 'v1',
@@ -98,19 +98,19 @@ describe('applyJsonPatch', () => {
       'error decoding patch: json: cannot unmarshal number into Go value of type handlers.jsonPatchOp',
       'json: cannot unmarshal number into Go value of type jsonpatch.Operation',
     ],
-  ])('answers 400 for %j', (patch, strict, lenient) => {
+  ])('returns 400 for %j', (patch, strict, lenient) => {
     expect(failure(patch)).toMatchObject({ code: 400, message: strict })
     expect(failure(patch, 'Ignore')).toMatchObject({ code: 400, message: lenient })
   })
 
-  it('answers 400 for fields of the wrong type, unless validation is off', () => {
+  it('returns 400 for fields of the wrong type, unless validation is off', () => {
     const message =
       'error decoding patch: json: cannot unmarshal bool into Go struct field jsonPatchOp.from of type string'
     expect(failure([{ op: 'copy', from: true, path: '/a' }])).toMatchObject({ code: 400, message })
     expect(failure([{ op: 'copy', from: true, path: '/a' }], 'Ignore')).toMatchObject({ code: 422 })
   })
 
-  it('answers 413 for too many operations', () => {
+  it('returns 413 for too many operations', () => {
     const operations = Array.from({ length: MAX_JSON_PATCH_OPERATIONS + 1 }, () => ({
       op: 'test',
       path: '/data/x',
@@ -124,7 +124,7 @@ describe('applyJsonPatch', () => {
     expect(applyJsonPatch(object, operations.slice(1), 'Warn')).toEqual(object)
   })
 
-  it('changes neither the object nor what it is given', () => {
+  it('mutates neither the object nor the patch', () => {
     const before = structuredClone(object)
     const value = { deep: ['x'] }
     run(
@@ -136,7 +136,7 @@ describe('applyJsonPatch', () => {
     expect(value).toEqual({ deep: ['x'] })
   })
 
-  it('makes copies that change by themselves', () => {
+  it('creates copies that are independent of their source', () => {
     const patched = run(
       { op: 'add', path: '/data/list/-', value: 'd' },
       { op: 'copy', from: '/data/list', path: '/data/other' },
@@ -151,7 +151,7 @@ describe('applyJsonPatch', () => {
     expect(patched.metadata.annotations).toEqual({ ...annotations, self: annotations })
   })
 
-  it('puts the keys of objects that it went through in order, and leaves the others', () => {
+  it('sorts the keys of only the objects on a patched path', () => {
     const text = JSON.stringify(run({ op: 'add', path: '/data/a', value: 1 }))
     expect(text).toBe(
       '{"apiVersion":"v1","data":{"a":1,"list":["a","b","c"],"nothing":null,"x":"1"},"kind":"ConfigMap",' +
@@ -159,13 +159,13 @@ describe('applyJsonPatch', () => {
     )
   })
 
-  it.each([14, 40, 5000])('refuses %s copies of what has been copied into itself, each twice the last', (count) => {
+  it.each([14, 40, 5000])('rejects %s copy operations that each double the object', (count) => {
     const copies = Array.from({ length: count }, (_, i) => ({ op: 'copy', from: '/data', path: `/data/c${i}` }))
     const large = { op: 'add', path: '/data/large', value: 'x'.repeat(300) }
     expect(failure([large, ...copies])).toMatchObject({ code: 422, reason: 'Invalid', details: {} })
   })
 
-  it('copies as many bytes as a body may have', () => {
+  it('allows copies up to the request body size limit', () => {
     const value = 'x'.repeat(1024 * 1024 - 2)
     const copies = (count: number): object[] =>
       Array.from({ length: count }, (_, i) => ({ op: 'copy', from: '/data/large', path: `/data/c${i}` }))
@@ -174,7 +174,7 @@ describe('applyJsonPatch', () => {
     expect(failure([add, ...copies(4)])).toMatchObject({ code: 422 })
   })
 
-  it('does not reach prototypes', () => {
+  it('does not access prototypes', () => {
     expect(failure([{ op: 'add', path: '/__proto__/polluted', value: 1 }])).toMatchObject({ code: 422 })
     run({ op: 'add', path: '/__proto__', value: { polluted: 1 } })
     expect(({} as { polluted?: number }).polluted).toBeUndefined()
@@ -193,7 +193,7 @@ describe('applyJsonPatch', () => {
 })
 
 describe('unknownOperationFields', () => {
-  it('names each with its operation', () => {
+  it('names each unknown field with its operation', () => {
     expect(unknownOperationFields([{ op: 'add' }, { op: 'add', foo: 1, bar: 2 }])).toEqual([
       'unknown field "[1].foo"',
       'unknown field "[1].bar"',

@@ -21,13 +21,13 @@ describe('applyMergePatch', () => {
     expect(applyMergePatch(object, patch, 'Warn')).toEqual(result)
   })
 
-  it('removes nulls from what it adds, also within lists', () => {
+  it('removes nulls from added values, including inside lists', () => {
     expect(applyMergePatch({ a: 1 }, { a: { x: null, y: [{ z: null }, null] } }, 'Warn')).toEqual({
       a: { y: [{}, null] },
     })
   })
 
-  it('puts the keys of maps that it went through in order, and shares the others', () => {
+  it('sorts the keys of patched maps, and reuses the other maps', () => {
     const object = { z: { d: 1, c: 2 }, m: { b: 1, a: 2 }, a: 1 }
     const merged = applyMergePatch(object, { m: { c: 3 } }, 'Warn') as typeof object
     expect(JSON.stringify(merged)).toBe('{"a":1,"m":{"a":2,"b":1,"c":3},"z":{"d":1,"c":2}}')
@@ -39,19 +39,19 @@ describe('applyMergePatch', () => {
     ['x', 'string'],
     [5, 'number'],
     [true, 'bool'],
-  ])('answers 400 for %j', (patch, kind) => {
+  ])('returns 400 for %j', (patch, kind) => {
     expect(() => applyMergePatch({}, patch, 'Warn')).toThrow(
       `error decoding patch: json: cannot unmarshal ${kind} into Go value of type map[string]interface {}`,
     )
   })
 
-  it('answers 400 for null and, without validation, for scalars; a list takes the object’s place', () => {
+  it('returns 400 for null and, without validation, for scalars, but lets a list replace the object', () => {
     expect(() => applyMergePatch({}, null, 'Warn')).toThrow('Invalid JSON Patch')
     expect(() => applyMergePatch({}, 'x', 'Ignore')).toThrow('Invalid JSON Patch')
     expect(applyMergePatch({}, [{ a: null }], 'Ignore')).toEqual([{}])
   })
 
-  it('changes nothing when applied again, nor what it is given', () => {
+  it('is idempotent, and does not mutate its input', () => {
     const names = fc.constantFrom('a', 'b', 'c', '__proto__')
     const scalar = fc.constantFrom<unknown>(1, 'x', true)
     const { json } = fc.letrec<{ json: Record<string, unknown>; value: unknown }>((tie) => ({

@@ -49,7 +49,7 @@ function failure(patch: unknown): StatusError['status'] {
 }
 
 describe('applyStrategicMergePatch', () => {
-  it('merges maps, and removes what is null', () => {
+  it('merges maps, and removes keys that are set to null', () => {
     expect(patched({ metadata: { labels: { a: '9', b: null, c: '3', d: null } } }).metadata.labels).toEqual({
       a: '9',
       c: '3',
@@ -82,11 +82,11 @@ describe('applyStrategicMergePatch', () => {
     expect(patched(patch).spec.containers[0]!.args).toEqual(['z'])
   })
 
-  it('merges lists of scalars without doubles', () => {
+  it('merges lists of scalars without duplicates', () => {
     expect(patched({ metadata: { finalizers: ['x/3', 'x/1'] } }).metadata.finalizers).toEqual(['x/3', 'x/1', 'x/2'])
   })
 
-  it('removes scalars that $deleteFromPrimitiveList names, and nothing from a list that is not there', () => {
+  it('removes scalars that $deleteFromPrimitiveList names, and ignores a missing list', () => {
     const list = '$deleteFromPrimitiveList/finalizers'
     expect(patched({ metadata: { [list]: ['x/1'] } }).metadata.finalizers).toEqual(['x/2'])
     expect(patched({ metadata: { [list]: ['x/1'], finalizers: ['x/1'] } }).metadata.finalizers).toEqual(['x/1', 'x/2'])
@@ -95,7 +95,7 @@ describe('applyStrategicMergePatch', () => {
     })
   })
 
-  it('deletes items, whether they are there or not', () => {
+  it('deletes list items, and ignores missing items', () => {
     const containers = [
       { name: 'side', $patch: 'delete' },
       { name: 'none', $patch: 'delete' },
@@ -103,7 +103,7 @@ describe('applyStrategicMergePatch', () => {
     expect(names(patched({ spec: { containers } }).spec.containers)).toEqual(['main'])
   })
 
-  it('replaces a list that has an item to say so', () => {
+  it('replaces a list that contains $patch: replace', () => {
     expect(patched({ spec: { containers: [{ $patch: 'replace' }, { name: 'only' }] } }).spec.containers).toEqual([
       { name: 'only' },
     ])
@@ -119,7 +119,7 @@ describe('applyStrategicMergePatch', () => {
     expect(patched({ spec: { volumes: [volume] } }).spec.volumes).toEqual([{ name: 'v', configMap: { name: 'c' } }])
   })
 
-  it('orders lists as $setElementOrder says, and what it does not name as it was', () => {
+  it('orders lists by $setElementOrder, and keeps the order of unnamed items', () => {
     const order = (...keys: string[]): object => ({
       spec: { '$setElementOrder/containers': keys.map((name) => ({ name })) },
     })
@@ -134,7 +134,7 @@ describe('applyStrategicMergePatch', () => {
     expect(names(patched(patch).spec.containers)).toEqual(['side', 'new', 'main'])
   })
 
-  it('leaves directives out of what is new', () => {
+  it('strips directives from added values', () => {
     const { spec } = applyStrategicMergePatch(
       { spec: {} },
       { spec: { nodeSelector: { a: null, b: '1' }, containers: [{ name: 'a', $patch: 'delete' }, { name: 'b' }] } },
@@ -232,7 +232,7 @@ describe('applyStrategicMergePatch', () => {
     expect(status.message).toMatch(message)
   })
 
-  it('changes nothing when applied again, nor what it is given', () => {
+  it('is idempotent, and does not mutate its input', () => {
     const container = fc.record(
       {
         name: fc.constantFrom('main', 'side', 'new'),

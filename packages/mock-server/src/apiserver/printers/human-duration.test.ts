@@ -27,7 +27,7 @@ describe('humanDuration', () => {
   })
 })
 
-test('what is made of ages stays the same until one of them changes', () => {
+test('withAgeExpiry returns a time before which no printed age changes', () => {
   const began = Date.parse('2026-01-01T00:00:00.250Z')
   for (let age = -3_000; age < 10 * 365 * 86_400_000; age = Math.floor(age * (age < 0 ? 0.5 : 1.07)) + 777) {
     const now = began + age

@@ -7,14 +7,14 @@ const keyOf = ({ group, resource }: { readonly group: string; readonly resource:
   `${group}/${resource}`
 
 describe('builtInResources', () => {
-  it('has one record a kind, and only for kinds that there are', () => {
+  it('has one record per kind, and only for existing kinds', () => {
     const known = new Set(resources.map(keyOf))
     const keys = builtInKinds.map(keyOf)
     expect(keys.filter((key) => !known.has(key))).toEqual([])
     expect(keys).toHaveLength(new Set(keys).size)
   })
 
-  it('shows an empty object of the version', () => {
+  it("provides an empty object for the resource's API version", () => {
     const find = (name: string, version: string): (typeof resources)[number] =>
       resources.find((resource) => resource.resource === name && resource.version === version)!
     expect(find('pods', 'v1').strategy.emptyObject?.()).toEqual({ spec: { containers: null }, status: {} })

@@ -83,7 +83,7 @@ const made = (name: string, data: object): object => ({
   data,
 })
 
-describe('a kind made of one record', () => {
+describe('a kind defined by a single record', () => {
   it('is served, with its defaults and warnings', async () => {
     const { body: list } = await ask('GET', '')
     expect(list['resources']).toMatchObject([{ name: 'recipes', kind: 'Recipe', shortNames: ['rc'] }])
@@ -93,7 +93,7 @@ describe('a kind made of one record', () => {
     expect((await ask('GET', `${recipes}/grandmas-soup`)).body).toEqual(body)
   })
 
-  it('is validated, and keeps what does not change', async () => {
+  it('is validated, including its immutable fields', async () => {
     const { status, body } = await ask('POST', recipes, made('tea', { course: 'drink' }))
     expect(status).toBe(422)
     expect(body.message).toBe(

@@ -44,7 +44,7 @@ describe('printerOf', () => {
     },
   )
 
-  it('shows name and age of what has no columns of its own', () => {
+  it('shows name and age for a kind without its own columns', () => {
     const printer = printerOf(undefined)
     const object = { metadata: { name: 'w', creationTimestamp: '2026-01-01T00:00:00Z' } }
     expect(printer.columns.map(({ name }) => name)).toEqual(['Name', 'Age'])
@@ -52,7 +52,7 @@ describe('printerOf', () => {
     expect(printer.cells({ metadata: {} }, 0)).toEqual(['', '<unknown>'])
   })
 
-  it('takes the newest of several default storage classes for the default', () => {
+  it('marks only the newest of several default StorageClasses as the default', () => {
     const made = (name: string, creationTimestamp: string, isDefault: boolean): KubeObject => ({
       metadata: {
         name,

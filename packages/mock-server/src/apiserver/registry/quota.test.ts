@@ -20,7 +20,7 @@ function usage(group: string, resource: string, object: KubeObject): Record<stri
 }
 
 describe('quotaUsage', () => {
-  it('counts what containers ask for', () => {
+  it('counts the resources that containers request', () => {
     expect(usage('', 'pods', pod({ containers: [container, { ...container, name: 'b' }] }))).toEqual({
       'count/pods': '1',
       pods: '1',

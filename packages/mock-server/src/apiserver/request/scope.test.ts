@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { addFindings, findingsOf, type RequestScope } from './scope.ts'
 
-it('what is found out of an object is not taken for another’s that the same request writes', () => {
+it('does not share findings between objects that the same request writes', () => {
   const scope = { name: 'a' } as RequestScope
   addFindings(scope, { withoutManagedFields: true })
   const other: RequestScope = { ...scope, name: 'b' }

@@ -82,7 +82,7 @@ async function after(clock: FakeClock, ms: number, asked: Promise<Response>): Pr
 }
 
 describe('an object that cannot be read', () => {
-  it('is told of by whoever asks for it or for all, and holds up nobody else', async () => {
+  it('fails its own get and the list, but no other request', async () => {
     const { kv, clock, start } = setUp()
     await start().ready()
     await kv.write('/registry/secrets/default/enc', 'k8s:enc:aescbc:v1:key1:…')
@@ -110,8 +110,8 @@ describe('an object that cannot be read', () => {
   })
 })
 
-describe('a storage that is away', () => {
-  it('is told of by the health checks', async () => {
+describe('unreachable storage', () => {
+  it('is reported by the health checks', async () => {
     const { kv, clock, start } = setUp()
     const kube = start()
     await kube.ready()
@@ -130,7 +130,7 @@ describe('a storage that is away', () => {
     expect((await send(kube, 'GET', '/readyz')).status).toBe(200)
   })
 
-  it('is waited for, and then again by nobody', async () => {
+  it('delays requests until their timeout, and never applies a timed-out write', async () => {
     const { kv, clock, start } = setUp()
     const kube = start()
     await kube.ready()
@@ -164,7 +164,7 @@ describe('a storage that is away', () => {
     expect((await send(kube, 'GET', `${maps}/late`)).status).toBe(404)
   })
 
-  it('keeps a server that starts from being ready, and neither from saying so nor from ending', async () => {
+  it('keeps a starting server unready, but blocks neither /readyz nor close()', async () => {
     const { kv, clock, start } = setUp()
     kv.away = true
     const kube = start()
@@ -175,7 +175,7 @@ describe('a storage that is away', () => {
     await kube.close()
   })
 
-  it('is tried again by a server that starts, when it fails', async () => {
+  it('is retried by a starting server after an error', async () => {
     const { kv, clock, start } = setUp()
     const { range } = kv
     kv.range = async (options) => {
@@ -192,7 +192,7 @@ describe('a storage that is away', () => {
   })
 })
 
-it('tells reads that wait when the caches start anew to come back', async () => {
+it('returns 429 with Retry-After to waiting reads when the caches restart', async () => {
   const { clock, start } = setUp()
   const kube = start()
   await kube.ready()

@@ -15,7 +15,7 @@ const decode = (resource: Resource, bytes: Uint8Array): KubeObject =>
 const text = (value: string): Uint8Array => new TextEncoder().encode(value)
 
 describe('storedObjectDecoder', () => {
-  it.each(recorded)('reads what a real kube-apiserver has stored at $key', ({ key, value, json }) => {
+  it.each(recorded)('decodes the value that a real kube-apiserver stored at $key', ({ key, value, json }) => {
     const resource = registry.all().find(({ storagePrefix }) => key.startsWith(`/registry${storagePrefix}/`))!
     expect(decode(resource, Buffer.from(value, 'base64'))).toEqual(json)
   })
@@ -41,21 +41,21 @@ describe('storedObjectDecoder', () => {
       '{"kind":"StatefulSet","apiVersion":"apps/v1","metadata":{"name":7}}',
       'json: cannot unmarshal number into Go struct field ObjectMeta.metadata.name of type string',
     ],
-  ])('says in words of Go what is no object of %s/%s: %s', (group, resource, value, why) => {
+  ])("rejects invalid data for %s/%s with Go's message: %s", (group, resource, value, why) => {
     expect(() => decode(find(group, resource), text(value))).toThrow(why)
   })
 
-  it('says that protobuf is cut off', () => {
+  it('reports truncated protobuf', () => {
     const whole = encodeProtobuf({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { k: 'v' } })
     expect(() => decode(find('', 'configmaps'), whole.subarray(0, -3))).toThrow('unexpected EOF')
   })
 
-  it('makes an empty object of nothing, as Go does', () => {
+  it('decodes empty input as an empty object, as Go does', () => {
     const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: {} }
     for (const nothing of ['', 'null']) expect(decode(find('', 'configmaps'), text(nothing))).toMatchObject(object)
   })
 
-  it('throws nothing but errors with a message, whatever the bytes', () => {
+  it('throws only errors with a message for arbitrary bytes', () => {
     const [{ value }] = recorded as [(typeof recorded)[number]]
     const whole = Uint8Array.from(Buffer.from(value, 'base64'))
     fc.assert(

@@ -17,7 +17,7 @@ const refusal = (body: string, contentType?: string): string => {
 }
 
 describe('parseBody', () => {
-  it('reads JSON and YAML and tells what they say they are', () => {
+  it('parses JSON and YAML, and returns the declared kind', () => {
     expect(parse('{"apiVersion":"apps/v1","kind":"X","a":1}')).toMatchObject({
       value: { apiVersion: 'apps/v1', kind: 'X', a: 1 },
       gvk: { group: 'apps', version: 'v1', kind: 'X' },
@@ -27,7 +27,7 @@ describe('parseBody', () => {
     expect(parse('null').gvk.kind).toBe('')
   })
 
-  it('finds fields that are there twice, when asked', () => {
+  it('finds duplicate fields on request', () => {
     expect(parse('{"data":{"a":"1","a":"2"}}').strictErrors).toEqual(['duplicate field "data.a"'])
     expect(parse('{"data":{"a":"1","a":"2"}}', 'application/json', false).strictErrors).toEqual([])
     const { strictErrors } = parse('a: 1\na: 2\nb: 1\nb: 2\n', 'application/yaml')
@@ -56,18 +56,18 @@ describe('parseBody', () => {
       '{"apiVersion":"a/b/c","kind":"ConfigMap"}',
       'unexpected GroupVersion string: a/b/c ({"apiVersion":"a/b/c","kind":" ...)',
     ],
-  ])('refuses %j in the words of Go', (body, message) => {
+  ])("rejects %j with Go's message", (body, message) => {
     expect(refusal(body)).toBe(`the object provided is unrecognized (must be of type ConfigMap): ${message}`)
   })
 
-  it('names the kind of a body that says it', () => {
+  it("names the body's declared kind in a decoding error", () => {
     const error = new DecodeError('strict decoding error: unknown field "x"')
     expect(
       newDecodeError(error, { group: '', version: 'v1', kind: 'Secret' }, 'ConfigMap', new Uint8Array()).message,
     ).toBe('Secret in version "v1" cannot be handled as a ConfigMap: strict decoding error: unknown field "x"')
   })
 
-  it('refuses bodies that are too large or of another type', () => {
+  it('rejects bodies that are too large or have an unsupported media type', () => {
     const code = (run: () => unknown): number => {
       try {
         run()

@@ -26,7 +26,7 @@ const answer = (list: ListResult, headers: Readonly<Record<string, string>> = {}
 describe('respondObject', () => {
   const object = stored(configMap('a', { k: 'v' }), 5)
 
-  it('sends the bytes that the object was encoded to, and a newline', () => {
+  it("sends the object's encoded bytes and a newline", () => {
     const context = contextOf()
     const response = respondObject(context, 200, object, resource, {
       format: negotiateFormat(context, resource),
@@ -39,7 +39,7 @@ describe('respondObject', () => {
     })
   })
 
-  it('indents for people and converts to metadata or a Table', () => {
+  it('pretty-prints, and converts to PartialObjectMetadata or a Table', () => {
     const as = (accept: string, query = ''): unknown => {
       const context = contextOf({ accept }, query)
       return JSON.parse(
@@ -67,7 +67,7 @@ describe('respondObject', () => {
     )
   })
 
-  it('speaks protobuf of the metadata of custom resources, but not of themselves', () => {
+  it("supports protobuf for a custom resource's metadata, but not for the whole object", () => {
     const custom = resourceOf({ group: 'example.com', kind: 'Gizmo', resource: 'gizmos' })
     const mediaType = (accept: string): string => negotiateFormat(contextOf({ accept }), custom).mediaType
     const protobuf = 'application/vnd.kubernetes.protobuf'
@@ -77,7 +77,7 @@ describe('respondObject', () => {
     expect(() => mediaType(`${protobuf};as=Table;v=v1;g=meta.k8s.io`)).toThrow('only the following media types')
   })
 
-  it('converts a stored version once for all who ask', () => {
+  it('converts a stored version once for all requests', () => {
     let conversions = 0
     const v2 = resourceOf({ version: 'v2', fromStorage: (o) => (conversions++, { ...o, apiVersion: 'v2' }) })
     const context = contextOf()
@@ -93,7 +93,7 @@ describe('respondObject', () => {
 })
 
 describe('respondValue', () => {
-  it('shows a scale by columns of its own, and a review as itself', () => {
+  it('converts a Scale to a Table, but returns a review unchanged', () => {
     const scale = {
       apiVersion: 'autoscaling/v1',
       kind: 'Scale',
@@ -140,7 +140,7 @@ describe('respondList', () => {
     expect(JSON.parse(bodyText(answer(list, { 'user-agent': 'curl' })))).toEqual(JSON.parse(bodyText(answer(list))))
   })
 
-  it('keeps them in custom resources, whose lists have sorted keys', () => {
+  it("keeps kind and apiVersion in custom resources, and sorts the list's keys", () => {
     const widget = resourceOf({
       group: 'example.com',
       kind: 'Widget',
@@ -155,7 +155,7 @@ describe('respondList', () => {
     expect(bodyText(answer(listOf([]), {}, '', widget))).toContain('"items":[]')
   })
 
-  it('streams what is large in chunks, no faster than the sink takes them', () => {
+  it('streams a large list in chunks, and respects backpressure', () => {
     const items = Array.from({ length: 300 }, (_, i) => stored(configMap(`c${i}`, { big: 'x'.repeat(4000) }), i + 1))
     const { body } = answer(listOf(items))
     expect(body).not.toBeInstanceOf(Uint8Array)
@@ -172,7 +172,7 @@ describe('respondList', () => {
     expect(parsed.items.map((item) => item.metadata.name)).toEqual(items.map((item) => item.object.metadata.name))
   })
 
-  it('neither streams nor compresses what stays in the process', () => {
+  it('neither streams nor compresses an in-process response', () => {
     const list = listOf(
       Array.from({ length: 300 }, (_, i) => stored(configMap(`c${i}`, { big: 'x'.repeat(4000) }), i + 1)),
     )
@@ -182,7 +182,7 @@ describe('respondList', () => {
     expect(new TextDecoder().decode(response.body as Uint8Array)).toBe(bodyText(answer(list)))
   })
 
-  it('writes no more after the client is gone', () => {
+  it('stops writing after the client disconnects', () => {
     const items = Array.from({ length: 300 }, (_, i) => stored(configMap(`c${i}`, { big: 'x'.repeat(4000) }), i + 1))
     const stream = answer(listOf(items)).body as BodyStream
     const sink = new CollectingSink(1)
@@ -193,7 +193,7 @@ describe('respondList', () => {
     expect(sink.ended).toBe(false)
   })
 
-  it('compresses large bodies for those who accept it', async () => {
+  it('compresses large bodies if the client accepts gzip', async () => {
     const list = listOf(
       Array.from({ length: 60 }, (_, i) => stored(configMap(`c${i}`, { big: 'x'.repeat(4000) }), i + 1)),
     )
@@ -211,7 +211,7 @@ describe('respondList', () => {
     ).toBeUndefined()
   })
 
-  it('has null for no metadata and an empty list for no rows', () => {
+  it('writes null items for an empty metadata list, and an empty array for an empty Table', () => {
     const partial = 'application/json;as=PartialObjectMetadataList;v=v1;g=meta.k8s.io'
     expect(JSON.parse(bodyText(answer(listOf([]), { accept: partial })))).toMatchObject({
       kind: 'PartialObjectMetadataList',

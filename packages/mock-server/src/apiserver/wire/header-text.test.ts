@@ -3,12 +3,12 @@ import { describe, expect, it } from 'vitest'
 import { headerText, headerValue } from './header-text.ts'
 
 describe('headerValue', () => {
-  it('is a character for each byte of UTF-8', () => {
+  it('encodes each UTF-8 byte as one character', () => {
     expect(headerValue('plain')).toBe('plain')
     expect(headerValue('Ā')).toBe('\xc4\x80')
   })
 
-  it('can be sent, and read again, whatever the text', () => {
+  it('round-trips any string through a header', () => {
     fc.assert(
       fc.property(fc.string({ unit: 'grapheme' }), (text) => {
         const value = headerValue(text)
@@ -20,7 +20,7 @@ describe('headerValue', () => {
 })
 
 describe('headerText', () => {
-  it('leaves texts that are no bytes as they are', () => {
+  it('returns a string unchanged if it is not a byte string', () => {
     expect(headerText('Ā')).toBe('Ā')
   })
 })

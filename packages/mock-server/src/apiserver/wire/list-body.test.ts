@@ -33,21 +33,21 @@ function send(fill: string, sent: boolean): { readonly chunks: readonly Uint8Arr
 const textOf = (chunks: readonly Uint8Array[]): string =>
   chunks.map((chunk) => new TextDecoder().decode(chunk)).join('')
 
-it('fills chunks again that are out', () => {
+it('reuses the buffer of a chunk that has been sent', () => {
   const first = send('x', true)
   expect(JSON.parse(first.text)).toHaveProperty('items.length', 300)
   const whole = first.chunks.slice(1, -1)
   expect(new Set(whole.map(({ buffer }) => buffer)).size).toBe(1)
 })
 
-it('leaves chunks alone that a sink keeps', () => {
+it('does not reuse a chunk that the sink retains', () => {
   const first = send('x', false)
   const second = send('y', false)
   expect(textOf(first.chunks)).toBe(first.text)
   expect(second.text).toBe(first.text.replaceAll('x'.repeat(4000), 'y'.repeat(4000)))
 })
 
-describe('bytes that objects were encoded to once', () => {
+describe('cached object encodings', () => {
   const resource = resourceOf()
   const list = [
     stored(
@@ -62,7 +62,7 @@ describe('bytes that objects were encoded to once', () => {
   it.each([
     ['YAML', yamlListBody, { mediaType: 'application/yaml', pretty: false }],
     ['JSON over several lines', prettyListBody, { mediaType: 'application/json', pretty: true }],
-  ] as const)('are written in %s as the whole list is', async (_what, make, format) => {
+  ] as const)('produce the same %s as encoding the whole list', async (_what, make, format) => {
     const items = objects.map(({ kind: _kind, apiVersion: _apiVersion, ...rest }) => rest)
     const whole = encodeObject({ kind: resource.listKind, apiVersion: 'v1', metadata, items }, format)
     const { body } = make(list, resource, metadata)
@@ -73,19 +73,19 @@ describe('bytes that objects were encoded to once', () => {
   const json = { mediaType: 'application/json', pretty: false } as const
   const bytesOf = ({ body }: { readonly body: unknown }): Uint8Array => body as Uint8Array
 
-  it('make the same list in protobuf as all of it does', () => {
+  it('produce the same protobuf as encoding the whole list', () => {
     const whole = { kind: 'ConfigMapList', apiVersion: 'v1', metadata, items: objects }
     const expected = encodeObject(whole, { ...json, mediaType: 'application/vnd.kubernetes.protobuf' })
     expect(bytesOf(protobufListBody(list, resource, metadata))).toEqual(expected)
   })
 
-  it('make the same list of metadata', () => {
+  it('produce the same PartialObjectMetadataList', () => {
     const items = objects.map((object) => partialObjectMetadata(object, 'v1', resource))
     const whole = { kind: 'PartialObjectMetadataList', apiVersion: 'meta.k8s.io/v1', metadata, items }
     expect(bytesOf(partialListBody(list, resource, metadata, 'v1'))).toEqual(encodeObject(whole, json))
   })
 
-  it.each(['None', 'Metadata', 'Object'] as const)('make the same Table, with %s of the objects', (includeObject) => {
+  it.each(['None', 'Metadata', 'Object'] as const)('produce the same Table with includeObject=%s', (includeObject) => {
     const target = { group: 'meta.k8s.io', version: 'v1', kind: 'Table' }
     const options = { resource, target, includeObject, now: 0 }
     const shown = objects.map((object) => ({ object, internal: object }))

@@ -36,11 +36,11 @@ describe('negotiateOutput', () => {
     ['application/json;stream=watch', 'application/json'],
     ['application/json;stream=nope, application/yaml', 'application/yaml'],
     ['application/json;foo=bar', 'application/json'],
-  ])('answers %s with %s', (accept, mediaType) => {
+  ])('resolves the Accept header %s to %s', (accept, mediaType) => {
     expect(output(accept).mediaType).toBe(mediaType)
   })
 
-  it('finds the transformation that is asked for, or what comes after it', () => {
+  it('selects the requested transformation, or falls back to the next media type', () => {
     const table = { kind: 'Table', group: 'meta.k8s.io', version: 'v1' }
     expect(output('application/json;as=Table;v=v1;g=meta.k8s.io').convert).toEqual(table)
     expect(output('application/json;as=Table;v=v9;g=meta.k8s.io,application/json').convert).toBeUndefined()
@@ -52,7 +52,7 @@ describe('negotiateOutput', () => {
     ).toBeUndefined()
   })
 
-  it('tells what there is when nothing is acceptable', () => {
+  it('lists the supported media types if none is acceptable', () => {
     const { status } = failure(() => output('application/json;as=Table;v=v9;g=meta.k8s.io'))
     expect(status).toMatchObject({
       code: 406,
@@ -66,7 +66,7 @@ describe('negotiateOutput', () => {
     )
   })
 
-  it('indents for people, unless they say no', () => {
+  it('pretty-prints for interactive user agents, unless the request disables it', () => {
     expect(isPrettyPrint(none, 'curl/8.5.0')).toBe(true)
     expect(isPrettyPrint(none, 'Mozilla/5.0 (X11)')).toBe(true)
     expect(isPrettyPrint(none, 'kubectl/v1.32')).toBe(false)
@@ -78,7 +78,7 @@ describe('negotiateOutput', () => {
 })
 
 describe('negotiateInput', () => {
-  it('reads what there is a codec for', () => {
+  it('accepts only media types that have a codec', () => {
     expect(negotiateInput(undefined)).toBe('application/json')
     expect(negotiateInput('Application/JSON; charset=utf-8')).toBe('application/json')
     expect(negotiateInput('application/yaml')).toBe('application/yaml')
@@ -95,7 +95,7 @@ describe('negotiateInput', () => {
 })
 
 describe('routeAccepts', () => {
-  it('knows exact types and the full wildcard only', () => {
+  it('matches only exact media types and */*', () => {
     expect(routeAccepts('', ['application/json'])).toBe(true)
     expect(routeAccepts('application/*', ['application/json'])).toBe(false)
     expect(routeAccepts('text/csv, */*;q=0', ['application/json'])).toBe(true)

@@ -4,7 +4,7 @@ import { configMap, resourceOf, stored } from './test-support.ts'
 
 const text = (bytes: Uint8Array): string => new TextDecoder().decode(bytes)
 
-it('has one text of an object, of which a list takes its part', () => {
+it('encodes an object once, and reuses those bytes for its list item', () => {
   const resource = resourceOf()
   const object = stored(configMap('a', { b: '<1>', a: '2' }), 7)
   const line = objectLine(object, resource)
@@ -17,7 +17,7 @@ it('has one text of an object, of which a list takes its part', () => {
   expect(item.buffer).toBe(line.buffer)
 })
 
-it('shows an object anew when its resource is another one', () => {
+it('encodes an object again for a different resource', () => {
   const object = stored(configMap('a', {}), 1)
   const changed = { ...resourceOf(), fromStorage: () => configMap('b', {}) }
   expect(text(objectLine(object, resourceOf()))).toContain('"name":"a"')

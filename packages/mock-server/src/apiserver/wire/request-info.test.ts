@@ -65,7 +65,7 @@ describe('newRequestInfo', () => {
     '/version',
     '/healthz/etcd/x',
     '/foo/v1/pods',
-  ])('takes %s for a non-resource request', (path) => {
+  ])('treats %s as a non-resource request', (path) => {
     const got = info('GET', path)
     expect(got.isResourceRequest).toBe(false)
     expect(got.verb).toBe('get')
@@ -76,13 +76,13 @@ describe('newRequestInfo', () => {
     expect(info('GET', '/api/v1/watch/pods', 'labelSelector=a%3Db').labelSelector).toBe('')
   })
 
-  it('refuses a legacy watch path with nothing behind it', () => {
+  it('rejects a legacy watch path without a resource', () => {
     expect(() => info('GET', '/api/v1/watch')).toThrow(RequestInfoError)
   })
 })
 
 describe('decodePath', () => {
-  it('decodes escapes and tells broken ones', () => {
+  it('decodes percent-encoding, and detects malformed escapes', () => {
     expect(decodePath('/api/v1/namespaces/def%61ult')).toBe('/api/v1/namespaces/default')
     expect(decodePath('/api/v1/%zz')).toBeUndefined()
     expect(decodePath('/%')).toBeUndefined()

@@ -16,7 +16,7 @@ import { bodyText, contextOf } from './test-support.ts'
 describe('respondError', () => {
   const notFound = newNotFound({ group: 'apps', resource: 'deployments' }, 'x')
 
-  it('answers with the Status', () => {
+  it("responds with the error's Status", () => {
     const response = respondError(contextOf(), notFound)
     expect(response.status).toBe(404)
     expect(response.headers['content-type']).toBe('application/json')
@@ -25,12 +25,12 @@ describe('respondError', () => {
     )
   })
 
-  it('asks to wait where the Status does', () => {
+  it('sets Retry-After if the Status has retryAfterSeconds', () => {
     expect(respondError(contextOf(), newTooLargeResourceVersionError(9, 5, 1)).headers['retry-after']).toBe('1')
     expect(respondError(contextOf(), newTooLargeResourceVersionError(9, 5, 0)).headers['retry-after']).toBeUndefined()
   })
 
-  it('tells the message of other errors and nothing more', () => {
+  it('exposes only the message of other errors', () => {
     const response = respondError(contextOf(), new Error('boom'))
     expect(JSON.parse(bodyText(response))).toEqual({
       kind: 'Status',
@@ -42,7 +42,7 @@ describe('respondError', () => {
     })
   })
 
-  it('shows no more than the beginning of texts without an end', () => {
+  it('truncates very long messages', () => {
     const value = 'x'.repeat(3_000_000)
     const invalid = newInvalid({ group: '', kind: 'Pod' }, 'a', [fieldInvalid('a', value, ''), required('b', '')])
     const { message, details } = JSON.parse(bodyText(respondError(contextOf(), invalid))) as Status
@@ -62,7 +62,7 @@ describe('respondError', () => {
     )
   })
 
-  it('answers plain text where no handler was found, and at the deadline', () => {
+  it('returns plain text if no handler is found, and at the deadline', () => {
     const missing = respondError(contextOf(), newPageNotFound())
     expect([missing.status, bodyText(missing), missing.headers['x-content-type-options']]).toEqual([
       404,
@@ -78,7 +78,7 @@ describe('respondError', () => {
 })
 
 describe('WarningRecorder', () => {
-  it('tells each text once, quoted', () => {
+  it('emits each warning once, in quotes', () => {
     const warnings = new WarningRecorder()
     for (const text of ['unknown field "a"', 'unknown field "a"', 'back\\slash', 'two\nlines', '']) warnings.add(text)
     expect(warnings.headers()).toEqual(['299 - "unknown field \\"a\\""', '299 - "back\\\\slash"'])
@@ -87,7 +87,7 @@ describe('WarningRecorder', () => {
     expect(respondError(context, newPageNotFound()).headers['warning']).toEqual(['299 - "careful"'])
   })
 
-  it('cuts texts that are too long together', () => {
+  it('truncates warnings whose total length exceeds the limit', () => {
     const warnings = new WarningRecorder()
     for (let i = 0; i < 40; i++) warnings.add(`${i} ${'é'.repeat(300)}`)
     const headers = warnings.headers()

@@ -34,7 +34,7 @@ const lines = (sink: CollectingSink): unknown[] =>
     .map((line) => JSON.parse(line) as unknown)
 
 describe('respondWatch', () => {
-  it('has its headers before anything happens, then a line for each event', () => {
+  it('sends its headers immediately, then one line per event', () => {
     const { response, watch, sink, start } = open()
     expect(response).toMatchObject({ status: 200, headers: { 'content-type': 'application/json' } })
     start()
@@ -57,7 +57,7 @@ describe('respondWatch', () => {
     expect(sink.text.endsWith('}\n')).toBe(true)
   })
 
-  it('keeps the bytes of an event for those who ask soon', () => {
+  it('caches the encoded bytes of only recent events', () => {
     const event = added('a')
     const kept = (): unknown => event.type === 'ADDED' && event.object.form('ADDED v1')
     const { watch, start } = open()
@@ -78,7 +78,7 @@ describe('respondWatch', () => {
     expect(one.sink.chunks[0]).toBe(two.sink.chunks[0])
   })
 
-  it('does not let a Table watcher change what others get', () => {
+  it("does not let a Table watcher change other watchers' events", () => {
     const [table, plain] = [open({ accept: TABLE }), open()]
     const event = added('a')
     for (const { start, watch } of [table, plain]) {
@@ -133,7 +133,7 @@ describe('respondWatch', () => {
     expect(sink.chunks.length).toBe(2)
   })
 
-  it('ends cleanly when the watch does, at its timeout, and not at all when cancelled', async () => {
+  it('ends the response when the watch closes or times out, and writes nothing after cancellation', async () => {
     const ended = open()
     ended.start()
     ended.watch.close()
@@ -156,7 +156,7 @@ describe('respondWatch', () => {
     expect([cancelled.sink.ended, cancelled.sink.chunks.length, cancelled.watch.stopped]).toEqual([false, 0, true])
   })
 
-  it('ends a watch that it cannot write', () => {
+  it('throws and stops the watch if the requested format is unsupported', () => {
     for (const [headers, query] of [
       [{ accept: 'application/yaml' }, ''],
       [{ accept: TABLE }, 'includeObject=Nope'],
@@ -175,7 +175,7 @@ describe('respondWatch', () => {
     expect(watch.stopped).toBe(true)
   })
 
-  it('compresses watch-lists, one member for each flush and an empty one after it', async () => {
+  it('compresses streaming lists with one gzip member per flush, followed by an empty member', async () => {
     const headers = { 'accept-encoding': 'gzip' }
     expect(open(headers).response.headers['content-encoding']).toBeUndefined()
     const { response, watch, sink, start } = open(headers, { isWatchList: true })

@@ -42,13 +42,13 @@ describe('toYAML', () => {
     expect(toYAML({ a: text })).toBe(`a: ${yaml}\n`)
   })
 
-  it('nests maps and lists without indenting the latter', () => {
+  it('indents nested maps, but not lists', () => {
     expect(toYAML({ b: [{ d: 1, c: [] }, ['x', { y: null }]], a: {}, a10: 1, a2: 1.5 })).toBe(
       'a: {}\na2: 1.5\na10: 1\nb:\n- c: []\n  d: 1\n- - x\n  - "y": null\n',
     )
   })
 
-  it('is read back as what was written', () => {
+  it('produces YAML that parses to the original value', () => {
     const key = fc.string({ unit: 'binary-ascii', minLength: 1, maxLength: 8 })
     const text = fc.string({ unit: fc.constantFrom('a', 'b', ' ', '\n', ':', '#', '-', "'", '"', '1', '\t', ',') })
     const value = fc.letrec((tie) => ({

@@ -23,7 +23,7 @@ describe.each([
   ['Failed', 'PodFailed'],
   ['Succeeded', 'PodCompleted'],
 ])('a test sets the phase %s', (phase, reason) => {
-  it.each(['Always', 'OnFailure', 'Never'])('stops the containers for good under %s', async (restartPolicy) => {
+  it.each(['Always', 'OnFailure', 'Never'])('stops the containers permanently under %s', async (restartPolicy) => {
     const sidecar = { name: 'sidecar', image: 'app', restartPolicy: 'Always' }
     const { patch, status, step } = await setUp({ restartPolicy, initContainers: [sidecar] })
     await patch({ phase, reason: 'Evicted' })

@@ -26,7 +26,7 @@ function send(url: string, method: string, body: string, headers: Record<string,
   })
 }
 
-describe('an answer with any text in its headers', () => {
+describe('a response with arbitrary text in its headers', () => {
   let served: ServedKubeServer
   beforeAll(async () => void (served = await serve()))
   afterAll(() => served.close())
@@ -36,7 +36,7 @@ describe('an answer with any text in its headers', () => {
   let made = 0
   const name = (): string => `c${made++}`
 
-  it('arrives when a field is unknown, and tells of it', async () => {
+  it('arrives with a warning about an unknown field', async () => {
     const property = fc.asyncProperty(text, async (field) => {
       const body = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: name() }, [`x${field}`]: 1 })
       const answer = await send(configMaps(), 'POST', body)
@@ -46,7 +46,7 @@ describe('an answer with any text in its headers', () => {
     await fc.assert(property)
   })
 
-  it('arrives when a finalizer or a label is odd, or a manager', async () => {
+  it('arrives for an unusual finalizer, label or field manager', async () => {
     const property = fc.asyncProperty(text, async (value) => {
       const metadata = { name: name(), finalizers: [value], labels: { [value]: value }, annotations: { a: value } }
       const body = JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata })
@@ -57,7 +57,7 @@ describe('an answer with any text in its headers', () => {
     await fc.assert(property)
   })
 
-  it('arrives when a definition tells of its end in any words', async () => {
+  it('arrives for any deprecationWarning of a CRD', async () => {
     const property = fc.asyncProperty(text, async (warning) => {
       const plural = `${name()}s`
       const spec = {
@@ -83,7 +83,7 @@ describe('an answer with any text in its headers', () => {
   })
 })
 
-describe('an answer that cannot be sent', () => {
+describe('a response that cannot be sent', () => {
   const inner = createKubeServer()
   afterAll(() => inner.close())
   const odd = Object.create(inner, {
@@ -95,7 +95,7 @@ describe('an answer that cannot be sent', () => {
     },
   }) as KubeServer
 
-  it('is a Status all the same: what was asked for is done', async () => {
+  it('is a Status all the same, with code 500', async () => {
     const served = await serve({ server: odd })
     const response = await new Promise<number>((resolve, reject) =>
       get(`${served.url}/api/v1/namespaces`, (answer) => resolve(answer.resume().statusCode!)).on('error', reject),

@@ -205,7 +205,7 @@ describe('the other clients of client-node', () => {
     expect(seen).toEqual(['add before', 'add during', 'update before', 'delete during'])
   })
 
-  it('put a webhook into effect, and hear what it refuses', async () => {
+  it('register a webhook, and receive its denial', async () => {
     const api = config.makeApiClient(AdmissionregistrationV1Api)
     const webhook = {
       name: 'guard.example.com',
@@ -226,7 +226,7 @@ describe('the other clients of client-node', () => {
     await expect(create('empty')).rejects.toMatchObject({ code: 400, body })
   })
 
-  it('are told of a pod whose log they ask for in vain', async () => {
+  it('receive 404 for the log of a missing pod', async () => {
     const log = new Log(config).log(NAMESPACE, 'missing', 'a', new PassThrough(), {})
     await expect(log).rejects.toMatchObject({ code: 404 })
   })

@@ -102,7 +102,7 @@ describe('an unhandled request', () => {
 describe('resetHandlers', () => {
   const named = (name: string) => http.get(`*/${name}`, () => HttpResponse.text(name))
 
-  it("replaces the user's handlers for good, and keeps the mock server", async () => {
+  it("replaces the user's handlers permanently, and keeps the mock server", async () => {
     const server = await start({ handlers: [named('first')] })
     server.resetHandlers(named('next'))
     server.resetHandlers()

@@ -21,7 +21,7 @@ afterAll(async () => {
   await server.close()
 })
 
-it('answers inside a set-up of msw 2 and leaves the rest to its other handlers', async () => {
+it('serves Kubernetes requests in an msw 2 set-up, and leaves the rest to other handlers', async () => {
   const created = await fetch('https://any.cluster/api/v1/namespaces/default/configmaps', {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
@@ -62,7 +62,7 @@ it('streams a watch through msw 2', async () => {
   await expect.poll(async () => (await server.control.state()).watches).toBe(0)
 })
 
-it('leaves the refusal of unhandled requests to msw 2', async () => {
+it('lets msw 2 reject unhandled requests', async () => {
   expectWarning('without a matching request handler')
   let asked = 0
   const outside = createServer((_, response) => void response.end(String(++asked)))
@@ -72,7 +72,7 @@ it('leaves the refusal of unhandled requests to msw 2', async () => {
   outside.close()
 })
 
-it('cannot be set up with msw 2 alone, and says what can', async () => {
+it('fails to set up with only msw 2, and names the alternative', async () => {
   vi.doMock('msw/experimental', async () => ({
     NetworkReadyState: undefined,
     ...(await import('msw-v2/experimental')),

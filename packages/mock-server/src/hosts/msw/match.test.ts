@@ -6,8 +6,8 @@ import { urlMatcher } from './match.ts'
 const on = (address: Parameters<typeof urlMatcher>[0], url: string): string | undefined =>
   urlMatcher(address)(new URL(url))
 
-describe('which requests go to the server', () => {
-  it('takes Kubernetes paths of any host without an address', () => {
+describe('request matching', () => {
+  it('matches Kubernetes paths on any host if there is no baseUrl', () => {
     expect(on(undefined, 'https://any.cluster/api/v1/namespaces/default/pods?watch=1')).toBe(
       '/api/v1/namespaces/default/pods',
     )
@@ -18,7 +18,7 @@ describe('which requests go to the server', () => {
     expect(on(undefined, 'https://shop.example/api/v10/x')).toBeUndefined()
   })
 
-  it('takes everything below a URL and cuts its path off', () => {
+  it('matches every path under a base URL, and strips the prefix', () => {
     const address = 'https://rancher.example/k8s/clusters/c1/'
     expect(on(address, 'https://rancher.example/k8s/clusters/c1/api/v1/pods')).toBe('/api/v1/pods')
     expect(on(address, 'https://rancher.example/k8s/clusters/c1')).toBe('/')
@@ -27,7 +27,7 @@ describe('which requests go to the server', () => {
     expect(on('https://a.example', 'https://a.example/metrics')).toBe('/metrics')
   })
 
-  it('asks a pattern or a function', () => {
+  it('matches with a pattern or a function', () => {
     expect(on(/\.cluster\//, 'https://x.cluster/api')).toBe('/api')
     expect(on((url) => url.port === '6443', 'https://x.cluster:6443/api')).toBe('/api')
     expect(on((url) => url.port === '6443', 'https://x.cluster/api')).toBeUndefined()
@@ -37,7 +37,7 @@ describe('which requests go to the server', () => {
     expect(on('https://a.example/p', 'https://a.example/p/api/v1/%2e%2e%2fx')).toBe('/api/v1/%2e%2e%2fx')
   })
 
-  it('refuses an address of another form', () => {
+  it('rejects any other kind of baseUrl', () => {
     expect(() => urlMatcher('not a url')).toThrow(TypeError)
     expect(() => urlMatcher(7 as never)).toThrow('baseUrl')
   })

@@ -29,11 +29,11 @@ describe('control over HTTP', () => {
     ['a name that only begins like loopback', '127.0.0.1', { host: '127.0.0.1.evil.example' }, false],
     ['another machine', '10.0.0.7', { host: '127.0.0.1:8001' }, false],
     ['a request without Host', '127.0.0.1', {}, false],
-  ])('answers %s', (_, address, headers, allowed) => {
+  ])('decides whether to allow %s', (_, address, headers, allowed) => {
     expect(isControlAllowed('loopback', address, headers)).toBe(allowed)
   })
 
-  it('asks nothing when open to anyone and refuses everybody when off', () => {
+  it('allows every request if open to anyone, and none if disabled', () => {
     expect(isControlAllowed('anyone', '10.0.0.7', { host: 'x', origin: 'https://evil.example' })).toBe(true)
     expect(isControlAllowed('off', '127.0.0.1', { host: '127.0.0.1' })).toBe(false)
   })

@@ -92,13 +92,13 @@ describe('HTTP/2', () => {
         headers: { origin: 'http://localhost:3000', 'access-control-request-method': 'POST' },
       },
     ],
-  ])('answers %s as HTTP/1.1 does', async (_what, status, question) => {
+  ])('responds to %s as HTTP/1.1 does', async (_what, status, question) => {
     const answer = await askOver2(question)
     expect(answer).toMatchObject({ status })
     expect(answer).toEqual(await askOver1(question))
   })
 
-  it('takes as much at once as kube-apiserver does', async () => {
+  it("uses kube-apiserver's window sizes, frame size and stream limit", async () => {
     const other = connect(served.url, { ca: served.ca })
     const [settings] = (await once(other, 'remoteSettings')) as [Settings]
     expect(settings).toMatchObject({ initialWindowSize: 262_144, maxFrameSize: 262_144, maxConcurrentStreams: 100 })
@@ -106,7 +106,7 @@ describe('HTTP/2', () => {
     other.destroy()
   })
 
-  it('tells who waits for it that a body may come', async () => {
+  it('sends 100 Continue to a client that expects it', async () => {
     const headers = { ...JSON_TYPE, expect: '100-continue', ':method': 'POST', ':path': write.path }
     const stream = session.request(headers)
     await once(stream, 'continue')
@@ -114,7 +114,7 @@ describe('HTTP/2', () => {
     expect(await text(stream)).toContain('"name":"n"')
   })
 
-  it('answers others when a client breaks off in the middle of its body, or of the answer', async () => {
+  it('keeps serving after a client aborts during its request body or the response', async () => {
     const writing = session.request({ ...JSON_TYPE, ':method': 'POST', ':path': write.path })
     writing.write('{"metadata"')
     const reading = session.request({ ':path': MAPS })
@@ -126,7 +126,7 @@ describe('HTTP/2', () => {
     expect(await askOver2({ path: '/version' })).toMatchObject({ status: 200 })
   })
 
-  it('ends a watch as soon as its client gives it up, or its connection', async () => {
+  it('ends a watch as soon as its client closes the stream or the connection', async () => {
     const { control } = served.server
     const watches = async (): Promise<number> => (await control.state()).watches
     const other = connect(served.url, { ca: served.ca })

@@ -104,7 +104,7 @@ describe('a connection', () => {
     expect(response!.status).toContain(` ${status} `)
   })
 
-  it('answers all who close their direction after several requests, however they came', async () => {
+  it('responds to all pipelined requests after a half-close, however they were split', async () => {
     const get = (name: string): string => `GET ${MAPS}/${name} HTTP/1.1\r\n${HOST}\r\n`
     for (const pieces of [
       [get('a') + get('b') + get('c')],
@@ -120,7 +120,7 @@ describe('a connection', () => {
     }
   })
 
-  it('answers in order whoever does not wait, and bodies in pieces', async () => {
+  it('responds to pipelined requests in order, even if a body arrives in pieces', async () => {
     const get = (name: string): string => `GET ${MAPS}/${name} HTTP/1.1\r\n${HOST}\r\n`
     const body = JSON.stringify({ metadata: { name: 'n' } })
     const write = post(body)
@@ -142,7 +142,7 @@ describe('a connection', () => {
     ['a compressed list with Connection: close', '', 'Accept-Encoding: gzip\r\nConnection: close\r\n'],
     ['the end of a watch', '?watch=1&resourceVersion=0', ''],
     ['the end of a watch with Connection: close', '?watch=1&resourceVersion=0', 'Connection: close\r\n'],
-  ])('sends %s whole to who closes its own direction after the request', async (_what, query, more) => {
+  ])('sends %s in full to a client that half-closes after its request', async (_what, query, more) => {
     const socket = connect({ port: served.port, host: '127.0.0.1', allowHalfOpen: true })
     socket.end(`GET ${MAPS}${query} HTTP/1.1\r\n${HOST}${more}\r\n`)
     let text = ''
@@ -150,7 +150,7 @@ describe('a connection', () => {
     expect(readAnswer(text)).toMatchObject({ answer: { status: 'HTTP/1.1 200 OK' }, rest: '' })
   })
 
-  it('ends idle connections before anyone hears of a restart', async () => {
+  it('closes idle connections before any client sees a restart', async () => {
     const [idle, other] = [0, 1].map(() => connect(served.port, '127.0.0.1').resume())
     const told: string[] = []
     const heard = (socket: Socket, event: string, what: string): Promise<void> =>
@@ -164,7 +164,7 @@ describe('a connection', () => {
     for (const socket of [idle!, other!]) socket.destroy()
   })
 
-  it('gives an answer up whose client has gone', async () => {
+  it('cancels a response when its client disconnects', async () => {
     served.server.control.freeze()
     const socket = connect(served.port, '127.0.0.1')
     socket.write(`GET ${MAPS}?watch=1&resourceVersion=0 HTTP/1.1\r\n${HOST}\r\n`)
@@ -175,7 +175,7 @@ describe('a connection', () => {
   })
 })
 
-describe('who asks for much at once', () => {
+describe('a burst of requests', () => {
   /** Puts a server on a port that notes how many requests it was given in a turn of the event loop, at most. */
   async function counting(options: Pick<ServeOptions, 'tls'>): Promise<{ port: number; most: () => number }> {
     let [now, most] = [0, 0]
@@ -198,7 +198,7 @@ describe('who asks for much at once', () => {
     expect([answers.length, most()]).toEqual([50, 1])
   })
 
-  it('over HTTP/2 leaves others their turn after a few', async () => {
+  it('over HTTP/2 yields after a few requests', async () => {
     const { port, most } = await counting({ tls: true })
     const session = connectHttp2(`https://127.0.0.1:${port}`, { rejectUnauthorized: false })
     const streams = Array.from({ length: 50 }, () => session.request({ ':path': '/a' }).resume())
@@ -208,10 +208,10 @@ describe('who asks for much at once', () => {
   })
 })
 
-describe('what is written to a connection', () => {
+describe('socket writes', () => {
   afterEach(() => void vi.restoreAllMocks())
 
-  it('leaves in one piece: an answer with its headers, and all events of a turn, each as a chunk', async () => {
+  it('combine a response with its headers, and batch the events of one tick with a chunk for each', async () => {
     const large = 'x'.repeat(300_000)
     const turns = [['a', 'bc', 'd'], [large], ['e', 'f']]
     let [sent, next] = [0, 0]

@@ -5,7 +5,7 @@ const nobody: OriginPolicy = { cors: [], hostNames: [] }
 const some: OriginPolicy = { cors: ['https://app.example'], hostNames: ['kube.internal'] }
 const host = 'localhost:8001'
 
-describe('who gets in', () => {
+describe('the origin policy', () => {
   it.each([
     ['a program', { host }],
     ['a program of HTTP/1.0', {}],
@@ -19,7 +19,7 @@ describe('who gets in', () => {
     ['a page of another port', { host, origin: 'http://localhost:3000' }],
     ['a page of another loopback name', { host, origin: 'https://app.localhost' }],
     ['a page of a loopback address', { host, origin: 'http://[::1]:3000' }],
-  ])('is %s', (_, headers) => {
+  ])('allows %s', (_, headers) => {
     expect(rejectionReason(nobody, headers)).toBeUndefined()
   })
 
@@ -41,18 +41,18 @@ describe('who gets in', () => {
     ['a name with one of this machine behind it', { host: 'evil.example/localhost' }],
     ['a page with a name of this machine around its own', { host, origin: 'http://localhost:80@evil.example' }],
     ['a page among several', { host, origin: 'http://localhost:3000, https://evil.example' }],
-  ])('is not %s', (_, headers) => {
+  ])('rejects %s', (_, headers) => {
     expect(rejectionReason(nobody, headers)).toMatch(/--host-name|--cors/)
   })
 
-  it('is whom the options name', () => {
+  it('allows the origins and host names in its options', () => {
     expect(rejectionReason(some, { host: 'Kube.internal.:80', origin: 'https://app.example' })).toBeUndefined()
     expect(rejectionReason(some, { host, origin: 'https://app.example:8443' })).toContain('--cors')
     expect(rejectionReason(some, { host: 'x.kube.internal' })).toContain('--host-name')
     expect(rejectionReason({ cors: ['*'], hostNames: [] }, { host, origin: 'null' })).toBeUndefined()
   })
 
-  it('comes with credentials when it was named, never as one of all', () => {
+  it('allows credentials for listed and local origins, but not through the wildcard', () => {
     const all: OriginPolicy = { cors: ['*', 'https://app.example'], hostNames: [] }
     const credentials = (origin: string) => {
       const headers = corsHeadersFor(all, { host, origin })
@@ -71,7 +71,7 @@ describe('who gets in', () => {
     ['https://app.example:443', false],
     ['app.example', false],
     ['', false],
-  ])('knows whether %j is an origin', (text, expected) => {
+  ])('decides whether %j is a valid origin', (text, expected) => {
     expect(isOrigin(text)).toBe(expected)
   })
 })

@@ -59,7 +59,7 @@ async function janesCertificate(): Promise<{ readonly cert: string; readonly key
 }
 
 describe('a server with TLS', () => {
-  it('takes as many headers as come, over HTTP/1.1 and HTTP/2', async () => {
+  it('accepts 1,500 headers over HTTP/1.1 and HTTP/2', async () => {
     const { url, ca } = await start()
     const path = '/apis/authentication.k8s.io/v1/selfsubjectreviews'
     const groups = Array.from({ length: 1_500 }, (_, i) => `g${i}`)
@@ -79,7 +79,7 @@ describe('a server with TLS', () => {
     }
   })
 
-  it('knows by their certificates who asks, over HTTP/1.1 and HTTP/2', async () => {
+  it('authenticates client certificates over HTTP/1.1 and HTTP/2', async () => {
     const jane = await janesCertificate()
     const { url, ca } = await start({ clientCA: jane.cert })
     const path = '/apis/authentication.k8s.io/v1/selfsubjectreviews'
@@ -105,7 +105,7 @@ describe('a server with TLS', () => {
     expect(first).toContain('"username":"jane"')
   })
 
-  it.each([true, false])('is what its kubeconfig leads to, and so is one without: %s', async (tls) => {
+  it.each([true, false])('is reachable through its kubeconfig (tls: %s)', async (tls) => {
     const { kubeconfig } = await start({ tls })
     const config = new KubeConfig()
     config.loadFromString(kubeconfig)
@@ -129,7 +129,7 @@ describe('a server with TLS', () => {
     session.destroy()
   })
 
-  it('keeps out whom it keeps out without TLS', async () => {
+  it('rejects an unknown host name, as it does without TLS', async () => {
     const { url, ca } = await start()
     const session = connect(url, { ca })
     const stream = session.request({ ':path': '/api', ':authority': 'evil.example' })
@@ -150,7 +150,7 @@ describe('a server with TLS', () => {
     client.terminate()
   })
 
-  it('takes a certificate of one’s own, for a name of one’s own', async () => {
+  it('accepts a custom certificate for a custom host name', async () => {
     const certificate = await makeCertificate(['kube.example'])
     const { port, ca, kubeconfig } = await start({ tls: certificate, hostNames: ['kube.example'] })
     expect(kubeconfig).toContain('certificate-authority-data')
@@ -161,11 +161,11 @@ describe('a server with TLS', () => {
     expect(status).toBe(200)
   })
 
-  it.each([{ cert: 'x', key: 'y' }, 'yes', {}])('refuses %o for a certificate', async (tls) => {
+  it.each([{ cert: 'x', key: 'y' }, 'yes', {}])('rejects %o as a certificate', async (tls) => {
     await expect(serve({ tls } as ServeOptions)).rejects.toThrow('option tls must be a boolean or {cert, key} in PEM')
   })
 
-  it('frees its port whoever is connected', async () => {
+  it('frees its port even while clients are connected', async () => {
     const { url, port, ca } = await start()
     const session = connect(url, { ca })
     session.on('error', () => undefined)

@@ -48,7 +48,7 @@ const refused = (client: WebSocket): Promise<number | undefined> =>
   })
 
 describe('a watch over a WebSocket', () => {
-  it('has one message of text for each event, those of one burst too', async () => {
+  it('sends one text message per event, even in a burst', async () => {
     await start()
     await create('a')
     await create('b')
@@ -64,7 +64,7 @@ describe('a watch over a WebSocket', () => {
     await expect.poll(async () => (await served!.server.control.state()).watches).toBe(0)
   })
 
-  it('has binary messages without lengths for protobuf, uncompressed also where a list comes first', async () => {
+  it('sends protobuf as binary messages without a length prefix, and does not compress a streaming list', async () => {
     await start()
     await create('a')
     const list = '&sendInitialEvents=true&resourceVersionMatch=NotOlderThan&allowWatchBookmarks=true'
@@ -84,7 +84,7 @@ describe('a watch over a WebSocket', () => {
     await expect(closed(client)).resolves.toBe(1000)
   })
 
-  it('ends for who talks instead of listening', async () => {
+  it('closes with code 1009 if the client sends an oversized message', async () => {
     await start()
     const { client } = open('')
     await new Promise((resolve) => client.once('open', resolve))
@@ -93,7 +93,7 @@ describe('a watch over a WebSocket', () => {
     await expect(closed(client)).resolves.toBe(1009)
   })
 
-  it('is broken off with its server', async () => {
+  it('is disconnected when its server closes', async () => {
     await start()
     const { client } = open('')
     await new Promise((resolve) => client.once('open', resolve))
@@ -103,7 +103,7 @@ describe('a watch over a WebSocket', () => {
     await expect(end).resolves.toBe(1006)
   })
 
-  it('is refused as any request is, and to whoever does not say where it comes from', async () => {
+  it('is rejected like any other request, and also if it has no Origin header', async () => {
     await start()
     expect(await refused(open('&labelSelector=a%20in').client)).toBe(400)
     expect(await refused(new WebSocket(`${served!.url.replace('http', 'ws')}${MAPS}?watch=true`))).toBe(403)

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { decodeBase64, encodeBase64, normalizeBase64 } from './base64.ts'
 
 describe('base64', () => {
-  it('gives back what it was given', () => {
+  it('round-trips any bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
         expect(decodeBase64(encodeBase64(bytes))).toEqual(bytes)
@@ -16,7 +16,7 @@ describe('base64', () => {
     expect(['', 'YWJj', 'YWJj\nYR==', 'YWJ='].map(normalizeBase64)).toEqual(['', 'YWJj', 'YWJjYQ==', 'YWI='])
   })
 
-  it('passes over line breaks', () => {
+  it('ignores line breaks', () => {
     expect(decodeBase64('AA\r\nEC\n')).toEqual(Uint8Array.of(0, 1, 2))
   })
 

@@ -48,11 +48,11 @@ describe('decodeObject', () => {
       { spec: { hostNetwork: 'yes' } },
       'json: cannot unmarshal string into Go struct field PodSpec.spec.hostNetwork of type bool',
     ],
-  ])("says in Go's words what is wrong with %s", (_, object, error) => {
+  ])("rejects %s with Go's message", (_, object, error) => {
     expect(decode(object).error).toBe(error)
   })
 
-  it('takes null for a missing field', () => {
+  it('treats null as a missing field', () => {
     const { object, error } = decode({
       metadata: { labels: null, name: null },
       spec: { nodeName: null, containers: null, hostNetwork: null },
@@ -62,7 +62,7 @@ describe('decodeObject', () => {
     expect(object.metadata).toEqual({})
   })
 
-  it('leaves out what Go leaves out, and writes what Go writes', () => {
+  it('omits and includes the same fields as Go', () => {
     const { object } = decode(
       { spec: { selector: null, paused: false, replicas: 0, template: { spec: {} } } },
       deployment,
@@ -105,7 +105,7 @@ describe('decodeObject', () => {
     expect(Object.keys(container)).toEqual(['name', 'image', 'command', 'args', 'resources'])
   })
 
-  it('changes nothing the second time', () => {
+  it('is idempotent', () => {
     const first = decode({
       metadata: { name: 'a' },
       spec: { containers: [{ name: 'a', resources: { requests: { cpu: '0.10' } } }] },
@@ -113,12 +113,12 @@ describe('decodeObject', () => {
     expect(decode(first)).toEqual({ object: first, unknown: [], empty: [] })
   })
 
-  it('names lists and maps that are given and empty', () => {
+  it('reports the paths of explicitly empty lists and maps', () => {
     const spec = { containers: [{ name: 'a', args: [] }], nodeSelector: {}, tolerations: null }
     expect(decode({ metadata: { name: 'a' }, spec }).empty).toEqual(['spec.containers[0].args', 'spec.nodeSelector'])
   })
 
-  it('copies what an object that was decoded before has, too, and does not look into it', () => {
+  it('copies parts shared with an already decoded object without checking them again', () => {
     const managedFields = [{ manager: 'm' }]
     const known = { metadata: { name: 'a', managedFields }, spec: { nodeName: 'n', foo: 1 } }
     const patched = { ...known, metadata: { ...known.metadata, bar: 1 } }
@@ -129,7 +129,7 @@ describe('decodeObject', () => {
     expect(object.metadata.managedFields).toBe(managedFields)
   })
 
-  it('leaves the value as it is', () => {
+  it('does not mutate its input', () => {
     const text = `{
       "bar": {}, "apiVersion": "v1", "kind": "Pod",
       "metadata": { "labels": { "b": null, "__proto__": "a" }, "name": "a" },
@@ -144,14 +144,14 @@ describe('decodeObject', () => {
     )
   })
 
-  it('refuses small objects that would be too large for any storage with what Go fills in', () => {
+  it("rejects a small object that Go's zero values would make too large to store", () => {
     for (const item of [{}, null]) {
       const spec = { containers: Array.from({ length: 100_000 }, () => item) }
       expect(() => decodeObject({ spec }, pod, { mode: 'Strict' })).toThrow(/^Request entity too large: /)
     }
   })
 
-  it('matches the names of fields in any case, as Go does', () => {
+  it('matches field names case-insensitively, as Go does', () => {
     const { object, unknown } = decodeObject({ metadata: { Name: 'a' } }, pod, { mode: 'Ignore' })
     expect(unknown).toEqual([])
     expect(object.metadata).toBeDefined()
@@ -159,7 +159,7 @@ describe('decodeObject', () => {
 })
 
 describe('emptyObjectOf', () => {
-  it('has what an empty object prints', () => {
+  it('returns the fields that Go prints for an empty object', () => {
     expect(emptyObjectOf(pod)).toMatchObject({ spec: { containers: null }, status: {} })
     expect(emptyGoType('api.core.v1.ServiceStatus')).toEqual({ loadBalancer: {} })
   })

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { parseGoDuration } from './duration.ts'
 
 describe('parseGoDuration', () => {
-  it('reads what time.ParseDuration reads, in its words where it does not', () => {
+  it('matches the results and error messages of time.ParseDuration', () => {
     expect(parseGoDuration('1h2m3.5s')).toBe(3_723_500_000_000n)
     expect(parseGoDuration('-1.5ms')).toBe(-1_500_000n)
     expect(parseGoDuration('+.5s')).toBe(500_000_000n)
@@ -22,13 +22,13 @@ describe('parseGoDuration', () => {
     }
   })
 
-  it('holds as much as an int64', () => {
+  it('supports the range of an int64', () => {
     expect(parseGoDuration('9223372036854775807ns')).toBe(2n ** 63n - 1n)
     expect(parseGoDuration('-9223372036854775808ns')).toBe(-(2n ** 63n))
     expect(() => parseGoDuration('9223372036854775808ns')).toThrow('invalid duration')
   })
 
-  it('adds up its parts, whatever they are', () => {
+  it('sums any sequence of components', () => {
     const part = fc.tuple(
       fc.nat(1_000_000),
       fc.constantFrom(['ns', 1n], ['ms', 1_000_000n], ['s', 1_000_000_000n] as const),

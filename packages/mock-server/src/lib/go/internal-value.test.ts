@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { internalValue } from './internal-value.ts'
 
 describe('internalValue', () => {
-  it("has every field, by Go's names", () => {
+  it('includes every field under its Go name', () => {
     expect(internalValue('policy.PodDisruptionBudgetSpec', { minAvailable: 1, maxUnavailable: '5%' })).toEqual({
       MinAvailable: 1,
       Selector: null,
@@ -11,7 +11,7 @@ describe('internalValue', () => {
     })
   })
 
-  it('keeps the JSON of types that have their own', () => {
+  it('keeps the JSON of types with a custom encoding', () => {
     const affinity = { required: { nodeSelectorTerms: [{ matchExpressions: [{ key: 'a', operator: 'Exists' }] }] } }
     expect(internalValue('*core.VolumeNodeAffinity', affinity)).toEqual({
       Required: {
@@ -34,7 +34,7 @@ describe('internalValue', () => {
     })
   })
 
-  it('is null for pointers to nothing', () => {
+  it('returns null for nil pointers', () => {
     expect(internalValue('*rbac.RoleRef', undefined)).toBeNull()
     expect(internalValue('rbac.RoleRef', undefined)).toEqual({ APIGroup: '', Kind: '', Name: '' })
   })

@@ -26,16 +26,16 @@ const errors: readonly [text: string, message: string][] = [
   ['é', "invalid character 'Ã' looking for beginning of value"],
 ]
 
-describe('a text that is not JSON', () => {
-  test.each(errors)('%j is refused in the words of Go', (text, message) => {
+describe('invalid JSON', () => {
+  test.each(errors)("%j is rejected with Go's message", (text, message) => {
     expect(() => parseGoJson(text)).toThrow(new SyntaxError(message))
   })
 
-  test('is refused however deep it is', () => {
+  test('is rejected at any nesting depth', () => {
     expect(() => parseGoJson('['.repeat(100_000))).toThrow('exceeded max depth')
   })
 
-  test('is found by Go and JavaScript alike', () => {
+  test('is detected by the Go-style parser and JSON.parse alike', () => {
     fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(...'{}[]",:1e-.+tfn\\u0 ') }), (text) => {
         const attempt = (parse: (text: string) => unknown): unknown => {
@@ -53,19 +53,19 @@ describe('a text that is not JSON', () => {
   })
 })
 
-describe('fields that are there twice', () => {
-  test('are told with the way to them', () => {
+describe('duplicate fields', () => {
+  test('are reported with their paths', () => {
     expect(duplicateFields('{"a":1,"b":{"c":[{"d":1,"d":2}]},"a":2}')).toEqual([
       'duplicate field "b.c[0].d"',
       'duplicate field "a"',
     ])
   })
 
-  test('are not what only looks alike', () => {
+  test('are not confused with fields that only look alike', () => {
     expect(duplicateFields('{"a":"a","b":["a","a"],"c":{"a":1},"d":{"a":"\\"a\\":1"}}')).toEqual([])
   })
 
-  test('add up in a type: objects become one, of all else the last one counts', () => {
+  test('are merged in typed decoding if they are objects, and otherwise the last value wins', () => {
     const text = '{"a":{"x":1,"y":{"p":1}},"b":[1],"a":{"y":{"q":2},"z":3},"b":[2],"c":1,"c":null}'
     expect(readGoJson(text, 'types')).toEqual({
       value: { a: { x: 1, y: { p: 1, q: 2 }, z: 3 }, b: [2], c: null },
@@ -76,7 +76,7 @@ describe('fields that are there twice', () => {
     expect(Object.entries(value as object)).toEqual([['__proto__', { a: 1, b: 2 }]])
   })
 
-  test('are none in what JSON.stringify writes', () => {
+  test('are never found in the output of JSON.stringify', () => {
     fc.assert(
       fc.property(fc.jsonValue(), fc.nat(3), (value, indent) => {
         const text = JSON.stringify(value, null, indent)
@@ -99,7 +99,7 @@ describe('numbers', () => {
     '-0',
   ]
 
-  test('stay as they were written for types and for raw JSON, where that may make a difference', () => {
+  test('keep their literal form in typed and raw JSON if conversion could change them', () => {
     const text = `{"list":[${literals.join(', ')}],"in text":"1e3"}`
     const list = [
       9007199254740993n,

@@ -11,7 +11,7 @@ const shuffled = <T>(entries: Readonly<Record<string, T>>): fc.Arbitrary<Record<
     .map((some) => Object.fromEntries(some))
 
 describe('the order of keys', () => {
-  it('is that of the fields of a struct, whatever they were set in', () => {
+  it("follows a struct's field order, regardless of insertion order", () => {
     const metadata = { name: 'a', uid: 'u', labels: {}, ownerReferences: [], managedFields: [] }
     const container = { name: 'c', image: 'i', args: [], env: [] }
     const pod = fc.tuple(shuffled(metadata), shuffled(container)).chain(([meta, one]) =>
@@ -31,7 +31,7 @@ describe('the order of keys', () => {
     )
   })
 
-  it('is that of the bytes of keys in a map, those that look like numbers included', () => {
+  it('follows byte order in a map, even for numeric keys', () => {
     const names = ['', '10', '9', '__proto__', 'a', 'constructor', '\uffee', '\u{10000}']
     fc.assert(
       fc.property(shuffled(Object.fromEntries(names.map((name) => [name, 1]))), (map) => {
@@ -42,19 +42,19 @@ describe('the order of keys', () => {
     )
   })
 
-  it('is as it came in what is raw, but for maps with keys that look like numbers', () => {
+  it('is preserved in raw JSON, except in maps with numeric keys', () => {
     const data = { spec: { template: { metadata: { labels: { 9: 'b', 10: 'a', $: 'c' } }, $patch: 'replace', a: 1 } } }
     expect(goJSON(inGoOrder({ data }, goType('api.apps.v1.ControllerRevision')))).toBe(
       '{"data":{"spec":{"template":{"metadata":{"labels":{"$":"c","10":"a","9":"b"}},"$patch":"replace","a":1}}}}',
     )
   })
 
-  it('costs no copy of what has it', () => {
+  it('needs no copy of a value that is already ordered', () => {
     const value = { apiVersion: 'v1', data: { a: 'b', c: ['d', { e: 1 }] }, kind: 'X' }
     expect(inGoOrder(value, undefined)).toBe(value)
   })
 
-  it('leaves the value as it was', () => {
+  it('is applied without changing the value', () => {
     const value = { b: { 2: 'x', 10: 'y' }, a: 1 }
     const before = JSON.stringify(value)
     expect((inGoOrder(value, undefined) as Record<string, unknown>)['b']).toBeInstanceOf(OrderedObject)

@@ -61,12 +61,12 @@ describe('Quantity', () => {
     ['-350e36', 0n, 0n],
     ['9223372036854775808', -(2n ** 63n), 0n],
     ['1.5', 2n, 1500n],
-  ])('has of %s in 64 bits what upstream has', (text, value, milliValue) => {
+  ])('converts %s to the same int64 values as upstream', (text, value, milliValue) => {
     const quantity = Quantity.parse(text)
     expect([quantity.value, quantity.milliValue]).toEqual([value, milliValue])
   })
 
-  it('leaves what it has written as it is', () => {
+  it('formats its own output unchanged', () => {
     fc.assert(
       fc.property(quantities, (text) => {
         const once = Quantity.parse(text)

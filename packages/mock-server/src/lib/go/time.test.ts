@@ -22,13 +22,13 @@ describe('canonicalTime', () => {
     },
   )
 
-  it('quotes a text as Go does here, byte by byte', () => {
+  it('quotes invalid input byte by byte, as Go does', () => {
     expect(() => canonicalTime('a"\\\x07é😀', false)).toThrow(
       'parsing time "a\\"\\\\\\x07\\xc3\\xa9\\xf0\\x9f\\x98\\x80" as "2006-01-02T15:04:05Z07:00"',
     )
   })
 
-  it('leaves what it has written as it is', () => {
+  it('is idempotent', () => {
     fc.assert(
       fc.property(
         fc.date({ min: new Date('1970-01-02'), max: new Date('9999-01-01'), noInvalidDate: true }),

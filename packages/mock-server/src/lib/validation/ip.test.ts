@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { formatIP, isStrictSubnet, parseCIDR, parseIP } from './ip.ts'
 
 describe('parseIP', () => {
-  it('reads back what is written', () => {
+  it('parses a formatted address back to the same value', () => {
     fc.assert(
       fc.property(fc.oneof(fc.ipV4(), fc.ipV6()), (text) => {
         const address = parseIP(text)
@@ -19,7 +19,7 @@ describe('parseIP', () => {
 })
 
 describe('parseCIDR', () => {
-  it('knows which network lies within another', () => {
+  it('detects whether one network contains another', () => {
     const subnet = (a: string, b: string): boolean => isStrictSubnet(parseCIDR(a)!, parseCIDR(b)!)
     expect(subnet('10.1.0.0/16', '10.0.0.0/8')).toBe(true)
     expect(subnet('10.0.0.0/8', '10.0.0.0/8')).toBe(false)

@@ -36,7 +36,7 @@ const groups = async (): Promise<string[]> => {
   return list.groups.map(({ name, versions }) => [name, ...versions.map(({ version }) => version)].join(' '))
 }
 
-test('an APIService of another server makes a group that is unavailable', async () => {
+test('an APIService for another server adds an unavailable API group', async () => {
   const before = await groups()
   expect(await post(SERVICES, service('v1', 'away.example.com', 17_600))).toBe(201)
   expect(await post(SERVICES, service('v9', 'apps', 100))).toBe(201)

@@ -77,7 +77,7 @@ async function define(server: KubeServer): Promise<Answer> {
   return created
 }
 
-describe('a definition', () => {
+describe('a CRD', () => {
   it('is established and served after it has been created', async () => {
     const server = newServer()
     const created = await define(server)
@@ -93,7 +93,7 @@ describe('a definition', () => {
     expect((await call(server, 'GET', things)).body['items']).toHaveLength(1)
   })
 
-  it('is not served before the caches have heard of it, but to who loads it', async () => {
+  it('is not served until the caches have it, except to load()', async () => {
     const server = newServer()
     await server.ready()
     server.control.freeze()
@@ -107,7 +107,7 @@ describe('a definition', () => {
     await expect.poll(async () => (await call(server, 'POST', things, thing('a'))).status).toBe(201)
   })
 
-  it('is taken out of service with all its objects', async () => {
+  it('is deleted with all its objects', async () => {
     const server = newServer()
     await define(server)
     await call(server, 'POST', things, thing('a'))
@@ -121,7 +121,7 @@ describe('a definition', () => {
     expect((await call(server, 'GET', `${things}/a`)).status).toBe(404)
   })
 
-  it('waits for objects that others hold, and takes no new ones meanwhile', async () => {
+  it("waits for its objects' finalizers while terminating, and rejects new objects", async () => {
     const server = newServer()
     await define(server)
     await call(server, 'POST', things, thing('held', { finalizers: ['example.com/hold'] }))
@@ -135,7 +135,7 @@ describe('a definition', () => {
     expect((await call(server, 'GET', `${definitionsPath}/things.${group}`)).status).toBe(404)
   })
 
-  it('ends watches of its objects a moment after it has gone', async () => {
+  it('ends watches of its objects shortly after its deletion', async () => {
     const clock = new FakeClock()
     const server = newServer({ clock })
     await server.ready()
@@ -152,7 +152,7 @@ describe('a definition', () => {
     expect(events).toEqual(['ADDED', 'DELETED'])
   })
 
-  it('serves by its new schema as soon as that is written', async () => {
+  it('uses a new schema as soon as it is written', async () => {
     const server = newServer()
     await define(server)
     await call(server, 'POST', things, thing('a'))
@@ -181,7 +181,7 @@ describe('a definition', () => {
     await storage.close()
   })
 
-  it('is heard of where the storage cannot tell its changes any more', async () => {
+  it('is picked up by a replica whose storage watch was compacted', async () => {
     const watches: { readonly watch: KVWatch; readonly options: KVWatchOptions }[] = []
     const storage = new (class extends MemoryKV {
       override watch(options: KVWatchOptions): KVWatch {
@@ -203,7 +203,7 @@ describe('a definition', () => {
     expect((await call(follower, 'GET', things)).status).toBe(404)
   })
 
-  it('goes with a reset', async () => {
+  it('is removed by a reset', async () => {
     const server = newServer()
     await define(server)
     await server.reset()
@@ -211,7 +211,7 @@ describe('a definition', () => {
     expect((await call(server, 'POST', definitionsPath, definition())).status).toBe(201)
   })
 
-  it('gets the names of another one when that has gone', async () => {
+  it('gets its names accepted once a conflicting CRD is deleted', async () => {
     const server = newServer()
     await define(server)
     await call(server, 'POST', definitionsPath, definition({}, 'thinks', 'Thing'))
@@ -223,7 +223,7 @@ describe('a definition', () => {
       .toContain('Established True InitialNamesAccepted')
   })
 
-  it('has an APIService for each version as long as that is served', async () => {
+  it('has an APIService for each served version', async () => {
     const server = newServer()
     const path = `/apis/apiregistration.k8s.io/v1/apiservices/v1.${group}`
     await define(server)

@@ -25,7 +25,7 @@ async function classified(path: string, headers: Record<string, string> = {}): P
 
 const as = (user: string): Record<string, string> => ({ 'impersonate-user': user })
 
-test('answers name the flow schema that matches first, and its priority level', async () => {
+test('responses name the first matching FlowSchema and its priority level', async () => {
   const pods = '/api/v1/namespaces/default/pods'
   expect(await classified(pods)).toEqual(['exempt', 'exempt'])
   expect(await classified(pods, as('jane'))).toEqual(['global-default', 'global-default'])
@@ -37,7 +37,7 @@ test('answers name the flow schema that matches first, and its priority level', 
   expect(await classified(`${pods}?watch=1&timeoutSeconds=1`, as('jane'))).toEqual(['global-default', 'global-default'])
 })
 
-test('the metrics tell how many requests each priority level could run at once', async () => {
+test("the metrics report each priority level's concurrency limit", async () => {
   // As a real server has them that was just started.
   const expected = {
     'catch-all': [13, 13, 613],
@@ -60,7 +60,7 @@ test('the metrics tell how many requests each priority level could run at once',
   }
 })
 
-test('a flow schema is used, and told so, once its priority level is there', async () => {
+test('a FlowSchema applies and stops being Dangling once its priority level exists', async () => {
   const post = (resource: string, kind: string, spec: object): Promise<Response> =>
     send(server, 'POST', `${FLOWS}/${resource}`, {
       apiVersion: 'flowcontrol.apiserver.k8s.io/v1',

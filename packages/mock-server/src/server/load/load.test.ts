@@ -42,7 +42,7 @@ describe('files', () => {
     )
   })
 
-  test('a file may be in UTF-16, as PowerShell writes it, and no text is bent', async () => {
+  test('loads a UTF-16 file as PowerShell writes it, and rejects invalid UTF-8', async () => {
     const data = `${configMap('a')}data: { a: é }\n`
     const utf16 = await write('a.yaml', Buffer.from(`\ufeff${data}`, 'utf16le'))
     expect(await kube.load(utf16)).toMatchObject([{ data: { a: 'é' } }])
@@ -56,7 +56,7 @@ describe('files', () => {
     expect(await namesOf([file, configMap('b'), object, new Blob([configMap('d')])])).toEqual(['a', 'b', 'c', 'd'])
   })
 
-  test('objects load as the types of @kubernetes/client-node have them, whose times are Dates', async () => {
+  test('loads @kubernetes/client-node objects, whose timestamps are Dates', async () => {
     const pod: V1Pod = {
       apiVersion: 'v1',
       kind: 'Pod',
@@ -124,7 +124,7 @@ describe('files', () => {
     )
   })
 
-  test('where there is no Node a file: URL is refused', async () => {
+  test('rejects a file: URL outside Node', async () => {
     vi.stubGlobal('process', undefined)
     try {
       await expect(kube.load(new URL('file:///pods.yaml'))).rejects.toThrow(
@@ -136,7 +136,7 @@ describe('files', () => {
   })
 })
 
-test('what exists is replaced, with its status, also where an update has to name a version', async () => {
+test('replaces an existing object and its status, even if updates require a resourceVersion', async () => {
   const version = { subresources: { status: {} } }
   const schema = { 'x-kubernetes-preserve-unknown-fields': true }
   const widget = { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'a' }, size: 1 }
@@ -151,24 +151,24 @@ test('what exists is replaced, with its status, also where an update has to name
   expect(held).toMatchObject({ spec: { holderIdentity: 'me' } })
 })
 
-test('several documents of JSON load one after the other, and empty lists give nothing', async () => {
+test('loads consecutive JSON documents, and skips empty lists', async () => {
   const json = (name: string): string => JSON.stringify({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } })
   expect(await namesOf(`${json('a')}\n${json('b')}\n\n${json('c')}`)).toEqual(['a', 'b', 'c'])
   expect(await namesOf('{"kind":"List","apiVersion":"v1","items":null}')).toEqual([])
   expect(await namesOf('{"kind":"PodList","apiVersion":"v1","items":null}')).toEqual([])
 })
 
-test('a path in place of text says how a file is given', async () => {
+test('explains how to load a file if it receives a path as a string', async () => {
   await expect(kube.load('pods.yaml')).rejects.toThrow(
     'load: expected YAML, objects or files, got pods.yaml; to load a file, pass new URL(path, import.meta.url)',
   )
 })
 
-test('what is neither text nor object nor file is refused', async () => {
+test('rejects input that is not a string, an object or a file', async () => {
   await expect(kube.load(5 as unknown as string)).rejects.toThrow('load: expected YAML, objects or files, got 5')
 })
 
-test('a load tells how far it is', async () => {
+test('reports the progress of a load', async () => {
   const told: string[] = []
   const namespaces = ['a', 'b'].map((name) => ({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } }))
   await kube.load(namespaces, { onProgress: (stored, all) => told.push(`${stored} of ${all}`) })

@@ -100,7 +100,7 @@ const createFor = (name: string): Promise<Answer> => send('POST', MAPS, { metada
 const create = (name: string): Promise<Answer> => send('POST', MAPS, { metadata: { name }, data: { k: 'v' } })
 
 describe('a validating webhook', () => {
-  it('refuses and warns', async () => {
+  it('can deny a request and return warnings', async () => {
     const asked: unknown[] = []
     const judge = (review: AdmissionReview): AdmissionReview => {
       const { operation, name, object } = review.request!
@@ -120,7 +120,7 @@ describe('a validating webhook', () => {
     ])
   })
 
-  it('costs its timeout when it hangs, on the clock of the server', async () => {
+  it("times out on the server's clock if it hangs", async () => {
     const clock = new FakeClock()
     let asked: () => void
     const isAsked = new Promise<void>((resolve) => (asked = resolve))
@@ -140,7 +140,7 @@ describe('a validating webhook', () => {
   it.each([
     [{}, 'webhook response was absent'],
     [{ response: { uid: 'x', allowed: true } }, /expected response.uid="[^"]+", got "x"/],
-  ])('that answers %j fails', async (nonsense, text) => {
+  ])('fails the call if it returns %j', async (nonsense, text) => {
     await withHooks(
       'Validating',
       at(() => nonsense),
@@ -150,7 +150,7 @@ describe('a validating webhook', () => {
     expect([code, message]).toEqual([500, expect.stringMatching(text)])
   })
 
-  it('is called over HTTP where the option says, and may answer anything', async () => {
+  it('is called over HTTP at the configured URL, and its invalid responses are reported', async () => {
     const origin = await listen(createServer(answering))
     const names = Object.keys(answers).map((path) => path.slice(1))
     await withHooks('Validating', at(origin), Object.fromEntries(names.map((name) => [name, only(name)])))
@@ -174,7 +174,7 @@ describe('a validating webhook', () => {
     })
   })
 
-  it('has to show a certificate for its name in the cluster, of the authority in caBundle', async () => {
+  it('needs a certificate for its in-cluster name, signed by the CA in caBundle', async () => {
     const [{ cert, key }, stranger] = await Promise.all([makeCertificate(['svc.ns.svc']), makeCertificate(['a'])])
     const origin = await listen(createSecureServer({ cert, key }, answering))
     const calling = (name: string, path: string, caBundle?: string): object => ({
@@ -200,7 +200,7 @@ describe('a validating webhook', () => {
 })
 
 describe('a mutating webhook', () => {
-  it('changes what is stored, and is asked again when others have', async () => {
+  it('changes the stored object, and is reinvoked after another webhook changes it', async () => {
     const seen: unknown[] = []
     const look = (review: AdmissionReview): AdmissionReview => {
       seen.push((review.request!['object'] as KubeObject)['data'])
@@ -299,7 +299,7 @@ describe('a fetch-style handler', () => {
     [() => new Response('busy', { status: 503 }), 'the server is currently unable to handle the request'],
     [() => ({}) as Response, "the webhook's fetch() did not return a Response"],
     [() => Promise.reject(new Error('a bug')), '?timeout=10s": a bug'],
-  ])('fails the call with a response that is no review: %#', async (fetch, message) => {
+  ])('fails the call if its response is not an AdmissionReview: %#', async (fetch, message) => {
     await withHooks('Validating', at({ fetch }), { a: {} })
     expect((await create('a')).message).toContain(message)
   })

@@ -12,7 +12,7 @@ function compileRule(rule: string, node: JsonSchemaProps = schema, preexisting =
   return compileRules(withRule, schemaDeclType(node, false)!, preexisting)[0]!
 }
 
-describe('what the compiler of a real kube-apiserver says', () => {
+describe('CEL compiler results recorded from a real kube-apiserver', () => {
   const cases = Object.entries(recorded.rules as Record<string, string>)
   it.each(cases)('%j', (rule, expected) => {
     const error = compileRule(rule).error ?? ''
@@ -21,18 +21,18 @@ describe('what the compiler of a real kube-apiserver says', () => {
 })
 
 describe('compileRules', () => {
-  it('knows functions of the present version only in expressions that have been stored', () => {
+  it('allows functions that are new in this version only in stored expressions', () => {
     const rule = 'self.l.includes("x")'
     expect(compileRule(rule).error).toContain("undeclared reference to 'includes'")
     expect(compileRule(rule, schema, new Set([rule])).error).toBeUndefined()
   })
 
-  it('sees whether a rule looks at the old value', () => {
+  it('detects whether a rule uses oldSelf', () => {
     expect(compileRule('self == oldSelf').usesOldSelf).toBe(true)
     expect(compileRule('self == self').usesOldSelf).toBe(false)
   })
 
-  it('wants a bool of a rule and a string of a message', () => {
+  it('requires a rule to return a bool, and a message to return a string', () => {
     expect(compileRule('self.a').error).toBe('cel expression must evaluate to a bool')
     const rules = [{ rule: 'true', messageExpression: 'self.a' }]
     const [result] = compileRules(
@@ -43,7 +43,7 @@ describe('compileRules', () => {
     expect(result!.messageExpressionError).toBe('messageExpression must evaluate to a string')
   })
 
-  it('reads escaped and keyword names of fields', () => {
+  it('resolves field names that are escaped or are keywords', () => {
     const node: JsonSchemaProps = {
       type: 'object',
       properties: {

@@ -81,7 +81,7 @@ const others: Readonly<Record<string, (rule: string, fields: readonly (readonly 
   },
 }
 
-it.each(Object.entries(others))('comes to the same end as %s', (_, evaluate) => {
+it.each(Object.entries(others))('evaluates rules to the same result as %s', (_, evaluate) => {
   fc.assert(
     fc.property(bool, object, (rule, value) => {
       let theirs: unknown

@@ -15,7 +15,7 @@ function messagesOf(rule: Record<string, unknown>, value: unknown = object, old?
   return validator.validate(nilPath, value, old, runtimeCelCostBudget).errors.map((error) => error.body)
 }
 
-describe('what a real kube-apiserver makes of expressions', () => {
+describe('CEL results recorded from a real kube-apiserver', () => {
   const cases = Object.entries(recorded.expressions as Record<string, { text?: string; error?: string }>)
   const found = (expression: string): { text?: string; error?: string } => {
     const [shown] = messagesOf({ rule: 'false', messageExpression: `"=" + string(dyn(${expression}))` })
@@ -32,7 +32,7 @@ describe('what a real kube-apiserver makes of expressions', () => {
 })
 
 describe('evaluation', () => {
-  it('stops a rule that costs more than a call may', () => {
+  it('stops a rule that exceeds the per-call cost limit', () => {
     const list = Array.from({ length: 2000 }, (_, i) => i)
     const [message] = messagesOf({ rule: 'self.n.all(x, self.n.all(y, x + y >= 0))' }, { ...object, n: list })
     expect(message).toBe(
@@ -40,7 +40,7 @@ describe('evaluation', () => {
     )
   })
 
-  it('stops when all rules together cost more than they may', () => {
+  it('stops when the rules exceed the total cost budget', () => {
     const rules = Array.from({ length: 30 }, () => ({ rule: 'self.n.all(x, self.n.all(y, x + y >= 0))' }))
     const validator = newCelValidator({ ...schema, 'x-kubernetes-validations': rules }, false)!
     const list = Array.from({ length: 250 }, (_, i) => i)
@@ -49,20 +49,20 @@ describe('evaluation', () => {
     expect(errors.at(-1)!.body).toContain('validation failed due to running out of cost budget')
   })
 
-  it('evaluates rules about the old value only where there is one', () => {
+  it('evaluates transition rules only if there is an old value', () => {
     expect(messagesOf({ rule: 'self.a == oldSelf.a', message: 'a is fixed' })).toEqual([])
     expect(messagesOf({ rule: 'self.a == oldSelf.a', message: 'a is fixed' }, object, { ...object, a: 6 })).toEqual([
       'Invalid value: a is fixed',
     ])
   })
 
-  it('gives rules with an optional old value none at first', () => {
+  it('evaluates an optionalOldSelf rule with an empty oldSelf on create', () => {
     const rule = { rule: 'oldSelf.hasValue() || self.a == 5', optionalOldSelf: true }
     expect(messagesOf(rule)).toEqual([])
     expect(messagesOf(rule, { ...object, a: 6 })).toEqual([`Invalid value: failed rule: ${rule.rule}`])
   })
 
-  it('follows items of a list of type map by their keys', () => {
+  it('correlates the items of a map list by their keys', () => {
     const items: JsonSchemaProps = {
       type: 'object',
       properties: { k: text, v: { type: 'integer', 'x-kubernetes-validations': [{ rule: 'self >= oldSelf' }] } },

@@ -85,14 +85,14 @@ const run = (rule: string): void => {
   expect(performance.now() - started).toBeLessThan(5000)
 }
 
-it('never fails on an expression that follows the grammar', () => {
+it('never crashes on a syntactically valid expression', () => {
   fc.assert(
     fc.property(expression, (text) => run(text)),
     { numRuns: 400 },
   )
 })
 
-it('never fails on words in any order', () => {
+it('never crashes on a random sequence of tokens', () => {
   const words = fc.constantFrom(
     'self',
     '.',
@@ -146,7 +146,7 @@ it('never fails on words in any order', () => {
   )
 })
 
-it('never fails on deep nesting', () => {
+it('never crashes on deep nesting', () => {
   for (const [open, close] of [
     ['(', ')'],
     ['[', ']'],

@@ -24,7 +24,7 @@ it.each([
   ['"%d".format([x]) != ""', 257],
   ['self.s.distinct().size() > 0', 166],
   ['{"a": {"b": x}}.a.b > 0', 121],
-])('%s costs what it really costs', (rule, longest) => {
+])('%s has the same cost as on a real server', (rule, longest) => {
   const rules = [{ rule: `self.l.all(w, self.l.all(x, ${rule}))` }]
   const validator = newCelValidator({ type: 'object', properties, 'x-kubernetes-validations': rules }, false)!
   const errorsOf = (length: number) => {

@@ -76,7 +76,7 @@ const recording = JSON.parse(
 
 describe('discovery', () => {
   it.each(recording.steps.filter(({ id }) => !['version', 'root', 'openapi-v3', 'api'].includes(id)))(
-    'answers $path as recorded ($id)',
+    'serves $path as recorded ($id)',
     ({ id, path, headers }) => {
       const want = recording.expect.find((step) => step.id === id)!
       const got = ask(path, headers)
@@ -93,7 +93,7 @@ describe('discovery', () => {
     expect(got).toEqual(want)
   })
 
-  it('answers 304 to who has the aggregated document', () => {
+  it('returns 304 if the client already has the aggregated document', () => {
     const accept = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList'
     const etag = ask('/apis', { accept }).headers['etag'] as string
     const again = ask('/apis', { accept, 'if-none-match': etag })
@@ -101,7 +101,7 @@ describe('discovery', () => {
     expect(again.body).toBeUndefined()
   })
 
-  it('tells paths below known groups from others', () => {
+  it('returns a JSON 404 under known paths, and a plain-text 404 elsewhere', () => {
     expect(ask('/api/v9').status).toBe(404)
     expect(ask('/api/v9').headers['content-type']).toBe('application/json')
     expect(text(ask('/apis/nope.example.com/v1'))).toBe('404 page not found\n')
@@ -112,7 +112,7 @@ describe('discovery', () => {
     expect(ask('/apis/apps', {}, 'POST').status).toBe(200)
   })
 
-  it('refuses types that it neither takes nor gives', () => {
+  it('rejects an unsupported Content-Type or Accept header', () => {
     expect(ask('/api/v1', { 'content-type': 'text/plain' }).status).toBe(415)
     expect(ask('/version', { 'content-type': 'application/yaml' }).status).toBe(415)
     expect(ask('/apis/apps', { 'content-type': 'text/plain' }).status).toBe(200)
@@ -122,7 +122,7 @@ describe('discovery', () => {
 })
 
 describe('health', () => {
-  it('counts how its checks of health end', () => {
+  it('counts the results of health checks', () => {
     for (const path of ['/livez', '/livez?exclude=log', '/livez/ping']) ask(path)
     const metrics = text(ask('/metrics/slis'))
     expect(metrics).toContain('\nkubernetes_healthcheck{name="ping",type="livez"} 1\n')
@@ -130,7 +130,7 @@ describe('health', () => {
     expect(metrics).toContain('\nkubernetes_healthchecks_total{name="log",status="success",type="livez"} 1\n')
   })
 
-  it('tells each check when asked, and which failed', () => {
+  it('lists each check on request, and names failed checks', () => {
     expect(text(ask('/readyz'))).toBe('ok')
     expect(text(ask('/livez/ping'))).toBe('ok')
     expect(text(ask('/readyz?verbose&exclude=ping'))).toMatch(

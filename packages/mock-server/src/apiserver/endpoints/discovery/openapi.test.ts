@@ -10,7 +10,7 @@ const get = (path: string, accept = 'application/json'): Promise<Response> => ku
 afterAll(() => kube.close())
 
 describe('OpenAPI', () => {
-  it('publishes every document with the bytes of the real server, by whose hashes their URLs call them', async () => {
+  it("serves every document with the real server's bytes, and puts its hash in its URL", async () => {
     const { paths } = (await (await get('/openapi/v3')).json()) as {
       paths: Record<string, { serverRelativeURL: string }>
     }
@@ -22,7 +22,7 @@ describe('OpenAPI', () => {
     }
   })
 
-  it('redirects to the document of today, and has none of what is not served', async () => {
+  it('redirects an outdated hash, and returns 404 for a group that is not served', async () => {
     const old = await get('/openapi/v3/apis/apps/v1?hash=00')
     expect([old.status, old.headers.get('location')]).toEqual([301, expect.stringMatching(/v1\?hash=[0-9A-F]{128}$/)])
     expect((await get('/openapi/v3/apis/nope/v1')).status).toBe(404)
@@ -35,7 +35,7 @@ describe('OpenAPI', () => {
     })
 
     it.each(recorded.documents)(
-      'answers $path as $accept with the same bytes',
+      "serves $path as $accept with the real server's bytes",
       async ({ path, accept, sha512: want }) => {
         expect(sha512(await (await get(path, accept)).arrayBuffer())).toBe(want)
       },

@@ -14,7 +14,7 @@ test.each([
   ['{"apiVersion":{}}', 'object into Go struct field .apiVersion'],
   ['{"apiVersion":5}', 'number into Go struct field .apiVersion'],
   ['{"kind":["a"]}', 'array into Go struct field .kind'],
-])('a patch that makes %s of a custom resource is refused', async (patch, told) => {
+])('rejects a patch that turns a custom resource into %s', async (patch, told) => {
   const response = await kube.handle({
     method: 'PATCH',
     path: `${WIDGETS}/a`,

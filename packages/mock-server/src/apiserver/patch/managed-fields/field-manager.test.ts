@@ -90,18 +90,18 @@ function failureOf(run: () => unknown): StatusError {
 }
 
 describe('updateManagedFields', () => {
-  it('gives all of a new object to who creates it, but not its name', () => {
+  it('assigns every field of a new object, except its name, to its creator', () => {
     expect(owners(create('a', { replicas: 1 }))).toEqual({ 'a/Update': ['.spec', '.spec.replicas'] })
   })
 
-  it('writes entries in the order of the wire, with a time in seconds', () => {
+  it('writes entries in wire order, with timestamps in whole seconds', () => {
     expect(JSON.stringify(create('a', { replicas: 1 }).metadata.managedFields)).toBe(
       '[{"manager":"a","operation":"Update","apiVersion":"example.com/v1","time":"2026-01-02T03:04:05Z",' +
         '"fieldsType":"FieldsV1","fieldsV1":{"f:spec":{".":{},"f:replicas":{}}}}]',
     )
   })
 
-  it('moves a changed field to who changed it and forgets a removed one', () => {
+  it('moves a changed field to the manager that changed it, and drops a removed field', () => {
     const live = create('a', { replicas: 1, paused: true, labels: { x: '1', y: '2' } })
     expect(owners(update('b', live, { replicas: 2, labels: { x: '1' } }))).toEqual({
       'a/Update': ['.spec', '.spec.labels', '.spec.labels.x'],
@@ -109,7 +109,7 @@ describe('updateManagedFields', () => {
     })
   })
 
-  it('takes atomic lists and maps as one piece', () => {
+  it('treats an atomic list or map as one field', () => {
     const live = create('a', { args: ['x', 'y'], selector: { a: '1' } })
     expect(owners(update('b', live, { args: ['x', 'z'], selector: { a: '1', b: '2' } }))).toEqual({
       'a/Update': ['.spec'],
@@ -117,7 +117,7 @@ describe('updateManagedFields', () => {
     })
   })
 
-  it('tells list items by their keys, defaults included', () => {
+  it('identifies list items by their keys, including defaulted keys', () => {
     const live = create('a', { ports: [{ port: 80 }] })
     const next = update('b', live, {
       ports: [
@@ -134,13 +134,13 @@ describe('updateManagedFields', () => {
     ])
   })
 
-  it('leaves times alone when nothing changed', () => {
+  it('keeps timestamps if nothing changed', () => {
     const live = create('a', { replicas: 1 })
     const again = updateManagedFields({ ...base, now: base.now + 60_000, manager: 'a', live, object: live })
     expect(again.metadata.managedFields).toEqual(live.metadata.managedFields)
   })
 
-  it('keeps the owners when a request leaves them out, and takes them when it brings some', () => {
+  it("keeps managedFields if a request omits them, and otherwise uses the request's", () => {
     const live = create('a', { replicas: 1 })
     const { managedFields: _, ...metadata } = live.metadata
     expect(owners(updateManagedFields({ ...base, manager: 'b', live, object: { ...live, metadata } }))).toEqual(
@@ -171,7 +171,7 @@ describe('updateManagedFields', () => {
     },
   )
 
-  it('falls back to the current owners when those of the request make no sense', () => {
+  it("keeps the current managedFields if the request's are invalid", () => {
     const live = create('a', { replicas: 1 })
     const object = {
       ...live,
@@ -180,7 +180,7 @@ describe('updateManagedFields', () => {
     expect(owners(updateManagedFields({ ...base, manager: 'b', live, object }))).toEqual(owners(live))
   })
 
-  it('ignores owners that come through a subresource, and what it cannot set', () => {
+  it("ignores a subresource request's managedFields, and fields that it cannot set", () => {
     const live = create('a', { replicas: 1 })
     const object: KubeObject = {
       ...live,
@@ -194,7 +194,7 @@ describe('updateManagedFields', () => {
     })
   })
 
-  it('joins the oldest of more than ten updaters', () => {
+  it('merges the oldest Update entries if there are more than ten', () => {
     let live = create('m00', { labels: { l0: '0' } })
     for (let i = 1; i <= 12; i++) {
       const labels = { ...((live['spec'] as Spec)['labels'] as Spec), [`l${i}`]: '0' }
@@ -219,11 +219,11 @@ describe('updateManagedFields', () => {
     ])
   })
 
-  it('calls a writer without a name unknown', () => {
+  it('records an unnamed manager as "unknown"', () => {
     expect(Object.keys(owners(create('', { replicas: 1 })))).toEqual(['unknown/Update'])
   })
 
-  it('takes objects without a schema as maps of values', () => {
+  it('treats objects without a schema as maps', () => {
     const free = { ...resource, schema: undefined }
     const object = widget({ list: [{ name: 'a' }], map: { a: { b: 1 } } })
     const made = updateManagedFields({ ...base, resource: free, manager: 'a', live: undefined, object })
@@ -232,13 +232,13 @@ describe('updateManagedFields', () => {
 })
 
 describe('applyServerSide', () => {
-  it('owns what is in the configuration and nothing else', () => {
+  it('owns only the fields in the applied configuration', () => {
     expect(owners(apply('a', undefined, { replicas: 1, labels: { x: '1' }, tags: ['t'] }))).toEqual({
       'a/Apply': ['.spec.replicas', '.spec.labels.x', '.spec.tags[="t"]'],
     })
   })
 
-  it('removes what its owner does not apply any more, and nothing that others have', () => {
+  it('removes fields that their manager no longer applies, unless another manager owns them', () => {
     const first = apply('a', undefined, { replicas: 1, labels: { x: '1', y: '2' } })
     const shared = apply('b', first, { labels: { y: '2', z: '3' } })
     const dropped = apply('a', shared, { replicas: 1 })
@@ -246,7 +246,7 @@ describe('applyServerSide', () => {
     expect(owners(dropped)).toEqual({ 'a/Apply': ['.spec.replicas'], 'b/Apply': ['.spec.labels.y', '.spec.labels.z'] })
   })
 
-  it('removes whole items of lists, whoever else owns parts of them', () => {
+  it('removes whole list items, even if another manager owns parts of them', () => {
     const first = apply('a', undefined, { ports: [{ port: 80 }, { port: 81 }] })
     const ports = [{ port: 80, name: 'x' }, { port: 81 }]
     const owned = update('controller', first, { ports })
@@ -257,7 +257,7 @@ describe('applyServerSide', () => {
     expect(apply('a', both, { ports: [{ port: 81 }] })['spec']).toEqual(first['spec'])
   })
 
-  it('puts the items that it names into its order, and leaves the others where they are', () => {
+  it('reorders the applied list items, and leaves the other items in place', () => {
     const live = create('a', { ports: [{ port: 1 }, { port: 2 }, { port: 3 }] })
     const next = apply('b', live, { ports: [{ port: 3 }, { port: 1 }] })
     expect((next['spec'] as { ports: { port: number }[] }).ports.map(({ port }) => port)).toEqual([2, 3, 1])
@@ -297,12 +297,12 @@ describe('applyServerSide', () => {
     })
   })
 
-  it('shares what is applied with the same value', () => {
+  it('shares ownership of a field that is applied with the same value', () => {
     const live = apply('b', apply('a', undefined, { replicas: 1 }), { replicas: 1 })
     expect(owners(live)).toEqual({ 'a/Apply': ['.spec.replicas'], 'b/Apply': ['.spec.replicas'] })
   })
 
-  it('keeps the time when it changes nothing', () => {
+  it('keeps the timestamp if nothing changes', () => {
     const first = apply('a', undefined, { replicas: 1 })
     const again = applyServerSide({
       ...base,
@@ -348,7 +348,7 @@ describe('applyServerSide', () => {
     expect(status).toMatchObject({ code, message })
   })
 
-  it('takes over without a conflict what kubectl applied client-side before', () => {
+  it("takes over fields from kubectl's client-side apply without a conflict", () => {
     const annotation = 'kubectl.kubernetes.io/last-applied-configuration'
     const config = widget({ replicas: 1, paused: true })
     const live = updateManagedFields({
@@ -375,7 +375,7 @@ describe('applyServerSide', () => {
     )
   })
 
-  it('gives up what is owned in versions that are no more, and compares in the others', () => {
+  it('drops entries for removed API versions, and compares other entries in their own version', () => {
     const older: ManagedResource = {
       ...resource,
       version: 'v0',
@@ -489,7 +489,7 @@ function run(live: KubeObject | undefined, { manager, by, spec }: Write): KubeOb
 }
 
 describe('any order of writes', () => {
-  it('does nothing when a write is done again', () => {
+  it('changes nothing when a write is repeated', () => {
     fc.assert(
       fc.property(writes, (all) => {
         let live: KubeObject | undefined
@@ -504,7 +504,7 @@ describe('any order of writes', () => {
     )
   })
 
-  it('leaves a field to who set it last, and to those who apply the same', () => {
+  it('assigns a field to its last writer, and to managers that apply the same value', () => {
     fc.assert(
       fc.property(writes, (all) => {
         let live: KubeObject | undefined
@@ -533,7 +533,7 @@ describe('any order of writes', () => {
     )
   })
 
-  it('gives who creates an object the same, whatever was created before', () => {
+  it('gives a new object the same managedFields regardless of earlier objects', () => {
     fc.assert(
       fc.property(fc.oneof(alike, anySpec), fc.oneof(alike, anySpec), (other, spec) => {
         create('a', other)
@@ -551,7 +551,7 @@ describe('any order of writes', () => {
     )
   })
 
-  it('has owners only for what is there', () => {
+  it('records owners only for fields that exist', () => {
     fc.assert(
       fc.property(writes, (all) => {
         let live: KubeObject | undefined

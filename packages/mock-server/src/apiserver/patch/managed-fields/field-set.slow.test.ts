@@ -29,7 +29,7 @@ function isBelow(text: string, parents: ReadonlySet<string>): boolean {
 }
 
 describe('FieldSet', () => {
-  it('has the algebra of its members', () => {
+  it('matches plain set operations on its members', () => {
     fc.assert(
       fc.property(set, set, (a, b) => {
         const left = members(a)
@@ -60,7 +60,7 @@ describe('FieldSet', () => {
     )
   })
 
-  it('leaves what it is given as it was', () => {
+  it('does not mutate its operands', () => {
     fc.assert(
       fc.property(set, set, (a, b) => {
         const before = [JSON.stringify(serializeFieldsV1(a)), JSON.stringify(serializeFieldsV1(b))]
@@ -78,7 +78,7 @@ describe('FieldSet', () => {
   })
 
   // The table of shared sets is cleared when it is full, so this needs a process that no other file has used.
-  it('is one and the same where it is built alike', () => {
+  it('shares one instance among identically built sets', () => {
     fc.assert(
       fc.property(set, (fields) => {
         const shared = sharedSet(fields)
@@ -89,7 +89,7 @@ describe('FieldSet', () => {
     )
   })
 
-  it('joins what is added twice, however much there is', () => {
+  it('merges elements that are added twice, in small and large sets', () => {
     fc.assert(
       fc.property(fc.array(fc.tuple(element, set), { maxLength: 8 }), fc.constantFrom(0, 300), (nodes, more) => {
         const builder = new SetBuilder()
@@ -126,7 +126,7 @@ describe('FieldSet', () => {
     expect([...after.paths()].map(pathText)).toEqual(['.y', '.x.y', '.x.z'])
   })
 
-  it('knows its members', () => {
+  it('reports whether it contains a path', () => {
     fc.assert(
       fc.property(fc.array(path), path, (paths, other) => {
         const fields = FieldSet.of(...paths)
@@ -138,7 +138,7 @@ describe('FieldSet', () => {
     )
   })
 
-  it('has only members without members below them as leaves', () => {
+  it('returns only members without children as leaves', () => {
     fc.assert(
       fc.property(set, (fields) => {
         const all = members(fields)
@@ -162,7 +162,7 @@ describe('FieldSet', () => {
 })
 
 describe('fieldsV1', () => {
-  it('writes members with children with a dot, in the order of fields, keys, values', () => {
+  it('marks members that have children with a dot, and orders fields before keys and values', () => {
     const name = (value: string): PathElement => keyElement(new Map([['name', value]]))
     const fields = FieldSet.of(
       [fieldElement('l'), valueElement('b')],
@@ -180,7 +180,7 @@ describe('fieldsV1', () => {
     )
   })
 
-  it('gives equal sets the same fieldsV1, however each was made, and others another', () => {
+  it('is the same exactly for equal sets, however they were built', () => {
     const make = (...names: string[]): FieldSet =>
       FieldSet.of(...names.map((name) => name.split('/').map((part) => fieldElement(part))))
     const shared = serializeFieldsV1(make('a/b', 'c'))
@@ -191,7 +191,7 @@ describe('fieldsV1', () => {
     expect(parseFieldsV1(shared).equals(make('c', 'a/b'))).toBe(true)
   })
 
-  it('takes elements that others wrote in another way for the same', () => {
+  it('ignores whitespace and field order in a key element', () => {
     const fields = parseFieldsV1({ 'f:ports': { 'k:{"protocol":"TCP", "containerPort":80}': {} } })
     const key = keyElement(
       new Map<string, unknown>([
@@ -202,7 +202,7 @@ describe('fieldsV1', () => {
     expect(fields.has([fieldElement('ports'), key])).toBe(true)
   })
 
-  it('leaves out elements of unknown types, and takes what is left for a member', () => {
+  it('skips elements of unknown types, and treats an emptied parent as a member', () => {
     const fields = parseFieldsV1({ 'f:a': { 'z:later': {} }, 'z:b': {} })
     expect([...fields.paths()].map(pathText)).toEqual(['.a'])
   })
@@ -219,7 +219,7 @@ describe('fieldsV1', () => {
 })
 
 describe('paths', () => {
-  it('read as people write them', () => {
+  it('are printed in human-readable form', () => {
     const port = keyElement(
       new Map<string, unknown>([
         ['protocol', 'TCP'],

@@ -162,7 +162,7 @@ describe('recordings', () => {
     'kinds/subresource-status.json',
   ]) {
     const recording = JSON.parse(readFileSync(new URL(file, folder), 'utf8')) as Recording
-    it(`have the managers of ${file.slice(0, -5)} as they are worked out`, () => {
+    it(`match the computed managedFields for ${file.slice(0, -5)}`, () => {
       const { got, want } = replay(recording.steps, recording.expect)
       expect(got.length).toBeGreaterThan(0)
       expect(got).toEqual(want)

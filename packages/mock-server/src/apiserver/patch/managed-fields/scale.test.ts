@@ -25,7 +25,7 @@ const other = { 'f:spec': { 'f:other': {} } }
 const both = { 'f:spec': { 'f:other': {}, 'f:replicas': {} } }
 
 describe('toScaleManagers', () => {
-  it('shows who owns the replicas, wherever their version has them', () => {
+  it("returns the managers of replicas, using each version's field path", () => {
     const parent = [
       entry('a', 'apps/v1', both, { time: '2026-01-01T00:00:00Z' }),
       entry('b', 'apps/v1beta1', { 'f:spec': { 'f:theReplicas': {} } }),
@@ -39,7 +39,7 @@ describe('toScaleManagers', () => {
     ])
   })
 
-  it('has none when nobody owns them', () => {
+  it('returns no managers if replicas has no owner', () => {
     expect(toScaleManagers([entry('c', 'apps/v1', other)], paths)).toBeUndefined()
   })
 })
@@ -50,7 +50,7 @@ describe('fromScaleManagers', () => {
     expect(fromScaleManagers(parent, toScaleManagers(parent, paths), 'apps/v1', paths)).toEqual(parent)
   })
 
-  it('takes the replicas from those who lost them and gives them to the new owner, without a time', () => {
+  it('moves replicas from its previous managers to the new manager, without a timestamp', () => {
     const parent = [entry('a', 'apps/v1', both), entry('b', 'apps/v1', replicas)]
     const scaler = entry('s', 'autoscaling/v1', replicas, {
       subresource: 'scale',

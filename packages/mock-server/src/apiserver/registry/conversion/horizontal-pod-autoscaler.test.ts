@@ -16,7 +16,7 @@ function v2(metrics: readonly object[], more: object = {}): KubeObject {
 }
 
 describe('autoscaler conversion', () => {
-  it('makes a field of the utilisation of the CPU', () => {
+  it('converts the CPU utilization metric to a v1 field', () => {
     const cpu = { type: 'Resource', resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: 50 } } }
     const v1 = autoscalerFromV2(v2([cpu]))
     expect(v1['spec']).toEqual({ maxReplicas: 3, scaleTargetRef, targetCPUUtilizationPercentage: 50 })
@@ -49,13 +49,13 @@ describe('autoscaler conversion', () => {
         containerResource: { name: 'cpu', container: 'c', target: { type: 'Utilization', averageUtilization: 9 } },
       },
     ],
-  ])('brings %s metrics through annotations and back', (_, given) => {
+  ])('round-trips %s metrics through annotations', (_, given) => {
     const v1 = autoscalerFromV2(v2([given]))
     expect(Object.keys(v1.metadata.annotations ?? {})).toContain('autoscaling.alpha.kubernetes.io/metrics')
     expect(autoscalerToV2(v1)).toEqual(v2([given]))
   })
 
-  it("writes behavior by Go's names", () => {
+  it("writes behavior with Go's field names", () => {
     const behavior = {
       scaleUp: { stabilizationWindowSeconds: 0, policies: [{ type: 'Pods', value: 4, periodSeconds: 15 }] },
     }

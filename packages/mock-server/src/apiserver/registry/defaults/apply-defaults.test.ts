@@ -34,7 +34,7 @@ describe('applyDefaults', () => {
     })
   })
 
-  it('lets limits stand for requests that are missing', () => {
+  it('defaults missing requests to the limits', () => {
     const { spec } = defaulted('', 'Pod', {
       spec: { containers: [{ name: 'a', resources: { limits: { cpu: '1' } } }] },
     }) as unknown as {
@@ -50,7 +50,7 @@ describe('applyDefaults', () => {
     ['', 'Service', { spec: { ports: [{ port: 80 }], type: 'LoadBalancer' } }],
     ['networking.k8s.io', 'NetworkPolicy', { spec: { podSelector: {}, egress: [{}] } }],
     ['', 'LimitRange', { spec: { limits: [{ type: 'Container', max: { cpu: '1' } }] } }],
-  ])('has nothing left to do a second time: %s %s', (group, kind, object) => {
+  ])('is idempotent for %s %s', (group, kind, object) => {
     const once = defaulted(group, kind, object)
     expect(defaulted(group, kind, once)).toEqual(once)
   })

@@ -13,7 +13,7 @@ describe('imageTag', () => {
 })
 
 describe('defaultPullPolicy', () => {
-  it('pulls always what may have changed', () => {
+  it('is Always for an image that uses the latest tag', () => {
     expect(defaultPullPolicy('nginx')).toBe('Always')
     expect(defaultPullPolicy('nginx:latest')).toBe('Always')
     expect(defaultPullPolicy('nginx:1')).toBe('IfNotPresent')

@@ -19,15 +19,15 @@ const withoutNulls = (value: unknown): unknown =>
   JSON.parse(JSON.stringify(value, (_, v: unknown) => (v === null ? undefined : v)))
 
 describe('protobuf', () => {
-  it.each(recorded)('reads what the real server writes for $path', ({ json, protobuf }) => {
+  it.each(recorded)("decodes the real server's response for $path", ({ json, protobuf }) => {
     expect(withItems(decodeProtobuf(bytes(protobuf)))).toEqual(withoutNulls(json))
   })
 
-  it.each(recorded)('reads back what it wrote of $path', ({ json }) => {
+  it.each(recorded)('round-trips $path', ({ json }) => {
     expect(withItems(decodeProtobuf(encodeProtobuf(json)))).toEqual(withoutNulls(json))
   })
 
-  it('writes a field whose type and tag disagree as its type', () => {
+  it('encodes a field by its type if its tag disagrees', () => {
     const pod = {
       apiVersion: 'v1',
       kind: 'Pod',
@@ -37,7 +37,7 @@ describe('protobuf', () => {
     expect(decodeProtobuf(encodeProtobuf(pod))).toMatchObject({ spec: { priority: -5, hostUsers: false } })
   })
 
-  it('keeps a key that is a name of Object.prototype', () => {
+  it('keeps a key that is also a property of Object.prototype', () => {
     const labels = JSON.parse('{"__proto__":"x","constructor":"y"}') as Record<string, string>
     const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: labels }
     expect(JSON.stringify((decodeProtobuf(encodeProtobuf(object)) as typeof object).data)).toBe(
@@ -62,7 +62,7 @@ describe('protobuf', () => {
     )
   })
 
-  it('holds the verbs of a resource in a message of their own', () => {
+  it("encodes a resource's verbs as a nested message", () => {
     const list = {
       kind: 'APIResourceList',
       apiVersion: 'v1',
@@ -87,7 +87,7 @@ describe('protobuf', () => {
     expect(decodeProtobuf(encodeProtobuf(list))).toEqual(list)
   })
 
-  it('numbers the fields of a list of metadata as its version does', () => {
+  it("uses each API version's field numbers for PartialObjectMetadataList", () => {
     const list = {
       kind: 'PartialObjectMetadataList',
       apiVersion: 'meta.k8s.io/v1beta1',
@@ -102,7 +102,7 @@ describe('protobuf', () => {
     expect(decodeProtobuf(encodeProtobuf(list))).toEqual(list)
   })
 
-  it('writes an item of a list as in the whole list, though one before it could not be written', () => {
+  it('encodes a list item correctly after an earlier item failed to encode', () => {
     const managedFields = [
       { manager: 'm', fieldsV1: { 'f:data': {} } },
       { manager: 'n', fieldsV1: 7 },
@@ -115,7 +115,7 @@ describe('protobuf', () => {
     expect(Buffer.from(encodeProtobuf(list)).includes(Buffer.concat([written, written]))).toBe(true)
   })
 
-  it('frames a watch event behind its length', () => {
+  it('prefixes a watch event with its length', () => {
     const frame = encodeProtobufFrame(
       'ADDED',
       encodeProtobuf({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'a' } }),
@@ -129,14 +129,14 @@ describe('protobuf', () => {
     expect(() => encodeProtobuf({ apiVersion: 'example.com/v1', kind: 'Gizmo' })).toThrow(ProtobufError)
   })
 
-  it('refuses what is no protobuf, is cut off, or is of an unknown kind', () => {
+  it('rejects input that is not protobuf, is truncated or has an unknown kind', () => {
     const whole = encodeProtobuf({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data: { k: 'v' } })
     expect(() => decodeProtobuf(new TextEncoder().encode('{"kind":"ConfigMap"}'))).toThrow(ProtobufError)
     expect(() => decodeProtobuf(whole.subarray(0, whole.length - 5))).toThrow(ProtobufError)
     expect(() => decodeProtobuf(Uint8Array.of(0x6b, 0x38, 0x73, 0))).toThrow('no kind ""')
   })
 
-  it('never throws anything but its own error, whatever the bytes', () => {
+  it('throws only its own error type for arbitrary bytes', () => {
     const whole = encodeProtobuf({
       apiVersion: 'v1',
       kind: 'ConfigMap',

@@ -13,7 +13,7 @@ const named = new Set(functions.filter((name) => /^[a-z.]+$/i.test(name)))
  * `test/conformance/oracle/README.md`.
  */
 describe('functions of CEL', () => {
-  it.each([...named])('%s has been asked of a real server', (name) => {
+  it.each([...named])('%s is covered by a recording from a real server', (name) => {
     const call = new RegExp(`(?<![a-z])${name.replaceAll('.', '\\.')}\\(`, 'i')
     expect(expressions.some((expression) => call.test(expression))).toBe(true)
   })
