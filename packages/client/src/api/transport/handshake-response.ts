@@ -1,6 +1,7 @@
 // The WebSocket API hides the response to a handshake, but the `ws` package exposes it.
 import { startTimer, systemClock } from '../../lib/clock.ts'
 import { Utf8Decoder } from '../../protocol/utf8.ts'
+import { PROTOCOL_V4, PROTOCOL_V5 } from './subprotocols.ts'
 
 export interface HandshakeResponse {
   readonly status: number
@@ -22,8 +23,6 @@ interface HandshakeEvents {
   on(event: 'unexpected-response', listener: (request: unknown, response: Incoming) => void): void
 }
 
-const V4 = 'v4.channel.k8s.io'
-const V5 = 'v5.channel.k8s.io'
 const MAX_LENGTH = 16_384
 const BODY_TIMEOUT_MS = 1000
 
@@ -49,9 +48,10 @@ export function onUpgrade(socket: object, listener: (connection: object) => void
  * a second handshake would repeat it. Version 5 only adds a message that the client sends, so the connection works as v4.
  */
 export function acceptAsV4(socket: object, offered: readonly string[]): void {
-  if (!offered.includes(V4) || offered.includes(V5)) return
+  if (!offered.includes(PROTOCOL_V4) || offered.includes(PROTOCOL_V5)) return
   eventsOf(socket)?.on('upgrade', ({ headers }) => {
-    if ([V5, undefined].includes(headers['sec-websocket-protocol'])) headers['sec-websocket-protocol'] = V4
+    if ([PROTOCOL_V5, undefined].includes(headers['sec-websocket-protocol']))
+      headers['sec-websocket-protocol'] = PROTOCOL_V4
   })
 }
 

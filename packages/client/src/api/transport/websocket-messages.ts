@@ -3,6 +3,7 @@ import type { TcpSocket } from '../../adapters/undici-internals.ts'
 import { type Clock, startTimer, systemClock } from '../../lib/clock.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { PongDeadline } from './pong-deadline.ts'
+import { PROTOCOL_V4 } from './subprotocols.ts'
 
 /** The part of the WebSocket API that is used. The platform's, undici's and that of `ws` all fit. */
 export interface WebSocketLike {
@@ -104,7 +105,7 @@ export class MessageReceiver {
       if (this.#pongDeadline) this.#pongDeadline.ping()
       else if (this.#control.ping) this.#control.ping()
       // A v4 session ends at the container runtime, whose idle timeout only messages reset.
-      const needsMessage = !this.#control.ping || this.#socket.protocol === 'v4.channel.k8s.io'
+      const needsMessage = !this.#control.ping || this.#socket.protocol === PROTOCOL_V4
       if (needsMessage && IGNORES_EMPTY_MESSAGES.test(this.#socket.protocol)) this.#socket.send(new Uint8Array(0))
     }
     this.#isIdle = true

@@ -5,10 +5,6 @@ import { countInput } from '../../api/transport/pong-deadline.ts'
 import { upgrade } from '../../api/transport/upgrade.ts'
 import type { WebSocketConnection, WebSocketLike } from '../../api/transport/websocket.ts'
 
-export const PROTOCOL_V4 = 'v4.channel.k8s.io'
-/** Version 5 (Kubernetes 1.30) adds closing stdin. */
-export const PROTOCOL_V5 = 'v5.channel.k8s.io'
-
 /** The channels of exec and attach. */
 export const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, status: 3, resize: 4, close: 255 } as const
 

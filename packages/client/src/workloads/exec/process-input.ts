@@ -6,7 +6,8 @@ import { onAbort } from '../../lib/signal.ts'
 import { describeValue } from '../../lib/validate.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 import type { WebSocketLike } from '../../api/transport/websocket.ts'
-import { CHANNEL, PROTOCOL_V5, writeChannel } from './channels.ts'
+import { PROTOCOL_V5 } from '../../api/transport/subprotocols.ts'
+import { CHANNEL, writeChannel } from './channels.ts'
 import type { ExecOptions, TerminalSize } from './exec-options.ts'
 
 const MAX_TERMINAL_SIZE = 65_535
