@@ -14,7 +14,10 @@ import { wasUnsent } from '../retry/unsent.ts'
 import { hasCertificate } from './http/client-certificate.ts'
 import { HttpClient, type NetworkSettings } from './http/http-client.ts'
 import { OpenSockets } from './http/open-sockets.ts'
-import type { HeaderRecord } from './http/types.ts'
+import type { HeaderRecord, ReloadTls } from './http/types.ts'
+
+/** Limits the handshakes that lasting 401s cause. */
+const RECONNECT_INTERVAL_SECONDS = 1
 
 export type ClientOptions = Omit<KubeClientOptions, 'baseURL' | 'axios' | 'fetch'>
 export type ConnectedOptions = KubeClientOptions &
@@ -26,6 +29,8 @@ export interface Credentials {
   readonly network: NetworkSettings
   /** Reads the files of `network` again. Returns the same object if nothing has changed. */
   reloadNetwork?(): NetworkSettings
+  /** Reads the cluster's CA from the kubeconfig again, for the next `reloadNetwork()`. */
+  reloadAuthority?(): void
   /** Makes the next request read the files of `network` again. */
   expireNetwork?(): void
   /** Called after a 401, so that the next `load()` bypasses its caches. */
@@ -80,8 +85,10 @@ class AuthenticatedClient {
   readonly #clock: Clock
   readonly #rejected: Credentials[] = []
   /** A client certificate authenticates every request on its connection, so other users need connections without it. */
-  readonly #clients: { certificate?: HttpClient; plain?: HttpClient } = {}
+  #clients: { certificate?: HttpClient; plain?: HttpClient } = {}
   readonly #sockets = new OpenSockets()
+  /** The `process.uptime()` when a 401 last replaced the connections. The session's clock could be frozen. */
+  #reconnectedAt = -Infinity
 
   constructor(source: CredentialSource, clock: Clock) {
     this.#source = source
@@ -113,8 +120,7 @@ class AuthenticatedClient {
       throw problem ? codedError('ERR_KUBECONFIG_INVALID', problem, { cause }) : cause
     }
     const response = await sendOver(credentials.network).catch((cause: unknown) => {
-      // The handshake may have failed because the CA was rotated after its file was last read.
-      const network = !signal?.aborted && wasUnsent(cause) && credentials.reloadNetwork?.()
+      const network = !signal?.aborted && wasUnsent(cause) && reloadAfter(cause, credentials)
       return network && network !== credentials.network ? sendOver(network).catch(explain) : explain(cause)
     })
     if (response.status === 401) credentials.expireNetwork?.()
@@ -122,9 +128,16 @@ class AuthenticatedClient {
     return response
   }
 
-  /** Discards the credentials that got a 401. */
+  /**
+   * Discards the credentials that got a 401. It also moves new requests to new connections, because a replica that was
+   * removed from the cluster can reject valid credentials. Open requests finish on the old connections.
+   */
   refresh(): void {
     for (const credentials of this.#rejected.splice(0)) credentials.invalidate?.()
+    if (process.uptime() - this.#reconnectedAt < RECONNECT_INTERVAL_SECONDS) return
+    this.#reconnectedAt = process.uptime()
+    for (const client of Object.values(this.#clients)) client.close()
+    this.#clients = {}
   }
 
   close(): Promise<void> {
@@ -140,9 +153,13 @@ class AuthenticatedClient {
   ): Promise<WebSocketLike> {
     const own = Object.fromEntries(new Headers(headers))
     const credentials = await this.#credentialsFor(own, signal)
-    const options = { omitCertificate: 'authorization' in own }
-    // Each socket needs a handshake, which is not repeated if it fails.
+    // Read the files before the handshake, because Bun's WebSocket cannot use `reloadTls`.
     const network = credentials.reloadNetwork?.() ?? credentials.network
+    const reloadTls: ReloadTls = (cause) => {
+      const reloaded = reloadAfter(cause, credentials)
+      return reloaded === network ? undefined : reloaded?.tls
+    }
+    const options = { omitCertificate: 'authorization' in own, reloadTls }
     return this.#clientFor(network).webSocket(url, protocols, withCredentials(own, credentials), options)
   }
 
@@ -161,6 +178,12 @@ class AuthenticatedClient {
     current?.close()
     return (this.#clients[kind] = new HttpClient(network, this.#clock, this.#sockets))
   }
+}
+
+/** Reloads the settings after a failure to connect, because the CA may have been rotated since it was read. */
+function reloadAfter(cause: unknown, credentials: Credentials): NetworkSettings | undefined {
+  if (!isNetworkFailure(cause)) credentials.reloadAuthority?.()
+  return credentials.reloadNetwork?.()
 }
 
 /** As in client-go, the caller's headers take precedence, and its impersonated user inherits no groups. */

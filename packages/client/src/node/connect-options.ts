@@ -19,6 +19,8 @@ import type { ServerOptions } from './server-credentials.ts'
  * - It reloads certificate, key and CA files on every request. Open watches keep their connection. While a file is
  *   missing, empty or half written, it warns and uses the previous content. It may trust a removed CA for another
  *   second.
+ * - After a failed TLS handshake, it reloads the cluster's CA from the kubeconfig, and no other setting. It keeps the
+ *   old CA if the cluster's `server` has changed, or if the entry has no valid CA.
  * - It saves new `oidc` tokens while it holds kubectl's lock file. It edits the kubeconfig in place, so comments,
  *   permissions, links and bind mounts survive. If saving fails, it warns and keeps the tokens in memory. The tokens of
  *   a `config` stay in memory only.
@@ -107,6 +109,8 @@ export interface KubeconfigOptions {
  * - A gateway such as nginx closes an HTTP/2 connection if a request is too large for it. Unless the server announces
  *   its limit, a request whose URL or header exceeds 4 KiB therefore has a connection to itself until it gets a
  *   response. Headers of a size that the connection has already carried need none.
+ * - After a 401, the client replaces its connections, at most once a second. Open requests and streams finish on the
+ *   old connections. A 401 for the token of `with({ token })` replaces no connection.
  * - If a host has several addresses, the client tries a further one every 300 ms, and uses the first that connects.
  * - If an HTTP/2 server's GOAWAY excludes a request, the client sends it again. After REFUSED_STREAM, it resends only a read.
  * - Connecting times out after 30 s, and the TLS handshake after 10 s. Pings detect a dead HTTP/2 connection within 24

@@ -1,4 +1,5 @@
 import { codedError } from '../lib/coded-error.ts'
+import { tryRead } from '../lib/thrown.ts'
 import type { Credential, CredentialCache, Warn } from './auth/credential-cache.ts'
 import { kubeconfigImpersonation } from './auth/impersonation.ts'
 import { credentialCacheFor } from './auth/providers.ts'
@@ -7,7 +8,13 @@ import { baseUrlOf, isLoopback } from './http/address.ts'
 import { basicAuth, basicAuthOf } from './http/basic-auth.ts'
 import { KubeconfigNetwork } from './kubeconfig-network.ts'
 import { filesVersion, loadContext } from './kubeconfig/load.ts'
-import { credentialProblem, describeProblem, missingKeyProblem, tlsProblem } from './kubeconfig/problems.ts'
+import {
+  authorityProblem,
+  credentialProblem,
+  describeProblem,
+  missingKeyProblem,
+  tlsProblem,
+} from './kubeconfig/problems.ts'
 import type { ResolvedContext, User } from './kubeconfig/types.ts'
 import type { ConnectionProfile } from './profile.ts'
 
@@ -39,6 +46,8 @@ export class KubeconfigCredentials implements CredentialSource {
   #loaded: LoadedContext
   /** The state of the files when a client without credentials last read them. */
   #filesVersion: string | undefined
+  /** The state of the files when a failed handshake last caused them to be read. */
+  #authorityVersion: string | undefined
   #wasRejected = false
   #reportedProblem: string | undefined
 
@@ -62,10 +71,7 @@ export class KubeconfigCredentials implements CredentialSource {
     if (wasRejected) this.#report(credentialProblem(context, credential))
     return {
       headers: credential.token ? { ...headers, authorization: bearerHeader(context, credential) } : headers,
-      network: this.#network.recent(context, credential),
-      reloadNetwork: () => this.#network.read(context, credential),
-      expireNetwork: () => this.#network.expire(credential),
-      findProblem: (error) => tlsProblem(context, credential, error),
+      ...this.#networkOf(context, credential),
       invalidate: () => {
         cache.invalidate(credential)
         this.#wasRejected = true
@@ -75,13 +81,7 @@ export class KubeconfigCredentials implements CredentialSource {
 
   async loadAnonymous(): Promise<Credentials> {
     const context = this.#loaded.anonymousContext
-    return {
-      headers: clusterHeaders(context),
-      network: this.#network.recent(context, NO_CREDENTIAL),
-      reloadNetwork: () => this.#network.read(context, NO_CREDENTIAL),
-      expireNetwork: () => this.#network.expire(NO_CREDENTIAL),
-      findProblem: (error) => tlsProblem(context, NO_CREDENTIAL, error),
-    }
+    return { headers: clusterHeaders(context), ...this.#networkOf(context, NO_CREDENTIAL) }
   }
 
   impersonation(): Credentials['headers'] {
@@ -90,6 +90,33 @@ export class KubeconfigCredentials implements CredentialSource {
 
   user(): User {
     return this.#loaded.context.user.value
+  }
+
+  #networkOf(context: ResolvedContext, credential: Credential): Omit<Credentials, 'headers'> {
+    return {
+      network: this.#network.recent(context, credential),
+      reloadNetwork: () => this.#network.read(context, credential),
+      reloadAuthority: () => this.#reloadAuthority(),
+      expireNetwork: () => this.#network.expire(credential),
+      findProblem: (error) => tlsProblem(context, credential, error),
+    }
+  }
+
+  /** Adopts only a valid CA. An unverified peer can cause this reload, so it must not relax TLS or change the user. */
+  #reloadAuthority(): void {
+    const version = filesVersion(this.#source.files ?? [])
+    if (version === this.#authorityVersion) return
+    this.#authorityVersion = version
+    const { cluster, clusterSource } = this.#loaded.context
+    const stored = this.#readContext()
+    if (stored?.clusterSource.name !== clusterSource.name || baseUrlOf(stored.url) !== this.server) return
+    const { 'certificate-authority': file, 'certificate-authority-data': data } = stored.cluster
+    const authority = { 'certificate-authority': file, 'certificate-authority-data': data }
+    const isValid = (file || data) && tryRead(() => !authorityProblem(authority, 'certificate-authority'))
+    // Update the cluster in place, so that requests in flight and the credential plugin get the new CA too.
+    if (isValid) Object.assign(cluster, authority)
+    // A CA file may become valid without another change to the kubeconfig.
+    else if (file) this.#authorityVersion = undefined
   }
 
   /** The error of a 401 must stay the server's, so its likely cause is a warning. */

@@ -64,7 +64,14 @@ export interface RequestState {
   /** The caller says that the write is safe to repeat. */
   readonly idempotent?: boolean | undefined
   /** Why the request is known to have had no effect. */
-  readonly refusal?: 'unsent' | 'starting' | 'not-serving' | 'admission' | 'quota-conflict' | undefined
+  readonly refusal?:
+    | 'unsent'
+    | 'starting'
+    | 'not-serving'
+    | 'admission'
+    | 'quota-conflict'
+    | 'node-unreachable'
+    | undefined
   /** With `resilient`, the failure is transient by the wide rule. */
   readonly isWidelyTransient?: boolean | undefined
   /** The request is part of an operation such as a wait, so its retries are limited by time and not by count. */
@@ -113,7 +120,8 @@ export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timi
     }
     default:
       if (refusal !== 'quota-conflict' || !replayable) {
-        const usual = isWidelyTransient && isRepeatable ? retryLater(hintMs, UNAVAILABLE, earlier, timing) : SURFACE
+        const canRetry = isWidelyTransient && (isRepeatable || refusal === 'node-unreachable')
+        const usual = canRetry ? retryLater(hintMs, UNAVAILABLE, earlier, timing) : SURFACE
         const waits = refusal === 'admission' && replayable && timing.budget.waitForServerMs > 0
         return waits ? waitForServer(usual, undefined, earlier, timing) : usual
       }

@@ -26,6 +26,11 @@ export function mayBeStartUpDenial({ status, body }: Failure): boolean {
   )
 }
 
+/** Whether the API server failed to connect to a node, and so never forwarded a stream's handshake (`upgradeaware.go`). */
+export function isNodeUnreachable({ status, body }: Failure): boolean {
+  return status === 500 && String(asStatus(body)?.message).startsWith('error dialing backend:')
+}
+
 export function refusesImpersonation({ body }: Failure): boolean {
   return / cannot impersonate /.test(asStatus(body)?.message ?? '')
 }

@@ -23,7 +23,7 @@ export interface NodeTransport {
   readonly isShared: boolean
   /** The settings that select its user. They are only compared. */
   user?(): unknown
-  /** Discards the credentials that got a 401. */
+  /** Called after a 401 for the client's own credentials. Discards them, and moves new requests to new connections. */
   refresh(): void
   /** Destroys its connections, including those in use. Called once, after the client has aborted its calls. */
   close?(): void | Promise<void>

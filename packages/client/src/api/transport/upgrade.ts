@@ -5,6 +5,7 @@ import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { baseUrl } from '../../protocol/request-path.ts'
 import { asStatus } from '../../retry/classify.ts'
+import { isNodeUnreachable } from '../../retry/refusals.ts'
 import { wasUnsent } from '../../retry/unsent.ts'
 import type { RequestOptions, Settings } from '../../session/options.ts'
 import { type Result, retryAttempts } from '../../session/retry-attempts.ts'
@@ -108,7 +109,11 @@ function openOnce(transport: Transport, { request, protocols, signal }: Upgrade)
       const result = failedAttempt(error, clock.now())
       const isUnsent = isNetworkFailure(failed?.cause) && wasUnsent(failed)
       if (isUnsent && !signal?.aborted) return { ...result, outcome: { kind: 'unavailable' }, refusal: 'unsent' }
-      if (failed?.refusal?.status === result.status && result.status < 500) return result
+      const { status, text = '' } = failed?.refusal ?? {}
+      if (status === result.status && status < 500) return result
+      // An unreachable node is not an outage of the cluster, so it gets only the short retries of `resilient`.
+      if (status && result.status >= 500 && isNodeUnreachable({ status, body: jsonOf(text) }))
+        return { ...result, outcome: { ...result.outcome, kind: 'failed' }, refusal: 'node-unreachable' }
       return { status: 0, outcome: { kind: 'failed' }, error }
     },
   )

@@ -379,7 +379,8 @@ describe('connect', () => {
     vi.setSystemTime('3000-01-01')
     await whoAmI(kube)
     expect(readFileSync(join(directory, 'runs'), 'utf8')).toBe('xxx')
-    expect(tls.connections).toHaveLength(1)
+    // The 401s replace the connection, but the expiry does not.
+    expect(tls.connections).toHaveLength(2)
   })
 
   it.each(INTERRUPTED_ROTATIONS)('keeps working while %s is %s', (name, _, damage) =>

@@ -16,7 +16,7 @@ import type { OpenSockets } from './open-sockets.ts'
 import { parseProxy, proxyFromEnvironment } from './proxy.ts'
 import { decodeResponse } from './response.ts'
 import { SocketPool } from './socket-pool.ts'
-import type { HeaderRecord, HttpRequest, HttpResponse, Pool, Route } from './types.ts'
+import type { HeaderRecord, HttpRequest, HttpResponse, Pool, ReloadTls, Route } from './types.ts'
 import { openWebSocket } from './websocket.ts'
 
 export interface NetworkSettings {
@@ -102,12 +102,13 @@ export class HttpClient {
     url: string,
     protocols: readonly string[],
     given: HeaderRecord,
-    options: SendOptions = {},
+    options: SendOptions & { readonly reloadTls?: ReloadTls } = {},
   ): Promise<WebSocketLike> {
     const { route, pool } = this.#destinationOf(new URL(url.replace(/^ws/, 'http')), options)
     const headers = { ...this.#userAgent, ...given }
     const usesDispatcher = pool === globalDispatcherPool && this.settings.profile.globalDispatcher === 'all'
-    return usesDispatcher ? openGlobalWebSocket(url, protocols, headers) : openWebSocket(route, url, protocols, headers)
+    if (usesDispatcher) return openGlobalWebSocket(url, protocols, headers)
+    return openWebSocket(route, url, protocols, headers, options.reloadTls)
   }
 
   /** Closes each connection once its requests have finished. */

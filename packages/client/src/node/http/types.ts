@@ -30,6 +30,9 @@ export interface Route {
   readonly sockets?: OpenSockets | undefined
 }
 
+/** Called after a failure to connect. Returns the TLS settings for a second attempt, if they have changed. */
+export type ReloadTls = (cause: unknown) => ConnectionOptions | undefined
+
 /** Reusable connections to one origin. */
 export interface Pool {
   send(request: HttpRequest): Promise<HttpResponse>

@@ -5,7 +5,7 @@ import { markUnsent } from '../../retry/unsent.ts'
 import { dial } from './dial.ts'
 import { connectionError } from './errors.ts'
 import { MAX_RESPONSE_HEADER_BYTES } from './limits.ts'
-import type { HeaderRecord, Route } from './types.ts'
+import type { HeaderRecord, ReloadTls, Route } from './types.ts'
 
 /** Returns a socket that is still connecting. */
 export async function openWebSocket(
@@ -13,11 +13,17 @@ export async function openWebSocket(
   url: string,
   protocols: readonly string[],
   headers: HeaderRecord,
+  reloadTls?: ReloadTls,
 ): Promise<WebSocket> {
   const ws = await import('ws')
   const closed = new AbortController()
   const createConnection = (_: unknown, callback: (error: Error | null, socket?: Socket) => void): void => {
-    dial(route, ['http/1.1'], closed.signal).then(
+    const connecting = dial(route, ['http/1.1'], closed.signal).catch((error: unknown) => {
+      const tls = !closed.signal.aborted && reloadTls?.(error)
+      if (!tls) throw error
+      return dial({ ...route, tls }, ['http/1.1'], closed.signal)
+    })
+    connecting.then(
       (socket) => callback(null, socket),
       (error: unknown) => callback(markUnsent(connectionError(error, route))),
     )
