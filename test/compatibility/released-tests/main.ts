@@ -9,8 +9,9 @@ import { findBrowser } from '../../../scripts/browser/index.ts'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
 import { ROOT } from '../../../scripts/packaging/workspace.ts'
 import { run } from '../project.ts'
-import { codeOf, CONFIG_FILE, createProject } from './project.ts'
+import { CONFIG_FILE, createProject } from './project.ts'
 import { selections } from './selection.ts'
+import { codeOf } from './test-code.ts'
 
 const given = process.argv.slice(2)
 const isOneRelease = given[0] === '--release'

@@ -9,12 +9,13 @@ import { readModule } from './modules.ts'
 import type { TestFiles } from './narrow-config.ts'
 import { PublicApi } from './public-api.ts'
 import type { Selection } from './selection.ts'
+import { codeOf } from './test-code.ts'
 
 export const CONFIG_FILE = 'narrowed.config.js'
 const TEST_CODE = /\.test\.ts$|test-support\.ts$/
 
 /**
- * Creates a project that runs a release's tests against the tarballs. `covered` holds the source code of test files
+ * Creates a project that runs a release's tests against the tarballs. `covered` holds the `codeOf()` of test files
  * that already run elsewhere. The project skips those files, and adds its own to the set.
  */
 export function createProject(project: string, selection: Selection, tarballs: Versions, covered: Set<string>): void {
@@ -82,16 +83,6 @@ export function createProject(project: string, selection: Selection, tarballs: V
 function removeGlobalTypes(file: string): void {
   const code = readFileSync(file, 'utf8')
   if (code.includes('declare global')) writeFileSync(file, code.replaceAll(/^declare global \{$[^]*?^\}$/gm, ''))
-}
-
-/**
- * Returns a test file's code for comparison, including any test files that it imports. Relative import paths are
- * removed, because they change when files move.
- */
-export function codeOf(test: string): string {
-  return readFileSync(test, 'utf8')
-    .replaceAll(/ from '\.[^']*'$/gm, '')
-    .replaceAll(/(?<=import[ (]')\.[^']*\.test\.ts/g, (path) => codeOf(join(dirname(test), path)))
 }
 
 /** Whether a test, or its support code, imports a value that is neither public nor a test helper. */
