@@ -54,6 +54,11 @@ export class Discovery {
     return this.#find(apiVersion, 'name', name, options)
   }
 
+  /** The resource with a plural, if it is in the cache. */
+  cached(apiVersion: string, name: string): DiscoveredResource | undefined {
+    return this.#known.get(apiVersion)?.find((resource) => resource.name === name)
+  }
+
   /**
    * The resources of a version, or `undefined` if they are unknown. The cache is used if it has `name`, or if discovery
    * fails. The lookup is retried for up to `maxMs`.
@@ -79,11 +84,9 @@ export class Discovery {
    * fails. An absence is never read from the cache, because the CRD may have changed.
    */
   async lacksSubresource(apiVersion: string, name: string, subresource: string, limits: CallOptions): Promise<boolean> {
-    const named = (resources: readonly DiscoveredResource[] | undefined): DiscoveredResource | undefined =>
-      resources?.find((resource) => resource.name === name)
-    if (named(this.#known.get(apiVersion))?.subresources?.includes(subresource)) return false
+    if (this.cached(apiVersion, name)?.subresources?.includes(subresource)) return false
     const current = await this.#refresh(apiVersion, limits, OPTIONAL_ACCEPT).catch(() => undefined)
-    return named(current)?.subresources?.includes(subresource) === false
+    return current?.find((resource) => resource.name === name)?.subresources?.includes(subresource) === false
   }
 
   /** Drops a group version from the cache if a request's error suggests that its CRD was deleted or recreated. */

@@ -11,7 +11,7 @@ import type {
 } from '../../api/types/objects.generated.ts'
 import { isEqualJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import type { BriefReads } from './brief-reads.ts'
+import type { CauseReads } from './cause-reads.ts'
 
 export type Workload = Deployment | StatefulSet | DaemonSet | Job
 
@@ -25,7 +25,7 @@ export interface PodOwner {
 
 /** Returns `undefined` if the current revision is unknown, or has no owner yet. */
 export async function findPodOwner(
-  reads: BriefReads,
+  reads: CauseReads,
   resource: string,
   workload: Workload,
 ): Promise<PodOwner | undefined> {
@@ -55,31 +55,31 @@ export async function findPodOwner(
 
 /** The owner's pods of all revisions, except those that have succeeded. `resourceVersion` selects an earlier state. */
 export async function podsOf(
-  reads: BriefReads,
+  reads: CauseReads,
   object: PodOwner['object'],
   resourceVersion?: string,
 ): Promise<Pod[] | undefined> {
-  const selectors = { labelSelector: matchSelector(object.spec?.selector), fieldSelector: 'status.phase!=Succeeded' }
-  const pods = resourceVersion
-    ? await reads.list<Pod>(
-        'v1',
-        'pods',
-        { ...selectors, resourceVersion, resourceVersionMatch: 'Exact' },
-        { isProbe: true },
-      )
-    : await reads.list<Pod>('v1', 'pods', selectors)
-  return pods?.filter((pod) => isOwnedBy(pod, object))
+  const fieldSelector = 'status.phase!=Succeeded'
+  const earlier = resourceVersion ? { resourceVersion, resourceVersionMatch: 'Exact' } : undefined
+  return reads.find<Pod>('v1', 'pods', {
+    selectors: { labelSelector: matchSelector(object.spec?.selector), fieldSelector, ...earlier },
+    sharedSelectors: { fieldSelector, ...earlier },
+    matches: (pod) => isOwnedBy(pod, object),
+    isProbe: earlier && true,
+  })
 }
 
-async function findNewReplicaSet(reads: BriefReads, deployment: Deployment): Promise<ReplicaSet | undefined> {
+async function findNewReplicaSet(reads: CauseReads, deployment: Deployment): Promise<ReplicaSet | undefined> {
   const matching = (await replicaSetsOf(reads, deployment))?.filter((set) => hasCurrentTemplate(set, deployment))
   return matching?.find(({ spec }) => spec?.replicas) ?? matching?.[0]
 }
 
-export async function replicaSetsOf(reads: BriefReads, deployment: Deployment): Promise<ReplicaSet[] | undefined> {
-  const labelSelector = matchSelector(deployment.spec?.selector)
-  const sets = await reads.list<ReplicaSet>('apps/v1', 'replicasets', { labelSelector })
-  return sets?.filter((set) => isOwnedBy(set, deployment))
+export async function replicaSetsOf(reads: CauseReads, deployment: Deployment): Promise<ReplicaSet[] | undefined> {
+  return reads.find<ReplicaSet>('apps/v1', 'replicasets', {
+    selectors: { labelSelector: matchSelector(deployment.spec?.selector) },
+    sharedSelectors: {},
+    matches: (set) => isOwnedBy(set, deployment),
+  })
 }
 
 /** Compares the templates, as the Deployment controller does. The highest revision may still be the previous one. */

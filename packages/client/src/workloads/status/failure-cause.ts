@@ -8,7 +8,8 @@
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { Event, Job, Pod } from '../../api/types/objects.generated.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
-import { BriefReads, type BriefReadsOptions } from './brief-reads.ts'
+import type { BriefReadsOptions } from './brief-reads.ts'
+import { CauseReads, type SharedLists } from './cause-reads.ts'
 import { type PodOwner, type Workload, findPodOwner, podsOf } from './current-pods.ts'
 import { Severity, containerProblem, podProblem, quote } from './pod-problem.ts'
 import { type Failure, type FailureHistory, type PodFailure, findFailure } from './job-failure.ts'
@@ -39,7 +40,10 @@ export async function findCause(
   resource: Pick<ResourceClient, 'client' | 'apiVersion' | 'name'>,
   object: KubeObject,
   signal: AbortSignal | undefined,
-  options: BriefReadsOptions & { readonly history?: FailureHistory | undefined },
+  options: BriefReadsOptions & {
+    readonly history?: FailureHistory | undefined
+    readonly shared?: SharedLists | undefined
+  },
 ): Promise<{ readonly text: string; readonly failure?: Failure | undefined }> {
   const { uid, namespace } = object.metadata ?? {}
   const path = `${resource.apiVersion}/${resource.name}`
@@ -47,7 +51,8 @@ export async function findCause(
   const explainOther = isPods(resource) ? explainPod : path === 'v1/persistentvolumeclaims' ? explainClaim : undefined
   // A server always sets these fields. A test's stub that omits them does not expect further requests.
   if (!uid || !namespace || !(isWorkload || explainOther)) return { text: '' }
-  const reads = new BriefReads(resource.client, namespace, signal, options)
+  const reads = new CauseReads(resource.client, namespace, signal, options)
+  reads.shared = options.shared
   try {
     const { sentences, failure }: Explanation = isWorkload
       ? await explainWorkload(reads, resource.name, object as Workload, options.history)
@@ -64,19 +69,19 @@ export async function findCause(
 }
 
 /** The wait's own message already has the pod's phase and conditions. */
-async function explainPod(reads: BriefReads, pod: Pod): Promise<Sentence> {
+async function explainPod(reads: CauseReads, pod: Pod): Promise<Sentence> {
   const { severity, text } = (pod.status?.reason ? podProblem(pod) : containerProblem(pod)) ?? {}
-  const events = await eventsOf(reads, { uid: pod.metadata!.uid! })
+  const events = await eventsOf(reads, { uid: pod.metadata!.uid! }, { among: 'type=Warning' })
   return sentence('Pod', pod, [severity ? text : undefined, describeWarnings(events)])
 }
 
-async function explainClaim(reads: BriefReads, claim: KubeObject): Promise<Sentence> {
-  const events = await eventsOf(reads, { uid: claim.metadata!.uid! })
+async function explainClaim(reads: CauseReads, claim: KubeObject): Promise<Sentence> {
+  const events = await eventsOf(reads, { uid: claim.metadata!.uid! }, { among: 'type=Warning' })
   return sentence('PersistentVolumeClaim', claim, [describeWarnings(events)])
 }
 
 async function explainWorkload(
-  reads: BriefReads,
+  reads: CauseReads,
   resource: string,
   workload: Workload,
   history: FailureHistory | undefined,
@@ -85,7 +90,7 @@ async function explainWorkload(
   if (!owner) return { sentences: [failedCondition(workload)] }
   const [pods, events] = await Promise.all([
     podsOf(reads, owner.object),
-    eventsOf(reads, { uid: owner.object.metadata!.uid! }),
+    eventsOf(reads, { uid: owner.object.metadata!.uid! }, { among: `involvedObject.kind=${owner.kind}` }),
   ])
   const current = pods?.filter(owner.isCurrent) ?? []
   const ownerProblem = explainOwner(owner, current, events) ?? failedCondition(workload)
@@ -125,7 +130,7 @@ function failedCondition(workload: Workload): Sentence {
   return failed && quote(failed.reason, failed.message)
 }
 
-async function explainWorstPod(reads: BriefReads, owner: PodOwner, pods: readonly Pod[]): Promise<Sentence> {
+async function explainWorstPod(reads: CauseReads, owner: PodOwner, pods: readonly Pod[]): Promise<Sentence> {
   const ranked = pods
     .map((pod) => {
       const { severity, text } = podProblem(pod)
@@ -139,13 +144,13 @@ async function explainWorstPod(reads: BriefReads, owner: PodOwner, pods: readonl
     .sort((a, b) => b.severity - a.severity || creationTimeOf(b.pod) - creationTimeOf(a.pod))
   if (!ranked[0]) return undefined
   const { pod, text } = ranked[0]
-  const events = await eventsOf(reads, { uid: pod.metadata!.uid! })
+  const events = await eventsOf(reads, { uid: pod.metadata!.uid! }, { among: 'type=Warning' })
   return sentence('Pod', pod, [text, describeWarnings(events)])
 }
 
 /** The Events of a deleted pod remain, and the Job's own Events have its name. */
 async function explainDeletedPod(
-  reads: BriefReads,
+  reads: CauseReads,
   job: Workload,
   jobEvents: readonly Event[],
   cause: PodFailure | undefined,

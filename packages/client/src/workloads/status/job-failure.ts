@@ -2,7 +2,7 @@
 import { isRealExit, isSidecar } from './container-status.ts'
 import { describeExit, quote } from './pod-problem.ts'
 import type { ContainerStateTerminated, Job, Pod } from '../../api/types/objects.generated.ts'
-import type { BriefReads } from './brief-reads.ts'
+import type { CauseReads } from './cause-reads.ts'
 import { podsOf } from './current-pods.ts'
 
 /** Why a Job failed. Each member is absent if it is unknown. */
@@ -38,7 +38,7 @@ export class FailureHistory {
   }
 
   /** Returns none if that version has been compacted, or if pods and Jobs are stored apart. */
-  async removedPods(reads: BriefReads, job: Job, existing: readonly Pod[]): Promise<Pod[]> {
+  async removedPods(reads: CauseReads, job: Job, existing: readonly Pod[]): Promise<Pod[]> {
     const lists = this.#counts.map(async ({ resourceVersion, uids }) => {
       const removed = uids.filter((uid) => !existing.some(({ metadata }) => metadata?.uid === uid))
       if (removed.length === 0) return []

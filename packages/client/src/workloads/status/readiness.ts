@@ -9,7 +9,12 @@ import { conditionOf, equals, hasCondition, isOutdated } from './object-state.ts
 import { podProblem, quote } from './pod-problem.ts'
 import { COMPLETE, NOT_OBSERVED, type RolloutStatus, progressing, rolloutStatusOf } from './rollout-status.ts'
 
-type Rule = (object: KubeObject) => RolloutStatus
+interface Readiness extends RolloutStatus {
+  /** The status describes an earlier generation. */
+  readonly isOutdated?: boolean
+}
+
+type Rule = (object: KubeObject) => Readiness
 
 const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
   ['CustomResourceDefinition.apiextensions.k8s.io', crdStatus],
@@ -24,7 +29,14 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
 /** Returns the function that judges the objects of a manifest's kind. */
 export function readinessOf(manifest: KubeObject): Rule {
   const rule = RULES.get(groupKindOf(manifest)) ?? conventionalStatus
-  return (object) => (isObserved(object) ? rule(object) : NOT_OBSERVED)
+  return (object) => (isObserved(object) ? rule(object) : unobservedStatus(object))
+}
+
+/** Some controllers report why they cannot start before they record the generation. */
+function unobservedStatus(object: KubeObject): Readiness {
+  const { phase, detail } = conventionalStatus(object)
+  const reason = phase === 'complete' ? '' : `; ${detail}`
+  return { ...progressing(NOT_OBSERVED.detail + reason), isOutdated: true }
 }
 
 /** Many kinds have no `observedGeneration`, so its absence means nothing. */
@@ -42,12 +54,12 @@ function failed(detail: string): RolloutStatus {
   return { phase: 'failed', detail }
 }
 
-function describeCondition(object: KubeObject, type: string): string {
+export function describeCondition(object: KubeObject, type: string): string {
   const { status, reason, message } = conditionOf(object, type)!
   return quote(`${type}=${status}`, reason, message)
 }
 
-function conventionalStatus(object: KubeObject): RolloutStatus {
+function conventionalStatus(object: KubeObject): Readiness {
   const isTrue = (type: string): boolean => equals(conditionOf(object, type)?.status, 'True')
   const type = ['Stalled', 'Reconciling'].find(isTrue) ?? 'Ready'
   const condition = conditionOf(object, type)
@@ -55,7 +67,7 @@ function conventionalStatus(object: KubeObject): RolloutStatus {
   // kstatus reads only the generation of the status. Without that, the condition's own is the only evidence.
   if (observedGenerationOf(object) === undefined && isOutdated(object, condition)) {
     const generations = `${condition.observedGeneration}, not ${object.metadata?.generation}`
-    return progressing(`its condition ${type} describes generation ${generations}`)
+    return { ...progressing(`its condition ${type} describes generation ${generations}`), isOutdated: true }
   }
   if (type === 'Stalled') return failed(describeCondition(object, type))
   return type === 'Ready' && isTrue(type) ? COMPLETE : progressing(describeCondition(object, type))

@@ -1,25 +1,30 @@
 import { matchFields } from '../../api/resource/selectors.ts'
 import type { Event } from '../../api/types/objects.generated.ts'
 import { compareResourceVersions } from '../../protocol/resource-version.ts'
-import type { BriefReads } from './brief-reads.ts'
+import type { CauseReads } from './cause-reads.ts'
 import { quote } from './pod-problem.ts'
 
-/** Returns an object's Events, the latest first. Only the uid tells a StatefulSet's pod from the one that it replaced. */
+/**
+ * Returns an object's Events, the latest first. Only the uid tells a StatefulSet's pod from the one that it replaced.
+ * `among` is the field selector of a shared list that has all Events that the caller needs.
+ */
 export async function eventsOf(
-  reads: BriefReads,
+  reads: CauseReads,
   object: { readonly uid: string } | { readonly kind: string; readonly name: string },
-  options?: { readonly isProbe: boolean },
+  { isProbe, among }: { readonly isProbe?: boolean; readonly among?: string },
 ): Promise<Event[]> {
   const fields = Object.entries(object) as ['uid' | 'kind' | 'name', string][]
   const fieldSelector = matchFields(Object.fromEntries(fields.map(([key, value]) => [`involvedObject.${key}`, value])))
-  const events = (await reads.list<Event>('v1', 'events', { fieldSelector }, options)) ?? []
-  return events
-    .filter(({ involvedObject }) => fields.every(([key, value]) => involvedObject?.[key] === value))
-    .sort(
-      (a, b) =>
-        timeOf(b) - timeOf(a) ||
-        (compareResourceVersions(b.metadata?.resourceVersion, a.metadata?.resourceVersion) ?? 0),
-    )
+  const events = await reads.find<Event>('v1', 'events', {
+    selectors: { fieldSelector },
+    sharedSelectors: among ? { fieldSelector: among } : undefined,
+    matches: ({ involvedObject }) => fields.every(([key, value]) => involvedObject?.[key] === value),
+    isProbe,
+  })
+  return (events ?? []).sort(
+    (a, b) =>
+      timeOf(b) - timeOf(a) || (compareResourceVersions(b.metadata?.resourceVersion, a.metadata?.resourceVersion) ?? 0),
+  )
 }
 
 /** When an Event last occurred. The kubelet and the scheduler record that in different fields. */

@@ -1,26 +1,44 @@
 import { withRemedy } from '../../api/explain/remedy.ts'
-import { isNotFound, isUnknownPath } from '../../api/kube-error.ts'
+import { isForbidden, isNotFound, isUnknownPath } from '../../api/kube-error.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { matchFields } from '../../api/resource/selectors.ts'
-import { Informer } from '../../cache/informer.ts'
+import type { Job } from '../../api/types/objects.generated.ts'
+import { Informer, internalsOf } from '../../cache/informer.ts'
 import { onAbort } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { followStore } from './follow-store.ts'
-import { type ReadyGoal, readyGoal } from './ready-goal.ts'
+import { type ReadyGoal, type ReadyOptions, readyGoal } from './ready-goal.ts'
 import { TrackedObject } from './tracked-object.ts'
+
+const MAX_WATCHES_BY_NAME = 16
+
+/** The state that the objects of one wait share. */
+interface SharedWait {
+  readonly options: ReadyOptions
+  readonly ended: AbortController
+  readonly unready: Set<ManifestObject>
+}
 
 /** One object of `waitForManifests`. Its states come from GETs and from a watch, and either can be behind the other. */
 export class ManifestObject extends TrackedObject<KubeObject> {
   readonly goal: ReadyGoal
-  isReady = false
   /** The result of the last GET, if that was ready. A watch cannot confirm a state, because it may be behind. */
   confirmed: KubeObject | undefined
   /** The last state that the watch has delivered. */
   #watched: { readonly object: KubeObject | undefined } | undefined
+  readonly #manifest: KubeObject
+  readonly #unready: Set<ManifestObject>
 
-  constructor(informer: Informer, name: string, goal: ReadyGoal, ended: AbortController) {
-    super(informer, name, goal, ended)
+  constructor(informer: Informer, manifest: KubeObject, { options, ended, unready }: SharedWait) {
+    const goal = readyGoal(informer.resource, manifest, options)
+    super(informer, manifest.metadata!.name!, goal, ended)
     this.goal = goal
+    this.#manifest = manifest
+    this.#unready = unready.add(this)
+  }
+
+  get isReady(): boolean {
+    return !this.#unready.has(this)
   }
 
   /** The last state that was read. */
@@ -52,55 +70,88 @@ export class ManifestObject extends TrackedObject<KubeObject> {
     try {
       await this.checkNow(signal, forMs)
     } catch (error) {
-      const { namespace } = this.resource
-      if (!namespace || !isNotFound(error) || isUnknownPath(error) || this.progress.namespaceError) throw error
-      const remedy = 'For objects without a namespace, pass the same "namespace" option as to apply()'
-      throw withRemedy(error, `The wait searched the namespace "${namespace}". ${remedy}`)
+      if (!isNotFound(error) || isUnknownPath(error) || this.progress.namespaceError) throw error
+      throw withRemedy(error, this.#explainAbsence())
     }
     // The watch may have overtaken the response, and will not repeat its event.
     if (this.#watched !== before) this.#update(this.#watched?.object)
   }
 
   #update(object: KubeObject | undefined): void {
-    if (!this.isSettled) this.isReady = super.check(object)
+    if (this.isSettled) return
+    if (super.check(object)) this.#unready.delete(this)
+    else this.#unready.add(this)
+  }
+
+  #explainAbsence(): string | undefined {
+    const { metadata, spec } = this.#manifest as Job
+    if (metadata?.uid) {
+      const ttl = spec?.ttlSecondsAfterFinished
+      const deleted = 'It was deleted before the wait could read it'
+      if (typeof ttl !== 'number') return deleted
+      return `${deleted}. It has ttlSecondsAfterFinished: ${ttl}, so raise that to keep its result for longer`
+    }
+    const { namespace } = this.resource
+    const remedy = 'For objects without a namespace, pass the same "namespace" option as to apply()'
+    return namespace && `The wait searched the namespace "${namespace}". ${remedy}`
   }
 }
 
-/** The objects of one kind and namespace, which share a watch. */
+/** The objects of one kind and namespace, which share a watch if their role allows it. */
 export class ManifestCollection {
   readonly objects: ReadonlyMap<string, ManifestObject>
   readonly #informer: Informer
   readonly #ended: AbortController
+  #isWatching = false
 
-  constructor(
-    resource: ResourceClient,
-    manifests: readonly KubeObject[],
-    timeoutMs: number | undefined,
-    ended: AbortController,
-  ) {
-    const names = [...new Set(manifests.map(({ metadata }) => metadata!.name!))]
+  constructor(resource: ResourceClient, manifests: readonly KubeObject[], wait: SharedWait) {
+    const named = [...new Map(manifests.map((manifest) => [manifest.metadata!.name!, manifest]))]
     // A field selector cannot select several names.
-    const informer = new Informer(
-      resource,
-      names.length === 1 ? { fieldSelector: matchFields({ 'metadata.name': names[0]! }) } : {},
-    )
-    const track = (name: string): ManifestObject =>
-      new ManifestObject(informer, name, readyGoal(resource, manifests[0]!, timeoutMs), ended)
-    this.objects = new Map(names.map((name) => [name, track(name)]))
+    const informer = named.length === 1 ? informerOf(resource, named[0]![0]) : new Informer(resource)
+    this.objects = new Map(named.map(([name, manifest]) => [name, new ManifestObject(informer, manifest, wait)]))
     this.#informer = informer
-    this.#ended = ended
+    this.#ended = wait.ended
   }
 
   /** Starts the watch if an object needs it. It lasts until the wait ends. */
   watchIfNeeded(onChange: () => void): void {
+    const { objects } = this
+    if (this.#isWatching || [...objects.values()].every(({ isReady, goal }) => isReady && !goal.isVolatile)) return
+    this.#isWatching = true
     const informer = this.#informer
-    const objects = [...this.objects.values()]
-    if (informer.running || objects.every(({ isReady, goal }) => isReady && !goal.isVolatile)) return
-    const checkAll = (): void => {
-      for (const each of objects) each.follow(informer.store.get(each.name, each.resource.namespace))
+    if (objects.size > 1 && objects.size <= MAX_WATCHES_BY_NAME) {
+      const { connection, observers } = internalsOf(informer)
+      connection.expectations.add(isForbidden)
+      observers.add(() => informer.running && isForbidden(informer.lastError) && this.#watchByName(onChange))
+    }
+    this.#watch(informer, objects, onChange)
+  }
+
+  /** A role with `resourceNames` allows only a watch that selects one of those names. */
+  #watchByName(onChange: () => void): void {
+    this.#informer.removeAllListeners().stop()
+    let firstForbidden: string | undefined
+    for (const [name, object] of this.objects) {
+      const informer = informerOf(object.resource, name)
+      const { connection } = internalsOf(informer)
+      // If these are forbidden too, one warning is enough.
+      connection.expectations.add((error) => isForbidden(error) && (firstForbidden ??= name) !== name)
+      object.progress.watch = connection
+      this.#watch(informer, new Map([[name, object]]), onChange)
+    }
+  }
+
+  #watch(informer: Informer, objects: ReadonlyMap<string, ManifestObject>, onChange: () => void): void {
+    const check = (changed?: KubeObject): void => {
+      for (const name of changed ? [changed.metadata?.name ?? ''] : objects.keys())
+        objects.get(name)?.follow(informer.store.get(name, informer.resource.namespace))
       onChange()
     }
-    followStore(informer, checkAll, (error) => this.#ended.abort(error))
+    followStore(informer, check, (error) => this.#ended.abort(error))
     onAbort(this.#ended.signal, () => informer.stop())
   }
+}
+
+function informerOf(resource: ResourceClient, name: string): Informer {
+  return new Informer(resource, { fieldSelector: matchFields({ 'metadata.name': name }) })
 }

@@ -1,17 +1,29 @@
-import { groupKindOf } from '../../api/apply/identity.ts'
+import { describeObject, groupKindOf } from '../../api/apply/identity.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { ownError } from '../../lib/caller-stack.ts'
 import { codedError } from '../../lib/coded-error.ts'
+import { describeValue } from '../../lib/validate.ts'
+import { warnOnce } from '../../lib/warnings.ts'
+import { clusterKey } from '../../protocol/cluster.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { findDoubt } from '../status/doubt.ts'
 import { isExpiredJob } from '../status/expired-job.ts'
 import { isPods, isWorkloads } from '../status/failure-cause.ts'
 import { describeJob, describeState } from '../status/object-state.ts'
 import { readinessOf } from '../status/readiness.ts'
-import type { RolloutStatus } from '../status/rollout-status.ts'
+import { COMPLETE, type RolloutStatus, progressing } from '../status/rollout-status.ts'
 import type { WaitGoal } from './tracked-object.ts'
 import { jobGoal, rolloutGoal } from './wait-for.ts'
 
+export interface ReadyOptions {
+  readonly timeoutMs?: number | undefined
+  readonly isReady?: ((object: KubeObject) => unknown) | undefined
+}
+
 export interface ReadyGoal extends WaitGoal<KubeObject> {
   describeProgress(object: KubeObject): string
+  /** Receives the object with which the wait resolves. */
+  warnIfDoubtful(object: KubeObject): void
   /** Once ready, the object stays ready, even if it is then deleted. */
   readonly isFinal: boolean
   /** A controller may well make the object unready again, so it is watched while others are pending. */
@@ -19,9 +31,19 @@ export interface ReadyGoal extends WaitGoal<KubeObject> {
 }
 
 /** The goal of one object of `waitForManifests`. Jobs and rollouts have the goal of their own wait, with its errors. */
-export function readyGoal(resource: ResourceClient, manifest: KubeObject, timeoutMs: number | undefined): ReadyGoal {
+export function readyGoal(
+  resource: ResourceClient,
+  manifest: KubeObject,
+  { timeoutMs, isReady }: ReadyOptions,
+): ReadyGoal {
   const isJob = groupKindOf(manifest) === 'Job.batch'
-  const statusOf = readinessOf(manifest)
+  const builtInStatusOf = readinessOf(manifest)
+  /** The result of `isReady` for the last state. */
+  let verdict: boolean | undefined
+  const statusOf = (object: KubeObject): RolloutStatus => {
+    if (verdict === undefined) return builtInStatusOf(object)
+    return verdict ? COMPLETE : progressing(`isReady returned false; ${(isJob ? describeJob : describeState)(object)}`)
+  }
   const describe = (object: KubeObject): string => statusOf(object).detail
   // A pod's errors get its problem from the diagnosis.
   const goal = isJob
@@ -29,9 +51,12 @@ export function readyGoal(resource: ResourceClient, manifest: KubeObject, timeou
     : isWorkloads(resource)
       ? rolloutGoal(resource, timeoutMs, statusOf)
       : statusGoal(statusOf, isPods(resource) ? describeState : describe)
+  const describeLast = (object: KubeObject): string =>
+    verdict === false ? describe(object) : goal.describeState!(object)
   return {
     ...goal,
-    describeProgress: isJob ? describeJob : describe,
+    describeState: describeLast,
+    describeProgress: isJob ? describeLast : describe,
     isFinal: isJob,
     isVolatile: isPods(resource) || resource.apiVersion === 'apps/v1' || isCustomGroup(resource.apiVersion),
     isMet(object, wait) {
@@ -39,9 +64,26 @@ export function readyGoal(resource: ResourceClient, manifest: KubeObject, timeou
         const problem = `${wait.diagnosis.subject} cannot become ready, because it is being deleted`
         throw codedError('ERR_OBJECT_DELETED', `${problem}. Apply it again when it is gone`)
       }
-      return goal.isMet(object, wait)
+      const canAsk = isReady && object && !object.metadata?.deletionTimestamp && !builtInStatusOf(object).isOutdated
+      verdict = canAsk ? checkVerdict(isReady(object), object) : undefined
+      // The other goals get the verdict from `statusOf`.
+      return isJob && verdict !== undefined ? verdict : goal.isMet(object, wait)
+    },
+    warnIfDoubtful(object) {
+      const doubt = verdict === undefined && findDoubt(resource, object)
+      if (!doubt) return
+      const { client } = resource
+      const message = `FreshRead: waitForManifests counted ${describeObject(object)} as ready, but ${doubt}. Pass the option "isReady" to decide when this kind is ready`
+      warnOnce(client.session, 'doubtful object', message, `${clusterKey(client)} ${groupKindOf(manifest)}`)
     },
   }
+}
+
+function checkVerdict(verdict: unknown, object: KubeObject): boolean | undefined {
+  if (verdict === undefined || typeof verdict === 'boolean') return verdict
+  const given = 'then' in Object(verdict) ? 'a promise. Remove "async" from it' : describeValue(verdict)
+  const problem = `isReady must return true, false or undefined for ${describeObject(object)}, got ${given}`
+  throw ownError(new TypeError(`waitForManifests: ${problem}`))
 }
 
 function statusGoal(

@@ -2,6 +2,7 @@
 // returned for that object. Most rows are states that the controllers of Kubernetes 1.37 wrote, without the unused fields.
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it } from 'vitest'
+import { allowWarning } from '../../../../../test/setup/warnings.ts'
 import { BASE, settle } from '../../../test/cluster.ts'
 import { FreshReadSession, KubeClient, type KubeObject } from '../../index.ts'
 import { waitForManifests } from './wait-for-manifests.ts'
@@ -132,6 +133,7 @@ const DIFFERENT: [string, KubeObject, Verdict, Verdict][] = [
 ]
 
 async function verdictOf(object: KubeObject): Promise<Verdict> {
+  allowWarning('with the strategy OnDelete')
   const clock = new FakeClock()
   const resources = [{ name: `${object.kind!.toLowerCase()}s`, kind: object.kind, namespaced: true }]
   const fetch = async (url: string): Promise<Response> =>

@@ -2,6 +2,7 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { settingsOf } from '../../api/transport/transport.ts'
 import { setMessage } from '../../lib/timeout-error.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { SharedLists } from '../status/cause-reads.ts'
 import { findCause } from '../status/failure-cause.ts'
 import { describeState } from '../status/object-state.ts'
 import type { FailureHistory } from '../status/job-failure.ts'
@@ -69,13 +70,20 @@ export class WaitDiagnosis<T extends KubeObject> {
    *
    * @param leftMs the rest of the wait's timeout, if it has one
    */
-  async withCause(error: Error, signal: AbortSignal | undefined, leftMs: number | undefined): Promise<Error> {
+  async withCause(
+    error: Error,
+    signal: AbortSignal | undefined,
+    leftMs: number | undefined,
+    shared?: SharedLists,
+  ): Promise<Error> {
     const object = this.#progress.lastSeen?.object
-    if (!object || signal?.aborted) return error
+    // Shared lists that have arrived remain useful after the time limit.
+    if (!object || (signal?.aborted && !shared)) return error
     const history = error === this.#failure ? this.#options.history : undefined
     const limitMs = Math.max(EXIT_CODE_MS, settingsOf(this.#resource.client).waitForServerMs)
     const { text: cause, failure } = await findCause(this.#resource, object, signal, {
       history,
+      shared,
       // A failed Job's exit code is a result.
       result: history && { resource: 'pods', forMs: leftMs && Math.min(leftMs, limitMs) },
     })

@@ -8,14 +8,17 @@ import { readManifests } from '../../api/apply/manifests.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { outlast, timeOfWait } from '../../api/transport/outlast.ts'
 import { apiVersionPath } from '../../api/transport/paths.ts'
+import { bindToClient } from '../../api/transport/transport.ts'
 import { anySignal } from '../../lib/any-signal.ts'
 import { showingCaller } from '../../lib/caller-stack.ts'
-import { monotonicNow } from '../../lib/clock.ts'
+import { monotonicNow, startTimer } from '../../lib/clock.ts'
 import { type CallLimits, abortable, inheritDeadline, withDeadline } from '../../lib/deadline.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import { setMessage } from '../../lib/timeout-error.ts'
 import { ofType } from '../../lib/validate.ts'
-import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
+import { TIME_LIMIT_MS } from '../status/brief-reads.ts'
+import type { SharedLists } from '../status/cause-reads.ts'
 import { ManifestCollection, type ManifestObject } from './manifest-collection.ts'
 import { LIMIT_RULES, validateLimits } from './wait-for.ts'
 
@@ -23,6 +26,24 @@ import { LIMIT_RULES, validateLimits } from './wait-for.ts'
 export interface WaitForManifestsOptions extends CallLimits {
   /** For objects without a namespace. Default: the client's, or `default`. */
   readonly namespace?: string | undefined
+  /**
+   * Decides synchronously whether an object is ready, or returns `undefined` for the built-in verdict. With `false`, even
+   * a failed object stays pending, so throw to fail the wait. A Job stays ready once it has been accepted.
+   *
+   * It is not called for an object that is missing or is being deleted, or while the `observedGeneration` of its status
+   * is outdated. If the status has none, that of its condition `Ready`, `Reconciling` or `Stalled` counts.
+   */
+  readonly isReady?:
+    | ((
+        object: KubeObject & {
+          readonly status?: {
+            readonly phase?: string
+            readonly conditions?: Condition[]
+            readonly [field: string]: unknown
+          }
+        },
+      ) => boolean | undefined)
+    | undefined
   /**
    * Called when the pending objects or their messages change, and so with an empty list when the last one becomes ready.
    * It is not called if all are ready from the start. If it throws or rejects, the wait rejects with that error.
@@ -64,7 +85,12 @@ export async function waitForManifests<T extends KubeObject>(
   options: WaitForManifestsOptions = {},
 ): Promise<KubeObject[]> {
   checkClient(CALLER, kube)
-  const rules = { ...LIMIT_RULES, namespace: ofType('string'), onProgress: ofType('function') }
+  const rules = {
+    ...LIMIT_RULES,
+    namespace: ofType('string'),
+    isReady: ofType('function'),
+    onProgress: ofType('function'),
+  }
   const checked = validateLimits(CALLER, { client: kube }, options, rules)
   const manifests = (await readManifests(input, CALLER)).manifests.map(({ object }) => object)
   return showingCaller(new ManifestWait(kube, manifests, checked).run(), checked.signal)
@@ -79,6 +105,7 @@ class ManifestWait {
   readonly #ended = new AbortController()
   /** One for each manifest, once discovery has finished. */
   #objects: readonly ManifestObject[] = []
+  readonly #unready = new Set<ManifestObject>()
   #discoveryError: unknown
   #lastProgress = ''
   /** Resolves when all calls of `onProgress` have finished. */
@@ -132,22 +159,20 @@ class ManifestWait {
       .flatMap((collection) => [...collection.objects.values()].map((object) => ({ collection, object })))
       .sort((a, b) => Number(b.object.goal.isFinal) - Number(a.object.goal.isFinal))
     for (;;) {
-      const queue = reads.filter(({ object }) => !object.isSettled).values()
-      const readQueue = async (): Promise<void> => {
-        for (const { collection, object } of queue) {
-          const read = object.read(signal, forMs)
-          forMs = Infinity
-          await read
-          signal.throwIfAborted()
-          if (!object.isReady) collection.watchIfNeeded(onChange)
-        }
-      }
-      await Promise.all(Array.from({ length: MAX_CONCURRENT_READS }, readQueue))
+      const unsettled = reads.filter(({ object }) => !object.isSettled)
+      await readEach(unsettled, async ({ collection, object }) => {
+        const read = object.read(signal, forMs)
+        forMs = Infinity
+        await read
+        signal.throwIfAborted()
+        if (!object.isReady) collection.watchIfNeeded(onChange)
+      })
       if (this.#report()) {
         const results = this.#objects.map(({ isSettled, current, confirmed }) => (isSettled ? current : confirmed))
         if (!results.every((result) => result !== undefined)) continue
         await this.#reported
         signal.throwIfAborted()
+        for (const [at, { goal }] of this.#objects.entries()) goal.warnIfDoubtful(results[at]!)
         return results
       }
       await new Promise<void>((resolve) => {
@@ -158,7 +183,7 @@ class ManifestWait {
   }
 
   async #discover(signal: AbortSignal): Promise<ManifestCollection[]> {
-    const { timeoutMs } = this.#options
+    const wait = { options: this.#options, ended: this.#ended, unready: this.#unready }
     const groups = new Map<string, { readonly resource: ResourceClient; readonly manifests: KubeObject[] }>()
     const keys: string[] = []
     for (const manifest of this.#manifests) {
@@ -170,7 +195,7 @@ class ManifestWait {
     }
     const collections = new Map<string, ManifestCollection>()
     for (const [key, { resource, manifests }] of groups)
-      collections.set(key, new ManifestCollection(resource, manifests, timeoutMs, this.#ended))
+      collections.set(key, new ManifestCollection(resource, manifests, wait))
     this.#objects = this.#manifests.map(({ metadata }, at) => collections.get(keys[at]!)!.objects.get(metadata!.name!)!)
     return [...collections.values()]
   }
@@ -199,13 +224,14 @@ class ManifestWait {
 
   /** Calls `onProgress` if there is news, and returns whether all objects are ready. */
   #report(): boolean {
+    if (!this.#options.onProgress) return this.#unready.size === 0
     const waits = this.#pending
     if (waits.some(({ current }) => !current)) return false
     const pending = waits.map(({ current, goal }) => ({ object: current!, message: goal.describeProgress(current!) }))
     const progress = pending.map(({ object, message }) => `${describeObject(object)}: ${message}`).join('\n')
     if (progress !== this.#lastProgress) {
       this.#lastProgress = progress
-      const calls = Promise.all([this.#reported, this.#options.onProgress?.({ pending })])
+      const calls = Promise.all([this.#reported, this.#options.onProgress({ pending })])
       this.#reported = calls.catch((error: unknown) => this.#ended.abort(error))
     }
     return waits.length === 0
@@ -224,13 +250,34 @@ class ManifestWait {
     const culprit = this.#objects.find(({ diagnosis }) => diagnosis.canExplain(error))
     if (!culprit) return error
     const others = error.name === 'TimeoutError' ? this.#pending.filter((each) => each !== culprit) : []
-    const errors = await Promise.all([
-      culprit.diagnosis.withCause(error, signal, leftMs),
-      ...others.map(({ diagnosis }) =>
-        diagnosis.withCause(new Error(`Also waiting for ${diagnosis.onTimeout()}`), signal, 0),
-      ),
-    ])
-    setMessage(error, errors.map(({ message }) => message).join('\n'))
+    if (others.length === 0) return culprit.diagnosis.withCause(error, signal, leftMs)
+    const errors = new Map([[culprit, error]])
+    for (const each of others) errors.set(each, new Error(`Also waiting for ${each.diagnosis.onTimeout()}`))
+    const shared = sharedListsFor(errors.keys())
+    const call = bindToClient(this.#client, signal)
+    const cancelTimer = startTimer(this.#client.session.options.clock, call.end, TIME_LIMIT_MS)
+    await readEach([...errors], ([{ diagnosis, resource }, each]) =>
+      diagnosis.withCause(each, call.signal, 0, shared.get(resource.namespace)),
+    )
+    cancelTimer()
+    call.end()
+    setMessage(error, [...errors.values()].map(({ message }) => message).join('\n'))
     return error
   }
+}
+
+async function readEach<T>(items: readonly T[], read: (item: T) => Promise<unknown>): Promise<void> {
+  const queue = items.values()
+  const readQueue = async (): Promise<void> => {
+    for (const item of queue) await read(item)
+  }
+  await Promise.all(Array.from({ length: MAX_CONCURRENT_READS }, readQueue))
+}
+
+/** By namespace. Shared lists also have unrelated objects, so they are used only where the reads would otherwise queue. */
+function sharedListsFor(objects: Iterable<ManifestObject>): Map<string, SharedLists> {
+  const counts = new Map<string, number>()
+  for (const { resource } of objects) counts.set(resource.namespace, (counts.get(resource.namespace) ?? 0) + 1)
+  const crowded = [...counts].filter(([, count]) => count > MAX_CONCURRENT_READS)
+  return new Map(crowded.map(([namespace]) => [namespace, new Map()]))
 }

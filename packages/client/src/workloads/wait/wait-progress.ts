@@ -14,22 +14,22 @@ export class WaitProgress<T extends KubeObject> {
   namespaceError: KubeError | undefined
   /** The failure of the first GET, while it is being retried. */
   readError: unknown
+  watch: WatchStatus
   readonly #resource: ResourceClient<T>
-  readonly #watch: WatchStatus
 
   constructor(resource: ResourceClient<T>, watch: WatchStatus) {
     this.#resource = resource
-    this.#watch = watch
+    this.watch = watch
   }
 
   get lastError(): unknown {
-    return this.#watch.lastFailure ?? this.readError
+    return this.watch.lastFailure ?? this.readError
   }
 
   /** The status of the last failure, if that is a 429 or 5xx which the informer has not reported. */
   get retriedStatus(): number | undefined {
     const { status } = failureOf(this.lastError)
-    return !this.#watch.lastError && (status === 429 || status >= 500) ? status : undefined
+    return !this.watch.lastError && (status === 429 || status >= 500) ? status : undefined
   }
 
   record(object: T | undefined): void {

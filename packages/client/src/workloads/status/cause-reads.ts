@@ -1,0 +1,37 @@
+import { BriefReads } from './brief-reads.ts'
+
+type Selectors = Readonly<Record<string, string>>
+
+/** The lists that the diagnoses of one namespace share, by resource and selectors. */
+export type SharedLists = Map<string, Promise<unknown[] | undefined>>
+
+interface Search<T> {
+  readonly selectors: Selectors
+  /** Selects a superset that also serves other objects. */
+  readonly sharedSelectors: Selectors | undefined
+  readonly matches: (item: T) => boolean
+  readonly isProbe?: boolean | undefined
+}
+
+/** `BriefReads.list` returns one page, so a list of this length may be incomplete. */
+const PAGE_SIZE = 500
+
+/** Finds the pods, ReplicaSets and Events of one object, in shared lists if many objects need a cause. */
+export class CauseReads extends BriefReads {
+  shared: SharedLists | undefined
+
+  /** Returns `undefined` if the read fails. */
+  async find<T>(apiVersion: string, name: string, search: Search<T>): Promise<T[] | undefined> {
+    const { selectors, sharedSelectors, matches } = search
+    if (this.shared && sharedSelectors) {
+      const key = JSON.stringify([name, sharedSelectors])
+      if (!this.shared.has(key)) this.shared.set(key, this.list(apiVersion, name, sharedSelectors, search))
+      const page = (await this.shared.get(key)) as T[] | undefined
+      if (!page) return undefined
+      const found = page.filter(matches)
+      // Lists are sorted by name, and the items of one object have its name as a prefix.
+      if (page.length < PAGE_SIZE || (found.length > 0 && found.at(-1) !== page.at(-1))) return found
+    }
+    return (await this.list<T>(apiVersion, name, selectors, search))?.filter(matches)
+  }
+}

@@ -1,0 +1,35 @@
+// These signs miss many unready objects and match some healthy ones, so they cause a warning and never change a verdict.
+import { groupKindOf } from '../../api/apply/identity.ts'
+import { isBuiltInGroup } from '../../api/explain/unknown-resource.ts'
+import { Discovery } from '../../api/resource/discovery.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import type { StatefulSet } from '../../api/types/objects.generated.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { conditionOf, equals } from './object-state.ts'
+import { describeCondition } from './readiness.ts'
+
+const GOOD_CONDITIONS = ['Available', 'Synced', 'Healthy', 'Reconciled', 'Succeeded', 'Accepted', 'Programmed']
+const BAD_CONDITIONS = ['NotReady', 'Degraded', 'Failed', 'Error']
+const BAD_PHASE = /^(NotReady|Degraded|Failed|Error|Unhealthy|Pending|Progressing|Creating|Provisioning|Initializing)$/i
+
+/** Returns the evidence that an object is not working, although the built-in verdict has accepted it. */
+export function findDoubt(
+  { client, apiVersion, name }: ResourceClient,
+  object: KubeObject & { readonly status?: { readonly phase?: string } | null },
+): string | undefined {
+  if (groupKindOf(object) === 'StatefulSet.apps') {
+    const { spec, status } = object as StatefulSet
+    const { replicas = 0, readyReplicas = 0 } = status ?? {}
+    if (spec?.updateStrategy?.type !== 'OnDelete' || readyReplicas >= replicas) return undefined
+    return `it has ${readyReplicas} of ${replicas} replicas ready, with the strategy OnDelete`
+  }
+  const group = apiVersion.split('/')[0]!
+  if (!group.includes('.') || isBuiltInGroup(group) || conditionOf(object, 'Ready')) return undefined
+  const isTrue = (type: string): boolean => equals(conditionOf(object, type)?.status, 'True')
+  const type = BAD_CONDITIONS.find(isTrue) ?? GOOD_CONDITIONS.find((each) => conditionOf(object, each) && !isTrue(each))
+  if (type) return `it has ${describeCondition(object, type)}`
+  const status = object.status ?? {}
+  if (typeof status.phase === 'string' && BAD_PHASE.test(status.phase)) return `its phase is ${status.phase}`
+  const expectsStatus = Discovery.of(client).cached(apiVersion, name)?.subresources?.includes('status')
+  return expectsStatus && Object.keys(status).length === 0 ? 'its status is empty' : undefined
+}
