@@ -496,8 +496,8 @@ export class KubeClient implements KubeSender {
 
   /**
    * Applies a manifest server-side: Namespaces first, then CRDs, then the rest in order. It waits up to 60 s for each
-   * CRD to become established. Returns the stored objects in input order. To wait until they are ready, call
-   * `waitForManifests`.
+   * CRD to become established, and then up to 2 s for the server to serve the CRDs. Returns the stored objects in input
+   * order. To wait until they are ready, call `waitForManifests`.
    *
    * @example
    * ```ts

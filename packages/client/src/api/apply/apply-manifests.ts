@@ -12,6 +12,7 @@ import { sessionOptions } from '../transport/call-options.ts'
 import type { CallOptions } from '../transport/kube-request.ts'
 import { ApplySet } from './apply-set.ts'
 import { warnOfHooks, warnOfLeftovers } from './apply-warnings.ts'
+import { CrdCatchUp } from './crd-catch-up.ts'
 import { type CustomResourceDefinition, waitUntilEstablished } from './crd-established.ts'
 import { definedKind, describeObject, groupKindOf, isCrd, isNamespace, isSecret } from './identity.ts'
 import {
@@ -34,6 +35,9 @@ import { warnOfUnusedNamespace } from './unused-namespace.ts'
  * Both parse YAML as kubectl does: `on` is a boolean, `0755` is octal, and the last of two equal keys wins. Bytes can be
  * UTF-8 or UTF-16. The YAML parser is loaded on first use. Parsing needs more memory than the text: allow a 256 MB heap
  * for 2.7 MB of empty maps.
+ *
+ * After it has written CRDs, `apply` waits until the server serves them. It also retries the input's objects of an updated
+ * CRD if the schema rejects them. These waits share two seconds, or `timeoutMs` if that is less. A dry run does not wait.
  *
  * If a CRD has been recreated with another scope or name, `apply` looks the kind up again and resends the object.
  *
@@ -296,22 +300,23 @@ export async function applyManifests(
   const { dryRun } = fields
   const applied = new Map<Manifest, KubeObject>()
   let failures: ApplyFailure[] = []
-  /** The kinds of the CRDs in this manifest. */
-  const newKinds = new Set<string>()
+  /** The input's established CRDs, by the kind that they define. */
+  const established = new Map<string, CustomResourceDefinition>()
+  let catchUp: CrdCatchUp | undefined
 
   const apply = async (manifest: Manifest): Promise<void> => {
     const { object } = manifest
-    const timeoutMs = newKinds.has(groupKindOf(object)) ? CRD_TIMEOUT_MS : 0
+    const crd = established.get(groupKindOf(object))
     const send = (): Promise<KubeObject> =>
       withResourceOf(context, object, (resource) => applyObject(context, resource, object, fields))
-    applied.set(manifest, await retryNotFound(client, timeoutMs, signal, send))
+    applied.set(manifest, await (crd ? retryNotFound(context, () => catchUp!.retry(crd, send)) : send()))
   }
   const establish = async (manifest: Manifest): Promise<void> => {
     const crd = applied.get(manifest) as CustomResourceDefinition | undefined
     if (!crd) return
     const crds = client.resource<CustomResourceDefinition>(manifest.object.apiVersion!, 'customresourcedefinitions')
     await waitUntilEstablished(crds, crd, { signal, timeoutMs: CRD_TIMEOUT_MS })
-    newKinds.add(definedKind(crd))
+    established.set(definedKind(crd), crd)
   }
   const runPhase = async (selects: (object: KubeObject) => boolean, step: typeof apply): Promise<void> => {
     const selected = manifests.filter(({ object }) => selects(object))
@@ -334,7 +339,13 @@ export async function applyManifests(
   await runPhase((object) => isNamespace(object) && !precedesParent(object), apply)
   await runPhase(isCrd, apply)
   if (!dryRun && !context.outage) await runPhase(isCrd, establish)
-  await runPhase((object) => !isNamespace(object) && !isCrd(object), apply)
+  if (established.size > 0 && !context.outage) catchUp = new CrdCatchUp(context)
+  try {
+    await catchUp?.waitUntilServed([...established.values()])
+    await runPhase((object) => !isNamespace(object) && !isCrd(object), apply)
+  } finally {
+    catchUp?.end()
+  }
 
   const stored = manifests.flatMap((manifest) => applied.get(manifest) ?? [])
   warnOfLeftovers(context, applied, fields)
@@ -360,14 +371,9 @@ export async function applyManifests(
 }
 
 /** Retries on 404, because a CRD is established shortly before it is served. */
-async function retryNotFound<T>(
-  client: ManifestClient,
-  timeoutMs: number,
-  signal: AbortSignal | undefined,
-  call: () => Promise<T>,
-): Promise<T> {
+async function retryNotFound<T>({ client, signal }: ManifestContext, call: () => Promise<T>): Promise<T> {
   const { clock } = client.session.options
-  const deadline = monotonicNow(clock) + timeoutMs
+  const deadline = monotonicNow(clock) + CRD_TIMEOUT_MS
   const backoff = new Backoff({ initialMs: 50 }, client.session.options)
   for (;;) {
     try {

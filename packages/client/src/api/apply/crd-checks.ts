@@ -9,7 +9,7 @@ import type { CustomResourceDefinition } from './crd-established.ts'
 import { definedKind, describeObject } from './identity.ts'
 import { type ManifestContext, warn } from './manifest-context.ts'
 
-const CRDS = { apiVersion: 'apiextensions.k8s.io/v1', name: 'customresourcedefinitions' }
+export const CRDS = { apiVersion: 'apiextensions.k8s.io/v1', name: 'customresourcedefinitions' }
 const PAGE_SIZE = 500
 
 /**

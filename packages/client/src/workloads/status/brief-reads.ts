@@ -7,21 +7,13 @@ import type { BoundCall } from '../../api/transport/lifetime.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
 import { startTimer } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
-import { nodeModule } from '../../lib/platform.ts'
+import { startRealTimer } from '../../lib/real-timer.ts'
 import type { KubeList } from '../../protocol/kube-types.ts'
 import { SINGLE_ATTEMPT } from '../../session/options.ts'
 
 /** For all reads together. It is well within the five seconds that test runners allow by default. */
 export const TIME_LIMIT_MS = 2000
 const MAX_ITEMS = 500
-
-type Timers = Pick<typeof globalThis, 'setTimeout' | 'clearTimeout'>
-
-/** Captured before a test can install fake timers. Jest's never replace those of the module. */
-const realTimers = /* @__PURE__ */ ((): Timers => {
-  const { setTimeout, clearTimeout } = nodeModule<Timers>('node:timers') ?? globalThis
-  return { setTimeout, clearTimeout }
-})()
 
 export interface BriefReadsOptions {
   readonly isProbe?: boolean
@@ -91,11 +83,10 @@ export class BriefReads {
   #startTimers(): () => void {
     const cancelTimer = startTimer(this.#client.session.options.clock, this.#call.end, TIME_LIMIT_MS)
     // A test may step its fake clock only up to the wait's timeout, and have a stub that never responds.
-    const { setTimeout, clearTimeout } = realTimers
-    const realTimer = setTimeout(this.#call.end, TIME_LIMIT_MS)
+    const cancelRealTimer = startRealTimer(this.#call.end, TIME_LIMIT_MS)
     return () => {
       cancelTimer()
-      clearTimeout(realTimer)
+      cancelRealTimer()
     }
   }
 }

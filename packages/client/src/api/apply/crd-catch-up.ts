@@ -1,0 +1,116 @@
+// The server learns of a CRD through its own watch cache, so it serves a new kind, version or field shortly after the
+// write. `Established` does not show when: that condition precedes discovery, and an updated CRD already has it.
+import { monotonicNow, startWatchdog } from '../../lib/clock.ts'
+import { deadlineOf } from '../../lib/deadline.ts'
+import { startRealTimer } from '../../lib/real-timer.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { isNewer } from '../../protocol/resource-version.ts'
+import { Backoff } from '../../retry/backoff.ts'
+import { SINGLE_ATTEMPT } from '../../session/options.ts'
+import { KubeError, isNotFound } from '../kube-error.ts'
+import { withDefaultTimeout } from '../transport/default-timeout.ts'
+import { OPTIONAL_READ, asProbe } from '../transport/optional-read.ts'
+import { apiVersionPath, objectPath } from '../transport/paths.ts'
+import { bindToClient } from '../transport/transport.ts'
+import { CRDS } from './crd-checks.ts'
+import type { CustomResourceDefinition } from './crd-established.ts'
+import type { ManifestContext } from './manifest-context.ts'
+
+const TIME_LIMIT_MS = 2000
+
+/** Waits for the server to catch up with the CRDs of one apply. All waits share one time limit, which starts now. */
+export class CrdCatchUp {
+  /** Ends the waits, and releases the timers. */
+  readonly end: () => void
+  readonly #context: ManifestContext
+  readonly #signal: AbortSignal
+  readonly #endsAt: number
+
+  constructor(context: ManifestContext) {
+    const { client, call, signal } = context
+    const { clock } = client.session.options
+    const { timeoutMs = Infinity } = withDefaultTimeout(client, call)
+    // If the signal's deadline is known, leave half of the time for the remaining objects.
+    const limitMs = Math.min(TIME_LIMIT_MS, timeoutMs, (deadlineOf(signal)?.remainingMs() ?? Infinity) / 2)
+    const bound = bindToClient(client, signal)
+    // An ordinary timer would renumber the timers in stored schedules. `explore()` never fires a watchdog, so
+    // `#pause` also checks the time.
+    const stops = [startWatchdog(clock, bound.end, limitMs), startRealTimer(bound.end, TIME_LIMIT_MS), bound.end]
+    this.end = () => stops.forEach((stop) => stop())
+    this.#context = context
+    this.#signal = bound.signal
+    this.#endsAt = monotonicNow(clock) + limitMs
+  }
+
+  /** Waits until the watch cache has the CRDs, and discovery lists their served versions. Only an abort rejects. */
+  async waitUntilServed(crds: readonly CustomResourceDefinition[]): Promise<void> {
+    // The cache receives writes in order, so one read of the newest CRD waits for all of them.
+    let newest: KubeObject['metadata']
+    for (const { metadata } of crds) if (isNewer(metadata?.resourceVersion, newest?.resourceVersion)) newest = metadata
+    if (!newest?.name) return
+    const path = objectPath(CRDS, '', newest.name)
+    const isDeleted = await this.#read(path, newest.resourceVersion).then(() => false, isNotFound)
+    const plurals = new Map<string, string[]>()
+    for (const { spec } of isDeleted ? [] : crds) {
+      for (const { name, served } of spec?.versions ?? []) {
+        const apiVersion = `${spec.group}/${name}`
+        if (served) plurals.set(apiVersion, [...(plurals.get(apiVersion) ?? []), spec.names?.plural])
+      }
+    }
+    for (const [apiVersion, names] of plurals) {
+      const backoff = this.#backoff()
+      while (await this.#lacksAny(apiVersion, names)) if (!(await this.#pause(backoff))) break
+    }
+    this.#context.signal?.throwIfAborted()
+  }
+
+  /** Repeats the write of a custom object while the server may be validating it with the CRD's previous schema. */
+  async retry(crd: KubeObject, write: () => Promise<KubeObject>): Promise<KubeObject> {
+    const backoff = this.#backoff()
+    for (;;) {
+      try {
+        return await write()
+      } catch (error) {
+        // A CRD in its first generation has no previous schema.
+        if (crd.metadata?.generation === 1 || !isSchemaError(error) || !(await this.#pause(backoff))) throw error
+      }
+    }
+  }
+
+  /** Bypasses the discovery cache. Filling that cache would save a later request, and so renumber stored schedules. */
+  async #lacksAny(apiVersion: string, plurals: readonly string[]): Promise<boolean> {
+    try {
+      const { resources } = await this.#read<{ resources: { name: string }[] }>(apiVersionPath(apiVersion))
+      return plurals.some((plural) => !resources.some(({ name }) => name === plural))
+    } catch (error) {
+      return isNotFound(error)
+    }
+  }
+
+  async #read<T>(path: string, resourceVersion?: string): Promise<T> {
+    this.#signal.throwIfAborted()
+    return this.#context.client.request<T>(
+      { method: 'GET', path: asProbe(path), query: { resourceVersion, ...OPTIONAL_READ } },
+      { ...SINGLE_ATTEMPT, signal: this.#signal, timeoutMs: Infinity, background: true },
+    )
+  }
+
+  #backoff(): Backoff {
+    return new Backoff({ initialMs: 25, maxMs: 400 }, { clock: this.#context.client.session.options.clock })
+  }
+
+  /** Waits before another attempt. Returns false at once if the time is up. */
+  async #pause(backoff: Backoff): Promise<boolean> {
+    const { client, signal } = this.#context
+    if (this.#signal.aborted || monotonicNow(client.session.options.clock) >= this.#endsAt) return false
+    await backoff.wait(undefined, this.#signal).catch(() => signal?.throwIfAborted())
+    return true
+  }
+}
+
+function isSchemaError(error: unknown): boolean {
+  if (!(error instanceof KubeError)) return false
+  // A webhook or an admission policy can also respond with 422, but its message starts differently.
+  if (error.code === 422) return /^\S+ "[^"]*" is invalid/.test(error.message)
+  return error.code === 500 && error.message.includes('field not declared in schema')
+}
