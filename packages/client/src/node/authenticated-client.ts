@@ -23,7 +23,7 @@ export type ClientOptions = Omit<KubeClientOptions, 'baseURL' | 'axios' | 'fetch
 export type ConnectedOptions = KubeClientOptions &
   Required<Pick<KubeClientOptions, 'baseURL' | 'fetch'>> & { readonly [NODE_TRANSPORT]: NodeTransport }
 
-/** The settings of one request. */
+/** The authentication headers, TLS settings and proxy for one request. */
 export interface Credentials {
   readonly headers: Readonly<Record<string, string>>
   readonly network: NetworkSettings
@@ -35,7 +35,7 @@ export interface Credentials {
   expireNetwork?(): void
   /** Called after a 401, so that the next `load()` bypasses its caches. */
   invalidate?(): void
-  /** Called after a connection has failed. Describes the setting that explains it, if one does. */
+  /** Describes the invalid setting that caused a connection error, if there is such a setting. */
   findProblem?(error: unknown): string | undefined
 }
 
@@ -44,11 +44,11 @@ export interface CredentialSource {
   /** Whether all callers get the same credentials. */
   readonly isShared: boolean
   load(signal?: AbortSignal): Promise<Credentials>
-  /** The cluster's settings without any of the user's. It runs no credential plugin. */
+  /** Loads the cluster's settings without the user's credentials. It runs no credential plugin. */
   loadAnonymous(): Promise<Credentials>
   /** The user's impersonation headers, which `load()` includes. It runs no credential plugin. */
   impersonation(): Readonly<Record<string, string>>
-  /** The settings that select the user. Two sources of one user have deeply equal ones. */
+  /** Returns the settings that identify the user. Sources for the same user return deeply equal values. */
   user(): unknown
 }
 
@@ -70,7 +70,7 @@ export function connectedOptions(source: CredentialSource, options: ClientOption
   }
   return {
     ...options,
-    // The public type of the option does not include this class.
+    // The cast is needed because the public type of `headers` does not include `KubeconfigHeaders`.
     ...(headers && { headers: headers as never }),
     baseURL: source.server,
     fetch: http.fetch,
@@ -111,7 +111,7 @@ class AuthenticatedClient {
       keepMethod: !mayBecomeGet,
     }
     const sendOver = (network: NetworkSettings): Promise<RawResponse> => {
-      // The process may have been paused while the credentials loaded.
+      // Check leadership again before a write, because the process may have been paused while the credentials loaded.
       if (method !== 'GET') checkTerms(signal)
       return this.#clientFor(network).send(request, options)
     }
@@ -163,14 +163,17 @@ class AuthenticatedClient {
     return this.#clientFor(network).webSocket(url, protocols, withCredentials(own, credentials), options)
   }
 
-  /** A caller's own credentials replace all of the source's, because the server prefers a certificate to a token. */
+  /**
+   * Omits the source's credentials if the request has its own token. The server would prefer a certificate to that
+   * token.
+   */
   #credentialsFor(own: TransportRequest['headers'], signal: AbortSignal | undefined): Promise<Credentials> {
     return 'authorization' in own ? this.#source.loadAnonymous() : this.#source.load(signal)
   }
 
   /** Replaces the connections when the certificates or the proxy have changed. */
   #clientFor(network: NetworkSettings): HttpClient {
-    // A request may have been waiting for its credentials.
+    // The client may have closed while this request waited for its credentials.
     this.#sockets.throwIfClosed()
     const kind = hasCertificate(network.tls) ? 'certificate' : 'plain'
     const current = this.#clients[kind]
@@ -186,7 +189,7 @@ function reloadAfter(cause: unknown, credentials: Credentials): NetworkSettings 
   return credentials.reloadNetwork?.()
 }
 
-/** As in client-go, the caller's headers take precedence, and its impersonated user inherits no groups. */
+/** Merges the headers. As in client-go, the caller's win, and a user that it impersonates inherits no groups. */
 function withCredentials(own: TransportRequest['headers'], credentials: Credentials): HeaderRecord {
   const impersonates = 'impersonate-user' in own
   const headers: Record<string, string | string[]> = {}

@@ -83,7 +83,7 @@ export interface KubeconfigOptions {
    * @default false
    */
   readonly trusted?: boolean | undefined
-  /** Default: the kubeconfig's `current-context`. */
+  /** The name of the context to use. Default: the kubeconfig's `current-context`. */
   readonly context?: string | undefined
 }
 
@@ -108,7 +108,7 @@ export interface KubeconfigOptions {
  *   kubeconfig's `min-connection-pool-size`.
  * - A gateway such as nginx closes an HTTP/2 connection if a request is too large for it. Unless the server announces
  *   its limit, a request whose URL or header exceeds 4 KiB therefore has a connection to itself until it gets a
- *   response. Headers of a size that the connection has already carried need none.
+ *   response. This does not apply to header sizes that the connection has already carried.
  * - After a 401, the client replaces its connections, at most once a second. Open requests and streams finish on the
  *   old connections. A 401 for the token of `with({ token })` replaces no connection.
  * - If a host has several addresses, the client tries a further one every 300 ms, and uses the first that connects.
@@ -182,7 +182,10 @@ export function checkConnectOptions(options: ConnectOptions): void {
   checkSource('connect', options)
 }
 
-/** A missing or misplaced option must not select the environment's identity, which is often more privileged. */
+/**
+ * Rejects conflicting, misplaced or `undefined` credential options. Ignoring them would select the environment's
+ * identity, which is often more privileged.
+ */
 export function checkSource(owner: string, options: KubeconfigOptions & ServerOptions): void {
   const given = (...names: (keyof typeof options)[]): string[] => names.filter((name) => options[name] !== undefined)
   const fail = (problem: string): never => {

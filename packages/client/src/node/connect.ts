@@ -51,7 +51,7 @@ export function connectWithProfile(options: ConnectOptions, profile: ConnectionP
     server === undefined
       ? new KubeconfigCredentials(
           contextSource({ kubeconfig, config, trusted, context }, profile),
-          // runOperator() replaces this function while it has a logger.
+          // Look up the session's `warn` for each message, because runOperator() may replace it with its logger.
           (message) => logWarning(session, 'credentials', message),
         )
       : new ServerCredentials({ server, ca, token, cert, key }, isolatedProfile(profile, { isTrusted: true }))

@@ -119,13 +119,13 @@ export class KubeconfigCredentials implements CredentialSource {
     else if (file) this.#authorityVersion = undefined
   }
 
-  /** The error of a 401 must stay the server's, so its likely cause is a warning. */
+  /** Logs the likely cause of a 401 as a warning, because the caller must get the server's own error. */
   #report(problem: string | undefined): void {
     if (problem && problem !== this.#reportedProblem) this.#warn(`FreshRead: the server returned 401. ${problem}`)
     this.#reportedProblem = problem
   }
 
-  /** A login command may have written a new token or certificate into the file itself. */
+  /** Reloads the context after a 401, because a login may have written a new token or certificate into the kubeconfig. */
   #reload(): void {
     const previous = this.#loaded.context
     const context = this.#readContext()
@@ -139,7 +139,7 @@ export class KubeconfigCredentials implements CredentialSource {
     if (JSON.stringify(context) !== JSON.stringify(previous)) this.#loaded = prepareContext(context, this.#warn)
   }
 
-  /** Anonymous requests usually get a 403, so no 401 would prompt a reload after the user logs in. */
+  /** Reloads a changed kubeconfig for an anonymous user. Such users usually get a 403, so no 401 would cause a reload. */
   #checkForLogin(): void {
     const version = filesVersion(this.#source.files ?? [])
     if (version === this.#filesVersion) return
@@ -187,7 +187,7 @@ function prepareContext(context: ResolvedContext, warn: Warn): LoadedContext {
   }
 }
 
-/** Checks the token here, because the errors of some transports would quote it. */
+/** Builds the Authorization header. It rejects an invalid token itself, because a transport's error could quote it. */
 function bearerHeader({ user }: ResolvedContext, { token, tokenSource = 'the token' }: Credential): string {
   const header = `Bearer ${token}`.trim()
   if (!/[^\t -~\x80-\xff]/.test(header)) return header
@@ -209,7 +209,10 @@ function clusterHeaders({ cluster }: ResolvedContext): Credentials['headers'] {
   return cluster['disable-compression'] === true ? { 'accept-encoding': 'identity' } : {}
 }
 
-/** kubectl sends no credentials over plain HTTP. Programs written for client-node rely on these exceptions. */
+/**
+ * Whether the server may receive credentials. kubectl requires HTTPS, but client-node programs rely on these
+ * exceptions.
+ */
 function maySendCredentials({ url, cluster }: ResolvedContext): boolean {
   if (url.protocol === 'https:') return true
   // The author of a bare `host:port` probably expected TLS.

@@ -14,7 +14,10 @@ const MAX_AGE_SECONDS = 1
 interface Authority {
   readonly context: ResolvedContext
   readonly ca: string | undefined
-  /** From `process.uptime()`. A session's clock or fake timers could be frozen, and keep a removed CA trusted. */
+  /**
+   * The `process.uptime()` of the read. A session's clock or fake timers could be frozen, and keep a removed CA
+   * trusted.
+   */
   readAt: number
 }
 
@@ -22,7 +25,7 @@ interface Snapshot extends Authority {
   readonly settings: NetworkSettings
 }
 
-/** The TLS and proxy settings of a kubeconfig context. It keeps them briefly, because they are costly to read and decode. */
+/** Provides a context's TLS and proxy settings. They are cached briefly, because they are costly to read and decode. */
 export class KubeconfigNetwork {
   readonly #profile: ConnectionProfile
   readonly #pemFiles: PemFiles
@@ -38,13 +41,13 @@ export class KubeconfigNetwork {
     const snapshot = this.#snapshots.get(credential)
     if (snapshot?.context !== context || process.uptime() - snapshot.readAt >= MAX_AGE_SECONDS)
       return this.read(context, credential)
-    // A certificate file selects the user. After a program replaces it, no request may act as the previous user.
+    // Always read the client certificate's files again, so that no request acts as the previous user after they change.
     const user = context.user.value
     const hasIdentityFile = user['client-certificate'] || user['client-key']
     return hasIdentityFile ? this.#update(snapshot, credential) : snapshot.settings
   }
 
-  /** Reads the files now. */
+  /** Reads the CA, certificate and key, bypassing the cache. */
   read(context: ResolvedContext, credential: Credential): NetworkSettings {
     const ca = readPem(context.cluster, 'certificate-authority', this.#pemFiles.read)
     return this.#update({ context, ca, readAt: process.uptime() }, credential)
@@ -56,7 +59,10 @@ export class KubeconfigNetwork {
     if (snapshot) snapshot.readAt = -Infinity
   }
 
-  /** Reads the user's files. Unchanged settings keep their identity, which makes later comparisons cheap. */
+  /**
+   * Reads the user's certificate and key. If nothing changed, it returns the previous object, which is cheap to
+   * compare.
+   */
   #update(authority: Authority, credential: Credential): NetworkSettings {
     const current = {
       tls: this.#pemFiles.usable(tlsOptions(authority, credential, this.#pemFiles)),
@@ -77,12 +83,12 @@ function tlsOptions({ context, ca }: Authority, credential: Credential, { read }
   const key = cert && (credential.key || readPem(user, 'client-key', read))
   const servername = cluster['tls-server-name']
   return {
-    // Buffers, because Node would take an empty string to mean the system's CAs, or no certificate.
+    // Pass Buffers, because Node treats an empty string as the system's CAs, or as no certificate.
     ...(ca !== undefined && { ca: Buffer.from(ca) }),
     ...(cert !== undefined && { cert: Buffer.from(cert) }),
     ...(key !== undefined && { key: Buffer.from(normalizePrivateKey(key)) }),
     ...(servername && { servername }),
-    // Any option keeps `kubectl proxy` traffic away from the application's global dispatcher.
+    // Set a harmless TLS option, so that `kubectl proxy` traffic bypasses the application's global dispatcher.
     ...(url.protocol === 'http:' && isLoopback(url) && { rejectUnauthorized: true }),
     ...(cluster['insecure-skip-tls-verify'] === true && { rejectUnauthorized: false }),
   }

@@ -10,7 +10,7 @@ export interface ContextInfo {
   readonly name: string
   /** The API server's URL, or `undefined` if the kubeconfig lacks the context's cluster. */
   readonly server: string | undefined
-  /** `default` if the context sets none. */
+  /** The context's namespace, or `default` if it sets none. */
   readonly namespace: string
   /** Whether `connect()` selects this context with the same options. */
   readonly isCurrent: boolean

@@ -17,7 +17,7 @@ import { withRemedy } from '../api/explain/remedy.ts'
 
 /** Options of {@link portForward}. `timeoutMs` applies until the local port is open; `signal` also closes it. */
 export interface PortForwardOptions extends CallLimits {
-  /** Default: a free port. */
+  /** The local port to listen on. Default: a free port. */
   readonly localPort?: number
   /** The local address to listen on. Default `127.0.0.1`. */
   readonly address?: string
@@ -29,7 +29,7 @@ export interface PortForwardOptions extends CallLimits {
 export interface PortForward {
   readonly address: string
   readonly port: number
-  /** `http://ADDRESS:PORT`. */
+  /** The local port's URL, in the form `http://ADDRESS:PORT`. */
   readonly url: string
   /** Closes the port and its connections. Idempotent. */
   close(): Promise<void>
@@ -49,7 +49,10 @@ const RULES: Rules<PortForwardOptions> = {
 const CHANNEL = { data: 0, error: 1 } as const
 /** Each channel starts with the port number. */
 const PREFIX_BYTES = 2
-/** The protocol cannot signal the end of input, so after it the connection closes once the pod is quiet for this long. */
+/**
+ * After the local input ends, the connection closes once the pod is quiet for this long. The protocol has no
+ * half-close.
+ */
 const LINGER_MS = 1000
 
 /**
@@ -117,7 +120,8 @@ export async function portForward(
     } catch (error) {
       // The local client's own disconnect is not a failure.
       if (local.destroyed) return
-      // After a normal close, the client would take the data so far for all of it.
+      // Reset the connection. After a normal close, the local client would mistake partial data for a complete
+      // response.
       if (local.bytesWritten > 0 || (isOpen && isNetworkFailure(error))) local.resetAndDestroy()
       else local.destroy()
       onError(error)

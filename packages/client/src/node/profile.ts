@@ -1,4 +1,4 @@
-/** The defaults of a connection that neither the kubeconfig nor an option selects. The entry point chooses them. */
+/** Connection behaviour that depends on the entry point, and that neither the kubeconfig nor an option can set. */
 export interface ConnectionProfile {
   /** The server derives a write's default field manager from the User-Agent. `undefined` sends none. */
   readonly userAgent: string | undefined
@@ -12,7 +12,7 @@ export interface ConnectionProfile {
   readonly usePodNamespaceVariable: boolean
 }
 
-/** Follows kubectl. */
+/** The profile that behaves like kubectl. */
 export const KUBECTL_PROFILE: ConnectionProfile = {
   userAgent: 'freshread',
   useProxyVariables: true,
@@ -21,7 +21,7 @@ export const KUBECTL_PROFILE: ConnectionProfile = {
   usePodNamespaceVariable: true,
 }
 
-/** For a cluster that the options describe in full. The global dispatcher may hold this process's client certificate. */
+/** Adapts a profile for `config` or `server`. It avoids the global dispatcher, which may hold the process's certificate. */
 export function isolatedProfile(
   profile: ConnectionProfile,
   { isTrusted }: { readonly isTrusted: boolean },

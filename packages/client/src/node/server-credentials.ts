@@ -100,7 +100,7 @@ function checkToken(token: unknown, requirement: string): string {
   return parseBearerToken(token, (problem) => `connect: option "token" ${requirement} ${problem}`)
 }
 
-/** Errors do not quote the URL, which may hold a password. */
+/** Parses and validates the `server` option. Errors do not quote the URL, which may hold a password. */
 function serverUrl({ server = '', cert }: ServerOptions): URL {
   const url = URL.canParse(server) ? new URL(server) : undefined
   if (!url || !/^https?:$/.test(url.protocol) || url.username || url.password || url.search) {

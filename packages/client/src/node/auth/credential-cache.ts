@@ -12,7 +12,7 @@ export interface Credential {
   readonly tokenSource?: string
   readonly cert?: string | undefined
   readonly key?: string | undefined
-  /** Milliseconds since the epoch. Default: it lasts until the server rejects it. */
+  /** The expiry in milliseconds since the epoch. Default: the credential lasts until the server rejects it. */
   readonly expiresAt?: number | undefined
 }
 
@@ -44,8 +44,8 @@ export class CredentialCache {
   #state: CacheState = {}
 
   /**
-   * @param findSharedState is called whenever a credential is needed, in the same turn as `provider`. Caches that get
-   * the same state share their credential
+   * @param findSharedState is called whenever a new credential is needed, in the same event loop turn as `provider`.
+   * Caches that get the same state share their credential
    */
   constructor(provider: CredentialProvider, findSharedState?: () => CacheState) {
     this.#provider = provider
@@ -75,14 +75,14 @@ function isUnexpired(credential: Credential | undefined): boolean {
   return credential !== undefined && Date.now() < (credential.expiresAt ?? Infinity)
 }
 
-/** When a JWT expires, in milliseconds since the epoch; 0 for any other token. The API server verifies its signature. */
+/** Returns a JWT's expiry in milliseconds since the epoch, or 0 for other tokens. The signature is not verified. */
 export function tokenExpiry(token = ''): number {
   const [, payload = ''] = String(token).split('.')
   const claims = jsonOf(Buffer.from(payload, 'base64url')) as { exp?: number } | undefined
   return claims ? (claims.exp ?? Infinity) * 1000 : 0
 }
 
-/** Anonymous requests usually get a 403, so no 401 would prompt a reload after the user logs in. */
+/** Makes an empty credential expire, so that a later login is noticed. Anonymous requests usually get a 403, not a 401. */
 function expiringIfEmpty(credential: Credential): Credential {
   return credential.token || credential.cert ? credential : { expiresAt: Date.now() + RELOAD_PERIOD_MS }
 }

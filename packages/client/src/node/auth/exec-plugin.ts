@@ -20,7 +20,7 @@ interface ExecStatus {
 
 const GROUP = 'client.authentication.k8s.io'
 
-/** Parsing YAML takes hundreds of times the text's size in memory, and plugins print JSON. */
+/** Longer plugin output must be JSON, because parsing YAML takes hundreds of times the text's size in memory. */
 const MAX_YAML_LENGTH = 128 * 2 ** 10
 
 /** Go prints this for an unset time, and client-go reads it as "never". */
@@ -57,7 +57,10 @@ export async function execCredential(
   }
 }
 
-/** The program in a `command` that names no file. Arguments or variables that were written into it by mistake may be secret. */
+/**
+ * Extracts the program's name from a `command` for an error message. It omits arguments and variables, which may be
+ * secret.
+ */
 function programOf(command: string): string {
   const line = command.trimStart().replace(/^(?:\w+=(?:"[^"]*"|'[^']*'|[^\s"'])*\s+)+/, '')
   // The name of a directory that exists may contain spaces.
@@ -84,7 +87,7 @@ function credentialOf(status: ExecStatus, warn: Warn): Credential {
 function environment(exec: ExecConfig, cluster: Cluster, interactive: boolean): NodeJS.ProcessEnv {
   const { apiVersion, provideClusterInfo, env = [] } = exec
   const spec = { ...(provideClusterInfo === true && { cluster: clusterInfo(cluster) }), interactive }
-  // Plugins reject a request of a version that they do not know, but work without one.
+  // Set KUBERNETES_EXEC_INFO only for current API versions. Plugins reject an unknown version, but work without it.
   const isCurrent = apiVersion === `${GROUP}/v1` || apiVersion === `${GROUP}/v1beta1`
   return {
     ...process.env,
@@ -112,7 +115,7 @@ function parseStatus(output: string): ExecStatus {
     const { status } = document as { status?: ExecStatus }
     if (status) return status
   } catch {
-    // Reported below, without the output, which may hold a credential.
+    // The error below omits the plugin's output, which may hold a credential.
   }
   throw new Error('its output is not an ExecCredential with a "status"')
 }

@@ -2,8 +2,8 @@ import { accessSync, constants, statSync } from 'node:fs'
 import { basename, delimiter, extname, isAbsolute, join } from 'node:path'
 
 /**
- * Returns the path of a command, or `undefined` if there is none. As in Go, this process's PATH decides, and relative
- * entries do not count: they would run a program from whatever the working directory is.
+ * Returns the path of a command, or `undefined` if there is none. As in Go, it searches this process's PATH and skips
+ * relative entries, which would run a program from the working directory.
  *
  * @param pluginPath the PATH that the kubeconfig gives the plugin, which is searched last
  */
@@ -13,7 +13,7 @@ export function findCommand(command: string, pluginPath = ''): string | undefine
     .flatMap((path) => path.split(delimiter))
     .map((directory) => directory.replace(/^"(.*)"$/, '$1'))
     .filter((directory) => isAbsolute(directory))
-  // For a path, spawn() reports a missing permission more precisely.
+  // For an explicit path, check only that the file exists. spawn() reports a missing permission more precisely.
   if (command !== basename(command)) return withExtensions(command).find((path) => isFile(path, constants.F_OK))
   const candidates = directories.flatMap((directory) => withExtensions(join(directory, command)))
   return candidates.find((path) => isFile(path, constants.X_OK))

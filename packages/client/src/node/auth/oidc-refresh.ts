@@ -42,7 +42,7 @@ export async function refreshTokens(config: ProviderConfig): Promise<ProviderCon
   }
 }
 
-/** The connection's own error names the cluster's CA field instead of the provider's. */
+/** Rewrites a certificate error to name the OIDC provider's CA field instead of the cluster's. */
 function explainCertificateError(cause: unknown, config: ProviderConfig): unknown {
   if (!messageOf(cause).includes('"certificate-authority"')) return cause
   const untrusted = 'its certificate is not trusted; set "idp-certificate-authority" to its CA'

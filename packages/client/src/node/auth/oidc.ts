@@ -15,7 +15,7 @@ const refreshes = sharedState('oidcRefreshes', () => new Map<string, Promise<Pro
 
 /** The `oidc` auth provider. As kubectl does, it writes refreshed tokens back to a kubeconfig file. */
 export function oidcProvider(user: Entry<User>, warn: Warn): CredentialProvider {
-  // If the file is read-only, other clients can get the new refresh token only from here.
+  // Share the tokens in memory too. If the kubeconfig is read-only, other clients cannot read the new ones from it.
   const login = sharedLogin<{ config: ProviderConfig }>(['oidc', user])
   return async (): Promise<Credential> => {
     let config: ProviderConfig = login.config ?? user.value['auth-provider']?.config ?? {}
@@ -59,7 +59,7 @@ async function refresh(user: Entry<User>, config: ProviderConfig, warn: Warn): P
   return { ...config, ...tokens }
 }
 
-/** The user's entry as it is now in the file, unless that is unreadable or for another issuer or client. */
+/** Reads the user's OIDC settings from the file. Returns `undefined` if that fails, or if the issuer or client changed. */
 function storedConfig({ file, name, value }: Entry<User>): ProviderConfig | undefined {
   try {
     const stored = readKubeconfig(file).users.find((user) => user.name === name)?.value

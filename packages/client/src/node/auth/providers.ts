@@ -20,7 +20,7 @@ export function credentialCacheFor(context: ResolvedContext, warn: Warn): Creden
   const { exec, 'auth-provider': provider, token, tokenFile, 'token-file': legacyFile } = user.value
   const plugin = exec ?? provider?.config?.exec
   const runsPlugin = (plugin ?? provider?.config?.['cmd-path']) && !token && !tokenFile && !legacyFile
-  // Variables such as AWS_PROFILE select the user, so a credential is stored under those that its plugin ran with.
+  // The cache key includes the environment, because variables such as AWS_PROFILE select the user.
   const findSharedState = (): CacheState =>
     sharedLogin<CacheState>([user.value, plugin?.provideClusterInfo && cluster, process.env])
   return new CredentialCache(providerFor(context, warn), runsPlugin ? findSharedState : undefined)
@@ -37,7 +37,7 @@ function providerFor(context: ResolvedContext, warn: Warn): CredentialProvider {
   return provider ?? (async () => ({}))
 }
 
-/** While the file is missing or empty, this returns its last token, or else that of `fallback`. */
+/** Reads a token file. While it is missing or empty, the provider returns the last token, or else uses `fallback`. */
 function tokenFileProvider(path: string, warn: Warn, fallback?: CredentialProvider): CredentialProvider {
   let token: string | undefined
   return async () => {
@@ -66,7 +66,7 @@ function pluginFor(context: ResolvedContext, warn: Warn): CredentialProvider | u
   return undefined
 }
 
-/** kubectl does not run the plugin of a user who has a certificate or a password, so its failure must not be fatal. */
+/** Turns a plugin's failure into a warning if the user has a certificate or password. kubectl would not run the plugin. */
 function optionalBesideStaticCredential(
   plugin: CredentialProvider,
   { user: { value: user } }: ResolvedContext,

@@ -14,8 +14,8 @@ const running = new Set<ChildProcess>()
 /**
  * Returns a command's output. The command does not keep the process alive.
  *
- * As in client-go, it writes directly to this process's stderr. Errors quote neither that, nor its output, arguments or
- * environment, because each can hold a credential.
+ * As in client-go, the command writes directly to this process's stderr. Errors never quote its stderr, output,
+ * arguments or environment, because each can hold a credential.
  */
 export async function runPlugin(command: string, args: readonly string[], options: PluginOptions): Promise<string> {
   const child = await start(command, args, options)

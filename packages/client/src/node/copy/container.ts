@@ -17,8 +17,8 @@ import { networkClock } from '../http/event-loop.ts'
  */
 export interface CopyOptions extends CallLimits {
   /**
-   * Default: the container that the annotation `kubectl.kubernetes.io/default-container` names, or else the first.
-   * Finding the default needs permission to `get` the pod.
+   * The container's name. Default: the one in the annotation `kubectl.kubernetes.io/default-container`, or else the
+   * first. Finding the default needs permission to `get` the pod.
    */
   readonly container?: string | undefined
 }
@@ -65,7 +65,7 @@ export class Container {
   }
 
   tar(args: readonly string[], streams: ExecOptions = {}): Promise<ExecResult> {
-    // GNU tar reads `\n` in an argument as a line break. BusyBox's does not, and would reject the option as an argument.
+    // Stop GNU tar from interpreting backslashes in names. Use a variable, because BusyBox would reject the flag.
     const prefix = args.some((arg) => arg.includes('\\')) ? ['env', 'TAR_OPTIONS=--no-unquote'] : []
     return this.exec([...prefix, 'tar', ...args], streams)
   }
@@ -119,7 +119,7 @@ export async function runCopy(
   )
 }
 
-/** A file system call cannot be aborted, and may never return on a network mount. */
+/** Limits the wait for an aborted transfer. A file system call cannot be aborted, and may hang on a network mount. */
 async function withCleanupLimit<T>(transfer: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
   const overdue = new AbortController()
   let cancelTimer: (() => void) | undefined
@@ -134,7 +134,7 @@ async function withCleanupLimit<T>(transfer: Promise<T>, signal: AbortSignal | u
   }
 }
 
-/** A container's text may be long, or contain a terminal's control sequences. */
+/** Truncates and escapes text for a message, because a container's output may be long or have control sequences. */
 export function quote(text: string): string {
   return JSON.stringify(text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text)
 }

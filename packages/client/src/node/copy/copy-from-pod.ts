@@ -12,7 +12,7 @@ const MAX_LINKS = 8
 /** The lines that GNU and BusyBox tar print for a file that grows, shrinks or is removed. */
 const CHANGE_MESSAGE =
   /: (file changed as we read it|File shrank by \d+ bytes?; padding with zeros|(File|Directory) removed before we read it|No such file or directory)$/
-/** The lines that report no further failure. */
+/** The lines of tar's stderr that do not report a failure of their own. */
 const OTHER_MESSAGE = /: (socket ignored|(error exit delayed from|Exiting with failure status due to) previous errors)$/
 
 /**
@@ -66,7 +66,7 @@ export function copyFromPod(
   })
 }
 
-/** Settles only after the extraction has stopped, so that no file is written afterwards. */
+/** Runs tar and extracts its output. It settles only after the extraction has stopped, so no file is written later. */
 async function download(container: Container, args: readonly string[], extraction: Extraction): Promise<void> {
   const { createTarDecoder } = await import('modern-tar')
   const archive = new RemoteArchive(createTarDecoder({ strict: true }))
@@ -102,7 +102,7 @@ async function download(container: Container, args: readonly string[], extractio
   if (messages) container.warn(`may be inexact or incomplete, because tar reported ${quote(messages)}`)
 }
 
-/** Only GNU tar reserves exit code 1 for changed files. Its messages may be translated. */
+/** Whether tar failed only because files changed. GNU tar's messages may be translated, but its exit code 1 means this. */
 async function reportsOnlyChanges(container: Container, { exitCode, stderr }: ExecResult): Promise<boolean> {
   const lines = stderr
     .trim()

@@ -57,7 +57,7 @@ export function copyToPod(
   })
 }
 
-/** The message of a tar that leaves input unread can be lost. One without input reports a missing directory reliably. */
+/** Fails early if the directory is missing. It runs tar without input, as tar's error can be lost if input is unread. */
 async function checkDirectory(container: Container, directory: string): Promise<void> {
   if (await isDirectory(container, directory)) return
   const result = await container.tar(['-cf', '-', '-C', directory, '/dev/null'])

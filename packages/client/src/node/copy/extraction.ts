@@ -78,7 +78,7 @@ export class Extraction {
     return undefined
   }
 
-  /** An entry's path below the source, or `undefined` if it is elsewhere. */
+  /** Splits an entry's path relative to the copied source. Returns `undefined` if the entry is outside that source. */
   #segmentsOf(name: string): string[] | undefined {
     const segments = name.split('/').filter((segment) => segment !== '' && segment !== '.')
     if (name.startsWith('/') || segments.includes('..')) return undefined
@@ -91,7 +91,7 @@ export class Extraction {
     return segments && this.#files.get(segments.join('/'))
   }
 
-  /** Returns the local path, or `undefined` if it leads through a link. Only `to` itself may be one. */
+  /** Creates a directory and returns its path, or `undefined` if the path crosses a symbolic link below `to`. */
   async #createDirectory(segments: readonly string[], mode = 0o777): Promise<string | undefined> {
     const { to, name } = this.#paths
     const below = endsWithSeparator(to) && name !== '.' ? [name, ...segments] : segments
@@ -136,7 +136,7 @@ function modeOfReplacement(existing: number, source: number): number {
   return (existing | executableByReaders) & allowed
 }
 
-/** Renaming leaves no partial file, and replaces an existing link instead of writing to its target. */
+/** Writes a temporary file and renames it. This leaves no partial file, and replaces a link instead of following it. */
 async function replaceFile(path: string, write: (temporary: string) => Promise<void>): Promise<void> {
   const temporary = join(dirname(path), `.freshread-${randomUUID()}`)
   try {
@@ -148,12 +148,12 @@ async function replaceFile(path: string, write: (temporary: string) => Promise<v
   }
 }
 
-/** Opens the file only once it is read. Unlike `copyFile`, copying it this way can be aborted. */
+/** Streams a file, which it opens on the first read. Unlike `copyFile`, such a copy can be aborted. */
 async function* contentOf(path: string): AsyncGenerator<Uint8Array> {
   yield* createReadStream(path) as AsyncIterable<Buffer>
 }
 
-/** Bytes that are not UTF-8 are all decoded as U+FFFD, so different files would overwrite each other. */
+/** Whether a name is unsafe to store. Invalid UTF-8 is decoded as U+FFFD, so different names could collide. */
 function isUnusableName(name: string): boolean {
   return /[\0\ufffd]/.test(name) || (process.platform === 'win32' && UNSAFE_ON_WINDOWS.test(name))
 }

@@ -5,11 +5,11 @@ import type { TarHeader, TarPackController } from 'modern-tar'
 import { codedError } from '../../lib/coded-error.ts'
 import type { SkippedEntry } from './container.ts'
 
-/** GNU tar reads whole records. Before Kubernetes 1.30, no end of input would complete a short one. */
+/** Archives are padded to whole records. GNU tar waits for a full record, and stdin cannot close before Kubernetes 1.30. */
 const RECORD_BYTES = 10_240
 
 const HEADER_BYTES = 512
-/** The node rarely loses the result of a tar that leaves so little input unread. */
+/** A file up to this size needs no extra checks. A node rarely loses tar's result if so little input is left unread. */
 export const SMALL_FILE_BYTES = 16_384
 
 const CLOSING_ENTRY: TarHeader = { name: '.', type: 'link', linkname: '.', size: 0 }
@@ -70,7 +70,7 @@ export class LocalArchive {
         linkname: (await readlink(path)).replaceAll(sep, '/'),
       }).close()
     } else if (stats.isDirectory()) {
-      // As in kubectl, only an empty directory has an entry. tar could not set the mode of a volume's mount point.
+      // As in kubectl, only an empty directory gets an entry, because tar would fail to set the mode of a mount point.
       const hasEntries = await this.#addChildren(tar, path, name)
       if (!hasEntries && name !== '.')
         await this.#startEntry(tar, { ...header, type: 'directory', name: `${name}/` }).close()
@@ -91,14 +91,17 @@ export class LocalArchive {
     let hasEntries = false
     for (const child of (await readdir(directory)).sort()) {
       const path = directory.endsWith(sep) ? directory + child : directory + sep + child
-      // Node decodes other bytes as U+FFFD, and then cannot find the file.
+      // Node decodes invalid UTF-8 in a name as U+FFFD, and then cannot find the file.
       if (child.includes('\ufffd')) this.skipped.push({ path, reason: 'a name that is not UTF-8' })
       else if (await this.#addIfPresent(tar, path, `${name}/${child}`)) hasEntries = true
     }
     return hasEntries
   }
 
-  /** A path is opened before its header is written, so a missing one leaves the archive intact. */
+  /**
+   * Adds a path, or skips it if it was removed. The archive stays valid, because a file is opened before its header is
+   * sent.
+   */
   async #addIfPresent(tar: TarPackController, path: string, name: string): Promise<boolean> {
     try {
       return await this.#add(tar, path, await lstat(path), name)
@@ -123,7 +126,7 @@ export class LocalArchive {
   }
 }
 
-/** The header already has the size, so later additions to the file are left out. */
+/** Writes exactly the `size` bytes that the entry's header declares, even if the file has grown since. */
 async function writeContent(
   entry: WritableStream<Uint8Array>,
   file: FileHandle,

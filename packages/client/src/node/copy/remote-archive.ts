@@ -1,14 +1,14 @@
-// Decodes a container's archive. Two habits of modern-tar's decoder shape this file:
-// - Cancelling a body that has fully arrived detaches the next entry's body, which then never ends. So an unused body is
-//   read and discarded.
-// - An error discards the entries that are still queued. So the decoder sees the end of its input, which may be an error,
-//   only once the consumer has received everything before it.
+// Decodes a container's archive, and works around two problems in modern-tar's decoder:
+// - An unused body is read and discarded. Cancelling a body that has fully arrived would make the next entry's body
+//   hang.
+// - The decoder's input is closed only after the consumer has read all available data. Closing can raise an error,
+//   which would discard the queued entries.
 import type { ParsedTarEntry, TarHeader } from 'modern-tar'
 import { nextTask } from '../../lib/clock.ts'
 
 export interface ArchiveEntry {
   readonly header: TarHeader
-  /** Can be read until the next entry is requested. */
+  /** The entry's content, which can be read until the next entry is requested. */
   readonly body: AsyncIterable<Uint8Array>
 }
 
@@ -64,7 +64,7 @@ export class RemoteArchive {
     }
   }
 
-  /** The decoder does no I/O, so a read that outlasts the current task is waiting for more bytes. */
+  /** Closes the decoder once it has consumed all input. It does no I/O, so a read that outlasts a task needs more bytes. */
   #closeIfExhausted(): void {
     const read = this.#pendingRead
     if (!this.#hasEnded || !read) return

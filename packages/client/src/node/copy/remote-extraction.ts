@@ -10,11 +10,14 @@ import type { LocalArchive } from './local-archive.ts'
 
 const NEWLINE = 0x0a
 
-/** bsdtar lists on stderr, and appends an entry's error to its line. */
+/** Matches an extracted entry in bsdtar's stderr. bsdtar appends any error to the entry's line. */
 const BSD_ENTRY = /^x /gm
 const BSD_ENTRY_WITHOUT_ERROR = /^x [^:\n]*\n/gm
 
-/** GNU tar also lists an entry that it cannot write. */
+/**
+ * Matches tar's write errors. The listing alone proves nothing, because GNU tar also lists entries that it cannot
+ * write.
+ */
 const ERROR_MESSAGE = /^tar: .*\b(can't|cannot|write error|short write)/im
 
 export async function extractInContainer(
@@ -42,8 +45,9 @@ export async function extractInContainer(
 }
 
 /**
- * BusyBox lists a file, and then exits at once if it cannot write it. Only a further entry shows that it has written the last
- * file. It lists and ignores a link from a path to itself, but other tars fail on one.
+ * Whether the container has BusyBox's tar, which needs an extra entry at the end of the archive. It lists a file before
+ * writing it, so only a further entry proves that the last file was written. That entry is a link to itself, which
+ * BusyBox lists and ignores, but other tars reject.
  */
 async function isBusyBox(container: Container): Promise<boolean> {
   try {
@@ -55,7 +59,7 @@ async function isBusyBox(container: Container): Promise<boolean> {
   }
 }
 
-/** A test's stand-in for tar lists nothing. A real tar names its implementation, or rejects the option. */
+/** Whether tar is a test stub, which lists no entries. A real tar names its implementation, or rejects `--version`. */
 async function isStub(container: Container): Promise<boolean> {
   const { exitCode, stdout, stderr } = await container.tar(['--version'])
   return exitCode === 0 && !/GNU tar|bsdtar|busybox|toybox/i.test(stdout + stderr)

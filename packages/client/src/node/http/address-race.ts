@@ -1,5 +1,5 @@
-// Node's own `autoSelectFamily` cancels each attempt when it starts the next, so a slow address never connects. As in
-// RFC 8305, these attempts overlap.
+// Tries a host's addresses with overlapping attempts, as in RFC 8305. Node's own `autoSelectFamily` cancels each
+// attempt when it starts the next, so a slow address would never connect.
 import dns, { type LookupAddress } from 'node:dns'
 import type { LookupFunction, Socket } from 'node:net'
 import { startTimer } from '../../lib/clock.ts'
@@ -12,9 +12,9 @@ const ATTEMPT_DELAY_MS = 300
 /**
  * Connects to the first of a host's addresses that accepts, and destroys the other sockets.
  *
- * @param open starts a connection that uses the given `lookup`. Only the first one resolves the name, so a library that
- * mocks sockets sees the name and prevents the DNS query.
- * @param onConnect is called with the winner before its next event
+ * @param open starts a connection that uses the given `lookup`. Only the first attempt resolves the name, so a library
+ * that mocks sockets sees the name and prevents the DNS query.
+ * @param onConnect receives the connected socket before that socket emits another event
  */
 export function raceAddresses<T>(
   open: (lookup: LookupFunction) => Socket,
@@ -85,14 +85,14 @@ function lookupOf(found: LookupAddress): LookupFunction {
   }
 }
 
-/** Alternates the families, so that a broken one delays the other only once. */
+/** Alternates IPv4 and IPv6 addresses, so that a broken address family causes only one delay. */
 function alternate(addresses: readonly LookupAddress[]): LookupAddress[] {
   const preferred = addresses.filter(({ family }) => family === addresses[0]!.family)
   const others = addresses.filter((address) => !preferred.includes(address))
   return addresses.flatMap((_, index) => [preferred[index] ?? [], others[index] ?? []].flat())
 }
 
-/** Like Node's own error for several addresses, it has the first one's code. */
+/** Combines the errors of several addresses. As in Node, the result has the first error's code. */
 function aggregate(errors: NodeJS.ErrnoException[]): Error {
   return Object.assign(new AggregateError(errors), { code: errors[0]!.code })
 }

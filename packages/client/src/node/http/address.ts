@@ -1,7 +1,7 @@
 const DEFAULT_PORTS: Readonly<Record<string, number>> = { 'http:': 80, 'https:': 443 }
 const SOCKS_PORT = 1080
 
-/** The host, without the brackets of an IPv6 address, and the port of a server or proxy. */
+/** Returns the host and port of a server or proxy. An IPv6 address loses its brackets. */
 export function addressOf({ hostname, port, protocol }: URL): { host: string; port: number } {
   return { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port) || (DEFAULT_PORTS[protocol] ?? SOCKS_PORT) }
 }

@@ -3,7 +3,7 @@ import { codedError } from '../../lib/coded-error.ts'
 import { onAbort } from '../../lib/signal.ts'
 import type { ChunkReader } from '../../protocol/json-lines.ts'
 
-/** Chunks that are waiting are joined until they reach this size. */
+/** A read joins buffered chunks until they reach this size. */
 const BATCH_BYTES = 64 * 2 ** 10
 
 /** The parts of reading a response that depend on its protocol. */
@@ -46,7 +46,7 @@ export class BodyReader implements ChunkReader {
     stream.on('end', finish).on('error', finish).on('close', finish)
   }
 
-  /** After an abort, it rejects with the signal's reason. Only one read may be pending. */
+  /** Returns the next chunk, or rejects with the signal's reason after an abort. Only one read may be pending. */
   async read(): Promise<ReadResult> {
     if (this.#chunks.length === 0 && !this.#end) await new Promise<void>((resolve) => (this.#wake = resolve))
     this.#signal?.throwIfAborted()
@@ -88,7 +88,7 @@ export class BodyReader implements ChunkReader {
   #finish(error: Error | undefined): void {
     if (this.#end) return
     const stream = this.#stream
-    // A destroyed stream no longer flows, but still has its buffer.
+    // Drain the stream's buffer, because a destroyed stream no longer emits the data that it holds.
     stream.removeAllListeners('data')
     for (let chunk = stream.read(); chunk; chunk = stream.read()) this.#receive(chunk as Buffer)
     const isComplete = this.#protocol.isComplete?.(this.#length) ?? stream.readableEnded

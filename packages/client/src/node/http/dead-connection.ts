@@ -8,7 +8,7 @@ import { parseRequest } from '../../protocol/request-path.ts'
 const READ_TIMEOUT_MS = 25_000
 /** A write cannot be retried, so it waits for longer than the 34 seconds that the API server allows it. */
 const WRITE_TIMEOUT_MS = 40_000
-/** The API server allows a collection delete 60 seconds. */
+/** Longer than the 60 seconds that the API server allows for deleting a collection. */
 const DELETE_COLLECTION_TIMEOUT_MS = 65_000
 
 /** Calls `onDead` unless the returned function is called in time. */

@@ -1,4 +1,4 @@
-// Default imports, so that interceptors installed later take effect.
+// Node's network modules are default imports, so that interceptors that patch them later take effect.
 import { once } from 'node:events'
 import http, { type IncomingMessage } from 'node:http'
 import net, { type LookupFunction, type Socket } from 'node:net'
@@ -18,7 +18,7 @@ import { systemCas } from './system-cas.ts'
 import { startTls } from './tcp-reset.ts'
 import type { Route } from './types.ts'
 
-// client-go's values.
+// These durations match client-go's.
 const CONNECT_TIMEOUT_MS = 30_000
 const HANDSHAKE_TIMEOUT_MS = 10_000
 const TCP_KEEP_ALIVE_MS = 30_000
@@ -51,7 +51,7 @@ export function register<S extends Duplex>({ sockets }: Route, socket: S): S {
   return sockets?.add(socket) ?? socket
 }
 
-/** With TLS inside TLS, Bun and Deno would let an idle tunnel keep the process alive. */
+/** Forwards `ref` and `unref` to a TLS tunnel. Otherwise, an idle tunnel keeps a Bun or Deno process alive. */
 function forwardRef(socket: Socket, tunnel: Socket): void {
   for (const method of ['ref', 'unref'] as const) {
     const original = socket[method].bind(socket)
@@ -73,7 +73,7 @@ async function connectProxy(proxy: URL, route: Route, signal: Signal): Promise<S
     return await connectTls(proxy, {}, signal)
   } catch (error) {
     if (signal?.aborted || isNetworkFailure(error)) throw error
-    // The runtime does not trust the proxy. kubectl verifies it with the cluster's TLS settings.
+    // The runtime does not trust the proxy's certificate. Retry with the cluster's TLS settings, which kubectl uses.
     return connectTls(proxy, route.tls, signal)
   }
 }
@@ -102,7 +102,7 @@ async function connectTls(
     checkServerIdentity: (_, certificate) => tls.checkServerIdentity(name, certificate),
     ...options,
   }
-  // An invalid key must be reported even if the server is down.
+  // Create the TLS context before connecting, so that an invalid key is reported even if the server is down.
   settings.secureContext ??= tls.createSecureContext(settings)
   const socket = startTls(tunnel ?? (await connectTcp(url, signal, options)), settings)
   return establish(socket, once(socket, 'secureConnect'), 'the TLS handshake', HANDSHAKE_TIMEOUT_MS, signal)
@@ -170,7 +170,7 @@ function configure(socket: Socket): Socket {
   return socket
 }
 
-/** Runs `step` with a signal that aborts with the caller's or on timeout. */
+/** Runs `step` with a signal that aborts when `signal` does, or after `timeoutMs`. */
 async function withinLimit<T>(
   name: string,
   timeoutMs: number,

@@ -18,7 +18,7 @@ const DIAGNOSES: readonly Diagnosis[] = [
     'set "certificate-authority" in the kubeconfig to the CA of this server, or pass "ca" with "server"',
     ['ca'],
   ],
-  // EPROTO can also stand for an alert.
+  // EPROTO can also mean a TLS alert, so the client certificate is a possible cause.
   [/WRONG_VERSION|PACKET_LENGTH|EPROTO/, 'check the port, and use http:// if it does not serve TLS', ['keyPair']],
   [
     /OSSL|BORINGSSL/,
@@ -29,19 +29,19 @@ const DIAGNOSES: readonly Diagnosis[] = [
   [/HEADERS_TOO_LARGE/, 'send fewer groups, or a shorter token or selector', []],
 ]
 
-/** The settings that can explain a failed connection. For an unknown error, any of them can. */
+/** Returns the TLS settings that may have caused a connection error, or all of them if the error is unknown. */
 export function suspectSettings(error: unknown): readonly TlsSetting[] {
   return diagnose(error)?.[2] ?? ['ca', 'keyPair']
 }
 
 function diagnose(error: unknown): Diagnosis | undefined {
   const { code = '' } = Object(error) as { code?: string }
-  // Bun has one code for an invalid CA, certificate and key.
+  // Bun uses the same code for an invalid CA, certificate or key, so only the message identifies a CA error.
   const kind = code === 'ERR_BORINGSSL' && messageOf(error).includes('Invalid CA') ? 'INVALID_CA' : code
   return DIAGNOSES.find(([pattern]) => pattern.test(kind))
 }
 
-/** Names the server, the cause and the remedy. As with fetch, it is a TypeError whose `cause` is the socket's error. */
+/** Wraps a socket's error in a TypeError, as fetch does. The message names the server, the cause and the remedy. */
 export function connectionError(cause: unknown, { origin, proxy }: Route): TypeError {
   const { code, reason, errors } = Object(cause) as { code?: string; reason?: string; errors?: unknown[] }
   // A host with several addresses fails with an AggregateError, and OpenSSL's own messages are unreadable.

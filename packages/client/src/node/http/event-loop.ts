@@ -1,10 +1,10 @@
 import { clearTimeout, setTimeout } from 'node:timers'
 import { type Clock, nextTask } from '../../lib/clock.ts'
 
-/** The first turn may end without a poll. The second reads a peer's last bytes, and the third its FIN. */
+/** The event loop turns to wait. The first may not poll, the second reads a peer's last bytes, and the third its FIN. */
 const TURNS = 3
 
-/** Real time even under an application's fake timers, like the timeouts of Node's sockets. */
+/** A clock that follows real time even under an application's fake timers, as Node's socket timeouts do. */
 export const networkClock: Clock = { now: Date.now, monotonic: () => process.uptime() * 1000, setTimeout, clearTimeout }
 
 /** Resolves when Node has processed the network events that arrived while the event loop was busy, as in `execSync`. */

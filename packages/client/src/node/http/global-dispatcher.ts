@@ -11,7 +11,10 @@ interface Dispatcher {
   request(options: object): Promise<{ statusCode: number; headers: HttpResponse['headers']; body: Readable }>
 }
 
-/** The TLS options that fully describe the global dispatcher, or `undefined` if requests have to go through it. */
+/**
+ * Returns the TLS options of undici's global dispatcher, so that our own connections can use them. Returns `undefined`
+ * if the dispatcher is customized in other ways, in which case requests must go through it.
+ */
 export function globalTlsOptions(): ConnectionOptions | undefined {
   const dispatcher = globalDispatcher()
   if (!dispatcher) return {}
@@ -28,7 +31,7 @@ export async function openGlobalWebSocket(
 ): Promise<WebSocketLike> {
   const entries = Object.entries(headers).map(([name, value]) => {
     if (typeof value === 'string') return [name, value] as const
-    // It would join the values, which changes the caller's identity.
+    // Node's WebSocket would join the header's values, which changes the caller's identity.
     throw new TypeError(
       `A WebSocket cannot send several "${name}" headers through undici's global dispatcher; set "proxy-url" or "certificate-authority" in the kubeconfig`,
     )
@@ -38,10 +41,10 @@ export async function openGlobalWebSocket(
 
 export const globalDispatcherPool: Pool = {
   async send({ url: { origin, pathname, search }, ...request }) {
-    // Over HTTP/2, undici joins repeated headers, which changes the caller's identity.
+    // Repeated headers need HTTP/1.1. Over HTTP/2, undici joins them, which changes the caller's identity.
     const isRepeated = Object.values(request.headers).some(Array.isArray)
     const path = pathname + search
-    // A gateway may close a shared HTTP/2 connection because of one large request.
+    // Large headers need HTTP/1.1, because they can make a gateway close a shared HTTP/2 connection.
     const isLarge = exceeds(sizeOf({ ...request.headers, ':path': path }), SAFE_SIZE)
     const options = { ...request, origin, path, bodyTimeout: 0, ...((isRepeated || isLarge) && { allowH2: false }) }
     const { statusCode: status, headers, body } = await (globalDispatcher() as Dispatcher).request(options)

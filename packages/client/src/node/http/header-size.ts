@@ -6,14 +6,14 @@ import type { HeaderRecord } from './types.ts'
 export const HEADER_OVERHEAD_BYTES = 32
 
 export interface HeaderSize {
-  /** The path and query. */
+  /** The length of the path and query. */
   readonly target: number
   readonly largestHeader: number
-  /** RFC 9113, section 6.5.2. */
+  /** The size of all headers, as defined in RFC 9113, section 6.5.2. */
   readonly total: number
 }
 
-/** Within the defaults of common gateways. nginx allows 8 KiB for each, and allowed 4 KiB before version 1.19.7. */
+/** Sizes that common gateways accept by default. nginx allows 8 KiB per URL or header, and 4 KiB before 1.19.7. */
 export const SAFE_SIZE: HeaderSize = { target: 4096, largestHeader: 4096, total: 8192 }
 
 /** Measures an HTTP/2 header block, which includes `:path`. */
@@ -35,10 +35,10 @@ export function exceeds(size: HeaderSize, limit: HeaderSize): boolean {
 }
 
 /**
- * Raises a limit after the server has accepted a request, because a large token is part of every request. A long URL
- * proves nothing about the next one: the gateway measures it compressed, and selectors compress unequally.
+ * Raises the header limits to the sizes that the server has accepted, because a large token is part of every request.
+ * The URL limit stays, because a gateway measures the compressed URL, and selectors compress unequally.
  */
-export function including(limit: HeaderSize, accepted: HeaderSize): HeaderSize {
+export function raiseLimit(limit: HeaderSize, accepted: HeaderSize): HeaderSize {
   return {
     target: limit.target,
     largestHeader: Math.max(limit.largestHeader, accepted.largestHeader),

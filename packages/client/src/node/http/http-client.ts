@@ -46,7 +46,7 @@ export class HttpClient {
   readonly #clock: Clock
   readonly #sockets: OpenSockets | undefined
   readonly #userAgent: HeaderRecord
-  /** Otherwise the application's global dispatcher decides how to connect. */
+  /** If false, the application's global undici dispatcher decides how to connect. */
   readonly #hasOwnSettings: boolean
   readonly #destinations = new Map<string, Destination>()
 
@@ -80,7 +80,7 @@ export class HttpClient {
       const target = options.followRedirects !== false && redirectTarget(decoded, request.url.href)
       if (!target || (options.keepMethod && turnsIntoGet(response.status, request.method))) return decoded
       void response.body.cancel()
-      // Only 307 and 308 ask for the request to be repeated.
+      // After any redirect other than 307 or 308, the server may already have applied the request.
       mayBeApplied ||= response.status < 307
       request = redirected(request, response.status, target)
       hasLeftOrigin ||= request.url.origin !== first.url.origin
@@ -154,7 +154,7 @@ async function send({ pool, route }: Destination, request: HttpRequest): Promise
   }
 }
 
-/** Follows the rules of fetch, which knows fewer credential headers. */
+/** Builds the request that follows a redirect. It applies the rules of fetch, but drops more credential headers. */
 function redirected(request: HttpRequest, status: number, url: URL): HttpRequest {
   const becomesGet = turnsIntoGet(status, request.method)
   const credentials = Object.keys(request.headers).filter(

@@ -9,7 +9,7 @@ import { isWrite } from '../../protocol/redirect.ts'
 import { asksForStream } from '../../protocol/request-path.ts'
 import { markUnsent } from '../../retry/unsent.ts'
 import { BodyReader, closedEarly } from './body-reader.ts'
-import { HEADER_OVERHEAD_BYTES, type HeaderSize, SAFE_SIZE, exceeds, including, sizeOf } from './header-size.ts'
+import { HEADER_OVERHEAD_BYTES, type HeaderSize, SAFE_SIZE, exceeds, raiseLimit, sizeOf } from './header-size.ts'
 import { Http2Health } from './http2-health.ts'
 import { announceHttp2Request } from './interception.ts'
 import { MAX_REQUEST_HEADER_BYTES, MAX_RESPONSE_HEADER_BYTES, READ_AHEAD_BYTES } from './limits.ts'
@@ -21,10 +21,10 @@ const { NGHTTP2_COMPRESSION_ERROR, NGHTTP2_ENHANCE_YOUR_CALM } = http2.constants
 /** The GOAWAY codes and the statuses with which servers refuse a URL or headers for their size. */
 const TOO_LARGE = { codes: [NGHTTP2_ENHANCE_YOUR_CALM, NGHTTP2_COMPRESSION_ERROR], statuses: [400, 414, 431] }
 
-/** Go's value. With the protocol's 64 KiB windows, a large list needs many round trips. */
+/** The flow-control window that Go uses. With HTTP/2's default of 64 KiB, a large list needs many round trips. */
 const CONNECTION_WINDOW_BYTES = 2 ** 30
 
-/** Node resets new streams while more than this is queued, and its default is only three large objects. */
+/** Node resets new streams while a session buffers more than this. Its default fits only three large objects. */
 const MAX_SESSION_MEMORY_MB = 4096
 
 /** Node reports this value for a server that announces no limit for headers. */
@@ -50,13 +50,13 @@ export class Http2Connection {
   readonly #session: ClientHttp2Session
   readonly #listener: ConnectionListener
   readonly #streams = new Set<ClientHttp2Stream>()
-  /** Until the server has sent its limit, only the request that opened the connection uses it. */
+  /** The server's stream limit. It is 0 until announced, so that only the first request uses the connection. */
   #maxStreams = 0
   #lastStreamId = 0
   #maxHeaderBytes = MAX_REQUEST_HEADER_BYTES
-  /** A larger request might end the connection. `undefined` if the server has announced its limit. */
+  /** Headers above this size might make a gateway close the connection. Unset if the server announces its limit. */
   #safeSize: HeaderSize | undefined = SAFE_SIZE
-  /** The size of such a request, which has the connection to itself until the server has accepted it. */
+  /** The size of a request that exceeds `#safeSize`. No other request is sent until the server has accepted it. */
   #reservation: HeaderSize | undefined
   #goaway: { readonly code: number; readonly lastStreamId: number } | undefined
   #hasWaitingWrite = false
@@ -92,13 +92,14 @@ export class Http2Connection {
       session.once('error', reject).once('close', () => reject(closedEarly()))
     })
     session.on('goaway', (code, lastStreamId) => {
-      // A graceful shutdown may start with the highest identifier, but Node sends no queued stream after it.
+      // Count queued streams as refused. Node never sends them after a GOAWAY, even if `lastStreamId` includes them.
       const firstQueuedId = [...this.#streams].find(isQueued)?.id ?? Infinity
       this.#goaway = { code, lastStreamId: Math.min(lastStreamId, firstQueuedId - 1) }
     })
-    // After a GOAWAY, Node ignores a reset of the connection, and would end its truncated streams normally.
+    // Fail the session on a socket error. After a GOAWAY, Node ignores a reset, and would end truncated streams
+    // normally.
     socket.prependListener('error', (error) => session.destroy(error))
-    // Each stream receives the error too.
+    // Ignore the session's error, because each stream receives it too.
     session.on('error', () => {})
     session.on('close', () => {
       socket.destroy()
@@ -106,7 +107,10 @@ export class Http2Connection {
     })
   }
 
-  /** Watches never finish, so a request must not queue behind them at the server's stream limit. */
+  /**
+   * Whether a new stream can start at once. A request that queued at the stream limit could wait behind watches
+   * forever.
+   */
   get hasCapacity(): boolean {
     const isOpen = !this.#goaway && !this.#session.closed && !this.#session.destroyed && !this.#socket.destroyed
     const hasRoom = this.#streams.size < this.#maxStreams && this.#lastStreamId < LAST_STREAM_ID
@@ -119,8 +123,9 @@ export class Http2Connection {
   }
 
   /**
-   * Sends the request that opened the connection. A write waits for the server's settings, because nginx may refuse a
-   * body that precedes their acknowledgement. Bun and Deno ignore `peerMaxConcurrentStreams: 0`, which would do the same.
+   * Sends the request that opened the connection. A write waits for the server's SETTINGS, because nginx may refuse a
+   * body that arrives before they are acknowledged. The option `peerMaxConcurrentStreams: 0` would also delay the
+   * write, but Bun and Deno ignore it.
    */
   async sendFirst(request: HttpRequest): Promise<HttpResponse | undefined> {
     if (!isWrite(request.method)) return this.send(request)
@@ -142,7 +147,7 @@ export class Http2Connection {
     return new Promise((resolve, reject) => {
       const block = headerBlockOf(request)
       const size = sizeOf(block)
-      // Node or the server would close the connection, which other users share.
+      // Reject oversized headers here, or Node or the server would close the connection that other users share.
       if (size.total > this.#maxHeaderBytes) throw headersTooLarge(`the limit of ${this.#maxHeaderBytes} bytes`)
       const stream = this.#openStream(request, block)
       if (this.#isRisky(size)) this.#reservation = size
@@ -164,7 +169,7 @@ export class Http2Connection {
         const status = Number(headers[':status'])
         delete headers[':status']
         if (isAlone()) this.#endReservation(size, status)
-        // An abort is the normal end of a watch or a followed log.
+        // An abort is the normal end of a watch or a followed log, so it must not make the connection suspect.
         if (asksForStream(url.search)) removeAbortListener()
         stream.off('error', onFailure).off('close', onFailure)
         const hasBody = method !== 'HEAD' && status !== 304 && status !== 204
@@ -179,7 +184,7 @@ export class Http2Connection {
 
   /** Closes the connection once its requests have finished. */
   close(): void {
-    // After `session.close()`, Node would send no more pings for the open watches.
+    // Avoid `session.close()`, after which Node would send no more pings for the open watches.
     this.#isClosing = true
     this.#releaseIfUnused()
   }
@@ -200,9 +205,9 @@ export class Http2Connection {
   }
 
   #endReservation(size: HeaderSize, status: number): void {
-    // A server may close the connection after it has sent its refusal.
+    // Give up the connection, because a server may close it after refusing oversized headers.
     if (TOO_LARGE.statuses.includes(status)) return this.close()
-    this.#safeSize &&= including(this.#safeSize, size)
+    this.#safeSize &&= raiseLimit(this.#safeSize, size)
     this.#reservation = undefined
   }
 
@@ -215,7 +220,8 @@ export class Http2Connection {
     this.#lastStreamId = stream.id ?? 0
     if (this.#streams.add(stream).size === 1) this.#session.ref()
     return stream.once('close', () => {
-      // Node 24 keeps each stream until the next full garbage collection, and its listeners refer to the whole request.
+      // Remove the listeners, which retain the whole request. Node 24 keeps each stream until a full garbage
+      // collection.
       stream.removeAllListeners()
       this.#streams.delete(stream)
       this.health.stopWaiting(stream)
@@ -223,14 +229,17 @@ export class Http2Connection {
     })
   }
 
-  /** After the server has lowered its limit, Node would hold the unsent requests until a watch ends. */
+  /** Fails the unsent requests after the server has lowered its stream limit. Node would hold them until a watch ends. */
   #failQueuedStreams(): void {
     for (const stream of this.#streams) {
       if (isQueued(stream)) stream.destroy(streamLimitError(this.#maxStreams))
     }
   }
 
-  /** Contrary to RFC 9113, section 8.7, haproxy also sends REFUSED_STREAM if a backend dies after applying a write. */
+  /**
+   * Whether a failed stream is safe to send again. REFUSED_STREAM is trusted only for reads: contrary to RFC 9113,
+   * section 8.7, haproxy also sends it if a backend dies after applying a write.
+   */
   #canResend({ id = 0, rstCode }: ClientHttp2Stream, method: string): boolean {
     if (this.#goaway && id > this.#goaway.lastStreamId) return true
     // Node copies a GOAWAY's code to every stream, including those that were processed.
@@ -263,8 +272,8 @@ function headersTooLarge(limit: string): Error {
 }
 
 /**
- * Node ends a stream normally when its connection is lost, which would make a truncated body look complete. After a
- * reset with the code NO_ERROR, only the length shows it.
+ * Returns a reader that detects a truncated body, because Node ends a stream normally when its connection is lost.
+ * After a reset with the code NO_ERROR, only Content-Length reveals the truncation.
  */
 function bodyOf(stream: ClientHttp2Stream, contentLength: number, signal: AbortSignal | undefined): BodyReader {
   return new BodyReader(stream, signal, {

@@ -6,13 +6,13 @@ import { elapsedMs, instantNow } from '../../lib/instant.ts'
 import { networkClock } from './event-loop.ts'
 import { resetConnection } from './tcp-reset.ts'
 
-/** Silence is counted in ticks, because a paused process or a blocked event loop cannot read a reply. */
+/** Silence is counted in timer ticks, not elapsed time, because a paused or blocked process cannot read a reply. */
 const TICK_MS = 1000
-/** A longer time without a tick is a pause, during which a gateway may have dropped the connection. */
+/** A gap this long between ticks means that the process was paused. A gateway may have dropped the connection since. */
 const MIN_PAUSE_MS = 4000
 /** Finding a dead connection takes up to twice this time, which leaves room for a retry within `maxWaitMs`. */
 const PING_INTERVAL_TICKS = 12
-/** A request causes a ping after one tick of silence, and the reply gets another. */
+/** While a request waits, one silent tick causes a ping, and a second one makes the connection suspect. */
 const SUSPECT_AFTER_TICKS = 2
 /** How long requests wait for a suspect connection before they open another. */
 const VERIFY_WAIT_MS = 500
@@ -23,31 +23,31 @@ interface Silence {
   ticks: number
 }
 
-/** One ping is in flight in every state but `healthy`. Its reply restores that state, except from `paused`. */
+/** In every state except `healthy`, one ping is in flight. Its reply leads to `healthy`, or from `paused` to `resuming`. */
 type State =
   | { readonly kind: 'healthy' | 'pinging' }
-  /** Suspect until the socket has read more than `bytesRead`. */
+  /** The connection is suspect until the socket has read more than `bytesRead`. */
   | { readonly kind: 'silent'; readonly bytesRead: number }
-  /** Suspect, because any data may predate a pause. The ping predates it too, so another must follow. */
+  /** The process was paused with a ping in flight. Its reply may predate the pause, so a second ping must follow. */
   | { readonly kind: 'paused' }
-  /** Suspect until the reply to a ping that was sent after the last pause. */
+  /** The connection is suspect until the server replies to a ping that was sent after the process resumed. */
   | { readonly kind: 'resuming' }
 
 /**
- * Pings an HTTP/2 connection. A silent one first becomes suspect, which only keeps new requests away and ends when it
- * responds. It is reset if it stays silent until a ping's deadline.
+ * Checks an HTTP/2 connection with pings. A silent connection first becomes suspect: it gets no new requests until it
+ * responds. If it stays silent until a ping's deadline, it is reset.
  */
 export class Http2Health {
   readonly #session: ClientHttp2Session
   readonly #socket: Socket
   /** The requests without response headers. */
   readonly #waiting = new Set<ClientHttp2Stream>()
-  /** Defined if a request was waiting at the last tick. */
+  /** How long the connection has been silent while requests wait. Unset if no request was waiting at the last tick. */
   #waitingSilence: Silence | undefined
   /** Servers close a connection that sends too many pings, so a slow request causes only one. */
   #hasRequestSincePing = false
   #state: State = { kind: 'healthy' }
-  /** Defined if the ping in flight has a deadline. */
+  /** How long the connection has been silent during the current ping. Unset if that ping has no deadline. */
   #pingSilence: Silence | undefined
   #checkedAt = instantNow(networkClock)
   #verification: { readonly ended: Promise<void>; readonly end: () => void } | undefined
@@ -73,14 +73,14 @@ export class Http2Health {
     })
   }
 
-  /** Whether nothing has been received since the connection became suspect, or no ping has succeeded since a pause. */
+  /** Whether new requests should avoid the connection, because it is silent or is unverified since a process pause. */
   get isSuspect(): boolean {
     const state = this.#state
     if (state.kind === 'silent') return state.bytesRead === this.#socket.bytesRead
     return state.kind === 'paused' || state.kind === 'resuming'
   }
 
-  /** Defined while a reply to `verify()` is worth waiting for. */
+  /** Resolves when a suspect connection replies to its ping, or after a short wait. Unset if no check is pending. */
   get verification(): Promise<void> | undefined {
     return this.#verification?.ended
   }
@@ -101,7 +101,7 @@ export class Http2Health {
     else this.#startVerification({ kind: 'silent', bytesRead: this.#socket.bytesRead })
   }
 
-  /** Call this before each request, because after a pause a request can come before the next tick. */
+  /** Verifies the connection if the process was paused. Call it before each request, which may precede the next tick. */
   verifyIfPaused(): void {
     const previous = this.#checkedAt
     this.#checkedAt = instantNow(networkClock)
@@ -141,7 +141,7 @@ export class Http2Health {
       this.#pingWithDeadline()
       this.#state = { kind: 'resuming' }
     }
-    // After a GOAWAY, Node cancels every ping. The server must acknowledge an empty SETTINGS frame too.
+    // After a GOAWAY, Node cancels every ping. Send an empty SETTINGS frame instead, which the server must acknowledge.
     if (this.#session.closed) this.#session.settings({}, onReply)
     else this.#session.ping(onReply)
   }
@@ -161,7 +161,7 @@ export class Http2Health {
   #checkReply(): void {
     const { bytesRead } = this.#socket
     if (!this.#pingSilence) return
-    // On a slow link the reply waits behind data, which is a sign of life too.
+    // Any received data restarts the deadline, because on a slow link the ping's reply queues behind that data.
     if (this.#pingSilence.bytesRead !== bytesRead) this.#pingSilence = { bytesRead, ticks: 0 }
     if (++this.#pingSilence.ticks < PING_INTERVAL_TICKS) return
     const timeoutMs = PING_INTERVAL_TICKS * TICK_MS

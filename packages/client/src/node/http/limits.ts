@@ -4,5 +4,5 @@ export const MAX_REQUEST_HEADER_BYTES: number = 2 ** 20
 /** Go's limit. A write's warnings can exceed Node's defaults of 128 headers over HTTP/2 and 16 KiB over HTTP/1.1. */
 export const MAX_RESPONSE_HEADER_BYTES: number = 10 * 2 ** 20
 
-/** How far a response may arrive ahead of its reader. It is the size of Go's HTTP/2 stream window. */
+/** The most unread bytes that a response may buffer. This is the size of Go's HTTP/2 stream window. */
 export const READ_AHEAD_BYTES: number = 4 * 2 ** 20

@@ -10,7 +10,7 @@ export class OpenSockets {
     if (this.#isClosed) throw closedError()
   }
 
-  /** Returns `socket`, or destroys it and throws if it was still connecting during `close()`. */
+  /** Tracks a socket and returns it. If the client has closed meanwhile, this destroys the socket and throws. */
   add<Socket extends Duplex>(socket: Socket): Socket {
     if (this.#isClosed) socket.destroy()
     this.throwIfClosed()

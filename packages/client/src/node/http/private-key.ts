@@ -15,7 +15,7 @@ const LABELS: Readonly<Record<number, string>> = {
  */
 export function normalizePrivateKey(pem: string): string {
   const [, algorithm, body = '', end] = KEY_BLOCK.exec(pem) ?? []
-  // A DSA key starts like an RSA key.
+  // Leave a DSA key unchanged, because its first fields would be mistaken for those of an RSA key.
   if (!end || algorithm === 'DSA') return pem
   const lines = body.split('\n').filter((line) => !line.includes(':'))
   const der = Buffer.from(lines.join(''), 'base64')
@@ -26,7 +26,7 @@ export function normalizePrivateKey(pem: string): string {
 
 function labelOf(der: Buffer): string | undefined {
   const [tag, length = 0] = der
-  // From 0x80, the byte counts the further bytes that hold the length.
+  // In DER, a length byte of 0x80 + n means that the next n bytes hold the length.
   const [versionTag, versionLength, , nextTag = 0] = der.subarray(2 + Math.max(0, length - 0x80))
   return tag === SEQUENCE && versionTag === INTEGER && versionLength === 1 ? LABELS[nextTag] : undefined
 }

@@ -1,10 +1,11 @@
-// Selects a proxy by Go's rules. Those of npm's proxy libraries differ for loopback addresses, subdomains and CIDR ranges.
+// Selects a proxy by Go's rules. npm's proxy libraries treat loopback addresses, subdomains and CIDR ranges
+// differently.
 import { BlockList, isIP } from 'node:net'
 import { addressOf, isLoopback, parseAddress } from './address.ts'
 import { basicAuthOf } from './basic-auth.ts'
 import type { HeaderRecord } from './types.ts'
 
-/** @param setting names the source of `address` in errors, which do not quote it because it may hold a password */
+/** @param setting names the source of `address` in errors. They omit the address, which may hold a password */
 export function parseProxy(address: string, setting: string): URL {
   const url = parseAddress(address)
   if (url && /^(https?|socks(4a?|5h?)?):$/.test(url.protocol)) return url

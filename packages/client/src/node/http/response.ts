@@ -11,12 +11,15 @@ type CreateDecoder = (isDocument: boolean, firstChunk: Uint8Array) => Transform
 
 const { Z_SYNC_FLUSH, BROTLI_OPERATION_FLUSH, ZSTD_e_flush } = zlib.constants
 
-/** Each chunk of output costs a round trip to the thread pool, and zlib's default is 16 KiB. */
+/** The decoder's output size for large bodies. Each chunk costs a trip to the thread pool, and the default is 16 KiB. */
 const LARGE_CHUNK_BYTES = 256 * 2 ** 10
-/** A body that begins with less compressed data is probably small. */
+/** A body counts as large if its first compressed chunk has at least this size. */
 const LARGE_START_BYTES = 2000
 
-/** A document's compressed data may end early. A watch or a log would hold a large buffer for as long as it is open. */
+/**
+ * Returns decoder options that let a JSON document's compressed data end early, and give a large document a large
+ * buffer. A watch or a log keeps the defaults, because it would hold that buffer for as long as it is open.
+ */
 function optionsFor(isDocument: boolean, first: Uint8Array, finishFlush: number): object {
   if (!isDocument) return {}
   return { finishFlush, ...(first.length >= LARGE_START_BYTES && { chunkSize: LARGE_CHUNK_BYTES }) }
@@ -24,7 +27,7 @@ function optionsFor(isDocument: boolean, first: Uint8Array, finishFlush: number)
 
 const unzip: CreateDecoder = (isDocument, first) => zlib.createUnzip(optionsFor(isDocument, first, Z_SYNC_FLUSH))
 
-/** Some servers omit the zlib header, whose first byte ends in 8, and some send gzip under this name. */
+/** Decodes `deflate`. Some servers omit the zlib header, whose first byte ends in 8, and others send gzip instead. */
 const inflate: CreateDecoder = (isDocument, first) =>
   (first[0]! & 0x0f) === 8 || first[0] === 0x1f
     ? unzip(isDocument, first)
@@ -43,7 +46,7 @@ const DECODERS = new Map<string, CreateDecoder | undefined>([
   ],
 ])
 
-/** The limit of fetch. Each encoding costs a decoder's memory. */
+/** The most content encodings of one response, as in fetch. Each encoding needs memory for its decoder. */
 const MAX_ENCODINGS = 5
 
 /** As with fetch, the body is decompressed, and reading it fails with the signal's reason after an abort. */
@@ -64,7 +67,7 @@ export function decodeResponse(
   return new RawResponse(response, { getReader: () => reader })
 }
 
-/** In the order of decoding. As with fetch, a body with an unknown encoding is left as it is. */
+/** Returns a response's decoders in the order to apply them. As with fetch, an unknown encoding disables decoding. */
 function decodersFor({ status, headers }: HttpResponse): CreateDecoder[] {
   const header = headers['content-encoding']
   if (!header || NULL_BODY_STATUSES.includes(status)) return []
@@ -73,7 +76,7 @@ function decodersFor({ status, headers }: HttpResponse): CreateDecoder[] {
   return decoders.length === names.length && names.length <= MAX_ENCODINGS ? decoders.toReversed() : []
 }
 
-/** A JSON document shows by itself whether it is complete. For a watch or a log, only the compression shows that. */
+/** Whether the body is one JSON document, whose truncation the parser detects. For a stream, only the decoder can. */
 function isOneDocument({ headers }: HttpResponse, url: URL): boolean {
   return /^application\/json/i.test(String(headers['content-type'])) && !/[?&]watch(=|&|$)/.test(url.search)
 }
@@ -91,7 +94,7 @@ function decompress(
     decoder.write(first.value)
     // The decoder receives the error, and its reader reports it.
     pipeline(chunksOf({ getReader: () => body }), decoder, () => {})
-    // The pipeline alone would keep the connection until the next chunk arrives.
+    // Cancel the body at once. The pipeline would otherwise keep the connection until the next chunk arrives.
     decoder.on('close', () => void body.cancel())
     return new BodyReader(decoder, signal)
   }

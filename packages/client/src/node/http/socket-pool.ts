@@ -20,15 +20,15 @@ import { isSocks, proxyHeaders } from './proxy.ts'
 import { resetConnection } from './tcp-reset.ts'
 import type { HttpRequest, HttpResponse, Pool, Route } from './types.ts'
 
-/** Below the 5 seconds after which many servers close an idle HTTP/1.1 connection. */
+/** Idle HTTP/1.1 connections are closed after this time, because many servers close them after 5 seconds. */
 const IDLE_TIMEOUT_MS = 4000
 
-/** Ends the loop with a server that refuses every request. */
+/** Limits how often a refused request is sent again, in case the server refuses every request. */
 const MAX_ATTEMPTS = 30
 
 /**
- * The API server ends a connection after each 401, and refuses its later requests. A request that has lost this many
- * connections opens its own, because no other user's request can precede the first.
+ * After this many shared connections have refused a request, it opens its own connection. The API server closes an
+ * HTTP/2 connection after any user's 401, so only a connection's first request is sure to be processed.
  */
 const MAX_LOST_CONNECTIONS = 2
 
@@ -42,7 +42,7 @@ class NegotiatedHttp2 extends Error {
   }
 }
 
-/** Node removes `signal` from the options that it passes to an agent. */
+/** Carries the abort signal as `dialSignal`, because Node removes `signal` from the options that an agent receives. */
 type DialOptions = ClientRequestArgs & { readonly dialSignal?: AbortSignal | undefined }
 
 /**
@@ -74,7 +74,7 @@ export class SocketPool implements Pool {
   }
 
   async send(request: HttpRequest): Promise<HttpResponse> {
-    // A write that is sent on a connection that the peer has just closed could not be retried.
+    // Process pending socket events first. A write could not be retried if it used a connection that has just closed.
     if (this.#http2.size > 0 || this.#idleSockets().length > 0) await pollNetwork()
     let lostConnections = 0
     let failedNegotiations = 0
@@ -86,11 +86,13 @@ export class SocketPool implements Pool {
       const pending = mayShare && !connection ? this.#pendingConnection() : undefined
       if (pending) {
         await abortable(pending, request.signal).catch((error: unknown) => {
-          // The new connection may be silent too, so the caller's retry must not wait for it again.
+          // The pending connection may be hanging. Forget it after an abort, so that a retry does not wait for it
+          // again.
           if (request.signal?.aborted) this.#negotiation = undefined
-          // This request has only waited, and a balancer may give its own connection to a healthy replica.
+          // Another request's connection failed. Try once more, because a load balancer may choose a healthy replica.
           else if (++failedNegotiations === 1) return
-          // The request that opened the connection has the same error, and was sent if it is a read.
+          // Mark only a copy as unsent. The request that opened the connection shares the error, and may have been
+          // sent.
           throw request.signal?.aborted ? error : markUnsent(ownError(copyError(error as Error)))
         })
         continue
@@ -108,7 +110,7 @@ export class SocketPool implements Pool {
     this.#closeIdleSockets()
   }
 
-  /** Timers check the connections too, but they are late after a pause of the process. */
+  /** Checks for connections that went stale while the process was paused, because their timers may not have fired yet. */
   #checkForPause(): void {
     for (const { health } of this.#http2) health.verifyIfPaused()
     const now = instantNow(networkClock)
@@ -152,7 +154,7 @@ export class SocketPool implements Pool {
       this.#isAgentWrapped = Reflect.get(request, 'agent') !== this.#agent
       const onDead = (error: Error): void => {
         this.#closeIdleSockets()
-        // The reset would be reported as a hang-up.
+        // Reject before the reset, or the caller would get "socket hang up" instead of the timeout.
         reject(error)
         // Deno would send the request again after the failure of a reused socket.
         request.reusedSocket = false
@@ -181,13 +183,13 @@ export class SocketPool implements Pool {
           statusText: message.statusMessage,
           headers: message.headers,
           body: new BodyReader(message, signal, {
-            // A reset of the connection discards whatever is still in the socket's buffers.
+            // Read far ahead, because a connection reset discards the data that is still in the socket's buffers.
             readAheadBytes: READ_AHEAD_BYTES,
             isComplete: () => message.complete || message.readableEnded,
           }),
         })
       })
-      // With a string, Node would encode the headers as UTF-8 too.
+      // Pass the body as a Buffer. With a string, Node would encode the headers as UTF-8 too.
       request.end(body === undefined ? undefined : Buffer.from(body))
     })
   }
@@ -235,13 +237,13 @@ export class SocketPool implements Pool {
   }
 
   async #negotiate(signal: AbortSignal | undefined): Promise<Socket> {
-    // The server's preference decides. MSW, which has no HTTP/2, picks the first.
+    // List HTTP/1.1 first, because MSW has no HTTP/2 and picks the first protocol. Real servers use their own order.
     const protocols = process.env['DISABLE_HTTP2'] ? ['http/1.1'] : ['http/1.1', 'h2']
     const socket = await dial(this.#route, protocols, signal)
     this.#expectsHttp2 = (socket as TLSSocket).alpnProtocol === 'h2'
     if (!this.#expectsHttp2) return socket
     const connection = new Http2Connection(this.#route.origin, socket, {
-      // A failed load balancer or NAT silences all of them at once.
+      // Verify every connection, because a failed load balancer or NAT silences all of them at once.
       onAbandoned: () => this.#http2.forEach(({ health }) => health.verify()),
       onClose: () => void this.#http2.delete(connection),
     })

@@ -13,7 +13,7 @@ const BUNDLES = [
 /** The CAs of the operating system, which kubectl trusts and Node by default does not. */
 export function systemCas(): string[] {
   if (process.platform !== 'linux') return tls.getCACertificates?.('system') ?? []
-  // Node 20 has no API for these.
+  // Read the CA files directly, because Node 20 has no API for the system's CAs.
   const { SSL_CERT_FILE: file, SSL_CERT_DIR: directories = '' } = process.env
   const listed = directories
     .split(delimiter)

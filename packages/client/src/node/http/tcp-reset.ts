@@ -1,5 +1,6 @@
-// After a normal close, the kernel keeps retransmitting a connection's requests. When the network recovers, an abandoned
-// write can then overwrite a later one. A reset discards them, but only a TCP socket can send it.
+// After a normal close, the kernel keeps retransmitting a connection's requests. When the network recovers, an
+// abandoned write can then overwrite a later one. A reset discards those requests, but needs the TCP socket below the
+// TLS socket.
 import type { Socket } from 'node:net'
 import tls, { type ConnectionOptions } from 'node:tls'
 

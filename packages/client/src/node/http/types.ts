@@ -2,7 +2,7 @@ import type { ConnectionOptions } from 'node:tls'
 import type { BodyReader } from './body-reader.ts'
 import type { OpenSockets } from './open-sockets.ts'
 
-/** Lower-cased names. Each value of an array is sent as a header of its own. */
+/** Headers by lower-case name. Each value of an array is sent as a separate header. */
 export type HeaderRecord = Readonly<Record<string, string | string[]>>
 
 export interface HttpRequest {
@@ -17,7 +17,7 @@ export interface HttpResponse {
   readonly status: number
   readonly statusText?: string | undefined
   readonly headers: Readonly<Record<string, string | string[] | undefined>>
-  /** Not yet decompressed. */
+  /** The body as it was received, before decompression. */
   readonly body: BodyReader
 }
 
@@ -26,7 +26,7 @@ export interface Route {
   readonly origin: URL
   readonly tls: ConnectionOptions
   readonly proxy: URL | undefined
-  /** Receives each connection. */
+  /** Tracks each new connection, so that closing the client can destroy it. */
   readonly sockets?: OpenSockets | undefined
 }
 

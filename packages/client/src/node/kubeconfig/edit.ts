@@ -1,4 +1,4 @@
-// Changes values in a kubeconfig's text. Printing a parsed document would also change the others: `12e4567` to `.inf`.
+// Edits a kubeconfig as text. Parsing and printing it would corrupt other values, turning `12e4567` into `.inf`.
 import { type Document, type Node, type Pair, type YAMLMap, isAlias, isMap, isScalar, isSeq } from 'yaml'
 import { parseYamlDocument } from './yaml.ts'
 
@@ -12,7 +12,7 @@ export function setValue(bytes: Buffer, path: readonly (string | number)[], key:
   // Latin-1 preserves any byte, and YAML's syntax is ASCII.
   const encoding = mark === 'fffe' ? 'utf16le' : 'latin1'
   const text = bytes.toString(encoding)
-  // These replacements keep the offsets.
+  // Replace the byte order mark and lone CRs with text of the same length, so that the parser's offsets stay valid.
   const document = parseYamlDocument(text.replace(/^\xef\xbb\xbf/, '  \n').replaceAll(/\r(?!\n)/g, '\n'))
   const map = path.reduce<unknown>((parent, step) => childOf(parent, step, document), document.contents)
   if (!isMap(map)) return bytes
@@ -22,7 +22,7 @@ export function setValue(bytes: Buffer, path: readonly (string | number)[], key:
   return Buffer.from(old ? replace(text, old, literal) : append(text, map, key, literal), encoding)
 }
 
-/** Follows aliases and merge keys. */
+/** Returns a YAML node's child by key or index, following aliases and merge keys. */
 function childOf(parent: unknown, step: string | number, document: Document): unknown {
   const resolve = (node: unknown): unknown => (isAlias(node) ? node.resolve(document) : node)
   if (isSeq(parent)) return resolve(parent.items[Number(step)])
@@ -34,7 +34,7 @@ function childOf(parent: unknown, step: string | number, document: Document): un
   return sources.map((source) => childOf(resolve(source), step, document)).find(Boolean)
 }
 
-/** The last of repeated keys applies. */
+/** Finds a key's entry. If the key is repeated, the last entry wins. */
 function findPair(map: YAMLMap, name: string): Pair | undefined {
   return map.items.findLast(({ key }) => isScalar(key) && key.source === name)
 }
@@ -42,7 +42,7 @@ function findPair(map: YAMLMap, name: string): Pair | undefined {
 function replace(text: string, old: Node, literal: string): string {
   const [start, end] = old.range!
   if (start < end) return text.slice(0, start) + literal + text.slice(endOf(text, old))
-  // An empty value has no space before it, or none before its comment.
+  // The old value is empty, so add any missing space after the colon and before a trailing comment.
   const [before, after] = [text.slice(0, start), text.slice(start)]
   return `${before}${before.endsWith(' ') ? '' : ' '}${literal}${after.startsWith('#') ? ' ' : ''}${after}`
 }
@@ -59,14 +59,14 @@ function append(text: string, map: YAMLMap, key: string, literal: string): strin
   return text.slice(0, end) + entry + text.slice(end)
 }
 
-/** The range of a block scalar includes its final line break. */
+/** Returns a node's end offset without trailing white space. A block scalar's range includes its final line break. */
 function endOf(text: string, node: Node): number {
   let end = node.range![1]
   while (/[ \t\r\n]/.test(text[end - 1]!)) end--
   return end
 }
 
-/** An ASCII string that is valid in both JSON and YAML. */
+/** Quotes a value as an ASCII string that is valid in both JSON and YAML. */
 function quote(value: string): string {
   return JSON.stringify(value).replaceAll(/[^ -~]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
 }

@@ -17,7 +17,7 @@ export const CONFIG_RULE: Rule = {
   test: (value) => typeof value === 'string' || isUint8Array(value) || isRecord(value),
 }
 
-/** What each field would do on this machine. The types list every field, so that a new one needs a decision. */
+/** How each kubeconfig field accesses this machine. Every field is required, so that a new field cannot be overlooked. */
 type Effects<T> = Readonly<Record<keyof T, 'reads a file' | 'runs a program' | 'runs an auth provider' | null>>
 
 const CLUSTER_EFFECTS: Effects<Cluster> = {
@@ -49,7 +49,7 @@ const USER_EFFECTS: Effects<User> = {
   username: null,
 }
 
-/** Returns a copy, in which paths are relative to the working directory, as in client-go. */
+/** Parses the `config` option into a copy. As in client-go, its paths are relative to the working directory. */
 export function parseInlineKubeconfig(owner: string, config: string | object, isTrusted: boolean): Kubeconfig {
   try {
     const isText = typeof config === 'string' || isUint8Array(config)
@@ -69,7 +69,7 @@ function checkDocument(document: unknown): void {
   if ('currentContext' in document) throw new Error("it has client-node's format; pass its exportConfig()")
 }
 
-/** Throws if a context would use this machine's programs or files. Other contexts are never used, so they may. */
+/** Throws if the selected context would run a program or read a file on this machine. Unused contexts are not checked. */
 export function refuseHostAccess({ cluster, clusterSource, user }: ResolvedContext): void {
   refuseEffects('cluster', { ...clusterSource, value: cluster }, CLUSTER_EFFECTS)
   refuseEffects('user', user, USER_EFFECTS)

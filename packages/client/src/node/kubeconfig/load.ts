@@ -8,7 +8,7 @@ import { describePath, readKubeconfig } from './read.ts'
 import { tildeRemedy } from './tilde.ts'
 import type { Cluster, Context, Entry, Kubeconfig, ResolvedContext } from './types.ts'
 
-/** The kubeconfig files that kubectl would read. Only a pod may have none. */
+/** Returns the kubeconfig files that kubectl would read. Throws if there are none, except in a pod. */
 export function findKubeconfigFiles(): string[] {
   const files = existingKubeconfigFiles()
   if (files.length > 0 || process.env['KUBERNETES_SERVICE_HOST']) return files
@@ -31,7 +31,7 @@ function defaultPaths(): string[] {
   return listed.length > 0 ? listed : homeKubeconfig()
 }
 
-/** At most one path. Windows has three candidates for the home directory. */
+/** Returns the path of `~/.kube/config`, or nothing without a home directory. Windows has three possible homes. */
 function homeKubeconfig(): string[] {
   const { HOME, HOMEDRIVE, HOMEPATH, USERPROFILE } = process.env
   const homes =

@@ -10,7 +10,7 @@ import { describePath, readReferencedFile } from './read.ts'
  */
 export class PemFiles {
   readonly #warn: (message: string) => void
-  /** By path. */
+  /** The last complete content of each file, by path. */
   readonly #lastComplete = new Map<string, string>()
   /** The paths whose previous content is in use. */
   readonly #incomplete = new Set<string>()
@@ -46,7 +46,10 @@ export class PemFiles {
     return previous
   }
 
-  /** For a library that reads the file itself. Returns `undefined` unless the previous content must replace the file. */
+  /**
+   * Returns a file's previous content if the file is now incomplete. This serves libraries that read the file
+   * themselves.
+   */
   replacementFor(field: string, path: string): string | undefined {
     try {
       const text = this.read(field, path)
@@ -77,7 +80,7 @@ function isUsable(tls: ConnectionOptions): boolean {
   try {
     createSecureContext(tls)
     const { cert, key, passphrase } = tls
-    // OpenSSL compares the two only if the keys have the same type, and otherwise sends no certificate.
+    // Check that the key matches. If its type differs from the certificate's, OpenSSL silently sends no certificate.
     if (Array.isArray(cert) || !cert || !Buffer.isBuffer(key)) return true
     return new X509Certificate(cert).checkPrivateKey(createPrivateKey({ key, passphrase }))
   } catch {
@@ -85,7 +88,7 @@ function isUsable(tls: ConnectionOptions): boolean {
   }
 }
 
-/** Whether the text has a PEM block, and its last one has ended. */
+/** Whether the text has at least one PEM block, and the last block has its END line. */
 function isComplete(text: string): boolean {
   return /-----END [^-]+-----(?![^]*-----)/.test(text)
 }

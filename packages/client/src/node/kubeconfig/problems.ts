@@ -20,7 +20,7 @@ const PLACEHOLDER = /^(DATA\+OMITTED|REDACTED)$/
 const PLACEHOLDER_PROBLEM = 'is a placeholder from "kubectl config view"; export the kubeconfig again with --raw'
 const CERTIFICATE_BLOCK = /-----BEGIN [A-Z\d ]*CERTIFICATE-----[^-]*(-----END [A-Z\d ]+-----)?/g
 
-/** Says where a problem is. */
+/** Prefixes a problem with the kubeconfig entry and file that contain it. */
 export function describeProblem(kind: string, { name, file }: Omit<Entry<unknown>, 'value'>, problem: string): string {
   return `Invalid ${kind} "${name}" in ${file}: ${problem}`
 }
@@ -37,7 +37,7 @@ export function tlsProblem(context: ResolvedContext, credential: Credential, err
   return problem && describeProblem('user', user, problem)
 }
 
-/** Why the server rejects these credentials. */
+/** Describes a defect in the credentials that would explain a 401, if there is one. */
 export function credentialProblem(context: ResolvedContext, credential: Credential): string | undefined {
   const { user } = context
   const password = PLACEHOLDER.test(user.value.password ?? '') ? `"password" ${PLACEHOLDER_PROBLEM}` : undefined
@@ -45,7 +45,7 @@ export function credentialProblem(context: ResolvedContext, credential: Credenti
   return problem && describeProblem('user', user, problem)
 }
 
-/** Such a user connects anonymously, which usually causes a 403 and no 401. */
+/** Reports a client certificate without a key. Its user connects anonymously, and usually gets a 403 instead of a 401. */
 export function missingKeyProblem(user: User): string | undefined {
   const field = (['client-certificate', 'client-certificate-data'] as const).find((name) => user[name])
   if (!field || user['client-key'] || user['client-key-data']) return undefined
@@ -75,12 +75,12 @@ function keyPairProblem({ user }: ResolvedContext, credential: Credential): stri
   const cert = fromPlugin('clientCertificateData', credential.cert) ?? pemOf(user.value, 'client-certificate')
   if (!cert) return undefined
   const key = fromPlugin('clientKeyData', credential.key) ?? pemOf(user.value, 'client-key')
-  // For the kubeconfig's own certificate, `missingKeyProblem` has reported this.
+  // Report only a plugin's missing key. `missingKeyProblem` covers the kubeconfig's own certificate.
   if (!key) return credential.cert && `${cert.field} has no key; set "clientKeyData"`
   return pairProblem(cert, key) ?? validityProblem(cert)
 }
 
-/** Why a certificate and a key are malformed or do not match. */
+/** Describes the problem if a certificate or its key is malformed, or if they do not match. */
 export function pairProblem(cert: Pem, key: Pem): string | undefined {
   const text = normalizePrivateKey(key.text)
   const problem = certificateProblem(cert) ?? keyProblem({ ...key, text })

@@ -11,7 +11,7 @@ type Origin = Pick<Entry<unknown>, 'file' | 'isInline'>
 
 const PATH_FIELDS = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile']
 
-/** Line breaks, JSON or a long run of base64: a path option or field was given the file's content instead. */
+/** Matches a file's content that was given instead of its path: line breaks, JSON, a key or a long run of base64. */
 const CONTENT = /\n|\{\s*"|PRIVATE KEY|[\w+=-]{80}/
 
 /** A path for an error message. Content that was mistaken for a path is hidden, because it holds credentials. */
@@ -45,7 +45,7 @@ export function kubeconfigOf(document: unknown, origin: Origin): Kubeconfig {
   }
 }
 
-/** Node's error holds the path, so it is replaced if that is secret. */
+/** Reads a file. If the path looks like secret content, Node's error is replaced, because it quotes the path. */
 function readFile(path: string): Buffer {
   try {
     return readFileSync(path)

@@ -5,7 +5,7 @@ import { parseKubeconfig } from './read.ts'
 import type { Entry, ProviderConfig, User } from './types.ts'
 import { decodeText, parseYaml } from './yaml.ts'
 
-/** A writable file may be mounted in a directory where nobody can create the lock file. */
+/** With these errors, the write proceeds without a lock file. A writable kubeconfig may be in a read-only directory. */
 const READ_ONLY_DIRECTORY = ['EACCES', 'EPERM', 'EROFS']
 
 /** Identifies the issuer and client that a user's OIDC tokens belong to. */

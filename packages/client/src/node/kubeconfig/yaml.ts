@@ -5,7 +5,7 @@ const TAG_PREFIX = 'tag:yaml.org,2002:'
 const MAX_UNTRUSTED_ALIASES = 100
 const BOOLEAN_FIELDS = new Set<unknown>(['insecure-skip-tls-verify', 'disable-compression', 'provideClusterInfo'])
 
-/** kubectl accepts any line ending, and the UTF-16 that Windows PowerShell writes. */
+/** Decodes text and normalizes its line endings. Like kubectl, it accepts the UTF-16 that Windows PowerShell writes. */
 export function decodeText(bytes: Buffer): string {
   const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)]
   return new TextDecoder(encoding).decode(bytes).replaceAll(/\r\n?/g, '\n')
@@ -30,7 +30,7 @@ export function parseYaml(text: string, isTrusted = true): unknown {
   }
 }
 
-/** Each alias is expanded, so a small text could otherwise fill the memory. */
+/** Rejects nested or too many YAML aliases, whose expansion would let a small text exhaust the memory. */
 function limitAliases(document: Document): void {
   let count = 0
   visit(document, {
@@ -44,22 +44,24 @@ function limitAliases(document: Document): void {
   })
 }
 
-/** Resolves scalars by the kubeconfig's schema, and rejects unknown aliases, which `toJS()` would quote. */
+/** Gives scalars the types that a kubeconfig expects. It rejects unknown aliases, as the error of `toJS()` quotes them. */
 function withKubectlScalars(document: Document, text: string): Document {
   const anchors = new Set<string | undefined>()
   visit(document, {
     Collection: (_, { anchor }) => void anchors.add(anchor),
     Scalar(_, scalar, ancestors) {
       anchors.add(scalar.anchor)
-      // The format has neither bytes nor dates. The class of the library's bytes also differs between its builds.
+      // Convert bytes and dates to strings. A kubeconfig has neither, and builds of `yaml` use different classes for
+      // bytes.
       if (scalar.tag === `${TAG_PREFIX}binary`) scalar.value = Buffer.from(scalar.source!, 'base64').toString()
       if (scalar.tag === `${TAG_PREFIX}timestamp`) scalar.value = scalar.source
       const keys = ancestors.filter(isPair).map(({ key }) => (isScalar(key) ? key.value : undefined))
-      // kubectl reads an unquoted `yes` as true. Outside the boolean fields it stays usable as a name.
+      // kubectl reads an unquoted `yes` as true. Convert it only in boolean fields, so that it stays usable as a name.
       const mayBeBoolean = scalar.type === 'PLAIN' || scalar.tag === `${TAG_PREFIX}bool`
       const isYes = mayBeBoolean && /^(y|Y|yes|Yes|YES|on|On|ON)$/.test(scalar.source!)
       if (isYes && BOOLEAN_FIELDS.has(keys.at(-1))) scalar.value = true
-      // The format has numbers only in its extensions. Elsewhere, `12e4567` and `0123` are names or secrets.
+      // Keep numbers as text, except in extensions. Elsewhere, values such as `12e4567` and `0123` are names or
+      // secrets.
       if (typeof scalar.value === 'number' && !keys.includes('extension')) scalar.value = scalar.source
     },
     Alias(_, { source, range }) {
