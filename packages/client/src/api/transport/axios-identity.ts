@@ -9,8 +9,8 @@ interface AxiosCredentials {
 }
 
 /**
- * Returns a view of an axios instance that sends every request as `identity`. The instance's defaults and interceptors
- * may set credentials, also when they resend a request after a 401, so these are replaced after the interceptors ran.
+ * Returns a view of an axios instance that sends every request as `identity`. It replaces the credentials after the
+ * interceptors have run, because defaults and interceptors may set their own, even when they resend after a 401.
  *
  * @throws TypeError if the instance has credentials that take precedence over a token and cannot be removed
  */

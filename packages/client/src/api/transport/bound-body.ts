@@ -1,4 +1,4 @@
-// A streamed body outlives the call that opened it, and its transport may have no signal. It is therefore ended here.
+// Ends a streamed body when its client closes. The body outlives its call, and its transport may have no abort signal.
 import { ownIfFromNetwork } from '../../adapters/network-error.ts'
 import type { NodeStream } from '../../adapters/streams.ts'
 import { onAbort } from '../../lib/signal.ts'
@@ -7,7 +7,7 @@ import { type BoundCall, isClientClosed } from './lifetime.ts'
 
 /** Returns a reader that fails with the reason of the call's signal, and that releases the call when the body ends. */
 export function bindReader(reader: ChunkReader, { signal, release, end }: BoundCall): ChunkReader {
-  // This also ends a pending read. The transport has the caller's own signal, and ends the body for it.
+  // Cancel the body and any pending read when the client closes. The transport itself handles the caller's abort.
   onAbort(signal, () => void (isClientClosed(signal.reason) && cancel(signal.reason).catch(() => {})))
   async function cancel(reason: unknown): Promise<void> {
     release()
@@ -29,9 +29,9 @@ export function bindReader(reader: ChunkReader, { signal, release, end }: BoundC
   return { read, cancel }
 }
 
-/** The same for the body of a `fetch` such as node-fetch. */
+/** Destroys a Node stream, such as node-fetch's body, when the call aborts. Ends the call when the stream closes. */
 export function bindNodeStream(stream: NodeStream, { signal, end }: BoundCall): void {
   stream.once('close', end)
-  // Nobody may be reading, and an error without a listener would end the process.
+  // Add an error listener, because the stream may have no reader, and an unhandled error would end the process.
   onAbort(signal, () => stream.once('error', () => {}).destroy(signal.reason))
 }

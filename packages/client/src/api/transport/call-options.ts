@@ -18,7 +18,7 @@ export function sessionOptions(options: CallOptions, request?: KubeRequest): Req
   return checkRequestOptions({ ...(timeoutMs !== undefined && timeoutMs >= 0 && { maxWaitMs: timeoutMs }), ...rest })
 }
 
-/** For functions that have always ignored unknown options, and so cannot reject them. */
+/** Warns of unknown options. Functions that have always ignored them use this, because throwing would break programs. */
 export function warnOfUnknownOptions(
   owner: string,
   options: object,

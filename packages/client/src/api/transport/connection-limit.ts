@@ -4,10 +4,10 @@ import { type WarningSession, logWarning } from '../../lib/warnings.ts'
 /** Browsers open six HTTP/1.1 connections per origin, so five streams leave one for everything else. */
 const WARN_AT = 5
 
-/** Shared by all clients, as the browser's limit is. */
+/** The open streams of all clients, because the browser's connection limit applies to all of them together. */
 const streamsByOrigin = new Map<string, { open: Set<object>; checked: boolean }>()
 
-/** Counts a streaming request until its result is called, and warns when a browser is about to run out of connections. */
+/** Counts a stream until the returned function is called. Warns when a browser is about to run out of connections. */
 export function trackStream(origin: string, session: WarningSession): () => void {
   const streams = streamsByOrigin.get(origin) ?? { open: new Set(), checked: false }
   streamsByOrigin.set(origin, streams)

@@ -8,20 +8,23 @@ const REQUEST_MS = 60_000
 export function withDefaultTimeout<Options extends CallOptions>(client: KubeSender, options: Options): Options {
   const timeoutMs = findTransport(client)?.link.timeoutMs ?? resilientTimeoutMs(client, options)
   if (timeoutMs === undefined || options.timeoutMs !== undefined) return options
-  // A call's own timeout replaces the session's limit on retries, but a default may only shorten it.
+  // A call's own timeout replaces the session's `maxWaitMs`, but a default timeout may only shorten it.
   const maxWaitMs = options.maxWaitMs ?? (timeoutMs < client.session.options.maxWaitMs ? timeoutMs : undefined)
   return { ...options, timeoutMs, maxWaitMs }
 }
 
-/** The server does not limit the duration of `log` and `proxy`, so only the program's own timeout may do so. */
+/**
+ * Whether the timeout restarts whenever data arrives. This applies to the default timeout of `resilient` for `log` and
+ * `proxy`, whose duration the server does not limit.
+ */
 export function timeoutCountsSilence(client: KubeSender, request: KubeRequest, options: CallOptions): boolean {
   const transport = findTransport(client)
   if (!transport?.settings?.resilient || (options.timeoutMs ?? transport.link.timeoutMs) !== undefined) return false
-  // The transport reports an invalid path.
+  // Tolerate an invalid path here, because the transport reports it later.
   return typeof request.path === 'string' && /^(log|proxy)$/.test(requestInfo(request)?.subresource ?? '')
 }
 
-/** Two minutes, unless that would cut short a wait that the program has asked for. */
+/** The default timeout with `resilient`: two minutes, or more if `waitForServerMs` or `maxWaitMs` exceeds a minute. */
 function resilientTimeoutMs(client: KubeSender, options: CallOptions): number | undefined {
   const settings = findTransport(client)?.settings
   if (!settings?.resilient) return undefined

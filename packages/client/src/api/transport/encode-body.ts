@@ -15,7 +15,7 @@ interface ObjectReader {
   request(request: KubeRequest, options: CallOptions): Promise<object>
 }
 
-/** Returns a request's body as a string. A PUT or PATCH with an integer that may be rounded costs one GET. */
+/** Serializes a request's body. If a PUT or PATCH may contain a rounded integer, a GET recovers the exact value. */
 export async function encodeBody(
   reader: ObjectReader,
   request: KubeRequest,
@@ -31,7 +31,7 @@ export async function encodeBody(
   return json.text.replace(UNSAFE_IN_YAML, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
 }
 
-/** The stored object still has the digits that a cloned integer has lost. */
+/** Reads the stored object, which has the exact values of 64-bit integers that were rounded when the body was cloned. */
 async function readStored(
   reader: ObjectReader,
   path: string,

@@ -6,7 +6,7 @@ import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { RequestOptions } from '../../session/options.ts'
 import { type Reading, type Reply, bufferReply, copyReply } from './reply-content.ts'
 
-/** One call of a `KubeClient`, apart from the request that its transport receives. */
+/** The options and callbacks of one `KubeClient` call, which the session needs in addition to the HTTP request. */
 export interface CallContext extends Required<Pick<OwnExchange<Reply>, 'isStarting' | 'errorOf'>> {
   readonly options: RequestOptions
   readonly reading: Reading

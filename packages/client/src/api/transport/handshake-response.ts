@@ -26,7 +26,10 @@ interface HandshakeEvents {
 const MAX_LENGTH = 16_384
 const BODY_TIMEOUT_MS = 1000
 
-/** Calls `listener` if the server refuses the handshake and the socket shows how. The listener must close the socket. */
+/**
+ * Passes the response of a refused handshake to `listener`, if the socket exposes it. The listener must close the
+ * socket.
+ */
 export function onRefusal(socket: object, listener: (response: HandshakeResponse) => void): void {
   eventsOf(socket)?.on('unexpected-response', (_, response) => void read(response).then(listener))
 }
@@ -44,8 +47,8 @@ export function onUpgrade(socket: object, listener: (connection: object) => void
 }
 
 /**
- * If only v4 is offered, a server that knows only v5 may select v5 or no protocol. It has started the command by then, so
- * a second handshake would repeat it. Version 5 only adds a message that the client sends, so the connection works as v4.
+ * Accepts a handshake as v4 if only v4 was offered, but the server selected v5 or no protocol. The server has already
+ * started the command, so a second handshake would repeat it. This is safe, because v5 only adds a client message.
  */
 export function acceptAsV4(socket: object, offered: readonly string[]): void {
   if (!offered.includes(PROTOCOL_V4) || offered.includes(PROTOCOL_V5)) return
@@ -59,14 +62,14 @@ export function hidesResponse(socket: object): boolean {
   return !eventsOf(socket)
 }
 
-/** Bun's replacement for `ws` lacks these events, and prints a warning for each listener. */
+/** Returns the socket if it emits the handshake events of `ws`. Bun's replacement does not, and warns for each listener. */
 function eventsOf(socket: object): HandshakeEvents | undefined {
   return 'on' in socket && !('Bun' in globalThis) ? (socket as HandshakeEvents) : undefined
 }
 
 async function read(response: Incoming): Promise<HandshakeResponse> {
   const decoder = new Utf8Decoder()
-  // The network does not follow an injected clock.
+  // Use real time, because the network does not follow an injected clock.
   const cancelTimer = startTimer(systemClock, () => response.destroy(), BODY_TIMEOUT_MS)
   let text = ''
   try {

@@ -16,8 +16,8 @@ export type HeadersProvider = (context: {
 
 /**
  * The `headers` option of a client whose kubeconfig may impersonate. As with `kubectl --token`, an `Authorization`
- * header replaces the kubeconfig's credentials and keeps its impersonation. That is added here rather than by the
- * transport, so that `with({ token })` can remove it.
+ * header replaces the kubeconfig's credentials and keeps its impersonation. The impersonation headers are added here
+ * rather than by the transport, so that `with({ token })` can remove them.
  */
 export class KubeconfigHeaders {
   readonly given: HeaderValues | HeadersProvider
@@ -52,7 +52,10 @@ export class HeaderSource {
     return typeof this.#source === 'function' ? this.#latest : this.#normalize(this.#source)
   }
 
-  /** Calls `sendRequest` with lower-cased headers. Resending a write is safe, because authentication precedes any effect. */
+  /**
+   * Calls `sendRequest` with lower-cased headers, and once more after a 401 if the credentials can be refreshed.
+   * Resending a write is safe, because the server authenticates a request before it changes anything.
+   */
   async use<T>(
     signal: AbortSignal | undefined,
     sendRequest: (headers: Record<string, string>) => Promise<T>,
@@ -83,7 +86,10 @@ export class HeaderSource {
     return this.#latest
   }
 
-  /** The application may change its static headers at any time. Comparing them is much faster than normalizing them. */
+  /**
+   * Normalizes static headers, which the application may change at any time. This is slow, so unchanged ones are
+   * cached.
+   */
   #normalize(values: HeaderValues): Record<string, string> {
     const entries = entriesOf(values)
     const known = this.#latestEntries

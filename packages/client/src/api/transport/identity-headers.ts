@@ -1,4 +1,4 @@
-// The headers that say who sends a request, and whom it impersonates.
+// Authentication and impersonation headers.
 import { ownError } from '../../lib/caller-stack.ts'
 
 export interface Impersonation {
@@ -14,7 +14,7 @@ export interface Impersonation {
  */
 const VALUE_SEPARATOR = '\x1f'
 
-/** Those of HTTP and of authenticating proxies, and those in which Backstage and Busola take a cluster's credentials. */
+/** Matches the credential headers of HTTP, of authenticating proxies, and of Backstage and Busola. */
 const CREDENTIAL_HEADER =
   /^(?!proxy-)(.*authorization|backstage-kubernetes-authorization-.+|cookie|x-remote-.+|x-client-(certificate|key)-data)$/
 
@@ -63,7 +63,7 @@ export function valuesOf(name: string, value: string): string | string[] {
   return isRepeated(name, value) ? value.split(VALUE_SEPARATOR) : value
 }
 
-/** For a transport that would join repeated headers, and so change the user's groups. */
+/** Throws if a header has several values. Use it for a transport that would join them, and so change the user's groups. */
 export function refuseRepeatedHeaders(headers: Readonly<Record<string, string>>, transport: string): void {
   const name = Object.keys(headers).find((one) => isRepeated(one, headers[one]!))
   if (!name) return
@@ -84,7 +84,7 @@ function appendValue(headers: Record<string, string>, name: string, value: strin
   headers[name] = name in headers ? headers[name] + VALUE_SEPARATOR + value : value
 }
 
-/** HTTP clients send each character of a header as one byte, and the server reads UTF-8. */
+/** Encodes text as UTF-8 with one character per byte, because HTTP clients send each character of a header as one byte. */
 function utf8Bytes(text: string): string {
   return text.replace(/[^ -~]/gu, (char) => String.fromCharCode(...new TextEncoder().encode(char)))
 }

@@ -9,7 +9,7 @@ import {
 /** The user of a client from `with()`: headers that replace those of the original client. */
 export class Identity {
   readonly headers: Readonly<Record<string, string>>
-  /** Whether it replaces the original client's credentials, rather than only the user that they impersonate. */
+  /** Whether this identity replaces the original client's credentials. If false, it changes only the impersonation. */
   readonly hasToken: boolean
   #key: string | undefined
 
@@ -31,11 +31,11 @@ export class Identity {
     })
   }
 
-  /** Equal only for equal identities. */
+  /** A string that is the same for two identities only if their headers are equal. */
   get key(): string {
     if (this.#key !== undefined) return this.#key
     let key = ''
-    // No header contains a line break.
+    // A line break is a safe separator, because no header contains one.
     for (const name in this.headers) key += `${name}\n${this.headers[name]}\n`
     return (this.#key = key)
   }
@@ -66,7 +66,7 @@ interface IdentityOptions {
 export function parseBearerToken(given: unknown, describe: (problem: string) => string): string {
   const token = typeof given === 'string' ? given.trim() : ''
   if (/^[!-~]+$/.test(token)) return token
-  // A string is not quoted, because it may be a credential.
+  // The error does not quote a string, which may be a credential.
   const found = token ? 'a string with spaces or non-ASCII characters' : describeValue(given)
   throw new TypeError(describe(`a bearer token without the "Bearer" prefix, got ${found}`))
 }
@@ -78,7 +78,7 @@ function checkToken(given: unknown): string {
   )
 }
 
-/** HTTP trims values, and UTF-8 cannot encode a lone surrogate. Either would turn one name into another. */
+/** Whether a name survives being sent in a header. HTTP trims spaces, and UTF-8 cannot encode a lone surrogate. */
 function isName(value: unknown): boolean {
   return typeof value === 'string' && !/^$|^ | $|[\p{Cc}\p{Cs}]/u.test(value)
 }

@@ -11,14 +11,14 @@ export interface CallOptions extends CallLimits, RequestOptions {}
 /** One request to a Kubernetes API. */
 export interface KubeRequest {
   readonly method: string
-  /** Relative to the client's `baseURL`, and already escaped. */
+  /** The escaped path, relative to the client's `baseURL`. */
   readonly path: string
   readonly query?: Readonly<Record<string, string | number | boolean | undefined>>
-  /** A string is sent as it is; anything else as JSON. */
+  /** The request's body. A string is sent unchanged, and any other value is sent as JSON. */
   readonly body?: unknown
-  /** Default `application/json`. */
+  /** The `Content-Type` header. Default `application/json`. */
   readonly contentType?: string
-  /** Default `application/json`. */
+  /** The `Accept` header. Default `application/json`. */
   readonly accept?: string | undefined
 }
 
@@ -32,7 +32,10 @@ export interface KubeSender {
   readonly session: FreshReadSession
   /** The API server as the session's events name it: its origin and path prefix, or its configured id. */
   readonly server: string
-  /** The cluster behind `server` that the headers select. With a `headers` function, that of the latest request. */
+  /**
+   * The cluster that the headers select, if `server` has several. With a `headers` function, the latest request
+   * decides.
+   */
   readonly cluster?: string | undefined
   /** The default namespace, if one is configured. */
   readonly namespace?: string | undefined

@@ -4,7 +4,7 @@ import { inheritDeadline } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 
-/** A call that ends when its client closes. It lacks `abort`, because it may come from an earlier release. */
+/** A call that ends when its client closes. It has no `abort` method, because earlier releases do not provide one. */
 export interface BoundCall {
   /** Aborts with the caller's signal or when the client closes, until `release` is called. */
   readonly signal: AbortSignal
@@ -15,9 +15,12 @@ export interface BoundCall {
 
 /** Whether a client is open. Closing a client also closes the clients derived from it, but not its parent. */
 export class Lifetime {
-  /** This client's and its ancestors'. A parent holds no reference to its children, so they need no closing. */
+  /**
+   * This lifetime and its ancestors. A parent holds no reference to its children, so they can be dropped without
+   * closing.
+   */
   readonly #chain: readonly Lifetime[]
-  /** Each aborts a call of this client, or of one derived from it. */
+  /** The abort functions of the open calls of this client and of the clients derived from it. */
   readonly #calls = new Set<(reason: unknown) => void>()
   #isClosed = false
 

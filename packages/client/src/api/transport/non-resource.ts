@@ -6,14 +6,14 @@ import type { CallOptions, KubeSender } from './kube-request.ts'
 import { outlast } from './outlast.ts'
 
 /**
- * GETs a path such as `/api/v1` in the session's retry loop. The session itself passes these URLs through, because it
- * cannot distinguish them from those of other software.
+ * GETs a path such as `/api/v1`, with retries. The session does not retry such URLs by itself, because it cannot
+ * recognize them as Kubernetes requests.
  */
 export function getNonResource<T>(client: KubeSender, path: string, given: CallOptions, accept?: string): Promise<T> {
   const limits = withDefaultTimeout(client, given)
   const options = sessionOptions(limits)
   const request = { method: 'GET', path, ...(accept && { accept }) }
-  // The deadline covers all attempts, so the client's default must not cut one short.
+  // One deadline covers all attempts, so disable the client's default timeout for each single attempt.
   const attemptLimits = limits.timeoutMs !== undefined && { timeoutMs: Infinity }
   const get = (signal: AbortSignal | undefined): Promise<T> =>
     outlast(client, { path, signal, options }, () => client.request<T>(request, { signal, ...attemptLimits }))

@@ -10,9 +10,9 @@ import { bindToClient, findTransport } from './transport.ts'
 export interface Operation extends Pick<Attempts<Result>, 'method' | 'path' | 'signal' | 'forMs' | 'onDelay'> {
   /** The options that the caller has passed. */
   readonly options?: RequestOptions
-  /** The operation must not end because of the server, so the wide rules apply. Default false. */
+  /** Also retries timeouts, 408 and most 5xx, for an operation that must survive server failures. Default false. */
   readonly usesWideRules?: boolean
-  /** The server has already allowed the same request. Default false. */
+  /** The server has allowed this request before, so a 403 may mean that it is restarting. Default false. */
   readonly wasAllowed?: boolean
 }
 
@@ -20,7 +20,7 @@ interface Returned<T> extends Result {
   readonly value?: T
 }
 
-/** For an operation that only its caller may end. */
+/** Settings for an operation that retries transient failures until its caller aborts. */
 export const ENDLESS: Pick<Operation, 'forMs' | 'usesWideRules'> = { forMs: Infinity, usesWideRules: true }
 
 /** Runs single attempts of `call` in the session's retry loop. `call` must be safe to repeat. */
@@ -46,7 +46,8 @@ export async function outlast<T>(
   }).finally(bound.release)
   if (outcome.kind === 'ok') return value as T
   signal?.throwIfAborted()
-  // Another sender may have replaced a transient error with its own. An ordinary call is retried below that sender.
+  // A custom `KubeSender` may hide a transient error in its own. Repeat the call normally, so its inner client can
+  // retry.
   if (status === 0 && outcome.kind === 'failed' && !findTransport(client)) return call({ signal })
   throw outcome.kind === 'unavailable' && !waitForServerMs ? withOutageRemedy(error) : error
 }
@@ -62,7 +63,7 @@ export function senderOf(
   return { session, settings, server, cluster, isStarting: () => isStarting(client, signal) }
 }
 
-/** The `forMs` of a wait. Without a timeout, a server that never returns must still cause an error. */
+/** Returns how long a wait retries. Without a timeout, `maxWaitMs` applies, so that a lasting outage causes an error. */
 export function timeOfWait({ session }: KubeSender, timeoutMs: number | undefined): number {
   return timeoutMs === undefined ? session.options.maxWaitMs : Infinity
 }

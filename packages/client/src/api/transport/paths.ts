@@ -22,7 +22,7 @@ export function pathSegment(label: string, value: unknown): string {
   return encodeURIComponent(value)
 }
 
-/** `/api/v1` or `/apis/apps/v1`. */
+/** Returns the path of an API version, such as `/api/v1` or `/apis/apps/v1`. */
 export function apiVersionPath(apiVersion: string): string {
   if (!/^([^/]+\/[^/]+|v\d+)$/.test(apiVersion)) {
     const given = typeof apiVersion === 'string' ? `'${apiVersion}'` : describeValue(apiVersion)

@@ -13,7 +13,7 @@ export interface PingableSocket {
   terminate(): void
 }
 
-/** client-go allows about the same for exec. */
+/** How long a ping may go without a reply. client-go allows about as long for exec. */
 const PONG_TIMEOUT_MS = 60_000
 /** This much input fits in the buffers between the server and a pod that reads none of it. */
 const BUFFERED_INPUT_BYTES = 32 * 1024
@@ -48,7 +48,7 @@ export class PongDeadline {
     const sentBytes = inputBytes.get(this.#socket) ?? 0
     this.#socket.ping(sentBytes > 0 ? String(sentBytes) : undefined)
     if (sentBytes > BUFFERED_INPUT_BYTES && sentBytes !== this.#acknowledgedBytes) return
-    // The network does not follow an injected clock.
+    // Use real time, because the network does not follow an injected clock.
     this.#cancelTimer ??= startReplyTimer(systemClock, () => this.#socket.terminate(), PONG_TIMEOUT_MS)
   }
 

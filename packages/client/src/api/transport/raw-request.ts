@@ -10,14 +10,14 @@ export interface RawRequest {
   readonly method: string
   /** The escaped path and query, relative to the client's `baseURL`. */
   readonly target: string
-  /** Lower-case names. The client's own headers take precedence. */
+  /** Headers by lower-case name. The client's own headers take precedence. */
   readonly headers?: Readonly<Record<string, string>> | undefined
   readonly body?: string | Uint8Array<ArrayBuffer> | undefined
-  /** Also ends the response's body. */
+  /** Aborts the request, including the response's body. */
   readonly signal?: AbortSignal | undefined
 }
 
-/** A URL parser would resolve these to another path. */
+/** Matches paths that a URL parser would change, such as those with `..` or a backslash. */
 const UNSAFE_PATH = /^(?!\/)|[\\#\s\p{Cc}]|\/(\.|%2e){1,2}(\/|$)/iu
 
 /**

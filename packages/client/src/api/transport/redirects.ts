@@ -1,4 +1,5 @@
-// What a KubeClient makes of a redirected write. Its transports follow only the redirects that keep the method.
+// Detects writes that a redirect turns into a GET. A KubeClient's transports follow only redirects that keep the
+// method.
 import type { TransportResponse } from '../../adapters/http-transport.ts'
 import {
   describeLostWrite,
@@ -11,18 +12,18 @@ import { isWrite, redirectTarget, turnsIntoGet } from '../../protocol/redirect.t
 import { isPassedOn, parseRequest } from '../../protocol/request-path.ts'
 import type { KubeRequest } from './kube-request.ts'
 
-/** Explains a response that is a redirect which would have turned the write into a GET. */
+/** Returns an error message if the response is a redirect that would turn the write into a GET. */
 export function explainRedirect(response: TransportResponse, method: string, url: string): string | undefined {
   const target = redirectTarget(response, ('url' in response && response.url) || url)
   return target && turnsIntoGet(response.status, method) ? describeLostWrite(method, target.href) : undefined
 }
 
-/** An application behind the `proxy` subresource may process a write, and then redirect to its result. */
+/** Whether a redirect may turn this write into a GET. An application behind `proxy` may redirect to a write's result. */
 export function mayBecomeGet(request: KubeRequest): boolean {
   return isWrite(request.method) && resourceOf(request)?.subresource === 'proxy'
 }
 
-/** Where a transport follows redirects by itself, as a browser does, only the body can show that a write became a GET. */
+/** Throws if the body shows that a redirect turned a write into a GET. Browsers follow redirects without asking. */
 export function refuseResultOfGet(response: TransportResponse, request: KubeRequest, json: object | undefined): void {
   const { method } = request
   if (!isWrite(method)) return

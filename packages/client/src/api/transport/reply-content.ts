@@ -21,11 +21,11 @@ import { explainRedirect, refuseResultOfGet } from './redirects.ts'
 /** How a caller reads its response. */
 export interface Reading {
   readonly request: KubeRequest
-  /** Whether it needs the whole body as JSON, rather than a stream. */
+  /** Whether the caller needs the whole body as JSON, rather than a stream. */
   readonly isWhole: boolean
-  /** The limit of a buffered body. */
+  /** The maximum size of a buffered body. */
   readonly maxBytes: number
-  /** Called as the whole body of a successful response arrives. */
+  /** Called for each chunk while a successful response is being buffered. */
   readonly onProgress?: (() => void) | undefined
 }
 
@@ -33,7 +33,7 @@ export interface Reply extends Reading {
   readonly response: TransportResponse
   /** The body, if the session has read it. `stream()` and errors also need its bytes, which may not be text. */
   buffered?: Content & { readonly bytes?: Uint8Array<ArrayBuffer> }
-  /** The session needs to observe the body, because it is a list or a watch. */
+  /** Passes the body of a list or a watch to the session, which needs to observe it. */
   readonly listener?: Listener
 }
 
@@ -49,7 +49,7 @@ export async function bufferReply(reply: Reply): Promise<object | undefined> {
   return reply.buffered.json
 }
 
-/** Each caller of a shared read may change its object, while the session still reads the original for the others. */
+/** Copies the parsed body for one caller of a shared read, so that its changes do not affect the other callers. */
 export function copyReply(reply: Reply): Reply {
   const { buffered } = reply
   return buffered ? { ...reply, buffered: { ...buffered, json: copyJson(buffered.json) } } : reply
@@ -62,7 +62,7 @@ export async function objectOf(reply: Reply): Promise<object> {
   listener?.transform(text)
   listener?.flush()
   const isProxied = !json && requestInfo(request)?.subresource === 'proxy'
-  // Some aggregated APIs acknowledge a delete without a body, and a proxied application may acknowledge anything so.
+  // An empty body means success for a delete in some aggregated APIs, and for any request to a proxied application.
   if (!text && (request.method === 'DELETE' || isProxied)) {
     return { kind: 'Status', status: 'Success', code: response.status }
   }
@@ -73,13 +73,13 @@ export async function objectOf(reply: Reply): Promise<object> {
   throw withRemedy(notAnObject(request, text), mayBeText ? remedy : undefined)
 }
 
-/** Converts an error response. Its `response` is that of fetch, whatever the transport. */
+/** Reads an error response into a `KubeError`. Its `response` is a fetch `Response`, whatever the transport. */
 export async function errorOf(reply: Reply, request: FailedRequest): Promise<KubeError> {
   await bufferReply(reply)
   return errorOfBuffered(reply, request)
 }
 
-/** The same for a response that has been read. */
+/** Creates the `KubeError` for an error response whose body is already buffered. */
 export function errorOfBuffered(reply: Reply, request: FailedRequest): KubeError {
   const { json } = reply.buffered!
   const response = fetchResponseOf(reply)
@@ -88,7 +88,7 @@ export function errorOfBuffered(reply: Reply, request: FailedRequest): KubeError
   return errorFromBody(response, { ...request, path: reply.request.path }, text, json)
 }
 
-/** A test double may lack `ok`. */
+/** Whether the response is a success. It falls back to the status, because a test double may lack `ok`. */
 export function isOk({ response }: Reply): boolean {
   const { status, ok = status >= 200 && status < 300 } = response
   return ok
@@ -98,7 +98,7 @@ export function notAnObject({ method, path }: KubeRequest, text: string, options
   const mayBeSecret = secretRedactor(parseRequest(method, `http://server${path}`), undefined) || mentionsSecret(text)
   let found = `"${excerpt(text)}"`
   if (/^\s*\{/.test(text)) found = 'invalid or truncated JSON'
-  // YAML or protobuf would show the values, whereas HTML comes from a gateway.
+  // Do not quote a body that may be a Secret in YAML or protobuf. HTML is safe to quote, as it comes from a gateway.
   else if (mayBeSecret && !/^\s*(<|$)/.test(text)) found = 'a body that is not JSON'
   return ownError(
     new TypeError(
@@ -122,7 +122,7 @@ async function readContent(reply: Reply): Promise<NonNullable<Reply['buffered']>
       : textOfBytes(await readBytes(reply)),
   )
   if (!isTruncated(reply, content)) return content
-  // This cause makes it a network failure, which is retried.
+  // The ECONNRESET cause makes the error count as a network failure, which is retried.
   const cause = codedError('ECONNRESET', 'The response ended before its JSON was complete')
   throw notAnObject(request, content.text, { cause })
 }
@@ -140,13 +140,16 @@ async function* reportChunks(body: ByteStream, onProgress: () => void): AsyncGen
   }
 }
 
-/** A gateway that loses its upstream connection may end the response normally, and some decoders accept half a body. */
+/**
+ * Whether a GET returned incomplete JSON. A gateway that loses its upstream connection may end the response normally,
+ * and some decoders accept half a body.
+ */
 function isTruncated(reply: Reply, { text, json }: Content): boolean {
   if (json || reply.request.method !== 'GET' || reply.response.status !== 200) return false
   return hasType(reply, /^application\/json/i) && /^\s*(\{|$)/.test(text)
 }
 
-/** A test double may lack headers, or have a plain object. */
+/** Whether the Content-Type matches. A test double's headers may be missing, or be a plain object. */
 export function hasType({ response: { headers } }: Reply, type: RegExp): boolean {
   return typeof headers?.get === 'function' && type.test(headerValue(headers, 'content-type'))
 }
@@ -161,13 +164,13 @@ export function refuseDeclaredSize({ request, response, maxBytes }: Reply, body:
 async function readBytes({ response, maxBytes }: Reply): Promise<Uint8Array<ArrayBuffer>> {
   const { body, headers } = response
   if (isStream(body)) return bytesOf(chunksOf(body as ByteStream), headers, maxBytes)
-  const bytes = isBytes(body) ? (body as Uint8Array<ArrayBuffer>) : await readDouble(response as Response)
+  const bytes = isBytes(body) ? (body as Uint8Array<ArrayBuffer>) : await readTestDouble(response as Response)
   if (bytes.byteLength > maxBytes) throw bodyTooLarge(maxBytes)
   return bytes
 }
 
-/** A test double may have only one of these methods. */
-async function readDouble(double: Response): Promise<Uint8Array<ArrayBuffer>> {
+/** Reads the body of a test double, which may have only `text()` or only `arrayBuffer()`. */
+async function readTestDouble(double: Response): Promise<Uint8Array<ArrayBuffer>> {
   return 'text' in (double as object)
     ? new TextEncoder().encode(await double.text())
     : new Uint8Array(await double.arrayBuffer())

@@ -11,7 +11,7 @@ import { type Reply, fetchResponseOf, hasType, notAnObject, refuseDeclaredSize, 
 /** The responses behind the streams that {@link streamOf} has returned, with the reader that feeds each. */
 const origins = new WeakMap<ByteStream, Reply & { readonly reader?: ChunkReader }>()
 
-/** Names a request whose stream an override of `stream()` has replaced. */
+/** Stands in for the request in error messages, if an override of `stream()` has replaced the original stream. */
 const UNKNOWN_REQUEST = { method: 'GET', path: 'of a watch' }
 
 const NO_LISTENER: Listener = { transform() {}, flush() {} }
@@ -40,8 +40,8 @@ export function streamOf(reply: Reply, call: BoundCall): ByteStream {
 }
 
 /**
- * The events of a watch, in batches. Unless an override of `stream()` has replaced the stream, they come straight from
- * its connection, and the session observes the same objects.
+ * Yields a watch's events in batches. Unless an override of `stream()` has replaced the stream, each event is parsed
+ * only once, for both the session and the caller.
  */
 export function watchEvents<T>(stream: ByteStream): AsyncGenerator<T[]> {
   const { request = UNKNOWN_REQUEST, reader, listener } = origins.get(stream) ?? {}
@@ -54,7 +54,7 @@ export function watchEvents<T>(stream: ByteStream): AsyncGenerator<T[]> {
   return jsonLines({ getReader: () => direct }, listener.observe, checkStart)
 }
 
-/** A whole log, within the client's limit. */
+/** Reads a whole log, and fails if it exceeds the client's `maxResponseBytes`. */
 export async function logText(stream: ByteStream, onProgress?: () => void): Promise<string> {
   const origin = origins.get(stream)
   if (origin) refuseDeclaredSize(origin, stream)
@@ -76,12 +76,12 @@ export async function* logLines(stream: ByteStream): AsyncGenerator<string[]> {
   }
 }
 
-/** Returns `undefined` if an override of `stream()` has replaced the stream. */
+/** Returns the response that a stream belongs to, or `undefined` if an override of `stream()` has replaced the stream. */
 export function responseOf(stream: ByteStream): Reply['response'] | undefined {
   return origins.get(stream)?.response
 }
 
-/** The API server sends a log as plain text, so HTML comes from a gateway. Some stubs label any text as HTML. */
+/** Throws if a log is really a gateway's HTML page. It checks the text too, because some stubs label any text as HTML. */
 function refuseWebPage(stream: ByteStream, start: string): void {
   const origin = origins.get(stream)
   if (origin && hasType(origin, /^text\/html/i) && /^\s*<[!?a-z]/i.test(start)) throw notAnObject(origin.request, start)

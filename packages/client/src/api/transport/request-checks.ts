@@ -10,14 +10,14 @@ import { type CallOptions, type KubeRequest, requestInfo } from './kube-request.
 /** Bodies that fetch accepts, and that JSON would turn into `{}`. */
 const NOT_JSON = /\b(ArrayBuffer|Blob|File|FormData|ReadableStream|URLSearchParams)]$/
 
-/** Members that a request has in other HTTP clients. */
+/** Request options of other HTTP clients, which this client ignores, with the remedy for each. */
 const FOREIGN_MEMBERS: readonly (readonly [names: readonly string[], remedy: string])[] = [
   [['headers'], 'use "accept" and "contentType", or pass headers to connect() or new KubeClient()'],
   [['params', 'qs', 'searchParams', 'labelSelector', 'fieldSelector', 'dryRun'], 'put parameters in "query"'],
   [['data', 'json'], 'use "body"'],
 ]
 
-/** Warns of members of a request that are not sent, and of a selector that cannot match what was meant. */
+/** Warns of request properties that are ignored, and of selectors that are probably mistakes. */
 export function warnOfRequest(session: WarningSession, request: KubeRequest, options: CallOptions): void {
   const { method = 'GET', path, query = {} } = request
   const misplaced = ['signal', 'timeoutMs'].find((name) => name in request && !(name in options))
@@ -51,7 +51,7 @@ export function stringifyBody(session: WarningSession, request: KubeRequest): En
   const info = requestInfo(request)
   const warn = (message: string, key: string): void =>
     warnOnce(session, 'request body', `FreshRead: in ${method} ${path}, ${message}`, `${info?.resource} ${key}`)
-  // The server reads null as zero replicas in a Scale, and as one in a workload.
+  // A value that becomes null can scale down: the server reads null as zero replicas in a Scale, and one in a workload.
   const canScale = /^(update|patch)$/.test(info?.verb ?? '') && /^(|scale)$/.test(info!.subresource)
   const onLost: OnLostValue = (keys, value) => {
     const field = fieldAt(body, keys)
@@ -59,7 +59,7 @@ export function stringifyBody(session: WarningSession, request: KubeRequest): En
     if (canScale && field === 'spec.replicas' && typeof value !== 'function') {
       throw ownError(new TypeError(`${method} ${path} was not sent, because it could scale down: ${message}`))
     }
-    // One warning covers the members of a map, and the items of a list.
+    // Omit list indexes and the last key from the warning's key, so that a whole list or map causes only one warning.
     warn(message, lostValueMessage(field.replaceAll(/\.\d+\b|\.[^.]*$/g, ''), value))
   }
   const json = stringifyJson(body, undefined, onLost)

@@ -17,15 +17,15 @@ export const NODE_TRANSPORT: unique symbol = Symbol('NodeTransport')
 export interface NodeTransport {
   /** The transport behind the `fetch` option, unless that has been wrapped. */
   readonly http?: HttpTransport
-  /** Its WebSocket factory, which can do so too. */
+  /** Opens WebSockets, which also support repeated headers. */
   readonly webSocket: WebSocketFactory
-  /** Whether it sends every caller's request with the same credentials. */
+  /** Whether the transport sends every caller's request with the same credentials. */
   readonly isShared: boolean
-  /** The settings that select its user. They are only compared. */
+  /** Returns the settings that identify the user. They serve only to compare the users of two clients. */
   user?(): unknown
   /** Called after a 401 for the client's own credentials. Discards them, and moves new requests to new connections. */
   refresh(): void
-  /** Destroys its connections, including those in use. Called once, after the client has aborted its calls. */
+  /** Destroys all connections, including those in use. Called once, after the client has aborted its calls. */
   close?(): void | Promise<void>
 }
 
@@ -51,9 +51,9 @@ export class ServerLink {
   readonly headerSource: HeaderSource
   readonly webSocket: WebSocketFactory
   readonly watchTransport: 'fetch' | 'websocket'
-  /** The default of calls that set none. */
+  /** The timeout of calls that do not set their own. */
   readonly timeoutMs: number | undefined
-  /** The other defaults of calls, if the client has set them. */
+  /** The client's options that serve as defaults for each call. */
   readonly defaults: Pick<SessionOptions, 'resilient' | 'waitForServerMs' | 'pinTimeoutMs'>
   readonly maxResponseBytes: number
   /** Whether the transport may add credentials that differ between callers. */
@@ -115,7 +115,7 @@ export class ServerLink {
     return this.#axios ? axiosTransport(axiosAs(this.#axios, identity), this) : this.#http
   }
 
-  /** The same as a function. Other copies of this package call this too. */
+  /** Returns an identity's transport as a `fetch` function. Other installed copies of this package call this method too. */
   fetchFor(identity: Identity | undefined): Fetch | undefined {
     return this.transportFor(identity)?.fetch
   }

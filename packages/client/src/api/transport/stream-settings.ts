@@ -4,7 +4,7 @@ import { failedAttempt } from './failed-attempt.ts'
 import type { KubeSender } from './kube-request.ts'
 import { settingsOf } from './transport.ts'
 
-/** What the backoff of a client's stream depends on. */
+/** Returns the settings that determine a stream's delays between reconnections. */
 export function streamSettingsOf(client: KubeSender): Required<Environment> & Pick<Settings, 'maxWaitMs'> {
   const { clock, random, maxWaitMs, resilient } = settingsOf(client)
   const isOutage = (error: unknown): boolean => failedAttempt(error, 0, true).outcome.kind === 'unavailable'

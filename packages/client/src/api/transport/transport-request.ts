@@ -20,7 +20,10 @@ export function toTransportRequest(
   }
 }
 
-/** An application's `fetch` may add its own signal only if it gets none. Its bodies are ended by cancelling them. */
+/**
+ * Whether to give the transport an abort signal. A custom `fetch` gets one only if the call has a signal or a timeout,
+ * because it may add its own signal when it receives none. Its response bodies are then cancelled directly.
+ */
 export function mayPassSignal(link: ServerLink, http: HttpTransport, options: CallOptions): boolean {
   const isOurTransport = link.ownsConnections || http.fetch === globalFetch
   return isOurTransport || Boolean(options.signal) || options.timeoutMs !== undefined

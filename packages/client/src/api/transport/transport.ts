@@ -39,7 +39,7 @@ import { responseRemedy } from '../explain/responses.ts'
 /** The key of a `KubeClient`'s transport. It is registered, so that it works across copies of this package. */
 export const TRANSPORT: unique symbol = Symbol.for('freshread.transport')
 
-/** Returns `undefined` for another implementation of `KubeSender`. */
+/** Returns a `KubeClient`'s transport, or `undefined` for another implementation of `KubeSender`. */
 export function findTransport(client: KubeSender): Transport | undefined {
   return (client as { [TRANSPORT]?: Transport } | undefined)?.[TRANSPORT]
 }
@@ -51,18 +51,18 @@ export function transportOf(client: KubeSender): Transport {
   throw new TypeError(`Expected a KubeClient, such as kube.with({ token }), got ${describeSecret(client)}`)
 }
 
-/** The settings of a client's calls that have no options. The transport of an earlier release has none of its own. */
+/** Returns a client's default call settings. The transport of an earlier release has no `settings`, so they are derived. */
 export function settingsOf(client: KubeSender): Settings {
   const transport = findTransport(client)
   return transport?.settings ?? { ...client.session.options, ...transport?.link.defaults }
 }
 
-/** Binds work between a client's requests, such as a delay, to its lifetime. Other senders cannot be closed. */
+/** Returns a signal that also aborts when a `KubeClient` closes, for work between requests such as a delay. */
 export function bindToClient(client: KubeSender, signal: AbortSignal | undefined): BoundCall {
   return (findTransport(client)?.lifetime ?? new Lifetime()).follow(signal)
 }
 
-/** The receiver of a successful response. */
+/** Describes how a call reads its successful response. */
 interface Consumer<T> {
   readonly call: LinkedSignal | undefined
   readonly isWhole: boolean
@@ -74,7 +74,7 @@ interface Consumer<T> {
 export class Transport {
   readonly link: ServerLink
   readonly session: FreshReadSession
-  /** `undefined` for the original client's own identity. */
+  /** The identity from `with()`, or `undefined` if the client uses the original credentials. */
   readonly identity: Identity | undefined
   /** Sends through the session, for code that needs a `Response`. Other copies of this package call this too. */
   readonly fetch: Fetch
@@ -111,8 +111,8 @@ export class Transport {
     const { session: original, defaults } = this.link
     if (this.session === original) return { ...defaults, ...options }
     const { retryBudget, resilient } = original.options
-    const keepsSwitch = resilient && this.session.options.resilient === undefined
-    return { retryBudget, ...(keepsSwitch && { resilient }), ...defaults, ...options }
+    const inheritsResilient = resilient && this.session.options.resilient === undefined
+    return { retryBudget, ...(inheritsResilient && { resilient }), ...defaults, ...options }
   }
 
   /** Calls `send` with this client's headers, and once more if it throws a 401 and they can be refreshed. */
@@ -128,7 +128,7 @@ export class Transport {
       authorization = headers['authorization']
       return send(headers)
     }
-    // A user's rejected token says nothing about the original client's credentials.
+    // A 401 for the token of `with({ token })` must not refresh the original client's credentials.
     return link.headerSource
       .use(signal, sendAsIdentity, { mayRefresh: !identity?.hasToken })
       .catch((error: unknown) => {
@@ -143,7 +143,7 @@ export class Transport {
   }
 
   async request(request: KubeRequest, options: CallOptions, countsSilence = false): Promise<object> {
-    // Without connections to release, `close()` lets a request in flight finish, unless it may wait for the server.
+    // `close()` aborts this request only if the client owns its connections, or if the request may wait for the server.
     const call =
       this.link.ownsConnections || this.#waitsForServer(options) ? this.lifetime.follow(options.signal) : undefined
     try {
@@ -162,7 +162,7 @@ export class Transport {
     const isTracked = (watch || follow) && http === this.#http && options.signal
     const untrack = isTracked ? trackStream(new URL(link.baseURL, baseUrl()).origin, session) : undefined
     const call = this.lifetime.follow(options.signal, untrack)
-    // A transport may rely on the signal of a watch or a followed log to abort once that has ended.
+    // Abort the signal when a watch or a followed log ends, because a transport may rely on that to clean up.
     const bodyCall = watch || follow ? call : { ...call, end: call.release }
     const consumer = { call, isWhole: false, read: (reply: Reply) => streamOf(reply, bodyCall) }
     try {
@@ -184,8 +184,8 @@ export class Transport {
   }
 
   /**
-   * The request stack. From the outside in, it has the deadline, the body's encoding, the client's headers, and the
-   * exchange, in which the session pins and retries. After a 401, only the steps inside `withHeaders` run again.
+   * Sends a request through these layers, outermost first: the deadline, body encoding, the client's headers, and the
+   * session, which pins and retries. After a 401, only the steps inside `withHeaders` run again.
    */
   async #send<T>(
     http: HttpTransport,
@@ -218,7 +218,7 @@ export class Transport {
         throw this.#explain(await errorOf(reply, target), request)
       })
     }
-    // A custom fetch may ignore its signal.
+    // `abortable` enforces the deadline even if a custom fetch ignores its signal.
     return withDeadline(
       session.options.clock,
       { signal: options.signal, linkedSignal: call, timeoutMs: options.timeoutMs, isStream: !isWhole, countsSilence },
@@ -245,10 +245,11 @@ export class Transport {
   async #exchange(http: HttpTransport, url: string, request: TransportRequest, context: CallContext): Promise<Reply> {
     const { session } = this
     if (!isCustomized(session)) return exchange(session, http, url, request, context)
-    // An override may use any member of a `Response`, return its own, or change the parsed body that its hooks receive.
+    // Give a customized session real `Response` objects. Its overrides may use any member, return their own response,
+    // or change the parsed body.
     const fetch = http === this.#http ? this.fetch : wrapFetch(http.fetch, session)
     const send: HttpTransport['send'] = (target, each) => fetch(target, { ...each, freshRead: context.options })
-    // The session must record a write under the URL that later reads use.
+    // Follow redirects outside the session, so that it records a write under the URL that later reads use.
     return { ...context.reading, response: await sendKeepingMethod(send, url, request) }
   }
 

@@ -25,14 +25,14 @@ import { HandshakeError, type WebSocketConnection, connectWebSocket } from './we
 interface Upgrade {
   readonly request: KubeRequest
   readonly protocols: readonly string[]
-  /** Also closes the open connection. */
+  /** Aborts the handshake, or closes the connection once it is open. */
   readonly signal: AbortSignal | undefined
 }
 
 interface Opening extends Result {
   readonly connection?: WebSocketConnection
-  /** The test of the server has failed, so there was no handshake. */
-  readonly isTest?: boolean
+  /** The result is from the failed `/version` check, so no handshake was sent. */
+  readonly isVersionCheck?: boolean
 }
 
 /** The API server's response to a request that passed its checks, but has no upgrade headers. */
@@ -45,7 +45,7 @@ export async function upgrade(
 ): Promise<WebSocketConnection> {
   const transport = transportOf(client)
   const { signal, release } = transport.lifetime.follow(given.signal)
-  // The time of the whole command replaces a default limit on retries.
+  // Unless the session sets `maxWaitMs`, retries may use all the time until the command's deadline.
   const maxWaitMs = (client.session.options as Settings).hasDefaultMaxWait
     ? (deadlineOf(signal)?.remainingMs() ?? 0)
     : 0
@@ -53,7 +53,7 @@ export async function upgrade(
   const { clock, waitForServerMs } = sender.settings
   const waits = waitForServerMs > 0
   const open = (): Promise<Opening> => openOnce(transport, { ...given, signal })
-  // A failed handshake rarely proves that no command has started, so a harmless request tests the server first.
+  // Check the server with `/version` first. A failed handshake can rarely be retried, as the command may have started.
   const openIfAvailable = async (): Promise<Opening> => {
     const failure = await transport
       .request({ method: 'GET', path: '/version', accept: OPTIONAL_ACCEPT }, { signal })
@@ -62,13 +62,13 @@ export async function upgrade(
         (error: unknown) => failedAttempt(error, clock.now()),
       )
     const isDown = failure && (failure.outcome.kind === 'unavailable' || failure.status === 403)
-    return isDown ? { ...failure, refusal: 'unsent', isTest: true } : open()
+    return isDown ? { ...failure, refusal: 'unsent', isVersionCheck: true } : open()
   }
   try {
     const attempt = waits ? openIfAvailable : open
     const result = await retryAttempts({ ...sender, path: given.request.path, signal, hasEffect: true, attempt })
-    // The loop has waited for a server that was starting, so this 403 is only about `/version`.
-    const { connection, error, outcome } = result.isTest && result.status === 403 ? await open() : result
+    // The loop has already waited out any start-up, so a 403 only means that `/version` is forbidden. Connect anyway.
+    const { connection, error, outcome } = result.isVersionCheck && result.status === 403 ? await open() : result
     if (!connection) throw !waits && outcome.kind === 'unavailable' ? withOutageRemedy(error) : error
     connection.socket.addEventListener('close', release)
     return connection
@@ -78,7 +78,7 @@ export async function upgrade(
   }
 }
 
-/** The outcome is transient only if the handshake was never sent, or if its own response shows that it was refused. */
+/** Attempts the handshake. A failure can be retried only if the handshake was never sent, or was provably refused. */
 function openOnce(transport: Transport, { request, protocols, signal }: Upgrade): Promise<Opening> {
   const { fetch, link, session } = transport
   const { clock } = session.options
@@ -90,7 +90,7 @@ function openOnce(transport: Transport, { request, protocols, signal }: Upgrade)
     } catch (error) {
       if (!(error instanceof HandshakeError)) throw error
       failed = error
-      // Without the upgrade the server runs nothing, but makes the same checks and reports their result.
+      // Repeat the request without the upgrade to get the error. The server makes the same checks, but runs no command.
       const plain = (): Promise<Response> =>
         fetch(url, { method: 'GET', headers, freshRead: false, signal: signal ?? null })
       // A custom fetch may ignore its signal.
@@ -120,8 +120,9 @@ function openOnce(transport: Transport, { request, protocols, signal }: Upgrade)
 }
 
 /**
- * Only a real handshake reaches the node. The API server passes on a kubelet's refusal as plain text, and reports an
- * unreachable node in a Status. Other responses come from a proxy.
+ * Returns the handshake's response if it concerns the node, which a plain request never reaches. The API server
+ * forwards a kubelet's refusal as plain text, and reports an unreachable node in a Status. Other responses come from a
+ * proxy.
  */
 function nodeResponse({ refusal }: HandshakeError): Response | undefined {
   if (!refusal || NOT_UPGRADED.test(refusal.text)) return undefined

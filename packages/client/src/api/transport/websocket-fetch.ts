@@ -12,14 +12,17 @@ import {
   failIfTruncated,
 } from './websocket.ts'
 
-/** Selects raw bytes for a log. A watch ignores it, but the server needs a subprotocol to echo besides the token's. */
+/**
+ * This subprotocol selects raw bytes for a log. A watch offers it too, as the server never echoes the token's
+ * subprotocol.
+ */
 const PROTOCOLS = ['binary.k8s.io']
 const NEWLINE = 0x0a
 
 /** @param httpFetch repeats a failed handshake as a plain request, to learn the server's status */
 export function webSocketWatchFetch(create: WebSocketFactory, httpFetch: Fetch, clock: Clock): Fetch {
   return async (input, init = {}) => {
-    // A session may check the cache with a list before it sends the watch.
+    // Send other requests over HTTP. A session may check the cache with a list before it sends the watch.
     if (!asksForStream(String(input))) return httpFetch(input, { ...init, freshRead: false })
     try {
       const messages = failIfTruncated(await connect(create, String(input), init, clock), 'the watch')
@@ -47,13 +50,13 @@ export function webSocketLogFetch(create: WebSocketFactory, httpFetch: Fetch, cl
   }
 }
 
-/** The response to a handshake, if it has a Retry-After. A plain request would not honour that. */
+/** Returns a refused handshake's response if it has a Retry-After, which an immediate plain request would violate. */
 function delayingResponse(error: unknown): Response | undefined {
   const { refusal } = Object(error) as Partial<HandshakeError>
   return refusal?.retryAfter && refusal.status >= 400 && refusal.status < 600 ? toResponse(refusal) : undefined
 }
 
-/** Sends the plain request that explains a failed handshake. Its own failure counts only if it names a cause. */
+/** Sends a plain request to learn why a handshake failed. If that fails without a code, the handshake's error is thrown. */
 export async function explainHandshake(
   error: HandshakeError,
   signal: AbortSignal | null | undefined,

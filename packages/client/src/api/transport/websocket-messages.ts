@@ -5,7 +5,7 @@ import { onAbort } from '../../lib/signal.ts'
 import { PongDeadline } from './pong-deadline.ts'
 import { PROTOCOL_V4 } from './subprotocols.ts'
 
-/** The part of the WebSocket API that is used. The platform's, undici's and that of `ws` all fit. */
+/** The part of the WebSocket API that the client uses. The standard WebSocket, undici and `ws` all implement it. */
 export interface WebSocketLike {
   binaryType: string
   readonly protocol: string
@@ -25,9 +25,9 @@ interface FlowControl {
 }
 
 const PAUSE_AT_BYTES = 2 ** 20
-/** For sockets that cannot pause, such as a browser's. */
+/** The stream fails above this many unread bytes. This bounds sockets that cannot pause, such as a browser's. */
 const MAX_UNREAD_BYTES = 64 * 2 ** 20
-/** The interval of `kubectl exec`. */
+/** The ping interval that `kubectl exec` uses. */
 const PING_INTERVAL_MS = 5000
 /** How long the server has to acknowledge a close. On a dead connection, `ws` would wait 30 s and undici forever. */
 const CLOSE_TIMEOUT_MS = 250
@@ -67,10 +67,10 @@ export class MessageReceiver {
     this.#removeAbortListener = onAbort(signal, () => this.#fail(signal?.reason))
   }
 
-  /** Controls Node's own WebSocket through its connection. */
+  /** Pauses, resumes and terminates Node's own WebSocket through its TCP socket, because it lacks those methods. */
   useTcpSocket(tcp: TcpSocket): void {
     this.#control = { pause: () => tcp.pause(), resume: () => tcp.resume(), terminate: () => tcp.destroy() }
-    // undici resumes the connection whenever its parser has caught up.
+    // Pause again if needed, because undici resumes the socket whenever its parser has caught up.
     tcp.on('resume', () => this.#isPaused && tcp.pause())
   }
 
@@ -100,11 +100,11 @@ export class MessageReceiver {
   }
 
   #ping(): void {
-    // A server that has sent everything and closed would respond with a reset, which discards the unread data.
+    // Ping only while idle. A server that has already closed would respond with a reset, which discards unread data.
     if (this.#isIdle && !this.#isPaused) {
       if (this.#pongDeadline) this.#pongDeadline.ping()
       else if (this.#control.ping) this.#control.ping()
-      // A v4 session ends at the container runtime, whose idle timeout only messages reset.
+      // With v4, send an empty message too. The peer is the container runtime, whose idle timeout ignores pings.
       const needsMessage = !this.#control.ping || this.#socket.protocol === PROTOCOL_V4
       if (needsMessage && IGNORES_EMPTY_MESSAGES.test(this.#socket.protocol)) this.#socket.send(new Uint8Array(0))
     }
@@ -121,7 +121,7 @@ export class MessageReceiver {
     if (!this.#queue) return
     this.#end()
     this.#resume()
-    // The network does not follow an injected clock.
+    // Use real time, because the network does not follow an injected clock.
     if (this.#control.terminate)
       this.#cancelTimer = startTimer(systemClock, () => this.#control.terminate?.(), CLOSE_TIMEOUT_MS)
     this.#socket.close()

@@ -25,13 +25,13 @@ export interface WebSocketConnection {
   readonly messages: ReadableStream<Uint8Array>
 }
 
-/** A proxy that does not forward upgrades may never respond to one. */
+/** Limits the handshake, because a proxy that does not forward upgrades may never respond. */
 const HANDSHAKE_TIMEOUT_MS = 30_000
 
-/** The close codes of a stream that ended: "normal closure", and none given. */
+/** The close codes of a complete stream: "normal closure" and "no status received". */
 const NORMAL_CLOSE_CODES = [1000, 1005]
 
-/** Headers that a request can do without. */
+/** Headers that are safe to drop if a browser's WebSocket cannot send them. */
 const OPTIONAL_HEADERS = ['accept', 'origin']
 
 /** Uses the global `WebSocket`. A browser's cannot send headers, so a bearer token travels as a subprotocol. */
@@ -43,7 +43,7 @@ export const globalWebSocket: WebSocketFactory = (url, protocols, headers) => {
   const others = Object.keys(headers).filter((name) => !(token && name === 'authorization'))
   // Node, Bun and Deno accept headers in a non-standard second argument.
   if (others.length && !isBrowserFetch()) return new WebSocket(url, { protocols, headers } as never)
-  // Dropping one silently could address another cluster or act as another user.
+  // Throw for a header that cannot be sent. Without it, the request could reach another cluster or act as another user.
   const required = others.find((name) => !OPTIONAL_HEADERS.includes(name))
   if (required) {
     throw ownError(
@@ -84,7 +84,7 @@ export function withHandshakeSignal(create: AbortableFactory): WebSocketFactory 
 
 const bypassingFactories = new WeakSet<WebSocketFactory>()
 
-/** Marks the default factory of a client that sends its other requests through the application's own `fetch`. */
+/** Records that a default WebSocket factory bypasses the application's `fetch`, so that handshake errors can say so. */
 export function markBypassesFetch(create: WebSocketFactory): void {
   bypassingFactories.add(create)
 }
@@ -124,7 +124,7 @@ export async function connectWebSocket(create: AbortableFactory, handshake: Hand
   return abortable(connect(), signal)
 }
 
-/** A connection's messages. As over HTTP, reading fails after the last one if the connection was lost. */
+/** Returns a connection's messages. If the connection was lost, the stream fails after the last message, as over HTTP. */
 export function failIfTruncated(
   { socket, messages }: WebSocketConnection,
   subject: string,
@@ -139,7 +139,7 @@ export function failIfTruncated(
   return messages.pipeThrough(new TransformStream({ flush }))
 }
 
-/** A 400 may be the API server's response to a request whose upgrade headers a proxy has removed. */
+/** Whether the API server caused the refusal. A 400 does not count, as a proxy may have removed the upgrade headers. */
 function isFromApiServer(refusal: HandshakeResponse | undefined): boolean {
   return refusal !== undefined && refusal.status !== 400 && asStatus(jsonOf(refusal.text)) !== undefined
 }
