@@ -8,6 +8,18 @@ const NAMED_VERSION = 'A consistent read is retried at the version that its 429 
 const AT_VERSION = "'?resourceVersion=7&resourceVersionMatch=NotOlderThan'"
 
 export const changedRetries: readonly ExpectedDifference[] = [
+  ...(
+    [
+      ['51fb0dd', 'cf41204', 'connect'],
+      ['v0.1.0', 'v0.3.0', 'connect.vite'],
+      ['v0.4.0', 'v0.5.0', 'client-node/connect.vite'],
+    ] as const
+  ).flatMap(([first, last, file]) =>
+    since([first, last], `src/integrations/${file}.test.ts`, 'request cost', 'A 401 replaces the connection.', [
+      "toBe('xxx')\n    expect(tls.connections).toHaveLength(1)",
+      "toBe('xxx')\n    expect(tls.connections).toHaveLength(2)",
+    ]),
+  ),
   ...since(['d513c27', 'v0.5.0'], 'src/session/[tracker/]cache-lag.test.ts', 'request cost', NAMED_VERSION, [
     "toEqual(['', '', ''])",
     `toEqual(['', ${AT_VERSION}, ${AT_VERSION}])`,
