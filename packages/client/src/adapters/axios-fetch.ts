@@ -6,7 +6,7 @@ import { fieldsOf } from '../lib/thrown.ts'
 import { bodyTooLarge } from '../protocol/body.ts'
 import { type ByteStream, textOf } from '../protocol/json-lines.ts'
 import { isWrite } from '../protocol/redirect.ts'
-import { isPassedOn, parseRequest } from '../protocol/request-path.ts'
+import { isUnstoredSubresource, parseRequest } from '../protocol/request-path.ts'
 import { type Guard, lengthGuard, methodGuard } from './axios-guards.ts'
 import type { ResponseHead } from './fetch-response.ts'
 import { type HttpTransport, RawResponse, type TransportRequest, rawTransport } from './http-transport.ts'
@@ -50,7 +50,7 @@ export function axiosTransport(
     const { method, headers, body, signal, redirect } = request
     // Remove the base URL before parsing, because it may itself contain a Kubernetes API path.
     const resource = parseRequest(method, url.replace(baseURL, 'http://server'))
-    const isStreamed = !!resource && (resource.verb === 'watch' || isPassedOn(resource))
+    const isStreamed = !!resource && (resource.verb === 'watch' || isUnstoredSubresource(resource))
     const { transformRequest = [] } = instance.defaults as Defaults
     let guard: Guard | undefined
     if (isWrite(method) && !request.mayBecomeGet) guard = methodGuard(method)

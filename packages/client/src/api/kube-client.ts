@@ -29,7 +29,7 @@ import {
 import { MAX_BODY_SIZE } from '../protocol/body.ts'
 import type { ByteStream } from '../protocol/json-lines.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
-import { parseAmong } from '../protocol/request-path.ts'
+import { parseWithKnownServers } from '../protocol/request-path.ts'
 import { knownServersOf } from '../session/known-servers.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { asSeveralWrites } from '../session/write-outcome.ts'
@@ -272,7 +272,7 @@ export class KubeClient implements KubeSender {
     if (this.#server !== undefined) return this.#server
     const { baseURL } = this.#transport.link
     const known = knownServersOf(this.session, this.session.options.servers)
-    this.#server = parseAmong(known, 'GET', `${baseURL}/api/v1/pods`)?.server ?? baseURL
+    this.#server = parseWithKnownServers(known, 'GET', `${baseURL}/api/v1/pods`)?.server ?? baseURL
     return this.#server
   }
 

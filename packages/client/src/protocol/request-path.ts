@@ -64,7 +64,7 @@ export function parseRequest(
   contentType?: string | null,
   servers?: ReadonlyMap<string, string>,
 ): RequestInfo | undefined {
-  return parseAmong({ servers }, method, url, contentType)
+  return parseWithKnownServers({ servers }, method, url, contentType)
 }
 
 /** What a session knows about the URLs of its API servers. */
@@ -76,7 +76,7 @@ export interface KnownServers {
 }
 
 /** Like {@link parseRequest}, but also finds the servers behind a proxy. */
-export function parseAmong(
+export function parseWithKnownServers(
   { servers, proxied }: KnownServers,
   method: string,
   url: string,
@@ -178,7 +178,7 @@ function decodeSegment(segment = ''): string {
 }
 
 /** Whether the request is for a subresource that is not backed by storage, and so has no resource version. */
-export function isPassedOn({ subresource }: RequestInfo): boolean {
+export function isUnstoredSubresource({ subresource }: RequestInfo): boolean {
   return /^(log|proxy|exec|attach|portforward|token)$/.test(subresource)
 }
 
@@ -189,7 +189,7 @@ export function isRead({ verb }: Pick<RequestInfo, 'verb'>): boolean {
 /** Whether the request reads a stored object or the first page of a list. */
 export function isObjectRead(request: RequestInfo): boolean {
   const { verb, query } = request
-  return (verb === 'get' && !isPassedOn(request)) || (verb === 'list' && !query.get('continue'))
+  return (verb === 'get' && !isUnstoredSubresource(request)) || (verb === 'list' && !query.get('continue'))
 }
 
 /** Parses a boolean query parameter as apimachinery does. A parameter without a value is true. */

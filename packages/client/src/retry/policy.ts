@@ -72,7 +72,7 @@ export interface RequestState {
     | 'quota-conflict'
     | 'node-unreachable'
     | undefined
-  /** With `resilient`, the failure is transient by the wide rule. */
+  /** The call is `resilient`, and the status is 408 or any 5xx except 501. */
   readonly isWidelyTransient?: boolean | undefined
   /** The request is part of an operation such as a wait, so its retries are limited by time and not by count. */
   readonly isLasting?: boolean | undefined

@@ -1,5 +1,5 @@
 // Recognizes the responses that prove that a write had no effect.
-import { type RequestInfo, isPassedOn } from '../protocol/request-path.ts'
+import { type RequestInfo, isUnstoredSubresource } from '../protocol/request-path.ts'
 import { type Failure, asStatus, hasPassedGateway } from './classify.ts'
 
 /**
@@ -15,7 +15,7 @@ const QUOTAS: readonly unknown[] = ['resourcequotas', 'clusterresourcequotas']
 
 /** Whether the API server says that it is starting or stopping. */
 export function isNotServing(request: RequestInfo, { status, body }: Failure): boolean {
-  return status === 503 && !isPassedOn(request) && NOT_SERVING.test(asStatus(body)?.message ?? '')
+  return status === 503 && !isUnstoredSubresource(request) && NOT_SERVING.test(asStatus(body)?.message ?? '')
 }
 
 /** Whether this is a 403 that a server also returns while it is still loading its RBAC rules or admission plugins. */
@@ -38,7 +38,7 @@ export function refusesImpersonation({ body }: Failure): boolean {
 /** Whether admission failed to charge the write to a quota, because its copy of that quota was outdated. */
 export function isQuotaConflict(request: RequestInfo, { status, body }: Failure): boolean {
   const { reason, details } = asStatus(body) ?? {}
-  if (status !== 409 || reason !== 'Conflict' || isPassedOn(request)) return false
+  if (status !== 409 || reason !== 'Conflict' || isUnstoredSubresource(request)) return false
   const { kind, name } = Object(details) as { kind?: string; name?: string }
   const isTarget = kind === request.resource && (name === request.name || request.verb === 'deletecollection')
   return QUOTAS.includes(kind) && !isTarget
@@ -50,7 +50,7 @@ export function isAdmissionUnavailable(request: RequestInfo, failure: Failure): 
   // These deletes can fail admission after storing a change. A pod without a grace period, for example, passes through
   // admission again after its deletionTimestamp has been stored (`store.go`).
   const admitsRepeatedly = verb === 'deletecollection' || (verb === 'delete' && resource === 'pods')
-  return !admitsRepeatedly && !isPassedOn(request) && reportsAdmissionFailure(failure)
+  return !admitsRepeatedly && !isUnstoredSubresource(request) && reportsAdmissionFailure(failure)
 }
 
 export function reportsAdmissionFailure({ status, body }: Failure): boolean {
@@ -78,7 +78,8 @@ function mayFollowGatewayRetry({ verb }: RequestInfo, failure: Failure): boolean
 
 /** Whether a response proves that the write changed nothing. A gateway may report its own timeout as 408 or 499. */
 export function provesNoEffect(request: RequestInfo, failure: Failure): boolean {
-  if (isPassedOn(request) || isPartialDeletion(request, failure) || [408, 499].includes(failure.status)) return false
+  if (isUnstoredSubresource(request) || isPartialDeletion(request, failure) || [408, 499].includes(failure.status))
+    return false
   if (mayFollowGatewayRetry(request, failure)) return false
   return (
     isRefused(request, failure.status) || isNotServing(request, failure) || isAdmissionUnavailable(request, failure)

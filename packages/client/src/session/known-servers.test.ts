@@ -7,7 +7,7 @@ import { makeApi } from '../adapters/client-node/api-client.ts'
 import { wrapFetch } from '../adapters/fetch.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { KubeCache } from '../cache/views/kube-cache.ts'
-import { parseAmong, parseRequest, serverBehindProxy } from '../protocol/request-path.ts'
+import { parseWithKnownServers, parseRequest, serverBehindProxy } from '../protocol/request-path.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 
 const KARMADA = '/apis/cluster.karmada.io/v1alpha1/clusters/m1/proxy'
@@ -129,6 +129,8 @@ describe('with the option servers', () => {
 
   it("a known server behind a listed one is named after that one's id", () => {
     const proxied = new Map([[`https://h${KARMADA}`, true]])
-    expect(parseAmong({ servers: new Map([['https://h', 'hub']]), proxied }, 'GET', url)?.server).toBe(`hub${KARMADA}`)
+    expect(parseWithKnownServers({ servers: new Map([['https://h', 'hub']]), proxied }, 'GET', url)?.server).toBe(
+      `hub${KARMADA}`,
+    )
   })
 })

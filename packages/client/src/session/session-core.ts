@@ -1,6 +1,6 @@
 import type { WarningSession } from '../lib/warnings.ts'
 import { selectCluster } from '../protocol/cluster.ts'
-import { type RequestInfo, isRead, parseAmong } from '../protocol/request-path.ts'
+import { type RequestInfo, isRead, parseWithKnownServers } from '../protocol/request-path.ts'
 import type { Answered, Exchange, ExchangeRequest } from './exchange.ts'
 import { knownServersOf } from './known-servers.ts'
 import { type RequestOptions, type Settings, overrideSettings } from './options.ts'
@@ -65,7 +65,12 @@ export class SessionCore {
 
   #parse({ method, url, contentType, headers }: Message): RequestInfo | undefined {
     if (!API_METHOD.test(method)) return undefined
-    const request = parseAmong(knownServersOf(this.context.events, this.settings.servers), method, url, contentType)
+    const request = parseWithKnownServers(
+      knownServersOf(this.context.events, this.settings.servers),
+      method,
+      url,
+      contentType,
+    )
     const cluster = request && selectCluster(this.settings.cluster, url, headers)
     return cluster ? { ...request, cluster } : request
   }

@@ -11,7 +11,7 @@ export interface Operation extends Pick<Attempts<Result>, 'method' | 'path' | 's
   /** The options that the caller has passed. */
   readonly options?: RequestOptions
   /** Also retries timeouts, 408 and most 5xx, for an operation that must survive server failures. Default false. */
-  readonly usesWideRules?: boolean
+  readonly usesResilientRules?: boolean
   /** The server has allowed this request before, so a 403 may mean that it is restarting. Default false. */
   readonly wasAllowed?: boolean
 }
@@ -21,12 +21,12 @@ interface Returned<T> extends Result {
 }
 
 /** Settings for an operation that retries transient failures until its caller aborts. */
-export const ENDLESS: Pick<Operation, 'forMs' | 'usesWideRules'> = { forMs: Infinity, usesWideRules: true }
+export const ENDLESS: Pick<Operation, 'forMs' | 'usesResilientRules'> = { forMs: Infinity, usesResilientRules: true }
 
 /** Runs single attempts of `call` in the session's retry loop. `call` must be safe to repeat. */
 export async function outlast<T>(
   client: KubeSender,
-  { options = {}, usesWideRules, signal, ...operation }: Operation,
+  { options = {}, usesResilientRules, signal, ...operation }: Operation,
   call: (options: CallOptions) => Promise<T>,
 ): Promise<T> {
   const sender = senderOf(client, options, signal)
@@ -34,7 +34,7 @@ export async function outlast<T>(
   const attempt = (single: RequestOptions): Promise<Returned<T>> =>
     call({ ...single, signal }).then(
       (value) => ({ status: 200, outcome: { kind: 'ok' }, value }),
-      (error: unknown) => failedAttempt(error, clock.now(), usesWideRules && !signal?.aborted),
+      (error: unknown) => failedAttempt(error, clock.now(), usesResilientRules && !signal?.aborted),
     )
   // `close()` ends a delay, but lets a request in flight finish.
   const bound = bindToClient(client, signal)

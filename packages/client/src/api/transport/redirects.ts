@@ -9,7 +9,7 @@ import {
 } from '../../adapters/redirected-write.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { isWrite, redirectTarget, turnsIntoGet } from '../../protocol/redirect.ts'
-import { isPassedOn, parseRequest } from '../../protocol/request-path.ts'
+import { isUnstoredSubresource, parseRequest } from '../../protocol/request-path.ts'
 import type { KubeRequest } from './kube-request.ts'
 
 /** Returns an error message if the response is a redirect that would turn the write into a GET. */
@@ -34,7 +34,7 @@ export function refuseResultOfGet(response: TransportResponse, request: KubeRequ
   const isSuspect =
     target === undefined ? isListed && !('redirected' in response) && hidesRedirects() : isListed || !(kind ?? metadata)
   const resource = isSuspect && resourceOf(request)
-  if (resource && !isPassedOn(resource)) throw lostWriteError(method, target)
+  if (resource && !isUnstoredSubresource(resource)) throw lostWriteError(method, target)
 }
 
 function resourceOf({ method, path }: KubeRequest): ReturnType<typeof parseRequest> {

@@ -2,7 +2,7 @@
 import { ownError } from '../../lib/caller-stack.ts'
 import { type WarningSession, logWarning, warnOnce } from '../../lib/warnings.ts'
 import { type EncodedJson, type OnLostValue, stringifyJson } from '../../protocol/json.ts'
-import { isPassedOn } from '../../protocol/request-path.ts'
+import { isUnstoredSubresource } from '../../protocol/request-path.ts'
 import { fieldAsLabelWarning, spacedValueWarning, undefinedSelectorWarning } from '../explain/selectors.ts'
 import { bodyWarnings, fieldAt, lostValueMessage } from '../explain/values.ts'
 import { type CallOptions, type KubeRequest, requestInfo } from './kube-request.ts'
@@ -63,7 +63,7 @@ export function stringifyBody(session: WarningSession, request: KubeRequest): En
     warn(message, lostValueMessage(field.replaceAll(/\.\d+\b|\.[^.]*$/g, ''), value))
   }
   const json = stringifyJson(body, undefined, onLost)
-  if (!info || isPassedOn(info)) return json
+  if (!info || isUnstoredSubresource(info)) return json
   for (const index of contentType.includes('json-patch') ? operationsWithoutValue(body) : []) {
     onLost([index, 'value'], undefined)
   }

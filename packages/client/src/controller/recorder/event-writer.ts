@@ -166,13 +166,15 @@ export class EventWriter {
     let retries = 0
     const onDelay = ({ outcome }: { outcome: Outcome }): AbortSignal | undefined => this.#onDelay(outcome, ++retries)
     const path = collectionPath(events, events.namespace)
-    const usesWideRules = settingsOf(client).resilient === true
-    await outlast(client, { method: 'POST', path, signal, forMs: RETRY_FOR_MS, usesWideRules, onDelay }, write).catch(
-      (error: unknown) => {
-        if (isTransient(failedAttempt(error, clock.now(), usesWideRules).outcome)) this.#outages++
-        throw error
-      },
-    )
+    const usesResilientRules = settingsOf(client).resilient === true
+    await outlast(
+      client,
+      { method: 'POST', path, signal, forMs: RETRY_FOR_MS, usesResilientRules, onDelay },
+      write,
+    ).catch((error: unknown) => {
+      if (isTransient(failedAttempt(error, clock.now(), usesResilientRules).outcome)) this.#outages++
+      throw error
+    })
   }
 
   /** Called before each retry delay. Returns a signal that `flush()` can abort to skip the delay. */

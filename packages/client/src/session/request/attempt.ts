@@ -1,7 +1,7 @@
 import { ownError } from '../../lib/caller-stack.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
-import { type RequestInfo, isPassedOn } from '../../protocol/request-path.ts'
+import { type RequestInfo, isUnstoredSubresource } from '../../protocol/request-path.ts'
 import { type AnswerView, type AttemptResult, classify, forIdempotentWrite, responseIn } from '../../retry/classify.ts'
 import type { Repeat } from '../../retry/repeats.ts'
 import type { Answered, OwnExchange } from '../exchange.ts'
@@ -82,5 +82,5 @@ export async function receive<A extends Answered>(
 }
 
 function isStreamed(request: RequestInfo): boolean {
-  return request.verb === 'list' || request.verb === 'watch' || isPassedOn(request)
+  return request.verb === 'list' || request.verb === 'watch' || isUnstoredSubresource(request)
 }

@@ -3,7 +3,7 @@ import { monotonicNow } from '../../lib/clock.ts'
 import { nextSequence } from '../../lib/sequence.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 import type { Status } from '../../protocol/kube-types.ts'
-import { isPassedOn } from '../../protocol/request-path.ts'
+import { isUnstoredSubresource } from '../../protocol/request-path.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
 import type { ClusterState } from '../../retry/cluster-state.ts'
 import type { SendTime, Doubt, Evidence } from '../../retry/doubt.ts'
@@ -39,7 +39,7 @@ export class AvailabilityObserver {
   observeAttempt(needsStorage: boolean): (result: Attempt<unknown>) => void {
     const { request } = this.#call
     // Ignore proxied requests, whose responses come from a node or an application.
-    if (isPassedOn(request) && request.subresource !== 'token') return () => {}
+    if (isUnstoredSubresource(request) && request.subresource !== 'token') return () => {}
     const sendTime = this.#sendTimeNow()
     if (needsStorage) this.#cluster.expectResponse(sendTime)
     return (result) => {

@@ -4,7 +4,7 @@ import { onAbort, standardSignal } from '../../lib/signal.ts'
 import { withLastFailure } from '../../lib/timeout-error.ts'
 import type { WarningSession } from '../../lib/warnings.ts'
 import { withoutCredentials } from '../../lib/without-credentials.ts'
-import { type RequestInfo, isPassedOn } from '../../protocol/request-path.ts'
+import { type RequestInfo, isUnstoredSubresource } from '../../protocol/request-path.ts'
 import { CallTime } from '../../retry/call-time.ts'
 import { isTransient, isWidelyTransient } from '../../retry/classify.ts'
 import { type NextStep, RetryLoop, type Retryable } from '../../retry/loop.ts'
@@ -82,7 +82,7 @@ export abstract class Call<A extends Answered, Context extends CallContext = Cal
     this.time = new CallTime(settings, this.signal)
     const { cluster, resource } = this.address
     // Queue each proxied target separately, because one pod or node can stay down while the others respond.
-    const flow = isPassedOn(request) ? `${resource}/${request.name}` : resource
+    const flow = isUnstoredSubresource(request) ? `${resource}/${request.name}` : resource
     const { isStarting } = exchange
     this.traffic = new TrafficControl({ clock, retryBudget, warn, cluster, resource, flow, isStarting }, this.time)
     this.availability =

@@ -1,5 +1,5 @@
 import { jsonOf } from '../../lib/platform.ts'
-import { isPassedOn } from '../../protocol/request-path.ts'
+import { isUnstoredSubresource } from '../../protocol/request-path.ts'
 import type { Answered } from '../exchange.ts'
 import type { AttemptInput } from './attempt.ts'
 
@@ -9,7 +9,7 @@ type Write = Pick<AttemptInput<Answered>, 'request' | 'exchange'>
 export function storesNothing(write: Write): boolean {
   const { group, resource } = write.request
   // A proxied request is never a dry run, because the application behind the proxy need not honour `dryRun`.
-  if (isPassedOn(write.request)) return false
+  if (isUnstoredSubresource(write.request)) return false
   return (/^auth(entication|orization)\./.test(group) && resource.endsWith('reviews')) || isDryRun(write)
 }
 

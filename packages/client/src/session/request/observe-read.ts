@@ -1,6 +1,6 @@
 import { monotonicNow } from '../../lib/clock.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
-import { isPassedOn, isTrue } from '../../protocol/request-path.ts'
+import { isUnstoredSubresource, isTrue } from '../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable } from '../../protocol/resource-version.ts'
 import { awaitedVersion } from '../../retry/classify.ts'
 import type { Attempt, SentAs } from './attempt.ts'
@@ -22,7 +22,7 @@ export function observeRead<A extends Answered>(
 ): A {
   const { request, exchange } = call
   const { status, body, baseline } = attempt
-  if (status >= 300 || isPassedOn(request)) return reply
+  if (status >= 300 || isUnstoredSubresource(request)) return reply
   const observer = new ReadObserver(tracker, call, baseline)
   if (request.verb === 'watch') return exchange.heard(reply, observer.watchListener())
   if (request.verb === 'list' && hasFiniteBody(reply.response))
@@ -38,7 +38,7 @@ export function observeNotFound(
   { status, body, baseline }: Attempt<unknown>,
 ): void {
   const { request } = call
-  if (status !== 404 || request.verb !== 'get' || isPassedOn(request)) return
+  if (status !== 404 || request.verb !== 'get' || isUnstoredSubresource(request)) return
   new ReadObserver(tracker, call, baseline).recordUnversioned(stateOfNotFound(request, body))
 }
 

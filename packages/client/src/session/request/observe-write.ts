@@ -2,7 +2,7 @@ import { monotonicNow } from '../../lib/clock.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { resourceKey } from '../../protocol/cluster.ts'
 import type { Status } from '../../protocol/kube-types.ts'
-import { type RequestInfo, isPassedOn } from '../../protocol/request-path.ts'
+import { type RequestInfo, isUnstoredSubresource } from '../../protocol/request-path.ts'
 import { isComparable, isOlder } from '../../protocol/resource-version.ts'
 import { isRefused } from '../../retry/refusals.ts'
 import type { Attempt } from './attempt.ts'
@@ -21,7 +21,7 @@ import { addressIn } from '../tracker/version-tracker.ts'
 export function observeWrite({ tracker, events }: CallContext, call: Call<Answered>, attempt: Attempt<unknown>): void {
   const { request, settings } = call
   const { status, body, baseline, outcome } = attempt
-  if (isPassedOn(request)) return
+  if (isUnstoredSubresource(request)) return
   if (isRefused(request, status)) {
     // A 404 or 409 reveals the object's current state, even in a dry run, and later reads must not contradict it.
     if (status !== 404 && status !== 409) return
