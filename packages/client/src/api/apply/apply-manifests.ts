@@ -41,7 +41,7 @@ import { warnOfUnusedNamespace } from './unused-namespace.ts'
  *
  * If a CRD has been recreated with another scope or name, `apply` looks the kind up again and resends the object.
  *
- * `apply` treats Helm's and Argo CD's hooks like any object, and warns of those for a deletion, a rollback or a test. It
+ * `apply` treats Helm's and Argo CD's hooks like any object, and warns of deletion, rollback and test hooks. It
  * also warns of a Secret's key that neither the manifest nor another manager sets, such as one removed from `stringData`.
  */
 export interface ApplyOptions extends CallOptions {
@@ -55,8 +55,8 @@ export interface ApplyOptions extends CallOptions {
   /** Takes over fields that another manager owns, instead of failing with a conflict. Default false. */
   readonly force?: boolean
   /**
-   * For objects without a namespace, and for the parent of `prune`. Default: the client's, or `default`. Without `prune`,
-   * it warns if every namespaced object names another.
+   * The namespace for objects that have none, and for the ApplySet's parent. Default: the client's namespace, or
+   * `default`. Without `prune`, the call warns if every namespaced object names another namespace.
    */
   readonly namespace?: string
   readonly dryRun?: 'All'
@@ -66,7 +66,7 @@ export interface ApplyOptions extends CallOptions {
    * Use it only with whole objects.
    *
    * A field that another manager has changed since, for example with `kubectl scale`, is still a conflict. Unlike in
-   * kubectl, a value that the server has defaulted or normalized is not.
+   * kubectl, a value that the server has defaulted or normalized causes no conflict.
    *
    * It reads each object first, so it needs the verb `get`. A dry run has to validate the object with both its old and
    * its new fields. It therefore fails if they exclude each other, such as `value` and `valueFrom`, although the real
@@ -100,9 +100,9 @@ export interface ApplyOptions extends CallOptions {
    * - It forgets a recorded kind that is not served and has no CRD. That check needs `list` and `get` for CRDs.
    * - Calls should not overlap. If their objects have different names, the call that started first fails with a conflict.
    *   If only the contents differ, it warns. In both cases, apply the right manifest again. The parent records a digest of
-   *   the contents for this. That leaves out all of a Secret but its name and its keys, so calls that differ only in a
+   *   the contents for this. The digest covers only a Secret's name and keys, so calls that differ only in a
    *   Secret's values are not detected.
-   * - If a document repeats `metadata`, as two files do that are joined without `---`, it warns and deletes nothing.
+   * - If a document repeats `metadata`, as when two files are joined without `---`, it warns and deletes nothing.
    *   If that document has a Secret, it throws a `TypeError`, even without this option.
    * - If it may not list a recorded kind in a namespace, it warns and continues, unless the input has such an object.
    *
@@ -112,7 +112,7 @@ export interface ApplyOptions extends CallOptions {
    *   `Prune` or `Delete` set to `false` or `confirm` in `argocd.argoproj.io/sync-options`; or with the annotation or label
    *   `kustomize.toolkit.fluxcd.io/prune: disabled`, `reconcile: disabled` or `ssa: Ignore`. A hook other than a CRD is not
    *   protected if its `helm.sh/hook-delete-policy` has `hook-succeeded`.
-   * - Such a hook while it is an unfinished Job or Pod, and the hooks that it uses, such as its service account and roles.
+   * - A `hook-succeeded` hook that is an unfinished Job or Pod, and the hooks that it uses, such as its service account and roles.
    * - An object whose label no server-side apply has set, such as an operator's copy. A copy counts as a member if it is
    *   written with a server-side apply, or restored from a backup together with its `managedFields`.
    * - Without the option `namespace`, the members in namespaces where the input has no object. While one of them has no
@@ -130,7 +130,10 @@ export interface ApplyOptions extends CallOptions {
    */
   readonly prune?:
     | {
-        /** The parent, in the namespace of the call: the name of a Secret, or `configmaps/NAME`. It is created if needed. */
+        /**
+         * The set's parent object: a Secret's name, or `configmaps/NAME`. It is created in the call's namespace if
+         * needed.
+         */
         readonly applySet: string
         /**
          * Runs after every object has been applied, and before anything is deleted. Wait for the new workloads here, so that
@@ -145,7 +148,7 @@ export interface ApplyOptions extends CallOptions {
 /** An object that was not applied, and why. */
 export interface ApplyFailure {
   readonly object: KubeObject
-  /** Its position among the input's objects, from 1. */
+  /** The object's position in the input, counted from 1. */
   readonly position: number
   readonly error: unknown
 }
@@ -185,7 +188,7 @@ export class ApplyError extends AggregateError {
       .slice(0, 10)
       .map(({ object, position, error }) => `${position}. ${describeObject(object)}: ${messageOf(error)}`)
     if (failures.length > lines.length) lines.push(`and ${failures.length - lines.length} more`)
-    // The objects that an outage has left unsent share the error of the last one that was sent.
+    // Count distinct errors, because the objects that were skipped during an outage share the last request's error.
     const doubts = new Set(failures.map(({ error }) => error).filter(doubtOf)).size
     if (doubts > 0) lines.push(`${doubts} of these may have taken effect despite the error`)
     super(
@@ -216,7 +219,7 @@ export interface ApplyPlan {
   /** With `prune`, the objects have the set's label. */
   readonly manifests: readonly Manifest[]
   readonly set: ApplySet | undefined
-  /** False if the input has lost an object, which pruning would delete. */
+  /** False if one object of the input has overwritten another. Pruning would delete the overwritten object. */
   readonly isComplete: boolean
 }
 
@@ -323,13 +326,13 @@ export async function applyManifests(
     failures = failures.concat(await forEachManifest(context, selected, step))
   }
 
-  // The parent must record every other member before it exists, but needs its own namespace first.
+  // The ApplySet's parent is written before any member, except for the Namespace that contains the parent.
   const precedesParent = (object: KubeObject): boolean =>
     !!set && isNamespace(object) && object.metadata!.name === context.namespace
   await runPhase(precedesParent, apply)
   if (set && !dryRun) {
     await unlessDown(context, () => set.begin()).catch((error: unknown) => {
-      // The Namespace's failure explains why the parent could not be created.
+      // If the parent's Namespace could not be applied, report that failure instead of the resulting 404.
       if (!isNotFound(error)) throw error
       if (failures.length) throw new ApplyError(failures, [])
       throw withRemedy(error, `The ApplySet ${set.description} needs that namespace. Create it, or add it to the input`)
@@ -350,17 +353,17 @@ export async function applyManifests(
   const stored = manifests.flatMap((manifest) => applied.get(manifest) ?? [])
   warnOfLeftovers(context, applied, fields)
   if (!set) warnOfUnusedNamespace(context, stored, failures)
-  // Only for a deployment, because a controller may well apply to an object that is being finalized.
+  // Warn only with `prune` or `takeOver`. It is normal for a controller to apply an object that is being finalized.
   if (set || fields.takeOver) warnOfDeletions(context, stored)
   if (failures.length) {
-    // After an overlapping call, this records the applied kinds again. Its own error would hide the failures.
+    // Record the applied kinds again if a concurrent call changed the set. Ignore errors, which would hide `failures`.
     if (!dryRun && !context.outage) await set?.assertCurrent().catch(() => signal?.throwIfAborted())
     throw new ApplyError(failures, stored)
   }
   if (!set) return stored
 
   const beforeDelete = dryRun ? undefined : options.prune!.beforeDelete
-  // Whether or not pruning follows, the scope must cover the applied objects after an overlapping call.
+  // Pruning may not follow, so check now that a concurrent call has not removed the applied kinds from the set.
   if (beforeDelete || (!isComplete && !dryRun)) await set.assertCurrent()
   await beforeDelete?.(stored)
   if (!isComplete) return stored

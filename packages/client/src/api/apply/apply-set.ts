@@ -8,7 +8,7 @@
  * `begin` also records a digest of the input's names. A call that later finds another digest has been superseded by a
  * call with other objects, and must not prune them. Every write has a resourceVersion precondition.
  *
- * A second digest covers the input's contents. If only that one changes, pruning is still safe, so the call only warns.
+ * A second digest covers the input's contents. If only the contents differ, pruning is still safe, so the call only warns.
  */
 import { digest } from '../../lib/digest.ts'
 import {
@@ -38,24 +38,26 @@ const KINDS = 'applyset.kubernetes.io/contains-group-kinds'
 const NAMESPACES = 'applyset.kubernetes.io/additional-namespaces'
 const INPUT_DIGEST = 'freshread.dev/applyset-input'
 const CONTENTS_DIGEST = 'freshread.dev/applyset-contents'
-/** Makes the write of a superseded call change the parent, even if the scope stays the same. */
+/** A superseded call sets this annotation, so that its write changes the parent even if the scope stays the same. */
 const OVERLAP = 'freshread.dev/applyset-overlap'
 
-/** The version is that of the parent's format, so an upgrade of the client does not rewrite the parent. */
+/**
+ * `v1` is the version of the parent's format, not of the client, so upgrading the client does not rewrite the parent.
+ */
 const TOOL = 'freshread/v1'
 const FIELD_MANAGER = 'freshread-applyset'
 
 const PARENT_REFERENCE = /^(?:(secret|configmap)s?\/)?([a-z\d](?:[a-z\d.-]{0,251}[a-z\d])?)$/
 const PRUNE_RULE: Rule = { expected: 'an object such as { applySet: "shop" }', test: isRecord }
 
-/** Where members may exist. */
+/** The kinds and namespaces in which an ApplySet may have members. */
 export interface Scope {
-  /** Such as `Deployment.apps`. */
+  /** Kinds with their API groups, such as `Deployment.apps`. */
   readonly kinds: readonly string[]
   readonly namespaces: readonly string[]
 }
 
-/** One call's view of an ApplySet. */
+/** Reads and updates an ApplySet's parent object during one apply or diff. */
 export class ApplySet {
   /** The value of the members' label. */
   readonly id: string
@@ -90,7 +92,7 @@ export class ApplySet {
     this.#parents = context.client.resource('v1', `${reference.kind!.toLowerCase()}s`).in(context.namespace)
   }
 
-  /** `Secret shop/web`. */
+  /** Names the parent object in messages, such as `Secret shop/web`. */
   get description(): string {
     return describeObject(this.#reference)
   }
@@ -104,23 +106,28 @@ export class ApplySet {
     return managedFieldsOf(this.#previous ?? {}).some(({ manager }) => manager === 'kubectl-applyset')
   }
 
-  /** The scope of the earlier calls, which contains every member that this call may prune. */
+  /** The scope that earlier calls recorded in the parent. It contains every member that this call may prune. */
   get previousScope(): Scope {
     return this.#scopeOf(this.#previous)
   }
 
-  /** The recorded kinds that only the input's CRDs serve again. A diff cannot list their members. */
+  /**
+   * The recorded kinds whose stored CRD serves no version, although the input's CRD does. A diff cannot list their
+   * members.
+   */
   get unservedKinds(): readonly string[] {
     return this.#unservedKinds
   }
 
-  /** Returns a copy with the set's label. */
+  /** Returns a copy of the manifest with the set's `part-of` label. */
   asMember({ object, position }: Manifest): Manifest {
     const labels = { ...object.metadata!.labels, [PART_OF]: this.id }
     return { object: withMetadata(object, { ...object.metadata, labels }), position }
   }
 
-  /** Adds the input to the recorded scope, and supersedes any call with other objects. */
+  /**
+   * Adds the input's kinds and namespaces to the parent. A concurrent call with different objects then stops pruning.
+   */
   async begin(): Promise<void> {
     const objects = await this.#resolveNamespaces()
     this.#inputScope = scopeOfObjects(objects)
@@ -141,7 +148,7 @@ export class ApplySet {
       const parent = await this.#read()
       this.#warnIfOvertaken(parent, this.#begun?.metadata!.annotations)
       if (inputDigestOf(parent) === inputDigestOf(this.#begun)) return true
-      // The other call may have narrowed the scope before this one applied its objects, or may be about to.
+      // Record this call's scope again, because the other call may have narrowed the scope, or may be about to.
       if (parent) await this.#widen(parent, { [OVERLAP]: parent.metadata!.resourceVersion! })
       return false
     })
@@ -158,12 +165,15 @@ export class ApplySet {
     await this.assertCurrent()
   }
 
-  /** A call with other names causes a conflict instead. */
+  /**
+   * Warns if a concurrent call applies the same objects with other contents. Different objects cause a conflict
+   * instead.
+   */
   #warnIfOvertaken(parent: KubeObject | undefined, own: Readonly<Record<string, string>> = {}): void {
     if (!parent || this.#isOvertaken || inputDigestOf(parent) !== own[INPUT_DIGEST]) return
     if (contentsDigestOf(parent) === own[CONTENTS_DIGEST]) return
     this.#isOvertaken = true
-    // The version makes each overlap a new warning.
+    // The message includes the resourceVersion, so that a later overlap is not dropped as a duplicate warning.
     warn(
       this.#context,
       'ApplySet',
@@ -213,7 +223,7 @@ export class ApplySet {
   }
 
   #retry<T>(attempt: () => Promise<T>): Promise<T> {
-    // Includes AlreadyExists, if two calls create the parent.
+    // A 409 can also mean AlreadyExists, if two calls create the parent at once.
     return retryIfChanged(this.#context, (error) => error instanceof KubeError && error.code === 409, attempt)
   }
 
@@ -250,13 +260,13 @@ export class ApplySet {
   async #findUnservedKinds(): Promise<string[]> {
     const context = this.#context
     const objects = this.#manifests.map(({ object }) => object)
-    // The object's own apply reports any error.
+    // Ignore lookup errors here, because applying the object reports them later.
     const ignore = (): undefined => void context.signal?.throwIfAborted()
     const kinds: string[] = []
     for (const crd of objects.filter((object) => isCrd(object) && isServed(object))) {
       const kind = definedKind(crd)
       if (!this.previousScope.kinds.includes(kind)) continue
-      // The apply needs this discovery anyway, so the usual input costs no request.
+      // Try discovery before reading the CRD. The apply needs discovery anyway, so this usually adds no request.
       const custom = objects.find((object) => groupKindOf(object) === kind)
       if (custom && (await resourceOf(context, custom).catch(ignore))) continue
       const crds = context.client.resource(crd.apiVersion!, 'customresourcedefinitions')
@@ -277,7 +287,10 @@ export class ApplySet {
   }
 }
 
-/** Leaves out invalid names. The server rejects their objects, and they would break the lists of every later call. */
+/**
+ * Returns the objects' kinds and namespaces. Invalid names are omitted: the server rejects their objects, and recording
+ * them would break the list requests of every later call.
+ */
 export function scopeOfObjects(objects: readonly KubeObject[]): Scope {
   return {
     kinds: objects.map(groupKindOf).filter((kind) => /^[\w.-]+$/.test(kind)),
@@ -306,17 +319,20 @@ function contentsDigestOf(parent: KubeObject | undefined): string | undefined {
   return parent?.metadata!.annotations![CONTENTS_DIGEST]
 }
 
-/** Ignores the order of objects and keys. A digest would let its readers test guesses, so it has no value of a Secret. */
+/**
+ * Hashes the objects, ignoring the order of objects and keys. A Secret's values are omitted, because anyone who reads
+ * the digest could use it to test guesses.
+ */
 function digestContents(objects: readonly KubeObject[]): string {
   const sortKeys = (_key: string, value: unknown): unknown =>
     isRecord(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value
   const contentsOf = (object: KubeObject): string => {
-    // A typo such as `{key:value}` turns a value into an invalid key.
+    // Omit invalid keys, because a typo such as `{key:value}` makes a secret value part of the key.
     if (isSecret(object)) return formatList(secretKeysOf(object).filter((key) => /^[\w.-]+$/.test(key)))
     try {
       return JSON.stringify(JSON.parse(stringifyJson(object).text), sortKeys)
     } catch {
-      // The object's own apply reports why it cannot be sent.
+      // The object cannot be serialized. Applying it reports that error later.
       return ''
     }
   }
@@ -353,7 +369,7 @@ function checkInput({ caller, namespace }: ManifestContext, parent: KubeObject, 
   }
 }
 
-/** Why an existing object is not a parent that this client may change, with the remedy. */
+/** Returns the problem and its remedy if this client must not use an existing object as the set's parent. */
 function problemOf({ metadata }: KubeObject, id: string): string | undefined {
   const { labels = {}, annotations = {} } = metadata!
   const tooling = annotations[TOOLING]
@@ -368,7 +384,7 @@ function problemOf({ metadata }: KubeObject, id: string): string | undefined {
   return undefined
 }
 
-/** The specification's hash of `<name>.<namespace>.<kind>.<group>`. */
+/** Returns the ApplySet's id, which KEP-3659 defines as a hash of the parent's `<name>.<namespace>.<kind>.<group>`. */
 async function idOf({ kind, metadata }: KubeObject): Promise<string> {
   if (!crypto.subtle) throw new TypeError('"prune" needs crypto.subtle; serve this page over HTTPS or from localhost')
   const text = new TextEncoder().encode(`${metadata!.name}.${metadata!.namespace}.${kind}.`)

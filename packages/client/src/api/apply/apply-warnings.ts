@@ -1,4 +1,4 @@
-// The warnings that an apply and its diff share. Each reports something that the manifest does not achieve.
+// Warnings that a manifest will not have its intended effect. Both `apply` and `diffManifests` log them.
 import { overlaps } from '../../lib/field-set.ts'
 import { quoted } from '../../lib/log-text.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -12,10 +12,10 @@ import { listedValues } from './tool-annotations.ts'
 import { type FieldOptions, entriesToTake, kubectlEntries } from './take-over.ts'
 import { UNTRACKED } from './untracked-fields.ts'
 
-/** These managers own whole objects, so their other fields are leftovers even if they share none with the manifest. */
+/** The managers that deploy whole objects. Their fields count as leftovers even if the manifest sets none of them. */
 const DEPLOYMENT_TOOL = /^(helm|kubectl|(helm|kustomize|argocd)-controller)$/
 
-/** Warns of hooks that their tool would not run during an installation or an upgrade. */
+/** Warns of hooks that Helm or Argo CD would not run during an installation or an upgrade, such as test hooks. */
 export function warnOfHooks(context: ManifestContext, manifests: readonly Manifest[]): void {
   for (const { object } of manifests) {
     for (const key of ['helm.sh/hook', 'argocd.argoproj.io/hook']) {
@@ -38,8 +38,8 @@ export function warnOfHooks(context: ManifestContext, manifests: readonly Manife
 /**
  * Warns of stored fields that stay although the manifest omits them.
  *
- * @param results the stored object, or that of a dry run, for each manifest
- * @param before by position, the objects that the caller read before it applied them
+ * @param results the result of each manifest's apply or dry run
+ * @param before the objects as they were before the apply, by their position in the input
  */
 export function warnOfLeftovers(
   context: ManifestContext,
@@ -55,7 +55,7 @@ export function warnOfLeftovers(
   }
 }
 
-/** Warns if kubectl still owns fields of objects that this apply has overwritten or shares with it. */
+/** Warns if kubectl still owns fields of an object, and this apply was forced or sets some of the same fields. */
 function warnOfKubectlFields(
   context: ManifestContext,
   stored: readonly KubeObject[],
@@ -79,11 +79,11 @@ function warnOfOtherManagers(context: ManifestContext, stored: readonly KubeObje
   const affected = new Map<string, Set<KubeObject>>()
   for (const object of stored) {
     const own = applyEntry(object, fields.fieldManager)?.fieldsV1 ?? {}
-    // An unchecked diff still has these entries.
+    // Skip the managers that the takeover replaces. A diff that was predicted without a dry run still lists them.
     const taken = entriesToTake(object, fields)
     for (const entry of managedFieldsOf(object)) {
       const { manager = '', subresource, fieldsV1 = {} } = entry
-      // Untracked fields may be anyone's, so taking them over is no remedy.
+      // Do not suggest taking over untracked fields, because any client may have set them.
       if (manager === UNTRACKED) continue
       if (subresource || taken.includes(entry) || !someLeaf(fieldsV1, (path) => !fieldsAt(own, path))) continue
       const hasDeployed = DEPLOYMENT_TOOL.test(manager) || overlaps(own, fieldsV1)
@@ -100,8 +100,10 @@ function warnOfOtherManagers(context: ManifestContext, stored: readonly KubeObje
 }
 
 /**
- * The server converts `stringData` to `data` after it has recorded the owners, so no apply ever removes those keys.
- * Afterwards, they have no owner, like a key that a webhook has added. Only an earlier owner distinguishes the two.
+ * Warns of a Secret's keys that stay although the manifest omits them.
+ *
+ * The server converts `stringData` to `data` after it has recorded the owners, so no apply ever removes such a key. The
+ * key then has no owner. Neither has a key that a webhook added, so warn only if the key had an owner before.
  */
 function warnOfSecretKeys(
   context: ManifestContext,
@@ -113,7 +115,8 @@ function warnOfSecretKeys(
   const wanted = secretKeysOf(written)
   const hasKey = ({ fieldsV1 }: ManagedFields, key: string): boolean =>
     !!(fieldsV1?.['f:data']?.[`f:${key}`] ?? fieldsV1?.['f:stringData']?.[`f:${key}`])
-  // A deployment that repeats the creator's keys replaces it. A controller may well rotate only one of them.
+  // A deployment that sets a key of Helm or `kubectl create` replaces that tool, so the tool's other keys are
+  // leftovers. Other applies do not count, because a controller may rotate just one key.
   const isDeployment = 'stringData' in written && (fields.takeOver || !!written.metadata!.labels?.[PART_OF])
   const isReplaced = (entry: ManagedFields): boolean =>
     isDeployment && /^(helm|kubectl-create)$/.test(entry.manager ?? '') && wanted.some((key) => hasKey(entry, key))

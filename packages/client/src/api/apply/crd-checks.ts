@@ -1,4 +1,5 @@
-// The reads that pruning sends about CRDs. They may exceed the client's permissions, so their failure never fails the call.
+// Checks of CRDs before pruning. The client may lack the permission for these reads, so their failure never fails the
+// call.
 import { messageOf } from '../../lib/platform.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { explanationLimits } from '../resource/explanation-limits.ts'
@@ -19,10 +20,10 @@ const PAGE_SIZE = 500
  */
 export async function reasonToRemember(context: ManifestContext, kind: string): Promise<string | undefined> {
   const group = withoutFirstLabel(kind)
-  // The group of a CRD must contain a dot.
+  // This kind cannot have a CRD, because a CRD's group must contain a dot.
   if (!group.includes('.')) return undefined
   try {
-    // A CRD is named after its plural, which the parent does not record.
+    // Search all CRDs, because a CRD is named after its plural, and the ApplySet's parent records only the kind.
     for await (const { metadata } of listMetadata(context, collectionPath(CRDS, ''))) {
       const name = metadata!.name!
       if (withoutFirstLabel(name) !== group) continue
@@ -59,7 +60,7 @@ async function describeLoss(
 ): Promise<string | undefined> {
   const unchecked = 'any objects outside the ApplySet, which could not be listed'
   const served = versions.filter((version) => version.served)
-  // Another version may need a conversion webhook that is already gone.
+  // Prefer the storage version, because any other may need a conversion webhook that is already gone.
   const version = served.find(({ storage }) => storage) ?? served[0]
   if (!version) return `${unchecked} (no version is served)`
   const uids = new Set(members.map(({ metadata }) => metadata?.uid))

@@ -30,8 +30,9 @@ import { warnOfUnusedNamespace } from './unused-namespace.ts'
 /** Options of {@link deleteManifests}. `timeoutMs` applies to each request, and to the wait as a whole. */
 export interface DeleteManifestsOptions extends Omit<DeleteOptions, 'preconditions'> {
   /**
-   * For objects without a namespace. Default: the client's, or `default`. Unlike kubectl's `-n`, it does not exclude the
-   * others, but it warns if every namespaced object names another.
+   * The namespace for objects that have none. Default: the client's namespace, or `default`. Unlike with kubectl's
+   * `-n`, objects in other namespaces are deleted too. The call warns if every namespaced object names another
+   * namespace.
    */
   readonly namespace?: string | undefined
   /**

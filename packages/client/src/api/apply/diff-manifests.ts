@@ -37,13 +37,14 @@ import { warnOfUnusedNamespace } from './unused-namespace.ts'
 /** The change that `kube.apply()` would make to one object. */
 export interface ManifestDiff {
   readonly action: 'create' | 'update' | 'unchanged' | 'prune'
-  /** The object as it would be stored, or as it is now for `prune`. A Secret's values are masked. */
+  /** The object as it would be stored, or the current object if the action is `prune`. A Secret's values are masked. */
   readonly object: KubeObject
   /** A unified diff of the object as YAML, or `''` if it is unchanged. */
   readonly diff: string
   /**
-   * Why the server will reject this object, such as a changed selector. Only an object that `takeOver` has yet to take
-   * over can have it; for any other, `diffManifests` throws. The apply would delete nothing, so no entry is then `prune`.
+   * Why the server will reject this object, such as a changed selector. It is set only for an object that `takeOver`
+   * has yet to take over. For any other rejected object, `diffManifests` throws. A failed apply deletes nothing, so if
+   * any entry has an error, no entry has the action `prune`.
    */
   readonly error?: KubeError
 }
@@ -54,22 +55,22 @@ interface Change {
   readonly error?: KubeError | undefined
 }
 
-/** The most dry runs for an object that changes between the read and the dry run. */
+/** The limit on attempts to diff an object that keeps changing between the read and the dry run. */
 const MAX_ATTEMPTS = 4
 
 class StateChanged extends Error {}
 
 /**
  * Shows what `kube.apply()` would change with the same options, like `kubectl diff --server-side`, and changes nothing.
- * Returns one entry for each object in input order, followed by the objects to prune. It gives the warnings of the apply.
+ * Returns one entry for each object in input order, followed by the objects to prune. It logs the same warnings as an apply.
  *
  * Each diff compares the stored object with the result of a server-side dry run, so it includes defaults and the changes
  * of admission webhooks. It needs the verbs `get` and `patch`, and `create` for a new object. It leaves out
  * `managedFields`, `resourceVersion` and `generation`.
  *
  * The server cannot check an object that needs a new Namespace, CRD or other object from the same input. Its diff then
- * shows the manifest as written. So does that of a custom resource that only its changed CRD may accept, and that of an
- * object whose new fields exclude the old ones that `takeOver` would remove. Both cause a warning. Check each entry's
+ * shows the manifest as written. This also happens, with a warning, if a custom resource may need the input's change to
+ * its CRD, or if an object's new fields are incompatible with old fields that `takeOver` would remove. Check each entry's
  * {@link ManifestDiff.error} before you apply.
  *
  * If more than 2,000 lines of an object are added or removed, its diff replaces everything from the first change to the last.
@@ -110,7 +111,8 @@ export async function diffManifests<T extends KubeObject>(
     diffs.set(position, toDiff(change))
     if (change.live) before.set(position, change.live)
   })
-  // A prediction needs further requests, and the objects that it would build on.
+  // Predict the failed dry runs, except during an outage. A prediction needs more requests and the other objects'
+  // diffs.
   const failures = context.outage
     ? blocked
     : await forEachManifest(context, blocked, async ({ object, position, error }) => {
@@ -144,7 +146,8 @@ function dryRun(context: ManifestContext, object: KubeObject, fields: FieldOptio
     retryWhileOutdated(async (attempt) => {
       const live = await readCurrent(context, resource, object.metadata!.name!)
       const merged = await applyObject(context, resource, object, { ...fields, dryRun: 'All' })
-      // A dry run keeps the stored version. If that differs, the diff would include another client's change.
+      // A dry run returns the stored resourceVersion. If it differs from the read's, another client has written in
+      // between.
       const isSameState = (live?.metadata?.resourceVersion ?? '') === (merged.metadata?.resourceVersion ?? '')
       if (isSameState || attempt === MAX_ATTEMPTS) return { live, merged }
       throw new StateChanged()
@@ -162,7 +165,7 @@ async function predict(
 ): Promise<Change> {
   if (!(error instanceof KubeError) || isConflict(error)) throw error
   const crd = others.find((other) => isCrd(other.object) && definedKind(other.object) === groupKindOf(object))
-  if (crd && crd.action !== 'unchanged' && servesVersionOf(crd.object, object) && isTypeError(error)) {
+  if (crd && crd.action !== 'unchanged' && servesVersionOf(crd.object, object) && isKindOrSchemaError(error)) {
     const { scope } = (crd.object as CustomResourceDefinition).spec
     const written = inNamespace(object, scope === 'Cluster' ? '' : object.metadata!.namespace || context.namespace)
     if (crd.action === 'create') return { merged: written }
@@ -195,8 +198,10 @@ function isUntrackedFromKubectl(live: KubeObject): boolean {
 }
 
 /**
- * An apply's dry run has the old fields too, and the manifest as written lacks those of controllers. Either can be invalid
- * although the takeover succeeds. Returns the error only if the server rejects the same field of both.
+ * Checks whether a takeover would really be rejected, with a second dry run of the manifest as written.
+ *
+ * Neither dry run is conclusive alone: the first still has the old fields, and the second lacks the fields that
+ * controllers set. So this returns an error if the server rejects the same field in both.
  */
 async function confirmRejection(
   context: ManifestContext,
@@ -220,8 +225,8 @@ async function confirmRejection(
   }
 }
 
-/** The server does not know the kind or version (404), or its schema rejects the object. */
-function isTypeError(error: KubeError): boolean {
+/** Whether the server does not know the object's kind or version (404), or the schema rejects the object. */
+function isKindOrSchemaError(error: KubeError): boolean {
   return isNotFound(error) || error.code === 422 || isSchemaMismatch(error)
 }
 
@@ -230,7 +235,7 @@ function servesVersionOf(crd: KubeObject, { apiVersion }: KubeObject): boolean {
   return versions.some(({ name, served }) => served && `${group}/${name}` === apiVersion)
 }
 
-/** For example `namespaces "shop" not found`, or `serviceaccount "web" not found` for a Pod. */
+/** Whether an error says that the given object is missing, as in `serviceaccount "web" not found`. */
 function reportsMissing({ code, message }: KubeError, { kind, metadata }: KubeObject): boolean {
   const text = message.toLowerCase()
   const name = metadata!.name!.toLowerCase()
@@ -238,7 +243,7 @@ function reportsMissing({ code, message }: KubeError, { kind, metadata }: KubeOb
   return (code === 403 || code === 404) && isMissing && text.includes(kind!.toLowerCase())
 }
 
-/** The object may be stored although its version is not served yet. */
+/** Reads an object in any served version, because it may exist although the manifest's version is not served yet. */
 async function readInAnyVersion(context: ManifestContext, object: KubeObject): Promise<KubeObject | undefined> {
   const { client, call } = context
   const { resources } = await discover(client, true, call)
@@ -253,7 +258,7 @@ function inNamespace(object: KubeObject, namespace: string): KubeObject {
   return withMetadata(object, { ...metadata, ...(namespace && { namespace }) })
 }
 
-/** Replaces the manifest's top-level fields, and adds its labels and annotations. */
+/** Returns `live` with the manifest's top-level fields. The labels and annotations of both objects are merged. */
 function overlay(live: KubeObject, written: KubeObject): KubeObject {
   const metadata = { ...live.metadata, ...written.metadata }
   for (const key of ['labels', 'annotations'] as const) {

@@ -5,7 +5,7 @@ import { identityOf } from './identity.ts'
 import { jsonToYaml } from './json-to-yaml.ts'
 
 const CONTEXT_LINES = 3
-/** The search for the shortest diff takes quadratic time in the number of added and removed lines. */
+/** Limits the search for the shortest diff, whose time is quadratic in the number of added and removed lines. */
 const MAX_EDIT_LENGTH = 2000
 
 /** The unified diff of two objects as YAML, or `''` if they are equal. A missing object is an empty file. */
@@ -22,7 +22,7 @@ export function unifiedDiff(before: KubeObject | undefined, after: KubeObject | 
   return formatPatch({ oldFileName, newFileName, oldHeader: undefined, newHeader: undefined, hunks }, FILE_HEADERS_ONLY)
 }
 
-/** Replaces everything from the first changed line to the last. */
+/** Returns one hunk that replaces everything from the first changed line to the last. */
 function singleHunk(oldText: string, newText: string): StructuredPatchHunk {
   const [before, after] = [oldText.split('\n').slice(0, -1), newText.split('\n').slice(0, -1)]
   const shorter = Math.min(before.length, after.length)

@@ -9,7 +9,7 @@ import { jsonToYaml } from './json-to-yaml.ts'
 const CALLER = 'formatManifests'
 
 const NOT_JSON = 'is not JSON; use a plain object, array, string, boolean or finite number'
-/** Only a schema says whether a field holds base64 or text, so bytes are not encoded. */
+/** Bytes are rejected rather than encoded, because only a schema says whether a field holds base64 or text. */
 const BYTES =
   "is bytes; use Buffer.from(bytes).toString('base64') for a field such as a Secret's data, or toString() for text. Read a Blob with arrayBuffer() first"
 const TOO_DEEP =
@@ -41,7 +41,8 @@ function formatObject(object: unknown, label: string): string {
   if (!apiVersion || typeof apiVersion !== 'string' || !kind || typeof kind !== 'string') {
     throw new TypeError(`${CALLER}: ${label} lacks apiVersion or kind; set both, because kubectl needs them`)
   }
-  // Only a few built-in kinds have renamed fields, and their plurals are regular.
+  // Guess the plural. It matters only for the few kinds whose fields client-node renames, and their plurals are
+  // regular.
   const name = `${kind.toLowerCase().replace(/y$/, 'ie')}s`
   const refuse =
     (problem: string): OnLostValue =>
@@ -53,7 +54,7 @@ function formatObject(object: unknown, label: string): string {
   try {
     return jsonToYaml(text, { sortKeys: false })
   } catch (cause) {
-    // The YAML library is recursive.
+    // The YAML library is recursive, so a deeply nested object overflows the stack.
     if (!mayBeStackOverflow(cause)) throw cause
     throw Object.assign(new YAMLParseError([-1, -1], 'RESOURCE_EXHAUSTION', `${CALLER}: ${label} ${TOO_DEEP}`), {
       cause,

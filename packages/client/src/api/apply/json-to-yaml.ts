@@ -1,18 +1,23 @@
 import { Lexer, type ScalarTag, stringify } from 'yaml'
 
-/** Go accepts more spellings than either version of YAML, such as `0X1F` and `-0o17`. It ignores underscores in them. */
+/**
+ * The numbers that Go's YAML parser accepts after removing underscores. Some, such as `0X1F`, are not standard YAML.
+ */
 const GO_NUMBER = /^[-+]?(0x[\da-f]+|0o[0-7]+|0b[-+]?[01]+|(\.\d+|\d+(\.\d*)?)(e[-+]?\d+)?)$/i
 
-/** JSON leaves these as they are, but Go's parser rejects them or reads them as line breaks. */
+/** Characters that JSON does not escape, but that Go's YAML parser rejects or reads as line breaks. */
 const NEEDS_ESCAPE = /[\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/g
 
-/** In a block scalar, the library loses the spaces of a blank string, and Go takes a leading tab for indentation. */
+/**
+ * Strings that a block scalar would corrupt. The YAML library drops the spaces of a blank string, and Go reads a
+ * leading tab as indentation.
+ */
 const UNSAFE_IN_BLOCK = /^[ \n]*(\t|$)/
 
-/** The library quotes a string that has a control character, or whose last line is blank. */
+/** Strings that the YAML library quotes by itself, because they have a control character or a blank last line. */
 const UNFIT_FOR_BLOCK = /[^\P{Cc}\t\n]|\n[\t ]+$/u
 
-/** Prints the strings that Kubernetes would misread in the library's own style. */
+/** Quotes the strings that Kubernetes would misread if the YAML library printed them in its default style. */
 const QUOTED_STRING: ScalarTag = {
   tag: 'tag:yaml.org,2002:str',
   default: true,
@@ -27,7 +32,7 @@ export function jsonToYaml(json: string, { sortKeys }: { readonly sortKeys: bool
   // A `toJSON` method may have returned something other than an object.
   const items = json.startsWith('{') && object.get('items')
   if (!Array.isArray(items) || items.length === 0) return print(object, sortKeys)
-  // The library builds a large tree of all that it prints, so it receives a List's items one at a time.
+  // Print a List's items one at a time to save memory, because the YAML library builds a large tree of its input.
   const printed = items.map((item) => print(new Map([['items', [item]]]), sortKeys).slice('items:\n'.length))
   const rest = print(object.set('items', []), sortKeys)
   return rest.replace(/^items: \[]\n/m, () => `items:\n${printed.join('')}`)
@@ -35,9 +40,9 @@ export function jsonToYaml(json: string, { sortKeys }: { readonly sortKeys: bool
 
 function print(value: unknown, sortKeys: boolean): string {
   return stringify(value, {
-    // The value has no shared parts, so the search for them would only cost memory.
+    // Freshly parsed JSON never has the same object twice, so searching for duplicates would only cost memory.
     aliasDuplicateObjects: false,
-    // Like Kubernetes, YAML 1.1 quotes strings such as "on".
+    // Quote strings such as "on", which Kubernetes reads as booleans because it uses YAML 1.1.
     compat: 'yaml-1.1',
     customTags: (tags) => [QUOTED_STRING, ...tags],
     sortMapEntries: sortKeys,
@@ -52,7 +57,7 @@ function print(value: unknown, sortKeys: boolean): string {
  * trees take dozens of times the memory of the text.
  */
 function parseExactly(json: string): unknown {
-  // The members of each open collection. Those of an object alternate between keys and values.
+  // A stack with the members of each unclosed array or object. An object's members alternate between keys and values.
   const open: unknown[][] = [[]]
   for (const token of new Lexer().lex(json)) {
     if (token === '{' || token === '[') open.push([])
@@ -82,7 +87,7 @@ function needsQuotes(text: string): boolean {
 }
 
 function quote(text: string): string {
-  // YAML cannot express half of a surrogate pair. The API server stores U+FFFD for one.
+  // YAML cannot express a lone surrogate, so replace it with U+FFFD, as the API server does.
   const json = JSON.stringify(text.replace(/\p{Surrogate}/gu, '\ufffd'))
   return json.replace(NEEDS_ESCAPE, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
 }

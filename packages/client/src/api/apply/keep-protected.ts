@@ -1,4 +1,4 @@
-// The option `keepProtected` of `deleteManifests`.
+// Implements the option `keepProtected` of `deleteManifests`.
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isUnknownPath } from '../kube-error.ts'
 import { type DiscoveryResult, discover } from '../resource/discover.ts'
@@ -11,7 +11,8 @@ import { NeededObjects } from './needed-objects.ts'
 import { keepMarkerOf } from './tool-annotations.ts'
 
 /**
- * Finds the protected objects, and those whose deletion would destroy one. Returns the stored object for each manifest.
+ * Finds the objects to keep: protected objects, and objects whose deletion would destroy a protected one. Returns the
+ * stored objects by manifest.
  *
  * @param ownKinds the kinds of the input's CRDs, which an earlier call may have deleted
  * @throws ApplyError if an object cannot be read, because it may be protected and need any of the others
@@ -48,7 +49,7 @@ export async function findProtected(
   const needed = new NeededObjects(context)
   await needed.addForKept(marked, objects)
   const { kinds, namespaces } = scopeOfObjects(marked)
-  // The input may repeat an object without its annotation.
+  // Compare identities, because the input may list a protected object a second time without the annotation.
   const identities = new Set(marked.map(identityOf))
   const isKept = (object: KubeObject): boolean =>
     identities.has(identityOf(object)) ||

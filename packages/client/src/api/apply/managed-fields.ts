@@ -18,7 +18,7 @@ export function managedFieldsOf(object: KubeObject): readonly ManagedFields[] {
   return Array.isArray(managedFields) ? (managedFields.filter(Boolean) as ManagedFields[]) : []
 }
 
-/** The entry of a manager's server-side applies. */
+/** Returns the `managedFields` entry that records a manager's server-side applies. */
 export function applyEntry(object: KubeObject, fieldManager: string): ManagedFields | undefined {
   return managedFieldsOf(object).find(
     ({ manager, operation, subresource }) => manager === fieldManager && operation === 'Apply' && !subresource,
@@ -41,11 +41,13 @@ export function fieldsAt(fields: FieldSet | undefined, path: readonly string[]):
   return path.reduce((parent, key) => parent?.[key], fields)
 }
 
-/** Removes the paths of `dropped` that `kept` lacks, in place, as the server does for a field that an apply omits. */
+/**
+ * Deletes from `value` the fields that are in `dropped` but not in `kept`, as the server does if an apply omits them.
+ */
 export function removeFields(value: unknown, dropped: FieldSet, kept: FieldSet | undefined): void {
   for (const key of childKeys(dropped)) {
     const place = locate(value, key)
-    // A field that is owned as a whole may have other parts in the API version of `dropped`.
+    // Leave a field alone if `kept` owns it as a whole. `dropped` may list its children for another API version.
     const isKeptWhole =
       key.startsWith('f:') && kept?.[key] && childKeys(kept[key]).length === 0 && !isMember(dropped[key])
     if (place === undefined || isKeptWhole) continue

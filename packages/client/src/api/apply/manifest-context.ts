@@ -17,7 +17,7 @@ import { failedAttempt } from '../transport/failed-attempt.ts'
 import { senderOf } from '../transport/outlast.ts'
 import { describeObject } from './identity.ts'
 
-/** The part of a `KubeClient` that is used. */
+/** The methods of `KubeClient` that an apply, diff or delete needs. */
 export interface ManifestClient extends KubeSender {
   kind(
     apiVersion: string,
@@ -29,17 +29,17 @@ export interface ManifestClient extends KubeSender {
 
 /** The state that the steps of one apply, diff or delete share. */
 export interface ManifestContext {
-  /** The public function, for error messages. */
+  /** The name of the public function, for error messages. */
   readonly caller: string
   readonly client: ManifestClient
   /** The options of each request. */
   readonly call: CallOptions
   readonly signal: AbortSignal | undefined
-  /** For objects without a namespace. */
+  /** The namespace for objects that have none. */
   readonly namespace: string
   /** Whether `namespace` is the call's option, rather than a default. */
   readonly isNamespaceChosen: boolean
-  /** The error with which a whole wait for the server has ended. No further request is sent. */
+  /** The error of a request that gave up waiting for the server. Once it is set, no further request is sent. */
   outage?: unknown
 }
 
@@ -65,8 +65,8 @@ export function checkClient(caller: string, client: ManifestClient): void {
 }
 
 /**
- * Runs a step, unless an earlier one has waited in vain for the whole cluster. It then throws that step's error.
- * After one step has waited in vain for a webhook, the others are sent, but do not wait for it again.
+ * Runs a step. If an earlier step gave up waiting for an unreachable cluster, throws that step's error instead. If an
+ * earlier step gave up waiting for a webhook, later steps still run, but do not wait for webhooks.
  */
 export async function unlessDown<T>(context: ManifestContext, step: () => Promise<T>): Promise<T> {
   if (context.outage) throw context.outage
@@ -75,10 +75,10 @@ export async function unlessDown<T>(context: ManifestContext, step: () => Promis
   } catch (error) {
     const { client, call } = context
     const { settings } = senderOf(client, sessionOptions(call), undefined)
-    // A write that may have been applied does not wait.
+    // A write with an unknown outcome fails without waiting for the server, unless it is idempotent.
     const hasWaited = budgetOf(settings, undefined).waitForServerMs > 0 && (call.idempotent || !doubtOf(error))
     const failed = failedAttempt(error, settings.clock.now())
-    // Only its history shows that a held write has waited, if it fails with the transport's own timeout.
+    // A write that waited for the server can fail with a plain timeout. Only its last attempt then shows the outage.
     const wasHeld =
       failed.status === 0 &&
       !lastFailureOf(error) &&
@@ -114,7 +114,7 @@ export async function withResourceOf<T>(
     if (!isUnknownPath(error)) throw error
     // The 404 has cleared the discovery cache. The CRD may now have another scope or plural.
     const current = await resourceOf(context, object).catch((failure: unknown) => {
-      // Discovery's own 404 names the kind that is gone. Any other failure would hide the write's error.
+      // Prefer discovery's 404, which names the missing kind. After any other lookup failure, throw the write's error.
       throw isNotFound(failure) ? failure : error
     })
     if (current.name === cached.name && current.namespace === cached.namespace) throw error
@@ -136,7 +136,7 @@ export async function readCurrent(
   }
 }
 
-/** A controller may update an object's status several times in a row. */
+/** Allows for several conflicts in a row, as when a controller keeps updating an object's status. */
 const MAX_ATTEMPTS = 8
 
 /** Repeats a read and the write that depends on it, while another client writes in between. */
@@ -149,7 +149,9 @@ export function retryIfChanged<T>(
   return retryWhileOutdated(attempt, { tries: MAX_ATTEMPTS, signal, isOutdated, backoff })
 }
 
-/** An apply does not stop a deletion that is waiting for a finalizer. */
+/**
+ * Warns of applied objects that are being deleted. An apply does not stop a deletion that is waiting for a finalizer.
+ */
 export function warnOfDeletions(context: ManifestContext, applied: readonly KubeObject[]): void {
   for (const object of applied.filter((each) => each?.metadata?.deletionTimestamp)) {
     warn(context, 'deleted object', `${describeObject(object)} is being deleted; apply it again when it is gone`)

@@ -7,7 +7,9 @@ import { mentionsSecret, withoutQuotations } from '../../protocol/redaction.ts'
 
 const MAX_MANIFEST_LENGTH = 64 * 2 ** 20
 
-/** The parser's messages do not name these causes, and the first two are invisible in an editor. */
+/**
+ * Remedies for mistakes that the parser's messages do not explain. Tabs and no-break spaces are invisible in an editor.
+ */
 const REMEDIES: readonly (readonly [line: RegExp, remedy: string])[] = [
   [/^ *\t/, 'indent with spaces instead of tabs'],
   [/(^ *-?|:)\xa0/, 'replace the no-break space (U+00A0) with a space'],
@@ -18,7 +20,7 @@ const REMEDIES: readonly (readonly [line: RegExp, remedy: string])[] = [
 
 export interface TextDocument {
   readonly value: unknown
-  /** The first line, from 1. */
+  /** The number of the document's first line, counted from 1. */
   readonly line: number
 }
 
@@ -49,14 +51,14 @@ function invalidDocument(location: string, firstLine: number, cause: unknown, te
   const line = /yaml: line (\d+)/.exec(problem)?.[1]
   const lineNote = line ? '' : ` (the document starts at line ${firstLine})`
   const message = `${location}: ${problem}${lineNote}${remedyAt(text, Number(line ?? firstLine))}`
-  // The parser's own error is left out if it quotes a value.
+  // Omit the parser's error as the `cause` if it may quote a Secret's value.
   return ownError(new TypeError(message, problem === messageOf(cause) ? { cause } : {}))
 }
 
 function remedyAt(text: string, line: number): string {
   // Tabs are valid in JSON, so they are never the cause there.
   const remedies = /^\s*\{/.test(text) ? REMEDIES.filter(([pattern]) => !pattern.test('\t')) : REMEDIES
-  // The parser often notices a mistake only one or two lines later.
+  // Check the two preceding lines too, because the parser often reports a mistake one or two lines late.
   const suspects = text.split('\n', line).slice(-3)
   const found = remedies.find(([pattern]) => suspects.some((suspect) => pattern.test(suspect)))
   return found ? `; ${found[1]}` : ''

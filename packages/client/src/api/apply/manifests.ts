@@ -19,7 +19,7 @@ import type { parseManifestText } from './manifest-text.ts'
 /** An object to apply. */
 export interface Manifest {
   readonly object: KubeObject
-  /** Its position among the input's objects, from 1. */
+  /** The object's position in the input, counted from 1. */
   readonly position: number
 }
 
@@ -28,7 +28,7 @@ export interface ParsedInput {
   readonly manifests: Manifest[]
   /** Names the first document in which one object has overwritten another, such as `document 2 repeats "metadata"`. */
   readonly lostObject: string | undefined
-  /** Names the first such document that merges a Secret with another object. */
+  /** Names the first document that merges a Secret with another object, as happens if `---` is missing. */
   readonly mergedSecret: string | undefined
 }
 
@@ -59,11 +59,11 @@ export function readManifestText(
   const formerSecrets = new Set<object>()
   const onDuplicate = (map: object, key: string): void => {
     if (key === 'kind' && hasSecretValues(map)) formerSecrets.add(map)
-    // Some charts repeat `kind` by mistake, which loses an object only next to a List.
+    // Record a repeated `kind` only if no other key repeats. Some charts repeat it, which is harmless except in a List.
     if (/^(metadata|items)$/.test(key) || (key === 'kind' && !repeatedKeys.has(map))) repeatedKeys.set(map, key)
   }
   const documents = parse(text, caller, onDuplicate)
-  // A stray document may be the rest of a Secret's value, cut off by a `---` line.
+  // Hide values in errors if the text has a Secret. An invalid document may be part of a value that `---` has split.
   const describe = mentionsSecret(text) ? describeSecret : describeValue
   let lostObject: string | undefined
   let mergedSecret: string | undefined
@@ -74,7 +74,7 @@ export function readManifestText(
       if (!key || (key === 'kind' && !('items' in value))) return
       const problem = `${place} repeats "${key}"${lineNote}`
       lostObject ??= problem
-      // A List's own keys are never sent.
+      // A List cannot leak a Secret's values, because only its items are sent.
       if (String(typed.kind).endsWith('List')) return
       if (formerSecrets.has(value) || hasSecretValues(typed)) mergedSecret ??= problem
     }
@@ -110,12 +110,14 @@ function decodeFile(bytes: Uint8Array, caller: string): string {
 
 interface DocumentContext {
   readonly caller: string
-  /** Ends each error message. It is empty unless the input is text. */
+  /** The suffix of error messages that gives the document's line number. It is empty unless the input is text. */
   readonly lineNote: string
   readonly describe: (value: unknown) => string
   /** Whether `metadata.generateName` can replace the name. Default false. */
   readonly allowGenerateName?: boolean
-  /** Receives each object and each List as parsed, and an item also with the type that it inherits. */
+  /**
+   * Called for each parsed object and List. If an item inherits its List's type, `typed` is the item with that type.
+   */
   readonly visit: (value: object, place: string, typed?: KubeObject) => void
 }
 
@@ -123,7 +125,7 @@ function flatten(value: unknown, place: string, context: DocumentContext): KubeO
   const { caller, lineNote, describe, visit } = context
   const invalid = (problem: string): TypeError => ownError(new TypeError(`${caller}: ${place}: ${problem}${lineNote}`))
   if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    // Unlike a path, the contents of a file may be secret.
+    // Quote the string in the error only if it looks like a path, because the contents of a file may be secret.
     const isContent = typeof value === 'string' && /[\n={]|: /.test(value)
     const given = (isContent ? describeSecret : describe)(value)
     const error = invalid(`expected an object with apiVersion, kind and metadata.name, got ${given}`)

@@ -6,7 +6,7 @@ import { LAST_APPLIED } from './take-over.ts'
 
 const MASK = '***'
 
-/** Every other field is masked, because a manifest that the server has not checked may misspell `stringData`. */
+/** The fields of a Secret that a diff shows. All others are masked, because a manifest may misspell `stringData`. */
 const PUBLIC_FIELDS: ReadonlySet<string> = /* @__PURE__ */ new Set([
   'apiVersion',
   'kind',
@@ -18,7 +18,7 @@ const PUBLIC_FIELDS: ReadonlySet<string> = /* @__PURE__ */ new Set([
 /**
  * Returns a Secret without its values, and any other object as it is.
  *
- * @param other the other side of the diff. A value that differs from it gets `suffix`, so that the diff shows the key
+ * @param other the other side of the diff. The mask of a changed value gets `suffix`, so that the diff shows the change
  */
 export function maskSecret(object: KubeObject, other: KubeObject | undefined, suffix: 'before' | 'after'): KubeObject {
   if (groupKindOf(object) !== 'Secret') return object
@@ -35,7 +35,7 @@ export function maskSecret(object: KubeObject, other: KubeObject | undefined, su
     if (PUBLIC_FIELDS.has(key)) return [key, value]
     if (!isRecord(value)) return [key, MASK]
     const map = maskMap(value, other?.[key as keyof KubeObject], () => true)
-    // The server has not checked a predicted Secret, and would reject the lines of a private key.
+    // Mask the keys too if they may be lines of a private key. The server has not validated a predicted Secret's keys.
     if (!isSplit && !areKeysSecret(Object.keys(map).filter((name) => /[^\w.-]/.test(name)))) return [key, map]
     return [key, Object.fromEntries(Object.values(map).map((mask, index) => [`${MASK} ${index + 1}`, mask]))]
   })
@@ -46,7 +46,7 @@ export function maskSecret(object: KubeObject, other: KubeObject | undefined, su
   return { ...masked, metadata: { ...object.metadata, annotations: safe } }
 }
 
-/** Other deployment tools also keep the applied manifest in an annotation. */
+/** Whether an annotation holds a copy of the Secret. kubectl and other tools store the applied manifest that way. */
 function isCopyOfSecret(key: string, value: unknown): boolean {
   return key === LAST_APPLIED || /\b(data|stringData)\\*"?\s*:/.test(String(value))
 }

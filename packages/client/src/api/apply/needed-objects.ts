@@ -21,7 +21,7 @@ export class NeededObjects {
    * Adds the owners of the kept objects, and the volumes of the claims among them.
    *
    * @param known the stored objects that the caller has already read
-   * @param candidates those of them that it may delete
+   * @param candidates the known objects that the caller may delete
    */
   async addForKept(
     kept: readonly KubeObject[],
@@ -38,7 +38,10 @@ export class NeededObjects {
     }
   }
 
-  /** Adds the owners of the applied objects. Every deployment has these, so it sends no request for them. */
+  /**
+   * Adds the owners of the applied objects. This runs in every deployment, so it uses only `known` and sends no
+   * request.
+   */
   async addForApplied(applied: readonly KubeObject[], known: readonly KubeObject[]): Promise<void> {
     const byUid = indexByUid(known)
     for (const object of applied) await this.#addOwners(object, 'an object of the input', byUid, false)
@@ -60,7 +63,7 @@ export class NeededObjects {
     try {
       return await readCurrent(this.#context, await resourceOf(this.#context, reference), reference.metadata!.name!)
     } catch (error) {
-      // A role that covers only the manifests' kinds must still be able to delete them.
+      // Ignore an unreadable owner, so that a role that covers only the manifests' kinds can still delete objects.
       if (error instanceof KubeError && [403, 404].includes(error.code)) return undefined
       throw error
     }
@@ -71,7 +74,7 @@ function indexByUid(objects: readonly KubeObject[]): ByUid {
   return new Map(objects.map((object) => [object.metadata?.uid, object]))
 }
 
-/** Either side of a binding can name the other first. */
+/** Whether a PersistentVolume is bound to a claim. During binding, only one of the two may name the other. */
 function isVolumeOf(volume: KubeObject, claim: KubeObject): boolean {
   if (groupKindOf(volume) !== 'PersistentVolume' || groupKindOf(claim) !== 'PersistentVolumeClaim') return false
   type Bound = { spec?: { volumeName?: string; claimRef?: { namespace?: string; name?: string } } }

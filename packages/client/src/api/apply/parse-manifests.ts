@@ -33,7 +33,7 @@ export function parseManifests<T extends object = KubeObject & Record<string, un
     throw new TypeError(`${CALLER}: expected YAML or JSON as a string or a Uint8Array, got ${describeArgument(text)}`)
   }
   const { manifests, lostObject } = readManifestText(text, CALLER, parseManifestText, { allowGenerateName: true })
-  // An apply of the text would skip pruning. An apply of the result cannot know, and would delete the lost object.
+  // Throw if one object has overwritten another. Applying the result with `prune` would delete the overwritten object.
   if (lostObject) {
     throw new TypeError(`${CALLER}: ${lostObject}; separate documents with "---", or remove the repeated key`)
   }

@@ -41,11 +41,11 @@ export class Pruner {
   /** The uids and names of the applied objects. */
   readonly #identities: ReadonlySet<string | undefined>
   readonly #appliedObjects: readonly KubeObject[]
-  /** The objects that an applied or a kept one needs. */
+  /** The objects that must stay because an applied or kept object depends on them. */
   readonly #needed: NeededObjects
-  /** Whether the set has members in a namespace of what may be another environment. */
+  /** Whether another environment may share this set, judging by members in namespaces that the input does not use. */
   #isShared = false
-  /** Where omitted members stay, or may have been missed. */
+  /** The kinds and namespaces of the members that were kept, or that could not be listed. */
   #kept: Scope = { kinds: [], namespaces: [] }
 
   constructor(context: ManifestContext, set: ApplySet, applied: readonly KubeObject[]) {
@@ -76,7 +76,7 @@ export class Pruner {
     }
     const { kinds } = this.#set.previousScope
     if (kinds.length === 0) return []
-    // The parent records no versions, and the cached discovery may predate a CRD's change.
+    // Run discovery again, because the parent records no API versions, and the cache may predate a CRD's change.
     const discovery = await discover(client, false, call)
     let members: Member[] = []
     for (const kind of kinds) members = members.concat(await this.#list(kind, discovery))
@@ -88,7 +88,8 @@ export class Pruner {
     const objects = listed.map(({ object }) => object)
     const omitted = objects.filter((object) => this.#isOmitted(object) && this.#isLabeledByApply(object))
     const elsewhere = omitted.filter((object) => this.#isInUnusedNamespace(object))
-    // Protected members, hooks and dependents are left behind by one environment too, so they are no sign of another.
+    // Protected members, hooks and owned objects are no sign of a second environment, because pruning leaves them
+    // behind.
     this.#isShared = elsewhere.some(
       (object) => !keepMarkerOf(object) && !isHook(object) && !this.#foreignOwnerOf(object),
     )
@@ -114,19 +115,19 @@ export class Pruner {
     const context = this.#context
     const { name, uid } = listed.metadata as { name: string; uid: string }
     let isFirstAttempt = true
-    // Being superseded is a conflict too, but that error has no request.
+    // Retry only the server's conflicts. `assertCurrent` also throws a 409, but its error has no `request`.
     const hasChanged = (error: unknown): boolean => isConflict(error) && !!(error as KubeError).request
     try {
       await retryIfChanged(context, hasChanged, async () => {
         const object = isFirstAttempt ? listed : await readCurrent(context, resource, name)
         isFirstAttempt = false
         if (!object || !this.#shouldDelete(object)) return
-        // A replacement is not the object that was listed. If it has the label, the next call judges it.
+        // Keep an object that was recreated since the list. If it has the set's label, the next call can prune it.
         if (object.metadata!.uid !== uid) return this.#keep(object, 'it was recreated during this call')
         if (!dryRun) await this.#set.assertCurrent()
         await resource.delete(name, {
           ...context.call,
-          // The default for a Job would orphan its pods.
+          // A Job's default propagation policy would orphan its pods.
           propagationPolicy: 'Background',
           preconditions: { uid, resourceVersion: object.metadata!.resourceVersion! },
           ...(dryRun && { dryRun }),
@@ -175,10 +176,10 @@ export class Pruner {
     return members
   }
 
-  /** Records and reports an omitted member that has to stay. */
+  /** Whether to prune an object. If the input omits it but it has to stay, this records it as kept and warns. */
   #shouldDelete(object: KubeObject): boolean {
     if (!this.#isOmitted(object)) return false
-    // The endpoints controller copies a Service's labels, which is not worth a warning.
+    // Skip Endpoints without a warning if they have the label only because their controller copied it from a Service.
     if (groupKindOf(object) === 'Endpoints' && !this.#isLabeledByApply(object)) return false
     const reason = this.#reasonToKeep(object)
     if (reason) this.#keep(object, reason)
@@ -187,19 +188,25 @@ export class Pruner {
 
   #isOmitted(object: KubeObject): boolean {
     const { uid, labels, deletionTimestamp } = object.metadata ?? {}
-    // An aggregated API may ignore the label selector.
+    // Check the label again, because an aggregated API may ignore the label selector.
     if (!uid || labels?.[PART_OF] !== this.#set.id || uid === this.#set.parentUid) return false
     return !deletionTimestamp && !this.#identities.has(uid) && !this.#identities.has(identityOf(object))
   }
 
-  /** Operators and backup tools copy labels. Any manager's apply counts, because a set may change its `fieldManager`. */
+  /**
+   * Whether an apply set the object's `part-of` label, rather than an operator or backup tool that copies labels. Any
+   * manager's apply counts, because a set may change its `fieldManager`.
+   */
   #isLabeledByApply(object: KubeObject): boolean {
     const applies = managedFieldsOf(object).filter(({ operation }) => operation === 'Apply')
     const entries = this.#set.isFromKubectl ? [...applies, ...kubectlEntries(object)] : applies
     return entries.some(({ fieldsV1 }) => fieldsAt(fieldsV1, ['f:metadata', 'f:labels', `f:${PART_OF}`]))
   }
 
-  /** Without the option `namespace`, the manifests of all environments share the set in the default namespace. */
+  /**
+   * Whether a member may belong to another environment, because the input does not use its namespace. This applies only
+   * without the option `namespace`, when all environments share one set in the default namespace.
+   */
   #isInUnusedNamespace({ metadata }: KubeObject): boolean {
     const namespace = metadata!.namespace
     return !this.#context.isNamespaceChosen && !!namespace && !this.#applied.namespaces.includes(namespace)
@@ -240,7 +247,9 @@ export class Pruner {
     this.#warn(describeObject(object), reason)
   }
 
-  /** A protected member may be in any recorded namespace, so those Namespaces and the kind's CRD stay too. */
+  /**
+   * Skips a kind that cannot be listed. Its CRD and all recorded Namespaces stay, as they may hold protected members.
+   */
   #skip(kind: string, error: unknown): void {
     this.#kept = joinScopes(this.#kept, { kinds: [kind], namespaces: this.#set.previousScope.namespaces })
     this.#warn(kind, `${messageOf(error)}. The next call will try again`)
@@ -250,7 +259,10 @@ export class Pruner {
     warn(this.#context, 'not pruned', `not pruning ${subject} from the ApplySet ${this.#set.description}: ${reason}`)
   }
 
-  /** The input's own kinds must be listable, or pruning would never work. Any other may come from one failed apply. */
+  /**
+   * Handles a forbidden list. Throws if the input has that kind in that namespace, because pruning would never work.
+   * Otherwise it only warns, because a single failed apply may have recorded the kind.
+   */
   #onForbidden(kind: string, namespace: string, error: KubeError): void {
     const problem = `${error.status?.message ?? error.message}; grant that permission, or remove the kind or namespace from the annotations of ${this.#set.description}`
     const isInInput = (object: KubeObject): boolean =>
@@ -259,7 +271,7 @@ export class Pruner {
       if (!error.status) throw error
       throw new KubeError(403, { ...error.status, message: `Cannot prune: ${problem}` }, error.response, error.request)
     }
-    // A protected member may be there, so its Namespace and CRD stay too.
+    // Keep the Namespace and the CRD, because the objects that could not be listed may include a protected member.
     this.#kept = joinScopes(this.#kept, { kinds: [kind], namespaces: namespace ? [namespace] : [] })
     this.#warn(kind, problem)
   }

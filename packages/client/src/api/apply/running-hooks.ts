@@ -1,4 +1,5 @@
-// Helm deletes the hooks with the policy `hook-succeeded` only after their Jobs and Pods have finished.
+// Finds the Helm hooks that pruning must keep for now. Helm itself deletes hooks with the policy `hook-succeeded` only
+// after their Jobs and Pods have finished.
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { groupKindOf } from './identity.ts'
 import { isHook, isTemporaryHook } from './tool-annotations.ts'
@@ -17,7 +18,7 @@ interface Binding extends KubeObject {
   readonly roleRef?: { readonly kind: string; readonly name: string }
 }
 
-/** Includes a Job or Pod that has not started yet. */
+/** Whether an object is a hook's Job or Pod that has not finished. It need not have started. */
 export function isRunningHook(object: JobOrPod): boolean {
   if (!isHook(object)) return false
   if (groupKindOf(object) === 'Pod') return !['Succeeded', 'Failed'].includes(object.status?.phase ?? '')
@@ -41,7 +42,7 @@ export function hooksUsedBy(running: JobOrPod, members: readonly Binding[]): Kub
   )
   const isBoundRole = ({ kind, metadata }: KubeObject): boolean =>
     bindings.some(({ roleRef }) => roleRef?.kind === kind && roleRef?.name === metadata!.name)
-  // A pod can refer to these kinds in a dozen fields. A match in another field only postpones a deletion.
+  // Search the whole pod spec for the name, as a dozen fields can hold it. A false match only postpones a deletion.
   const isNamedByPod = (object: KubeObject): boolean =>
     ['ServiceAccount', 'ConfigMap', 'Secret', 'PersistentVolumeClaim'].includes(groupKindOf(object)) &&
     object.metadata!.namespace === namespace &&

@@ -47,7 +47,7 @@ export function applyObject(
   return retryIfChanged(context, isOutdated, () => takeOver(context, resource, object, options))
 }
 
-/** A conflict about the object's resourceVersion, rather than about the owner of a field. */
+/** Whether an error is a conflict about the object's resourceVersion, rather than about the owner of a field. */
 export function isOutdated(error: unknown): boolean {
   return isConflict(error) && conflictsOf(error).length === 0
 }
@@ -106,7 +106,8 @@ async function takeOver(
   try {
     return await forceOver(migrated)
   } catch (error) {
-    // Otherwise a later apply of only some fields would remove kubectl's. The apply's error matters more than this patch's.
+    // Restore the managers after a rejection, or a later partial apply would remove kubectl's fields. If that patch
+    // fails too, report the apply's error.
     const isRejected = error instanceof KubeError && [400, 403, 422].includes(error.code)
     if (isRejected) await setManagers(migrated, managedFieldsOf(live)).catch(() => {})
     throw error
@@ -117,7 +118,9 @@ function withManagers(object: KubeObject, managedFields: readonly ManagedFields[
   return withMetadata(object, { ...object.metadata, managedFields } as ObjectMeta)
 }
 
-/** The server assigns the fields of an untracked object to a manager only on an apply, so this sends an empty dry run. */
+/**
+ * Fills in missing `managedFields` with an empty dry run, because the server starts to track fields only on an apply.
+ */
 async function withManagedFields(
   context: ManifestContext,
   resource: ResourceClient,
@@ -133,9 +136,11 @@ async function withManagedFields(
 }
 
 /**
- * The untracked fields that still have the value in the last-applied annotation, or `undefined` if that is not untracked.
- * Only the server knows the keys of lists, so this applies the annotation in a forced dry run. That leaves a field with
- * both managers if its value is equal.
+ * Returns the untracked fields whose values still match the last-applied annotation. Returns `undefined` unless the
+ * annotation itself is untracked.
+ *
+ * Only the server knows the merge keys of lists, so this applies the annotation in a forced dry run. In the result,
+ * each field whose value matched belongs to both managers.
  */
 async function lastAppliedFields(
   context: ManifestContext,
@@ -150,7 +155,7 @@ async function lastAppliedFields(
   const annotation = { 'f:metadata': { 'f:annotations': { [`f:${LAST_APPLIED}`]: {} } } }
   try {
     const last = Object(parseJson(metadata.annotations?.[LAST_APPLIED] ?? '')) as KubeObject
-    // An exported manifest has the uid and the version of another time.
+    // Drop the uid and replace the resourceVersion, because a manifest that was exported from a cluster has stale ones.
     const { uid: _, ...written } = last.metadata ?? {}
     const current = { ...written, name: metadata.name!, resourceVersion: metadata.resourceVersion! }
     const forced = { ...options, fieldManager: CLIENT_SIDE_APPLY, force: true, dryRun: 'All' as const }
@@ -172,8 +177,8 @@ async function lastAppliedFields(
 }
 
 /**
- * An annotation that admission has added has no manager, so it would be removed together with kubectl's. Returns an entry
- * for such annotations, under the server's own name for the owner of untracked fields.
+ * Returns a `managedFields` entry that assigns ownerless annotations to the server's manager for untracked fields. An
+ * annotation that admission added has no owner, and would otherwise be removed together with kubectl's annotations.
  */
 function unownedAnnotations(live: KubeObject, object: KubeObject): ManagedFields[] {
   const owned = fieldsOf(managedFieldsOf(live))['f:metadata']?.['f:annotations'] ?? {}
@@ -205,7 +210,8 @@ async function checkConflicts(
   try {
     await sendApply(context, resource, object, { ...options, fieldManager: 'kubectl', dryRun: 'All' })
   } catch (error) {
-    // Validation follows the conflict check, and may fail only because the old fields are still there.
+    // A 422 means that the conflict check has passed. The object may be invalid only because it still has its old
+    // fields.
     if (isInvalid(error)) return
     const conflicts = conflictsOf(error)
     if (conflicts.length === 0) throw error
@@ -219,8 +225,8 @@ async function checkConflicts(
 }
 
 /**
- * A dry run cannot build on another, so its apply still contains the fields that step 3 would remove. This removes them,
- * and lets a second dry run restore defaults and validate the result.
+ * Previews the result of a takeover. A dry run cannot store the change of managers, so `applied` still has the fields
+ * that a real takeover would remove. This removes them, and lets a second dry run add defaults and validate the result.
  */
 async function previewRemovals(
   context: ManifestContext,
@@ -238,10 +244,11 @@ async function previewRemovals(
   const kept = [...all.filter((entry) => !dropped.includes(entry)), ...unownedAnnotations(applied, object)]
   const preview: Record<string, unknown> = { ...copyJson(applied) }
   removeFields(preview, fieldsOf(dropped), fieldsOf(kept))
-  // The server converts a Secret's `stringData` to `data`, whose keys our manager therefore does not own.
+  // Send `stringData` again. Our manager does not own the `data` keys that it became, so they may have been removed
+  // above.
   if ('stringData' in object) preview['stringData'] = object.stringData
   const result = await dryRunReplacement(context, resource, applied, preview)
-  // The second dry run records itself as a manager, which the real call does not.
+  // Discard the manager entry that the second dry run has added, because a real takeover would not have it.
   return withManagers(result, kept)
 }
 
@@ -282,7 +289,10 @@ export function entriesToTake(object: KubeObject, { fieldManager, takeOverFrom }
   )
 }
 
-/** The entries of client-side applies. With `--field-manager`, only the annotation identifies them. */
+/**
+ * Returns the entries of client-side applies. A custom `--field-manager` is recognized by owning the last-applied
+ * annotation.
+ */
 export function kubectlEntries(object: KubeObject): ManagedFields[] {
   const updates = managedFieldsOf(object).filter(isUpdate)
   const managers = new Set([CLIENT_SIDE_APPLY, ...updates.filter(ownsLastApplied).map(({ manager }) => manager)])
@@ -301,7 +311,7 @@ export function isInvalid(error: unknown): error is KubeError {
   return error instanceof KubeError && error.code === 422
 }
 
-/** The server reports an apply with an unknown field as an internal error. */
+/** Whether an apply failed because a field does not fit the schema. The server reports that as an internal error. */
 export function isSchemaMismatch(error: KubeError): boolean {
   return error.message.includes('failed to create typed patch object')
 }

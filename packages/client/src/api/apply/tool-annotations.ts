@@ -1,4 +1,4 @@
-// The annotations with which Helm, Flux and Argo CD are told not to delete an object.
+// The annotations that stop Helm, Flux and Argo CD from deleting an object.
 import { quoted } from '../../lib/log-text.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isCrd } from './identity.ts'
@@ -9,12 +9,13 @@ const PLAIN_VALUE = /^[\w=, -]{1,100}$/
 
 const KEEP_VALUES: Readonly<Record<string, RegExp>> = {
   'helm.sh/resource-policy': /^keep$/,
-  // By default, Helm keeps a hook that an upgrade omits, and `helm template --no-hooks` omits even those that the chart needs.
+  // Protect hooks, as Helm does by default in an upgrade. `helm template --no-hooks` omits even hooks that a chart
+  // needs.
   [HOOK]: /./,
   [`${FLUX}/prune`]: /^disabled$/,
   [`${FLUX}/reconcile`]: /^disabled$/,
   [`${FLUX}/ssa`]: /^ignore$/,
-  // Argo CD reads `Delete` only when it deletes a whole application, but that option marks the same kind of object.
+  // `Delete` protects an object too, although Argo CD reads that option only when it deletes a whole application.
   'argocd.argoproj.io/sync-options': /^(prune|delete)=(false|confirm)$/,
 }
 

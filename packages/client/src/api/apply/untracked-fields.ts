@@ -9,7 +9,7 @@ import type { ManagedFields } from './managed-fields.ts'
 /** The server's name for the owner of the fields that existed before it tracked an object's managers. */
 export const UNTRACKED = 'before-first-apply'
 
-/** Moves the untracked fields in `listed` to an entry of a client-side apply. */
+/** Reassigns the untracked fields that are in `listed` to the manager of a client-side `kubectl apply`. */
 export function splitUntracked(entries: readonly ManagedFields[], listed: FieldSet | undefined): ManagedFields[] {
   return entries.flatMap((entry) => {
     if (!listed || entry.manager !== UNTRACKED) return entry
@@ -19,7 +19,7 @@ export function splitUntracked(entries: readonly ManagedFields[], listed: FieldS
   })
 }
 
-/** The paths of `fields` that `listed` has too, or that lead to one. */
+/** Returns the paths that are in both `fields` and `listed`, with their parents. */
 export function listedFields(fields: FieldSet, listed: FieldSet): FieldSet {
   const keys = childKeys(fields).filter((key) => listed[key])
   const children = Object.fromEntries(keys.map((key) => [key, listedFields(fields[key]!, listed[key]!)]))
@@ -27,9 +27,11 @@ export function listedFields(fields: FieldSet, listed: FieldSet): FieldSet {
 }
 
 /**
- * The paths that need an owner, so that they stay if the manifest omits the map or list around them: metadata, list items,
- * and the keys of a top-level field such as `data` or `spec`. Deeper fields include the server's defaults, and an owner
- * would keep those of a removed probe, which is then invalid. Without one, they stay as long as their parent does.
+ * Returns the paths outside `listed` that need an owner, so that they stay if the manifest omits the enclosing map or
+ * list. These are metadata, list items, and the keys of a top-level field such as `data` or `spec`.
+ *
+ * Deeper fields get no owner, and stay only as long as their parent does. They include the server's defaults, and
+ * keeping the defaults of a removed probe would make the object invalid.
  */
 function unlistedFields(fields: FieldSet, listed: FieldSet, path: readonly string[]): FieldSet {
   const children = childKeys(fields).flatMap((key): [string, FieldSet][] => {

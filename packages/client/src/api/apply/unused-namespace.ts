@@ -3,7 +3,8 @@ import { describeObject } from './identity.ts'
 import { type ManifestContext, warn } from './manifest-context.ts'
 
 /**
- * Warns if every namespaced object overrides the option `namespace`, where `kubectl -n` would refuse the input.
+ * Warns if the option `namespace` has no effect, because every namespaced object names another namespace. `kubectl -n`
+ * would reject such an input.
  *
  * @param resolved objects with the namespace in which they are stored, and none if they are cluster-scoped
  * @param unresolved the other manifests. Their scope may be unknown, so they count as namespaced
@@ -20,7 +21,7 @@ export function warnOfUnusedNamespace(
     ...unresolved.map(({ object }) => object),
   ]
   if (objects.length === 0 || objects.some(({ metadata }) => (metadata!.namespace || namespace) === namespace)) return
-  // A diff shares the warning of its apply, but a deletion deserves its own.
+  // A diff and an apply use the same text, so that it is logged once. A deletion gets a separate warning.
   const action = context.caller === 'deleteManifests' ? 'deleted from' : 'applied to'
   warn(
     context,
