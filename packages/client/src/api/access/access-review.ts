@@ -1,4 +1,4 @@
-// Asks the API server whether a client's user may make a read that is served from memory instead.
+// Asks the API server whether a user is allowed a read, before the client serves that read from memory.
 import { ownError } from '../../lib/caller-stack.ts'
 import { globalFetch, wrapFetch } from '../../adapters/fetch.ts'
 import { responseText } from '../../adapters/streams.ts'
@@ -23,11 +23,11 @@ export interface ReadAttributes {
   readonly resource: string
   /** Empty for a cluster-scoped resource, and for all namespaces. */
   readonly namespace?: string | undefined
-  /** For `get`. */
+  /** The object's name. Only a `get` has one. */
   readonly name?: string | undefined
-  /** For `list`. */
+  /** The label selector of a `list`. */
   readonly labelSelector?: string | undefined
-  /** For `list`. */
+  /** The field selector of a `list`. */
   readonly fieldSelector?: string | undefined
 }
 
@@ -35,12 +35,16 @@ const REVIEW_PATH = '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews'
 export const REVIEW_TIMEOUT_MS = 10_000
 
 interface Reviews {
-  /** Retries a throttled review, and keeps it out of the application's sessions, events and counters. */
+  /**
+   * A separate session that retries throttled reviews, so that they stay out of the application's events and counters.
+   */
   readonly session: FreshReadSession
   readonly decisions: DecisionCache
 }
 
-/** By link, because a service derives a new client for each request that it handles. */
+/**
+ * Keyed by the `ServerLink` that derived clients share, because a service derives a client for each incoming request.
+ */
 const reviewsByLink = sharedState('accessReviews', () => new WeakMap<ServerLink, Reviews>())
 
 /**
@@ -60,7 +64,9 @@ export async function authorize(
   if (denial) throw denial
 }
 
-/** Like {@link authorize}, but returns the error of a denial. The server has then authenticated the user. */
+/**
+ * Like {@link authorize}, but returns a denial's error instead of throwing it. A denied user has been authenticated.
+ */
 export async function findDenial(
   user: KubeSender,
   owner: KubeSender,
@@ -95,7 +101,7 @@ export async function findDenial(
 
 function isSameCluster(user: KubeSender, headers: Record<string, string>, owner: KubeSender): boolean {
   const { baseURL } = transportOf(user).link
-  // Two sessions may have different ids for one URL.
+  // Compare URLs where possible, because two sessions may give one server different ids.
   const ownerUrl = findTransport(owner)?.link.baseURL
   if (ownerUrl !== baseURL && (ownerUrl !== undefined || owner.server !== user.server)) return false
   const lookup = { get: (name: string) => headers[name] }
@@ -117,7 +123,7 @@ function decide(
     const { signal, release } = bindToClient(owner, undefined)
     return sendReview(transport, session, headers, read, { waitForServerMs, signal }).finally(release)
   }
-  // The transport may select the user, even by adding an impersonation to a token. Two users would then have one key.
+  // Do not cache if a custom transport can add credentials or an impersonation, because two users could share one key.
   if (link.hasHiddenCredentials && !identity) return review()
   const { verb, group, version, resource, namespace, name, labelSelector, fieldSelector } = read
   const key = [verb, group, version, resource, namespace, name, labelSelector, fieldSelector]
@@ -136,7 +142,7 @@ function reviewsOf(link: ServerLink): Reviews {
   return reviews
 }
 
-/** Takes no caller's signal, because several callers may wait for it. */
+/** Sends a SelfSubjectAccessReview. Several callers may share the result, so no caller's signal can abort it. */
 function sendReview(
   { link, identity }: Transport,
   session: FreshReadSession,
@@ -174,7 +180,7 @@ function sendReview(
 function resourceAttributes(read: ReadAttributes): object {
   const { verb, group, version, resource, namespace, name, labelSelector, fieldSelector } = read
   if (verb === 'get') {
-    // A Role in a namespace can grant access to that Namespace object.
+    // A get of a Namespace is authorized within that namespace, so a Role there can allow it.
     const isNamespace = group === '' && resource === 'namespaces'
     return { verb, group, version, resource, namespace: isNamespace ? name : namespace, name }
   }
@@ -190,14 +196,18 @@ function resourceAttributes(read: ReadAttributes): object {
   }
 }
 
-/** A rule with `resourceNames` allows a list that selects one of those names. */
+/**
+ * Returns the name that a field selector requires. An RBAC rule with that name in `resourceNames` allows such a list.
+ */
 function selectedName(fieldSelector = ''): string | undefined {
-  // After a backslash, a comma does not end a term.
+  // Give up on a selector with escapes, because an escaped comma does not end a term.
   if (fieldSelector.includes('\\')) return undefined
   return /(?:^|,)metadata\.name==?([^,=/%]+)(?:,|$)/.exec(fieldSelector)?.[1]
 }
 
-/** Names neither the server nor the user, because a service may send the message to a browser. */
+/**
+ * Creates the 403 for a read. Its message names neither the server nor the user, as a service may send it to a browser.
+ */
 function forbidden({ verb, group, resource, namespace, name }: ReadAttributes, reason: string | undefined): KubeError {
   const subject = (group ? `${resource}.${group}` : resource) + (name ? ` "${name}"` : '')
   const scope = namespace ? `in the namespace "${namespace}"` : 'at the cluster scope'

@@ -7,12 +7,15 @@ export interface AccessDecision {
   readonly reason?: string | undefined
 }
 
-/** How long a revoked permission lasts. */
+/** How long an "allowed" decision is cached. A revoked permission keeps working for up to this time. */
 export const ALLOW_TTL_MS = 5000
-/** How long a new permission can take to apply. */
+/** How long a denial is cached. A new permission can take this long to apply. */
 export const DENY_TTL_MS = 1000
 
-/** Tokens and selectors vary in length, so the limit counts characters: about 6,000 decisions with a 1 kB token. */
+/**
+ * The cache's limit, in characters because tokens and selectors vary in length. About 6,000 decisions with 1 kB tokens
+ * fit.
+ */
 export const MAX_SIZE = 8_000_000
 const ENTRY_OVERHEAD = 300
 
@@ -27,9 +30,9 @@ interface Entry {
 /** Recent decisions and reviews in flight, by user and read. A failed review is not kept. */
 export class DecisionCache {
   readonly #clock: Clock
-  /** Two levels, so that a long token is not copied and hashed again for each read. */
+  /** Entries by user and then by read. A combined key would copy and hash a long token again for each read. */
   readonly #byUser = new Map<string, Map<string, Entry>>()
-  /** Oldest first. */
+  /** All entries, oldest first, for eviction. */
   readonly #entries = new Set<Entry>()
   #size = 0
 
