@@ -28,7 +28,7 @@ export const MANIFEST_TYPE =
 
 export const REQUEST_ARGUMENTS = "Call request({ method, path }), as in request({ method: 'GET', path: '/version' })"
 
-/** For kubectl's `pod/web` or `pods/log`, or a key such as `default/web`. */
+/** The remedy for a name or resource with a slash, such as `pod/web`, `pods/log` or `default/web`. */
 export function slashRemedy(label: string, value: string): string | undefined {
   if (!value.includes('/')) return undefined
   if (label === 'name') return `Pass only the name, without a kind or namespace. ${NAMESPACE}`
@@ -36,14 +36,14 @@ export function slashRemedy(label: string, value: string): string | undefined {
   return 'Pass only the plural. For a subresource, use .status, .scale, podLogs() or kube.request()'
 }
 
-/** For an object in place of a name. */
+/** The remedy for passing an object where a name is expected. */
 export function nameRemedy(name: unknown): string | undefined {
   if (!isRecord(name)) return undefined
   if ('metadata' in name) return "Pass the object's metadata.name instead of the object"
   return `Pass the name as a string instead of { name, namespace }, as in get(name), delete(name) or patch(name, patch). ${NAMESPACE}`
 }
 
-/** For anything else in place of the object to write. */
+/** The remedy for passing a string, an array, a list or `{ body }` where the object to write is expected. */
 export function objectRemedy(object: unknown): string | undefined {
   if (typeof object === 'string') {
     return `The first argument must be the object, not a string. To write by name, use patch(name, patch). For YAML, use kube.apply(text). ${NAMESPACE}`
@@ -54,13 +54,13 @@ export function objectRemedy(object: unknown): string | undefined {
   return `Pass the object itself instead of { namespace, body }, as in create(body) or update(body). ${NAMESPACE}`
 }
 
-/** For client-node's `KubeConfig` in place of options. */
+/** The remedy for passing client-node's `KubeConfig` where options are expected. */
 export function kubeConfigRemedy(options: unknown): string | undefined {
   if (typeof Object(options).makeApiClient !== 'function') return undefined
   return "Use makeKubeClient(kubeConfig) from '@freshread/client/client-node'"
 }
 
-/** For the connection settings of a kubeconfig among the options of `new KubeClient()`. */
+/** The remedy for passing a kubeconfig's connection settings, such as `token`, to `new KubeClient()`. */
 export function clientOptionsRemedy(options: unknown): string | undefined {
   const isSetting = (name: string): boolean =>
     /^(server|token|ca|caData|caFile|cert|key|skipTLSVerify|kubeconfig|context|cluster|user)$/i.test(name)

@@ -1,7 +1,10 @@
-/** In a trap of a proxy: whether a library, rather than the application, has read the property. Libraries probe objects. */
+/**
+ * Whether a library has read a property, as libraries do to inspect objects. Call this directly from a Proxy's trap.
+ */
 export function isReadByLibrary(): boolean {
   const { stack } = new Error()
-  // The frames are this function, the trap and the reader. Without them, silence is safer than a false warning.
+  // The third stack frame is the code that read the property. If it is missing, assume a library to avoid a false
+  // warning.
   const reader = typeof stack === 'string' ? stack.match(/.*:\d+:\d+/g)?.[2] : undefined
   return reader === undefined || reader.includes('node_modules')
 }

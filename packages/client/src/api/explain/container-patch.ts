@@ -1,18 +1,22 @@
 /** The paths of the pod spec in a Pod, a PodTemplate, a workload and a CronJob. */
 const POD_SPECS = ['spec', 'template.spec', 'spec.template.spec', 'spec.jobTemplate.spec.template.spec']
 
-/** The warning for a patch without a type that replaces containers, which `kubectl patch` would merge by name. */
+/**
+ * The warning for a patch that replaces all containers because it names no patch type. `kubectl patch` would merge
+ * them.
+ */
 export function containerPatchWarning(
   { apiVersion, name }: { readonly apiVersion: string; readonly name: string },
   patch: unknown,
 ): string | undefined {
-  // A custom resource has no strategic merge patch.
+  // Warn only for built-in kinds, because custom resources do not support strategic merge patches.
   if (!/^(v1$|apps\/|batch\/)/.test(apiVersion)) return undefined
   const body = typeof patch === 'string' ? parse(patch) : patch
   const hasPrecondition = Boolean(valueAt(body, 'metadata.resourceVersion'))
   const path = POD_SPECS.flatMap((spec) => [`${spec}.containers`, `${spec}.initContainers`]).find((each) => {
     const containers = valueAt(body, each)
-    // Writing back the containers of the version that was read erases nothing by accident.
+    // Do not warn if the patch writes back containers that were read, and has a resourceVersion. It erases nothing by
+    // accident.
     return Array.isArray(containers) && !(hasPrecondition && containers.every(wasRead))
   })
   return (
@@ -21,7 +25,7 @@ export function containerPatchWarning(
   )
 }
 
-/** The server sets these fields in every container, and people rarely write them. */
+/** Whether a container seems to come from the server, which defaults these fields. People rarely write them all. */
 function wasRead(container: unknown): boolean {
   return ['terminationMessagePath', 'terminationMessagePolicy', 'imagePullPolicy'].every((key) =>
     valueAt(container, key),

@@ -4,7 +4,7 @@ import { fieldsOf } from '../../lib/thrown.ts'
 
 const CONNECT = "connect() from '@freshread/client/node'"
 
-/** For a 401. It does not quote the header. */
+/** The remedy for a 401. It never quotes the Authorization header. */
 export function authenticationRemedy(error: unknown, authorization: string | undefined): string | undefined {
   if (!(error instanceof KubeError && error.code === 401)) return undefined
   if (authorization === undefined) {
@@ -14,10 +14,10 @@ export function authenticationRemedy(error: unknown, authorization: string | und
   return 'The server rejected the token. It may have expired or belong to another cluster, so log in again or get a new token'
 }
 
-/** For a TLS failure of the runtime's `fetch` or of axios. The connections of `connect()` explain their own failures. */
+/** The remedy for a TLS failure in `fetch` or axios. The connections of `connect()` explain their own failures. */
 export function certificateRemedy(error: unknown): string | undefined {
   const { code, cause } = fieldsOf(error)
-  // axios' fetch adapter wraps the error of fetch, which wraps that of the socket.
+  // The socket's error can be two causes deep, because fetch wraps it, and axios' fetch adapter wraps it again.
   const reason = fieldsOf(fieldsOf(cause).cause).code ?? fieldsOf(cause).code ?? code
   if (typeof reason !== 'string') return undefined
   if (/SELF_SIGNED|UNABLE_TO_(GET_ISSUER|VERIFY)|CERT_(UNTRUSTED|SIGNATURE_FAILURE)/.test(reason)) {

@@ -8,22 +8,22 @@ export function listCallbackWarning(resource: string): string {
   return `FreshRead: list() of ${resource} ignores a function, and returns every object. Pass { labelSelector }, or filter the items`
 }
 
-/** For kubectl's `--for=condition=Ready=False`. */
+/** The warning for a condition type in kubectl's syntax, such as `Ready=False`. */
 export function conditionTypeWarning(type: string): string | undefined {
   if (!type.includes('=')) return undefined
   return `FreshRead: waitForCondition waits for a condition that is named "${type}". Pass only the type, such as 'Ready', and any status as an option`
 }
 
-/** For a member of a list, or of an array, that was read from the result of `list()`. */
+/** The warning for using the result of `list()` as a list or an array, for example by reading `items` or `map`. */
 export function listMemberWarning(resource: string, key: string | symbol): string | undefined {
-  // Not `length`, which RxJS reads before it looks for an async iterator. In a bundle, it looks like the application.
+  // Do not warn for `length`. RxJS reads it from any input, and bundled RxJS is indistinguishable from the application.
   const isOfArray = key === Symbol.iterator || /^(0|map|filter|find|forEach|some|every)$/.test(String(key))
   if (!isOfArray && key !== 'items' && key !== 'body') return undefined
   const problem = isOfArray ? 'is not an array' : `has no "${String(key)}"`
   return `FreshRead: the result of list() of ${resource} ${problem}, and sends nothing by itself. Write "await resource.list().all()", and read its "items"`
 }
 
-/** For a duration or a signal in place of the limits of a wait. */
+/** The warning for passing a bare duration or signal to a wait, instead of `{ timeoutMs }` or `{ signal }`. */
 export function ignoredLimitsWarning(owner: string, limits: unknown): string | undefined {
   const remedy = limitsRemedy(limits)
   return remedy && `FreshRead: ${owner} ignores its last argument, and waits without a limit. ${remedy}`
@@ -39,7 +39,9 @@ export function notStartedWarning(resource: string): string {
   return `FreshRead: a call is waiting for the Informer of ${resource}, which has not been started. Call start(), as in "await informer.start().whenSynced()"`
 }
 
-/** For client-node's `change` event, and the types of watch events. */
+/**
+ * The warning for an event that an Informer never emits: client-node's `change`, or a watch event type such as `ADDED`.
+ */
 export function informerEventWarning(event: unknown): string | undefined {
   if (typeof event !== 'string' || !/^(change|added|modified|updated|deleted)$/i.test(event)) return undefined
   return `FreshRead: an Informer never emits "${event}". Listen for "add", "update" and "delete"`

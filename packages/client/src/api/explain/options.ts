@@ -48,8 +48,10 @@ function methodOptions(): Readonly<Record<string, readonly string[]>> {
 
 const MISPLACED_OBJECT = 'pass the object as the first argument. To select a namespace, call .in()'
 
-/** Parameters of client-node and kubectl that have no option of a similar name. */
-const HABITS: Readonly<Record<string, string>> = {
+/**
+ * Remedies for misplaced options, and for parameters of client-node and kubectl that have no similarly named option.
+ */
+const OPTION_REMEDIES: Readonly<Record<string, string>> = {
   0: 'options must be an object, not a string or an array. To select a namespace, call .in(). To select objects, pass { labelSelector }',
   allNamespaces: "call .in('') on the resource",
   apiVersion: MISPLACED_OBJECT,
@@ -69,13 +71,13 @@ const HABITS: Readonly<Record<string, string>> = {
   watch: 'call watch() on the resource, or use an Informer',
 }
 
-/** The remedy for an option that is left over after a method has taken its own. */
+/** The remedy for an option that neither the method nor the session accepts. */
 export function callOptionRemedy(name: string, value: unknown, request: RequestInfo | undefined): string {
   const methods = methodOptions()
   const key = [request?.subresource, request?.verb].find((each = '') => Object.hasOwn(methods, each))
   if (key) return optionRemedy(name, value, [...methods[key]!, ...ANY_CALL])
   // `kind()` and `apply()` check their options before they have a request.
-  if (Object.hasOwn(HABITS, name)) return HABITS[name]!
+  if (Object.hasOwn(OPTION_REMEDIES, name)) return OPTION_REMEDIES[name]!
   const closest = closestName(name, [
     ...ANY_CALL,
     'namespace',
@@ -90,12 +92,12 @@ export function callOptionRemedy(name: string, value: unknown, request: RequestI
 /** @param names the options that the function accepts */
 export function optionRemedy(name: string, value: unknown, names: readonly string[]): string {
   if (name === 'namespace') return namespaceOptionRemedy(value)
-  if (Object.hasOwn(HABITS, name)) return HABITS[name]!
+  if (Object.hasOwn(OPTION_REMEDIES, name)) return OPTION_REMEDIES[name]!
   const others = names.filter((each) => each !== name)
   if ([ANY_CALL, ...Object.values(methodOptions())].some((options) => options.includes(name))) {
     return `this method does not accept it${others.length > 0 ? `; its options are ${others.join(', ')}` : ''}`
   }
-  // An abbreviation, such as `tail` for `tailLines`, is too far from its option in edit distance.
+  // Try substrings first, because edit distance misses an abbreviation such as `tail` for `tailLines`.
   const stem = name.toLowerCase().replace(/(s|name)$/, '')
   const longer = stem.length > 3 ? others.filter((each) => each.toLowerCase().includes(stem)) : []
   const closest = closestName(name, longer) ?? longer[0]

@@ -1,5 +1,5 @@
 /*
- * This folder words the remedies for common mistakes, most of them habits from @kubernetes/client-node. Its functions
+ * This folder has the messages for common mistakes, most of them habits from @kubernetes/client-node. Its functions
  * send no requests and refuse nothing. They describe a call that has already failed, or that would silently do nothing.
  */
 import { fieldsOf } from '../../lib/thrown.ts'
@@ -19,7 +19,7 @@ export function withRemedy<E>(error: E, remedy: string | undefined): E {
   const explained = `${original.replace(/\.$/, '')}. ${remedy}`
   // Unlike an assignment, this does not throw if a custom `fetch` has frozen its error.
   Reflect.set(target, 'message', explained)
-  // Node prints the stack of an uncaught error, which has its own copy of the message.
+  // Update the stack too. It has its own copy of the message, and Node prints it for an uncaught error.
   if (typeof stack === 'string')
     Reflect.set(
       target,

@@ -1,4 +1,4 @@
-// Remedies for error responses that describe the server's problem with a request, but not the caller's mistake.
+// Remedies for error responses whose message does not show the caller what to change.
 import { isRecord } from '../../lib/validate.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import type { KubeError } from '../kube-error.ts'
@@ -12,11 +12,11 @@ interface Sent {
   readonly contentType?: string
 }
 
-/** An apply patch that cannot be decoded can cause a 500. */
+/** The status codes that bad input can cause. The server responds with 500 to an apply patch that it cannot decode. */
 const BAD_INPUT = [400, 415, 422, 500]
 
 export function responseRemedy(error: KubeError, sent: Sent, request: RequestInfo | undefined): string | undefined {
-  // A proxied application has its own rules.
+  // Skip the `proxy` subresource, whose errors come from an application rather than the API server.
   if (!request || request.subresource === 'proxy' || !BAD_INPUT.includes(error.code)) return undefined
   const { query = {} } = sent
   if (typeof query['dryRun'] === 'boolean' || /dryRun: Unsupported value|DeleteOptions\.dryRun/.test(error.message)) {
@@ -82,7 +82,7 @@ function valueRemedy(
   if (resource === 'secrets' && message.includes('illegal base64 data')) {
     return 'The values of "data" must be base64. Put plain text in "stringData"'
   }
-  // The value in the message may be redacted, so the field decides.
+  // Match on the field's name, because the value in the message may be redacted.
   if (message.includes(resource === 'secrets' ? ' .data.' : ' .binaryData.') && message.includes('expected string')) {
     return "Each value must be base64. Convert a Buffer with toString('base64'), and other values with Buffer.from(String(value)).toString('base64')"
   }

@@ -9,7 +9,7 @@ const isString = (value: unknown): boolean => typeof value === 'string'
 export const labelSelectorRule: Rule = { expected: 'a string', test: isString, remedy: LABEL_SELECTOR_REMEDY }
 export const fieldSelectorRule: Rule = { expected: 'a string', test: isString, remedy: FIELD_SELECTOR_REMEDY }
 
-/** For a selector that was sent as `[object Object]`. */
+/** The remedy for a selector that was passed as an object, and therefore sent as `[object Object]`. */
 export function selectorRemedy({
   labelSelector,
   fieldSelector,
@@ -21,14 +21,18 @@ export function selectorRemedy({
     : undefined
 }
 
-/** For a field that the server does not know. Unlike in a label selector, spaces count as part of a name or value. */
+/**
+ * The remedy for an unknown field in a field selector. A stray space can cause that, as it counts as part of the name.
+ */
 export function unknownFieldRemedy({ fieldSelector }: Readonly<Record<string, unknown>>): string {
   return /(?:^|[^\\],)[^=,\s]*\s[^=,]*=/.test(String(fieldSelector))
     ? `Remove the spaces around the operators and commas of the fieldSelector, because the server reads them as part of a field's name or value. ${FIELD_SELECTOR_REMEDY}`
     : 'Each kind has only a few selectable fields. Use a labelSelector, or filter the items yourself'
 }
 
-/** For a selector whose template had a missing variable. It matches nothing, or everything after `!=`. */
+/**
+ * The warning for a selector that was built from an undefined variable. It matches nothing, or everything with `!=`.
+ */
 export function undefinedSelectorWarning(query: Readonly<Record<string, unknown>>): string | undefined {
   const name = ['labelSelector', 'fieldSelector'].find((each) =>
     /[=(,]\s*undefined\s*([,)]|$)/.test(String(query[each])),
@@ -36,7 +40,7 @@ export function undefinedSelectorWarning(query: Readonly<Record<string, unknown>
   return name && `FreshRead: a ${name} has the value "undefined". Check the variable that it was built from`
 }
 
-/** For a value that the server compares with its spaces. It matches nothing, or everything after `!=`. */
+/** The warning for spaces around a field selector's value. Such a selector matches nothing, or everything with `!=`. */
 export function spacedValueWarning({ fieldSelector }: Readonly<Record<string, unknown>>): string | undefined {
   // A backslash escapes a comma or an equals sign within a value.
   return /=\s|\s(,|$)/.test(String(fieldSelector).replaceAll(/\\./g, '_'))
@@ -44,7 +48,7 @@ export function spacedValueWarning({ fieldSelector }: Readonly<Record<string, un
     : undefined
 }
 
-/** For a field in a label selector, where it is the key of a label that no object has. */
+/** The warning for a field such as `metadata.name` in a label selector, where the server reads it as a label's key. */
 export function fieldAsLabelWarning({ labelSelector }: Readonly<Record<string, unknown>>): string | undefined {
   const field = /(?:^|,)\s*(metadata\.name(?:space)?|status\.phase|spec\.nodeName)\s*!?=/.exec(
     String(labelSelector),
@@ -52,7 +56,9 @@ export function fieldAsLabelWarning({ labelSelector }: Readonly<Record<string, u
   return field && `FreshRead: ${field} is a field, but a labelSelector reads it as a label. Pass it as fieldSelector`
 }
 
-/** For a deletion whose caller has passed selectors, all of them `undefined` or empty. */
+/**
+ * The warning for a `deleteCollection` whose selectors are all `undefined` or empty, so that it deletes every object.
+ */
 export function emptySelectionWarning(resource: string, options: object): string | undefined {
   const selectors = Object.entries(options).filter(([name]) => name.endsWith('Selector'))
   if (selectors.length === 0 || selectors.some(([, value]) => value)) return undefined

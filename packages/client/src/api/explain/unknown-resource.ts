@@ -4,12 +4,12 @@ import { BUILT_IN_PLURALS } from '../types/plurals.generated.ts'
 /** A resource as listed by discovery. */
 interface Served {
   readonly name: string
-  /** A test's stub may leave it out. */
+  /** Optional, because a test's stub may omit the kind. */
   readonly kind?: string
 }
 
 /**
- * For a resource that the server has no URL for.
+ * The remedy for a request to a resource that the server does not serve.
  *
  * @param served the resources of `apiVersion`, or `undefined` if they are unknown
  */
@@ -21,7 +21,7 @@ export function unknownResourceRemedy(apiVersion: string, resource: string, serv
   return `${problem}. ${lookupRemedy(apiVersion, 'name', resource, served ?? [])}`
 }
 
-/** For a kind or plural that is not among the `served` resources of `apiVersion`. */
+/** The remedy for a kind or plural that is not among the `served` resources of `apiVersion`. */
 export function lookupRemedy(apiVersion: string, key: keyof Served, value: string, served: readonly Served[]): string {
   const meant = resourceMeant(String(value), served)
   if (meant) return `Use the ${key === 'kind' ? 'kind' : 'plural'}, "${meant[key]}"`
@@ -36,7 +36,7 @@ export function lookupRemedy(apiVersion: string, key: keyof Served, value: strin
   return closest && closest !== value ? `Did you mean "${closest}"? ${check}` : check
 }
 
-/** The resource that a caller probably meant by its kind, singular or plural, in any case. */
+/** Finds the resource that the caller probably meant, by comparing its kind and plural case-insensitively. */
 export function resourceMeant(mistaken: string, served: readonly Served[]): Served | undefined {
   return served.find(({ name, kind }) => [name, kind?.toLowerCase()].includes(mistaken.toLowerCase()))
 }
@@ -49,7 +49,7 @@ export function isBuiltInGroup(group: string): boolean {
   return Object.keys(BUILT_IN_PLURALS).some((apiVersion) => groupOf(apiVersion) === group)
 }
 
-/** For a plural or kind that is built in, perhaps in another API version. A table spares a request for the whole discovery. */
+/** The remedy for a built-in resource with a wrong name or API version. It uses a table, to avoid a full discovery. */
 function builtInRemedy(apiVersion: string, pluralOrKind: string, key: keyof Served): string | undefined {
   const name = pluralOrKind.toLowerCase()
   const spellings = [name, `${name}s`, `${name}es`, name.replace(/y$/, 'ies')]
@@ -72,7 +72,7 @@ function groupOf(apiVersion: string): string {
   return apiVersion.includes('/') ? apiVersion.split('/')[0]! : ''
 }
 
-/** The group of a CRD must contain a dot. */
+/** Whether a CRD could define this API version. A CRD's group must contain a dot. */
 function isCustom(apiVersion: string): boolean {
   return apiVersion.includes('.') && !isBuiltInGroup(groupOf(apiVersion))
 }

@@ -7,11 +7,11 @@ type Container = Record<string, unknown>
 
 const DATA_FIELDS = ['data', 'stringData']
 
-/** Lower-case words, camel case or upper case, with digits. Random bytes in base64 rarely have such a form. */
+/** Matches words in lower, camel or upper case, with optional digits. Base64 of random bytes rarely matches. */
 const WORDS =
   /^([a-z]{4}|\d{4})$|^(?=.{8})([A-Z]?[a-z\d]+([A-Z][a-z]{2}[a-z\d]*)*|[A-Z]?[a-z]{4,}[A-Z][a-z]\d*|[A-Z\d]+)$/
 
-/** For a value that JSON leaves out, or turns into `null` or `{}`. */
+/** The message for a value that JSON omits, or turns into `null` or `{}`. */
 export function lostValueMessage(field: string, value: unknown): string {
   const subject = field || 'the body'
   if (value === undefined) return `${subject} is undefined, which a JSON Patch reads as null. Pass a value`
@@ -23,7 +23,7 @@ export function lostValueMessage(field: string, value: unknown): string {
   return `${subject} is a ${type}, which JSON sends as {}. ${remedy}`
 }
 
-/** The field that a path in a body sets. An operation of a JSON Patch names its own. */
+/** Returns the dotted name of the field at `path` in a body. For a JSON Patch, it uses the operation's target path. */
 export function fieldAt(body: unknown, path: readonly string[]): string {
   const pointer = Array.isArray(body) && path[1] === 'value' && (body[Number(path[0])] as Container)['path']
   const keys = typeof pointer === 'string' ? [...pointer.split('/').slice(1), ...path.slice(2)] : path
@@ -34,7 +34,7 @@ function hasSecretKeys(body: unknown): boolean {
   return areKeysSecret(DATA_FIELDS.flatMap((field) => entriesOf(body, field).map(([key]) => key)))
 }
 
-/** The warnings for the body of a write. It must not contain a cycle. */
+/** Returns the warnings for the body of a write. The body must not contain a cycle. */
 export function bodyWarnings(body: unknown, contentType: string, request: RequestInfo): string[] {
   if ('toJSON' in Object(body)) return []
   const isMerged = contentType.includes('merge-patch')
@@ -67,7 +67,9 @@ function secretWarnings(body: unknown, isMerged: boolean): string[] {
   )
 }
 
-/** A Scale that was read at zero has no `replicas` at all, and may be written back. */
+/**
+ * Warns if `replicas` is null or undefined. An absent key is fine, because the server omits it from a Scale at zero.
+ */
 function scaleWarnings(body: unknown, verb: string): string[] {
   return entriesOf(body, 'spec')
     .filter(([key, value]) => key === 'replicas' && (value === null || value === undefined))
@@ -77,7 +79,7 @@ function scaleWarnings(body: unknown, verb: string): string[] {
     })
 }
 
-/** The members that an object or a JSON Patch sets in one of its top-level fields. */
+/** Returns the entries that a body sets under a top-level field such as `data`. The body may be a JSON Patch. */
 function entriesOf(body: unknown, field: string): [string, unknown][] {
   const membersOf = (value: unknown): [string, unknown][] => (isRecord(value) ? Object.entries(value) : [])
   if (!Array.isArray(body)) return membersOf((Object(body) as Container)[field])
@@ -89,7 +91,7 @@ function entriesOf(body: unknown, field: string): [string, unknown][] {
   })
 }
 
-/** The server rejects any other text as invalid base64. */
+/** Whether a value looks like plain text that happens to be valid base64. The server itself rejects invalid base64. */
 function isPlainText(value: unknown): boolean {
   if (typeof value !== 'string' || value.length % 4 !== 0 || value.length > 128 || !WORDS.test(value)) return false
   return decodeBase64(value)!.includes('\ufffd')
