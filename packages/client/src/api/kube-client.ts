@@ -60,9 +60,9 @@ import { explaining } from './explain/remedy.ts'
 
 /** Options of a {@link KubeClient}. */
 export interface KubeClientOptions {
-  /** The API server, with its path prefix if it has one. Required unless `axios` has one. */
+  /** The API server's URL, including any path prefix. Required unless the `axios` instance has a `baseURL`. */
   readonly baseURL?: string
-  /** Default: a new session. */
+  /** The session that tracks resource versions and retries requests. Default: a new session. */
   readonly session?: FreshReadSession
   /** The default namespace of `kind()`, `apply()` and the pod functions. */
   readonly namespace?: string
@@ -83,7 +83,7 @@ export interface KubeClientOptions {
    */
   readonly headers?: HeaderValues | HeadersProvider
   /**
-   * Sends one attempt. Default: the global `fetch`, looked up on each call.
+   * Sends each HTTP request, including retries. Default: the global `fetch`, looked up on each call.
    *
    * Its errors are passed on, and can quote a `baseURL` that contains a password. To send both a client certificate and
    * your own `Authorization` header, pass a `fetch` that presents the certificate.
@@ -96,7 +96,7 @@ export interface KubeClientOptions {
    */
   readonly fetch?: (url: string, init: RequestInit) => Promise<Response>
   /**
-   * An axios instance to send with instead. Its interceptors, agents and defaults apply, and it is not modified.
+   * An axios instance to use instead of `fetch`. Its interceptors, agents and defaults apply, and it is not modified.
    *
    * - The client returns the server's body and throws `KubeError`, even if an interceptor unwraps responses or replaces
    *   errors.
@@ -124,16 +124,16 @@ export interface KubeClientOptions {
    */
   readonly webSocket?: WebSocketFactory
   /**
-   * For watches and followed logs. `websocket` avoids a browser's limit of six connections per origin. With `fetch`, the
-   * default, the client warns at a page's fifth watch, unless it can see that the origin uses HTTP/2.
+   * The transport of watches and followed logs. `websocket` avoids a browser's limit of six connections per origin. With
+   * `fetch`, the default, the client warns at a page's fifth watch, unless it can see that the origin uses HTTP/2.
    *
    * Firefox holds back an HTTP response until its first data. With `fetch`, a quiet watch there becomes `live` only
    * with its first event or bookmark, which can take a minute.
    */
   readonly watchTransport?: 'fetch' | 'websocket'
   /**
-   * Outlasts the interruptions of a real cluster, such as a restart behind a gateway. It also applies with `session`, and to
-   * clients from `with()`. Any option that you set wins over it.
+   * Keeps calls working through a cluster's interruptions, such as a restart behind a gateway. It also applies if you
+   * pass your own `session`, and to clients from `with()`. Options that you set explicitly take precedence.
    *
    * @default false
    * @see `docs/client/restarts.md`
@@ -155,7 +155,10 @@ export interface KubeClientOptions {
    * @see `docs/client/restarts.md`
    */
   readonly waitForServerMs?: number | undefined
-  /** The longest time that each read spends on its pin. It overrides the session's option of this name. */
+  /**
+   * How long a read may wait for the server's cache to reach its pinned resourceVersion. Overrides the session's
+   * option.
+   */
   readonly pinTimeoutMs?: number | undefined
   /**
    * The size of the largest response that the client buffers, after decompression: an object, an error, one page of a
@@ -201,7 +204,7 @@ export const CLIENT_RULES: Rules<KubeClientOptions> = {
   },
 }
 
-/** `Identity` checks these, with messages that quote no credential. */
+/** Accepts any value. `Identity` validates `token` and `impersonate` later, with messages that quote no credential. */
 const checkedLater: Rule = { expected: 'an identity', test: () => true }
 
 const WITH_RULES: Rules<Parameters<KubeClient['with']>[0]> = {
@@ -217,13 +220,15 @@ interface InternalOptions extends KubeClientOptions {
   readonly [NODE_TRANSPORT]?: NodeTransport
 }
 
-/** Its members would otherwise be reported as unknown options. */
+/**
+ * Throws a specific error for client-node's `KubeConfig`, whose members would otherwise be reported as unknown options.
+ */
 export function checkNotKubeConfig(owner: string, options: unknown): void {
   const remedy = kubeConfigRemedy(options)
   if (remedy) throw new TypeError(`${owner}: expected options, got a KubeConfig. ${remedy}`)
 }
 
-/** The session of a client that was given none. */
+/** Creates the session for a client without the option `session`. */
 export function defaultSession(options: Pick<KubeClientOptions, 'resilient'> | undefined): FreshReadSession {
   return new FreshReadSession(options?.resilient === true ? { resilient: true } : undefined)
 }
@@ -276,7 +281,10 @@ export class KubeClient implements KubeSender {
     return this.#server
   }
 
-  /** The cluster behind `server` that the headers select. With a `headers` function, that of the latest request. */
+  /**
+   * The cluster that the headers select, if `server` has several. With a `headers` function, the latest request
+   * decides.
+   */
   get cluster(): string | undefined {
     return this.#transport.cluster
   }
@@ -338,11 +346,11 @@ export class KubeClient implements KubeSender {
       readonly extra?: Readonly<Record<string, readonly string[]>> | undefined
     }
   }): KubeClient {
-    // A promise, a client or a missing object has no "token" either, and would select this client's identity.
+    // Reject a promise, a client or a missing argument. It has no "token", so it would select this client's identity.
     if (!isRecord(options) || TRANSPORT in options) {
       throw new TypeError(`KubeClient.with: expected options such as { token }, got ${describeSecret(options)}`)
     }
-    // So would a misspelled "token" whose lookup has failed.
+    // Reject unknown options even if they are undefined, or a misspelled "token" could select this client's identity.
     for (const name in options) checkOptionName('KubeClient.with', name, WITH_RULES)
     const { session = this.session, namespace = this.namespace } = validateOptions(
       'KubeClient.with',
@@ -566,7 +574,8 @@ export class KubeClient implements KubeSender {
    */
   async stream(request: KubeRequest, options: CallOptions = {}): Promise<ByteStream> {
     const current = currentRequestOptions(options, this.session)
-    // An informer has its own limits for a watch, and lists if it fails.
+    // Skip the default timeout and error details for an informer, which has its own limits and lists after a failed
+    // watch.
     if (current.background) return this.#transport.stream(request, current)
     try {
       return await this.#transport.stream(request, withDefaultTimeout(this, current))

@@ -63,7 +63,7 @@ export class KubeError extends Error {
   constructor(code: number, status: Status | undefined, response?: unknown, request?: KubeError['request'], body = '') {
     const message = status?.message || `The server responded with ${code}${body.trim() && `: ${excerpt(body)}`}`
     const remedy = message.includes(MICRO_TIME_LAYOUT) ? MICRO_TIME_REMEDY : ''
-    // If the server names no object, the URL may be the mistake.
+    // Add the URL if the server's error names no object, because the URL itself may be wrong.
     const target = request && !status?.details?.name ? ` (${request.method} ${request.url})` : ''
     super(message + remedy + target + conflictRemedy(status))
     this.code = code
@@ -83,7 +83,7 @@ export async function responseError(
   return errorFromBody(response, request, text, jsonOf(text))
 }
 
-/** The request that caused an error. The error does not keep its body. */
+/** The request that caused an error. Its body is used only to redact a Secret's values, and is not kept. */
 export type FailedRequest = NonNullable<KubeError['request']> & { readonly path?: string; readonly body?: unknown }
 
 /** The error for a response whose body has been read and parsed. */
@@ -95,7 +95,7 @@ export function errorFromBody(
 ): KubeError {
   const request = { method, url: withoutUserInfo(url).replace(/\?.*/, '') }
   const status = asStatus(json) as Status | undefined
-  // The server's own URL may contain another API path.
+  // Prefer `path` to the full URL, because the server's base URL may itself contain an API path.
   const redact = secretRedactor(parseRequest(method, path ? `http://server${path}` : request.url), body)
   if (!redact) return ownError(new KubeError(response.status, status, response, request, text))
   const safeStatus = status && redactMessages(status, redact)
@@ -110,7 +110,7 @@ export function errorFromBody(
 function redactMessages(status: Status, redact: Redact): Status {
   const text = JSON.stringify(status, (key, value: unknown) => {
     if (typeof value !== 'string') return value
-    // Programs compare a cause's field, so it changes only if the whole key in it is secret.
+    // Programs compare a cause's `field`, so redact it only if the whole key in `data[KEY]` is secret.
     const dataKey = key === 'field' && /^data\[([^]*)]$/.exec(value)?.[1]
     if (dataKey && redact(dataKey).trim() === REDACTED) return `data[${REDACTED}]`
     return key === 'message' ? redact(value) : value
@@ -118,7 +118,9 @@ function redactMessages(status: Status, redact: Redact): Status {
   return JSON.parse(text) as Status
 }
 
-/** A gateway's JSON error keeps its structure and the strings that give the cause. */
+/**
+ * Redacts a body that is not a Status, such as a gateway's error. JSON keeps its structure and its harmless strings.
+ */
 function redactBody(text: string, json: unknown, redact: Redact): string {
   if (typeof json !== 'object' || json === null) return redact(text)
   return JSON.stringify(json, (key, value: unknown) => {
@@ -135,7 +137,7 @@ function redactResponse(original: Response, body: string, redact: Redact): Respo
       headers.append(name, name === 'warning' ? redact(value) : value)
   })
   const { status, statusText, url } = original
-  // The constructor rejects some statuses and status texts that servers send.
+  // Set the real status afterwards, because the constructor rejects some statuses and status texts that servers send.
   const response = new Response(body || null, { status: 500, headers })
   inheritHistory(response, original)
   return Object.defineProperties(response, {
@@ -151,7 +153,7 @@ const MAX_EXCERPT_LENGTH = 500
 export function excerpt(text: string): string {
   const start = text
     .slice(0, MAX_EXCERPT_LENGTH)
-    // V8 keeps a whole string alive for its slice, so this copies the characters.
+    // Copy the characters, because in V8 a slice keeps the whole original string in memory.
     .split('')
     .join('')
     .replace(/[\s\p{Cc}]+/gu, ' ')
@@ -219,12 +221,14 @@ function detailsOf(error: unknown): Status['details'] {
   return fieldsOf(fieldsOf(error).status).details as Status['details']
 }
 
-/** Whether the server has no such URL. A 404 for a missing object or namespace names it. */
+/**
+ * Whether the server does not serve the URL at all. In contrast, a 404 for a missing object or namespace has its name.
+ */
 export function isUnknownPath(error: unknown): boolean {
   return isNotFound(error) ? !detailsOf(error)?.name : misaddressedResource(error) !== undefined
 }
 
-/** A mistake that the client has found, in the form in which the server would report it. */
+/** Creates a 400 error in the server's format, for a mistake that the client has detected itself. */
 export function badRequest(message: string, request?: KubeError['request'], details?: Status['details']): KubeError {
   const status = { kind: 'Status', status: 'Failure', code: 400, reason: 'BadRequest', message } as const
   return ownError(new KubeError(400, { ...status, ...(details && { details }) }, undefined, request))
@@ -258,7 +262,7 @@ export function isGone(error: unknown): boolean {
 /** Status codes by reason, for a Status without a code. */
 const CODES: Readonly<Record<string, number>> = { Expired: 410, Gone: 410, TooManyRequests: 429, Timeout: 504 }
 
-/** Converts a watch's ERROR event. */
+/** Converts the Status of a watch's ERROR event to a `KubeError`. */
 export function watchError(status: Status): KubeError {
   return ownError(new KubeError(status.code ?? CODES[status.reason ?? ''] ?? 500, status))
 }
