@@ -27,6 +27,12 @@ const CONTAINER_PATCHES: Readonly<Record<string, readonly string[]>> = {
 }
 
 export const changedWarnings: readonly ExpectedDifference[] = [
+  allowInFile(
+    'v0.5.0',
+    'client/src/workloads/wait/verdicts.test.ts',
+    'with the strategy OnDelete',
+    'A wait silently accepted a StatefulSet whose pods were not ready.',
+  ),
   ...Object.entries(CONTAINER_PATCHES).flatMap(([file, releases]) =>
     releases.map((release) => allowInFile(release, `mock-server/src/${file}`, 'replaces all of', CONTAINERS)),
   ),

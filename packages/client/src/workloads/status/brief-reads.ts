@@ -13,7 +13,8 @@ import { SINGLE_ATTEMPT } from '../../session/options.ts'
 
 /** For all reads together. It is well within the five seconds that test runners allow by default. */
 export const TIME_LIMIT_MS = 2000
-const MAX_ITEMS = 500
+/** Only one page is read, so a list of this length may be incomplete. */
+export const MAX_ITEMS = 500
 
 export interface BriefReadsOptions {
   readonly isProbe?: boolean

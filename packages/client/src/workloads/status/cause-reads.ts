@@ -1,4 +1,4 @@
-import { BriefReads } from './brief-reads.ts'
+import { BriefReads, MAX_ITEMS } from './brief-reads.ts'
 
 type Selectors = Readonly<Record<string, string>>
 
@@ -12,9 +12,6 @@ interface Search<T> {
   readonly matches: (item: T) => boolean
   readonly isProbe?: boolean | undefined
 }
-
-/** `BriefReads.list` returns one page, so a list of this length may be incomplete. */
-const PAGE_SIZE = 500
 
 /** Finds the pods, ReplicaSets and Events of one object, in shared lists if many objects need a cause. */
 export class CauseReads extends BriefReads {
@@ -30,7 +27,7 @@ export class CauseReads extends BriefReads {
       if (!page) return undefined
       const found = page.filter(matches)
       // Lists are sorted by name, and the items of one object have its name as a prefix.
-      if (page.length < PAGE_SIZE || (found.length > 0 && found.at(-1) !== page.at(-1))) return found
+      if (page.length < MAX_ITEMS || (found.length > 0 && found.at(-1) !== page.at(-1))) return found
     }
     return (await this.list<T>(apiVersion, name, selectors, search))?.filter(matches)
   }
