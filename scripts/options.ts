@@ -7,19 +7,19 @@ import { parseArgs, type ParseArgsConfig } from 'node:util'
  */
 export function readOptions<T extends ParseArgsConfig>(config: T): ReturnType<typeof parseArgs<T>> {
   if (process.argv.includes('--help')) {
-    console.log(howToCall())
+    console.log(usage())
     process.exit()
   }
   try {
     return parseArgs(config)
   } catch (error) {
-    console.error(`${(error as Error).message}\n\n${howToCall()}`)
+    console.error(`${(error as Error).message}\n\n${usage()}`)
     process.exit(2)
   }
 }
 
 /** Returns the running script's header comment, which describes its usage. */
-export function howToCall(): string {
+export function usage(): string {
   const comment = /^(?:\/\/.*\n)+/.exec(readFileSync(process.argv[1]!, 'utf8'))?.[0] ?? ''
   return comment.replaceAll(/^\/\/ ?/gm, '').trimEnd()
 }

@@ -61,5 +61,5 @@ function isEsmOnly(directory: string): boolean {
   return type === 'module' && !JSON.stringify(exports).includes('"require"')
 }
 
-/** The `dataAsText` plugin without lazy parsing, which works only on ES module output. */
+/** The `dataAsText` plugin without its lazy parsing, because lazy parsing works only on ES module output. */
 const jsonAsText: Rolldown.Plugin = { name: dataAsText.name, load: dataAsText.load }

@@ -14,7 +14,7 @@ import { Stress } from './stress/stress.ts'
 
 const SEED = 1000
 /** A seed whose script includes views of several namespaces. */
-const WIDE_SEED = 1004
+const MULTI_NAMESPACE_SEED = 1004
 
 it(`sessions keep their guarantees with seed ${SEED}`, async () => {
   const { violations, counts } = await play(scriptOf(SEED, 500))
@@ -28,9 +28,9 @@ it(`a stall costs a session at most one read with seed ${SEED}`, async () => {
   expect(pairs.length).toBeGreaterThan(50)
 })
 
-it(`cached reads keep their guarantees and cost rules with seed ${WIDE_SEED}`, async () => {
-  const { log } = await playCache(cacheScriptOf(WIDE_SEED, 200))
-  expect(describeViolations(WIDE_SEED, log).join('\n\n')).toBe('')
+it(`cached reads keep their guarantees and cost rules with seed ${MULTI_NAMESPACE_SEED}`, async () => {
+  const { log } = await playCache(cacheScriptOf(MULTI_NAMESPACE_SEED, 200))
+  expect(describeViolations(MULTI_NAMESPACE_SEED, log).join('\n\n')).toBe('')
   expect(log.counts.reads).toBeGreaterThan(50)
 })
 

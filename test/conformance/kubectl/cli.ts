@@ -4,7 +4,7 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { compare } from './compare.ts'
 import { runSession } from './run-session.ts'
 import { goldenFolder, loadGolden, loadSessions, type NamedSession } from './sessions.ts'
-import { howToCall, readOptions } from '../../../scripts/options.ts'
+import { readOptions, usage } from '../../../scripts/options.ts'
 
 const { positionals, values } = readOptions({
   allowPositionals: true,
@@ -17,7 +17,7 @@ const { positionals, values } = readOptions({
 })
 const [mode] = positionals
 if ((mode !== 'record' && mode !== 'check') || values.server === undefined) {
-  console.error(howToCall())
+  console.error(usage())
   process.exit(2)
 }
 const server = values.server.replace(/\/$/, '')

@@ -20,7 +20,7 @@ import { generate, verify } from './generate.ts'
 import { RealServer } from './real-server.ts'
 import { recordCluster } from './record-cluster.ts'
 import { StandInNode } from './stand-in-node.ts'
-import { howToCall, readOptions } from '../../../scripts/options.ts'
+import { readOptions, usage } from '../../../scripts/options.ts'
 
 async function run(): Promise<void> {
   const { positionals, values } = readOptions({
@@ -81,7 +81,7 @@ async function run(): Promise<void> {
       return stopControllers(folder)
     }
   }
-  console.error(howToCall())
+  console.error(usage())
   process.exitCode = 2
 }
 

@@ -17,7 +17,7 @@ it.each(scripts)(
   },
 )
 
-// Regression seeds. In one, a read waited for an exclusion that a later write had added. In the other, a conflict
+// These seeds once found bugs. In one, a read waited for a write that began after the read. In the other, a conflict
 // recorded in a token caused both a GET and a list.
 it.each([700_496, 700_722])('the fault that seed %i found stays fixed', async (seed) => {
   const { log } = await playCache(cacheScriptOf(seed, 300))

@@ -4,9 +4,9 @@ import type { CacheUse, Journal, Operation, Read } from './journal.ts'
 import type { Model } from './model.ts'
 import {
   EVERYTHING,
-  type Part,
+  type Subset,
   type Subject,
-  describePart,
+  describeSubset,
   keyOf,
   keysIn,
   namespaceKeyOf,
@@ -79,43 +79,43 @@ export class Caller {
     this.#learn({ ...common, ...end(describeItems(results)), outcome: 'ok', results })
   }
 
-  async readCached(step: ReadStep, part: Part, replica: Replica): Promise<void> {
+  async readCached(step: ReadStep, subset: Subset, replica: Replica): Promise<void> {
     const isOwn = replica.caller === this
     const isGet = step.do === 'cached get'
-    const namespace = namespaceFor(step, part)
-    const selection = isGet ? part : filtered(part, step, namespace)
+    const namespace = namespaceFor(step, subset)
+    const selection = isGet ? subset : filtered(subset, step, namespace)
     const options = { ...this.#limits(step), ...(!isOwn && { session: this.session }) }
     const token = this.ticket?.forgery ? 'forged' : 'token'
     const guest = this.#process === replica.name ? token : 'other cache'
     const session = isOwn ? 'own' : guest
     const cache: CacheUse = { isGet, session, token: this.ticket?.token, knownToReplica: replica.caller.known }
     const objects = isGet ? [keyOf({ ...step.target, namespace })] : keysIn(selection)
-    const keys = part.members ? [...objects, ...new Set(objects.map(namespaceKeyOf))] : objects
-    const subject = isGet ? keys[0] : selection !== part && describePart(selection)
-    const description = `${step.do} ${subject ? `${subject} in ` : ''}${describePart(part)} of ${replica.name}`
+    const keys = subset.members ? [...objects, ...new Set(objects.map(namespaceKeyOf))] : objects
+    const subject = isGet ? keys[0] : selection !== subset && describeSubset(selection)
+    const description = `${step.do} ${subject ? `${subject} in ` : ''}${describeSubset(subset)} of ${replica.name}`
     const read = async (): Promise<Subject[]> => {
-      const view = replica.view(part)
+      const view = replica.view(subset)
       const { inNamespace, app } = step.filter ?? {}
       if (!isGet)
         return view.list({ ...options, ...(inNamespace && { namespace }), ...(app && { labelSelector: `app=${app}` }) })
       const object = await view.get(step.target.name, { ...options, namespace })
       return object ? [object] : []
     }
-    await this.#read(description, { kind: 'cached', part, selection, keys, cache }, read, replica.name)
+    await this.#read(description, { kind: 'cached', subset, selection, keys, cache }, read, replica.name)
   }
 
-  async readLive(step: ReadStep, { namespace, options, matches }: Part): Promise<void> {
+  async readLive(step: ReadStep, { namespace, options, matches }: Subset): Promise<void> {
     const { do: verb, target } = step
     if (verb === 'live list') {
-      const part = filtered({ namespace, options, matches }, step, target.namespace)
-      const fields = { kind: 'live', part, selection: part, keys: keysIn(part) } as const
-      return this.#read(`${verb} ${describePart(part)}`, fields, async () => {
-        return (await this.#resource.in(part.namespace).list(part.options).all()).items
+      const subset = filtered({ namespace, options, matches }, step, target.namespace)
+      const fields = { kind: 'live', subset, selection: subset, keys: keysIn(subset) } as const
+      return this.#read(`${verb} ${describeSubset(subset)}`, fields, async () => {
+        return (await this.#resource.in(subset.namespace).list(subset.options).all()).items
       })
     }
     await this.#read(
       `${verb} ${keyOf(target)}`,
-      { kind: 'live', part: EVERYTHING, selection: EVERYTHING, keys: [keyOf(target)] },
+      { kind: 'live', subset: EVERYTHING, selection: EVERYTHING, keys: [keyOf(target)] },
       async () => {
         try {
           return [await this.#resource.in(target.namespace).get(target.name, { resourceVersion: '0' })]
@@ -129,7 +129,7 @@ export class Caller {
 
   async #read(
     description: string,
-    fields: Pick<Read, 'kind' | 'part' | 'selection' | 'keys' | 'cache'>,
+    fields: Pick<Read, 'kind' | 'subset' | 'selection' | 'keys' | 'cache'>,
     read: () => Promise<Subject[]>,
     process: string = this.#process,
   ): Promise<void> {
@@ -159,14 +159,14 @@ export class Caller {
   }
 }
 
-function filtered(part: Part, { filter: { inNamespace, app } = {} }: ReadStep, namespace: string): Part {
-  const narrowed = inNamespace ? { ...part, namespace } : part
+function filtered(subset: Subset, { filter: { inNamespace, app } = {} }: ReadStep, namespace: string): Subset {
+  const narrowed = inNamespace ? { ...subset, namespace } : subset
   return app ? withApp(narrowed, app) : narrowed
 }
 
-/** Returns the target's namespace if `part` covers it, and otherwise the first namespace of `part`. */
-function namespaceFor({ target }: ReadStep, part: Part): string {
-  const namespaces = namespacesOf(part)
+/** Returns the target's namespace if `subset` covers it, and otherwise the first namespace of `subset`. */
+function namespaceFor({ target }: ReadStep, subset: Subset): string {
+  const namespaces = namespacesOf(subset)
   return namespaces.includes(target.namespace) ? target.namespace : namespaces[0]!
 }
 

@@ -1,40 +1,47 @@
 import type { RunLog } from '../sessions/run-log.ts'
-import { type Doubt, type DoubtContext, doubtsOf, isDoubtfulCall } from './doubts.ts'
+import {
+  type UnconfirmedChange,
+  type RunRecords,
+  unconfirmedChangesOf,
+  isUnconfirmedCall,
+} from './unconfirmed-changes.ts'
 import { areIncomparable, departuresBefore, isAmbiguousDeletion, isUnseenDeletion } from './exceptions.ts'
 import { type CachedRead, type Operation, type Read, isCachedRead, knownTo, mayHaveUsed } from './journal.ts'
 import { allowedLoads } from './loads.ts'
 import { type MeteredRequest, type Scope, isSameScope } from './meter.ts'
-import { type Part, covers, isInScope, isWide, keyOf, keysIn, namespacesOf } from './objects.ts'
+import { type Subset, covers, isInScope, isMultiNamespace, keyOf, keysIn, namespacesOf } from './objects.ts'
 import { type CacheScript, SHORT_LAG_MS } from './script.ts'
 
 export type CostRule = `cost rule ${1 | 2 | 3 | 4 | 5}`
 
 type Breach = readonly [rule: CostRule, reason: string]
 
-export interface CostCheck extends DoubtContext {
+export interface CostCheck extends RunRecords {
   readonly script: CacheScript
   readonly log: RunLog
-  /** The name of the cache, or of the informers, to check. `requests` has their requests after the initial load. */
+  /**
+   * The name of the cache or group of informers to check. `requests` holds the requests sent after its initial load.
+   */
   readonly sender: string
   readonly requests: readonly MeteredRequest[]
   /**
-   * The calls that the sender's controllers may wait for with `waitForSession()`. The journal does not record those
-   * waits.
+   * The calls that the sender's controllers may wait for with `waitForSession()`. Such a wait can send a request,
+   * although the journal shows no read at that time.
    */
   readonly awaited: readonly Operation[]
 }
 
 export interface CostResult {
   readonly breaches: readonly (readonly [CostRule, MeteredRequest])[]
-  /** The reads that may have waited for a request that is allowed as an exception to cost rule 1. */
+  /** The reads that may take longer than usual, because they may have waited for a permitted request. */
   readonly excused: readonly Read[]
   /** The requests that loaded a namespace after it had started to match a `namespaceSelector`. */
   readonly loads: readonly MeteredRequest[]
 }
 
 /**
- * Checks one sender's requests against the cost rules in docs/internals/freshness.md. While its watches work, each
- * request must serve a read with an unresolved {@link Doubt}: a change that no watch event is certain to confirm.
+ * Checks one sender's requests against the cost rules in docs/internals/freshness.md. While the watches work, a request
+ * is justified only if a read needs it to resolve an {@link UnconfirmedChange}.
  */
 export function checkCosts(check: CostCheck): CostResult {
   const loads = allowedLoads(check.requests, check)
@@ -55,10 +62,10 @@ class CostJudge {
   readonly excused: Read[] = []
   readonly #check: CostCheck
   readonly #reads: readonly CachedRead[]
-  readonly #doubts = new Map<CachedRead, Doubt[]>()
-  /** The requests charged to each read. A read is allowed one request per {@link Doubt}, or one for a forged token. */
+  readonly #unconfirmed = new Map<CachedRead, UnconfirmedChange[]>()
+  /** The requests attributed to each read. A read may send one per unconfirmed change, or one for a forged token. */
   readonly #paid: (readonly [Read, MeteredRequest])[] = []
-  /** An object that leaves a view justifies one request. These are the revisions of the departures already used. */
+  /** Each time an object leaves a view, one request is allowed. This holds the revisions whose allowance is used up. */
   readonly #spentDepartures = new Set<number>()
 
   constructor(check: CostCheck) {
@@ -67,8 +74,8 @@ class CostJudge {
   }
 
   breaches(request: MeteredRequest): Breach[] {
-    // A broken or slow watch causes reloads and fallbacks, so most cost rules do not apply. A single-object GET always
-    // comes from a read, so it must still be shared with concurrent reads.
+    // A broken or slow watch forces the cache to query the server, so skip most cost rules. One rule still applies:
+    // concurrent reads of an object must share one GET.
     const { profile, namespaceLagMs } = this.#check.script
     const isOfSlowWatch = request.scope.resource === 'namespaces' && namespaceLagMs > SHORT_LAG_MS
     if (profile === 'faults' || (isOfSlowWatch && request.kind !== 'watch')) {
@@ -89,49 +96,54 @@ class CostJudge {
     const reads = this.readsDuring(request)
     if (reads.some((read) => this.#isException(read, request))) return this.#excuse(request)
     const forged = reads.filter(({ cache }) => cache.session === 'forged')
-    // Charge the request to the read that ends first, because that read can account for the fewest other requests.
+    // Each read with a forged token may send one request. Attribute this request to the read that ends first, so that
+    // the other reads keep their allowance for later requests.
     const unpaid = forged.filter((read) => this.#paidBy(read, request) === 0)
     const forgedGet = request.kind === 'get' && unpaid.find(({ cache }) => cache.isGet)
     if (forgedGet) return void this.#paid.push([forgedGet, request])
-    const doubtful = reads.filter((read) => this.#doubtsAbout(request.scope, read).length > 0)
-    const unsettled = doubtful.filter((read) =>
-      this.#doubtsAbout(request.scope, read).some((doubt) => !this.#isSettled(doubt, read, request)),
+    const affectedReads = reads.filter((read) => this.#unconfirmedChangesIn(request.scope, read).length > 0)
+    const unsettled = affectedReads.filter((read) =>
+      this.#unconfirmedChangesIn(request.scope, read).some((change) => !this.#isSettled(change, read, request)),
     )
-    // If several reads are running, accept the request without charging it, because its sender is unknown.
-    if (unsettled.length > 0 && (reads.length > 1 || this.#payWithDoubts(reads[0]!, request))) return undefined
+    // If several reads are running, any of them may have sent the request, so it counts against none of their limits.
+    if (unsettled.length > 0 && (reads.length > 1 || this.#chargeToRead(reads[0]!, request))) return undefined
     if (this.#mayServeWait(request) || this.#spendDeparture(request)) return this.#excuse(request)
     const forgedList = unpaid.find(({ cache }) => !cache.isGet)
     if (forgedList) return void this.#paid.push([forgedList, request])
     if (forged.length > 0) return ['cost rule 4', 'which is more than an uncached read for each forged token']
     if (unsettled.length > 0) return ['cost rule 3', 'although this read has had a request for each of its doubts']
-    if (doubtful.length > 0) return ['cost rule 3', 'although an earlier request has settled all that its reads know']
+    if (affectedReads.length > 0)
+      return ['cost rule 3', 'although an earlier request has settled all that its reads know']
     const isForGuest = reads.length > 0 && reads.every(({ cache }) => cache.session !== 'own')
     return ['cost rule 1', `although the watch can confirm all that ${isForGuest ? 'the token' : 'the session'} knows`]
   }
 
   /** Counts the requests already charged to `read` in the namespace of `request`. */
   #paidBy(read: Read, request: MeteredRequest): number {
-    return this.#paid.filter(([payer, paid]) => payer === read && countTogether(read.part, paid, request)).length
+    return this.#paid.filter(([payer, paid]) => payer === read && countTogether(read.subset, paid, request)).length
   }
 
   /**
-   * Charges a request to a read, if allowed. Cost rule 3 allows one request per {@link Doubt} and affected namespace.
+   * Counts a request against a read's limit, or returns false if the limit is used up. Cost rule 3 allows one request
+   * per unconfirmed change in each affected namespace.
    */
-  #payWithDoubts(read: CachedRead, request: MeteredRequest): boolean {
-    // The doubts must be counted over the same namespaces as the requests.
-    const doubts = isWide(read.part) ? this.#doubtsAbout(wholeNamespaceOf(request), read) : this.#doubtsOf(read)
-    const isAllowed = this.#paidBy(read, request) < doubts.length
+  #chargeToRead(read: CachedRead, request: MeteredRequest): boolean {
+    // A multi-namespace view has a limit per namespace, so count only the changes in the request's namespace.
+    const unconfirmed = isMultiNamespace(read.subset)
+      ? this.#unconfirmedChangesIn(wholeNamespaceOf(request), read)
+      : this.#unconfirmedChangesOf(read)
+    const isAllowed = this.#paidBy(read, request) < unconfirmed.length
     if (isAllowed) this.#paid.push([read, request])
     return isAllowed
   }
 
-  #doubtsOf(read: CachedRead): Doubt[] {
-    if (!this.#doubts.has(read)) this.#doubts.set(read, doubtsOf(read, this.#check))
-    return this.#doubts.get(read)!
+  #unconfirmedChangesOf(read: CachedRead): UnconfirmedChange[] {
+    if (!this.#unconfirmed.has(read)) this.#unconfirmed.set(read, unconfirmedChangesOf(read, this.#check))
+    return this.#unconfirmed.get(read)!
   }
 
-  #doubtsAbout(scope: Scope, read: CachedRead): Doubt[] {
-    return this.#doubtsOf(read).filter(({ keys }) => covers(scope, { part: read.part, keys }))
+  #unconfirmedChangesIn(scope: Scope, read: CachedRead): UnconfirmedChange[] {
+    return this.#unconfirmedChangesOf(read).filter(({ keys }) => covers(scope, { subset: read.subset, keys }))
   }
 
   #excuse(request: MeteredRequest): undefined {
@@ -139,9 +151,10 @@ class CostJudge {
   }
 
   #isException(read: CachedRead, request: MeteredRequest): boolean {
-    // Another replica's session has seen objects through its own informers, whose history this cache cannot consult.
+    // Allow any request for a read that uses the other replica's session. That session saw objects through its own
+    // informers, and this cache does not know which versions they delivered.
     if (read.cache.session === 'other cache') return true
-    if (this.#check.parts.some((part) => areIncomparable([part, read.part], request))) return true
+    if (this.#check.subsets.some((subset) => areIncomparable([subset, read.subset], request))) return true
     return request.kind === 'get' && (this.#followsNotFound(request) || this.#mayLookUpDeletion(read, request))
   }
 
@@ -184,14 +197,17 @@ class CostJudge {
     )
   }
 
-  /** Charges a request to an object's departure from another view. Each departure justifies one request in total. */
+  /**
+   * Each time an object leaves another view, the cache may send one request to find out where it went. Uses up one such
+   * allowance for this request, or returns false if too few are left.
+   */
   #spendDeparture(request: MeteredRequest): boolean {
-    const { parts, model } = this.#check
+    const { subsets, model } = this.#check
     const departures = this.readsDuring(request)
       .flatMap((read) =>
         read.keys
           .filter((key) => isInScope(request.scope, key))
-          .flatMap((key) => departuresBefore(read, key, parts, model)),
+          .flatMap((key) => departuresBefore(read, key, subsets, model)),
       )
       .filter((revision) => !this.#spentDepartures.has(revision))
     // By rule 2, a list must not cost more than the GETs that it replaces.
@@ -202,34 +218,34 @@ class CostJudge {
   }
 
   /**
-   * Whether `waitForSession()` may have needed this request. It looks up any deleted object that its watch has not
-   * delivered, regardless of the store's contents. By cost rule 3, each view may send the request once per call.
+   * Whether `waitForSession()` may have needed this request. For example, it queries the server for a deleted object
+   * that the watch never delivered. Each view may send one such request per awaited call (cost rule 3).
    */
   #mayServeWait(request: MeteredRequest): boolean {
-    const { journal, parts, awaited, requests } = this.#check
+    const { journal, subsets, awaited, requests } = this.#check
     const { sent, kind, scope } = request
-    if (awaited.length > 0 && (areIncomparable(parts, request) || this.#followsNotFound(request))) return true
+    if (awaited.length > 0 && (areIncomparable(subsets, request) || this.#followsNotFound(request))) return true
     const isLookedUp = (call: Operation): boolean =>
-      kind === 'get' && parts.some((part) => isUnseenDeletion(journal, call, part, sent.ms))
-    const isOfView = kind === 'list' || parts.some(({ options }) => options.fieldSelector === scope.fieldSelector)
+      kind === 'get' && subsets.some((subset) => isUnseenDeletion(journal, call, subset, sent.ms))
+    const isOfView = kind === 'list' || subsets.some(({ options }) => options.fieldSelector === scope.fieldSelector)
     const repeats = requests.filter((each) => each.isComplete && isSameScope(each, request))
     const isSettled = ({ ended }: Operation): boolean =>
-      repeats.filter((each) => each.sent.order > ended.order && each.ended!.order < sent.order).length >= parts.length
+      repeats.filter((each) => each.sent.order > ended.order && each.ended!.order < sent.order).length >= subsets.length
     return awaited.some(
       (call) =>
         call.began.order < sent.order &&
         call.keys.some((key) => isInScope(isOfView ? { ...scope, name: '' } : scope, key)) &&
-        (isDoubtfulCall(call) || isLookedUp(call)) &&
+        (isUnconfirmedCall(call) || isLookedUp(call)) &&
         !isSettled(call),
     )
   }
 
-  /** The cost of a list, measured in narrower requests: one per returned object, and at least two. */
+  /** Returns how many GETs cost as much as this list: one per returned object, and at least two. */
   #costOfList(request: MeteredRequest): number {
-    const [{ part, revisionAfter }] = this.readsDuring(request) as [CachedRead]
+    const [{ subset, revisionAfter }] = this.readsDuring(request) as [CachedRead]
     const { model } = this.#check
-    const objects = keysIn(part).filter(
-      (key) => isInScope(request.scope, key) && model.versionIn(part, key, revisionAfter),
+    const objects = keysIn(subset).filter(
+      (key) => isInScope(request.scope, key) && model.versionIn(subset, key, revisionAfter),
     )
     return Math.max(2, objects.length)
   }
@@ -251,30 +267,31 @@ class CostJudge {
   }
 
   /**
-   * Reports a request that duplicates one in flight (cost rule 5). Views are isolated (rule 4), so each may send one.
+   * Reports a request that duplicates another in flight (cost rule 5). Views do not share requests with each other, so
+   * one request per view is allowed.
    */
   #unshared(request: MeteredRequest): Breach | undefined {
-    const { requests, parts } = this.#check
+    const { requests, subsets } = this.#check
     const { kind, scope, sent } = request
     const inFlight = requests.filter(
       (each) =>
         isSameScope(each, request) && each.sent.order < sent.order && (each.ended?.order ?? Infinity) > sent.order,
     )
-    const views = kind === 'get' ? parts : parts.filter((part) => mayList(part, scope))
+    const views = kind === 'get' ? subsets : subsets.filter((subset) => mayList(subset, scope))
     if (inFlight.length < Math.max(1, views.length)) return undefined
     return ['cost rule 5', `with ${inFlight.length} in flight for that scope`]
   }
 
-  /** Whether an earlier read of the same view and objects has already sent a request to resolve this {@link Doubt}. */
-  #isSettled({ source }: Doubt, read: CachedRead, request: MeteredRequest): boolean {
+  /** Whether an earlier read of the same view and objects has already sent a request to confirm this change. */
+  #isSettled({ source }: UnconfirmedChange, read: CachedRead, request: MeteredRequest): boolean {
     const isOwnRequest = (earlier: CachedRead, each: MeteredRequest): boolean =>
-      mayHaveSent(earlier, each) && countTogether(read.part, each, request) && this.readsDuring(each).length === 1
+      mayHaveSent(earlier, each) && countTogether(read.subset, each, request) && this.readsDuring(each).length === 1
     return this.#reads.some(
       (earlier) =>
         earlier.items !== undefined &&
         earlier.ended.order < read.began.order &&
-        earlier.part === read.part &&
-        [read.part, read.selection].some(
+        earlier.subset === read.subset &&
+        [read.subset, read.selection].some(
           ({ options }) => options.labelSelector === earlier.selection.options.labelSelector,
         ) &&
         read.keys.every((key) => earlier.keys.includes(key)) &&
@@ -294,16 +311,17 @@ function wholeNamespaceOf({ scope }: MeteredRequest): Scope {
 }
 
 /** Whether two requests count toward the same limit. A multi-namespace view has a separate limit per namespace. */
-function countTogether(view: Part, ...requests: [MeteredRequest, MeteredRequest]): boolean {
+function countTogether(view: Subset, ...requests: [MeteredRequest, MeteredRequest]): boolean {
   const [a, b] = requests.map(wholeNamespaceOf) as [Scope, Scope]
-  return !isWide(view) || (a.resource === b.resource && keyOf(a) === keyOf(b))
+  return !isMultiNamespace(view) || (a.resource === b.resource && keyOf(a) === keyOf(b))
 }
 
 /** Whether a view may send a list with this scope, for itself or for a read with a filter. */
-function mayList(view: Part, { resource, namespace, labelSelector, fieldSelector }: Scope): boolean {
-  const part = resource === 'namespaces' ? view.members : view
-  if (!part || (namespace ? !namespacesOf(part).includes(namespace) : part.namespace || isWide(part))) return false
+function mayList(view: Subset, { resource, namespace, labelSelector, fieldSelector }: Scope): boolean {
+  const subset = resource === 'namespaces' ? view.members : view
+  if (!subset || (namespace ? !namespacesOf(subset).includes(namespace) : subset.namespace || isMultiNamespace(subset)))
+    return false
   return (
-    fieldSelector === (part.options.fieldSelector ?? '') && labelSelector.includes(part.options.labelSelector ?? '')
+    fieldSelector === (subset.options.fieldSelector ?? '') && labelSelector.includes(subset.options.labelSelector ?? '')
   )
 }

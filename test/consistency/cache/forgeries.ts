@@ -3,7 +3,7 @@ import type { Forgery } from './script.ts'
 
 const FUTURE = '999999999999'
 
-/** A token in the released format, which every later release must read. */
+/** Builds a forged session token. It uses a released format, so every later release can parse it. */
 export function forge(forgery: Forgery, resource: string): string {
   const pins = {
     'future version': { [BASE]: { [resource]: FUTURE } },

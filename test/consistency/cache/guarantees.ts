@@ -3,14 +3,23 @@ import type { Status } from '@freshread/client'
 import type { RunLog } from '../sessions/run-log.ts'
 import type { Journal, Operation, Read, Write } from './journal.ts'
 import type { Model } from './model.ts'
-import { type Part, type Subject, hasSelector, isNamespaceKey, keyOf, namespaceKeyOf, namespaceOf } from './objects.ts'
+import {
+  type Subset,
+  type Subject,
+  hasSelector,
+  isNamespaceKey,
+  keyOf,
+  namespaceKeyOf,
+  namespaceOf,
+} from './objects.ts'
 
 /** The oldest storage revision whose state a read may show for one object. */
 interface Bound {
   readonly key: string
   readonly revision: number
   /**
-   * Set if a read with a selector missed the object. That rules out older versions, but later reads may miss it too.
+   * Whether a later read may omit the object. It is set after a read with a selector did not return the object. If a
+   * later read does return it, the version must still be at least `revision`.
    */
   readonly allowsAbsence: boolean
   /** If set, the bound applies only to the cached reads of this replica. */
@@ -18,7 +27,7 @@ interface Bound {
   readonly source: Operation
 }
 
-/** Checks guarantees 1 to 3. Each operation sets minimum revisions, which its session's later reads must reach. */
+/** Checks that no read is older than its session's earlier writes, reads and failures (guarantees 1 to 3). */
 export function checkResults({ operations }: Journal, model: Model, log: RunLog): void {
   const bounds = new Map<Operation, Bound[]>()
   for (const operation of operations) {
@@ -78,8 +87,9 @@ class ReadCheck {
   }
 
   /**
-   * Checks that an object may be missing from the result, because it or its Namespace does not match the selectors. The
-   * Namespace's state must be as new as the object's required revision, or it could hide the session's writes.
+   * Checks that the read was right to omit an object. Either the object or its Namespace must have failed to match the
+   * selectors at a recent enough revision. The object's minimum revision applies to the Namespace too, or an outdated
+   * Namespace label could hide the session's writes.
    */
   #checkAbsent(key: string): Bound[] {
     const { selection } = this.#read
@@ -95,24 +105,24 @@ class ReadCheck {
       if (absentAt === undefined) return this.#fail(`${key} is absent`, namespaceBound ?? boundOf(key))
       return this.#absenceBounds(selection, key, absentAt)
     }
-    // If either the object or its Namespace could explain the absence, the read sets no bound for later reads.
+    // If both the object and its Namespace could explain the absence, the read proves nothing about either of them.
     return absentAt === undefined ? this.#absenceBounds(members!, namespace, outsideAt) : []
   }
 
   /**
-   * Returns the bounds that a missing object sets. If the replica saw the object in this selection earlier, its other
-   * views must reflect the change that removed the object.
+   * Returns the minimum revisions for later reads, given that this read did not return the object. If the same
+   * selection showed the object earlier, the replica has now seen it leave. Its other views must reflect that change.
    */
-  #absenceBounds(part: Part, key: string, revision: number): Bound[] {
+  #absenceBounds(subset: Subset, key: string, revision: number): Bound[] {
     // Skip objects that have never existed, which are the majority.
     if (revision === 0) return []
-    if (!hasSelector(part)) return [this.#bound(key, revision)]
+    if (!hasSelector(subset)) return [this.#bound(key, revision)]
     const { process } = this.#read
     const seen = (this.#required.get(key) ?? [])
       .filter(({ source }) => source.process === process && hasShown(source, key))
       .map((bound) => bound.revision)
-      .filter((at) => this.#model.versionIn(part, key, at))
-    const leftAt = seen.length > 0 && this.#model.departures(part, key).find((at) => at > Math.max(...seen))
+      .filter((at) => this.#model.versionIn(subset, key, at))
+    const leftAt = seen.length > 0 && this.#model.departures(subset, key).find((at) => at > Math.max(...seen))
     const absence = { ...this.#bound(key, revision), allowsAbsence: true }
     return leftAt ? [absence, { ...this.#bound(key, leftAt), process }] : [absence]
   }
@@ -150,7 +160,7 @@ class ReadCheck {
   }
 }
 
-/** Whether a call returned an object. A view with `namespaceSelector` also shows that the object's Namespace matches. */
+/** Whether a call returned the object `key`. A Namespace counts too if a cached read returned an object in it. */
 function hasShown(call: Operation, key: string): boolean {
   const keys = objectsShownBy(call).map(({ metadata }) => keyOf(metadata))
   return keys.includes(key) || (call.kind === 'cached' && keys.map(namespaceKeyOf).includes(key))
@@ -199,7 +209,7 @@ function revisionOfEffect({ how, revisionBefore }: Write, result: Subject, key: 
 /** Guarantee 5: each change of an object that the controller's session has written or read is followed by a reconcile. */
 export function checkWakeUps(
   { wakeUps }: Journal,
-  watched: Part,
+  watched: Subset,
   known: readonly Operation[],
   model: Model,
   log: RunLog,

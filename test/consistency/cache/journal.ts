@@ -1,7 +1,7 @@
 import type { RunLog } from '../sessions/run-log.ts'
 import type { Meter, MeteredRequest, Moment } from './meter.ts'
 import type { Model } from './model.ts'
-import { type Part, type Subject, covers } from './objects.ts'
+import { type Subset, type Subject, covers } from './objects.ts'
 import type { WriteStep } from './script.ts'
 
 interface Call {
@@ -33,9 +33,9 @@ export interface Read extends Call {
   /** `store` means a direct read of an informer's store, or an event from the informer. */
   readonly kind: 'cached' | 'live' | 'store'
   readonly caller: string
-  readonly part: Part
-  /** The objects that the read selects: `part`, narrowed by the list's own namespace or label filter. */
-  readonly selection: Part
+  readonly subset: Subset
+  /** The objects that the read selects: `subset`, narrowed by the list's own namespace or label filter. */
+  readonly selection: Subset
   /** The returned objects, or `undefined` if the read failed. */
   readonly items: readonly Subject[] | undefined
   /** The finished calls that the read must reflect. */

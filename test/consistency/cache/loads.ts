@@ -1,16 +1,16 @@
 // A view with `namespaceSelector` loads each namespace that starts to match. The cost rules exempt those requests.
-import type { DoubtContext } from './doubts.ts'
+import type { RunRecords } from './unconfirmed-changes.ts'
 import { type Write, isCachedRead } from './journal.ts'
 import { type MeteredRequest, isSameScope } from './meter.ts'
-import { type Part, keyOf } from './objects.ts'
+import { type Subset, keyOf } from './objects.ts'
 
 /** Returns the sender's requests that legitimately loaded a newly matching namespace. */
-export function allowedLoads(requests: readonly MeteredRequest[], context: DoubtContext): MeteredRequest[] {
+export function allowedLoads(requests: readonly MeteredRequest[], context: RunRecords): MeteredRequest[] {
   const starts = requests.filter(({ text }) => text.includes('sendInitialEvents'))
   const loads: MeteredRequest[] = []
   for (const [index, start] of starts.entries()) {
     const earlier = starts.slice(0, index).filter((each) => isSameScope(each, start))
-    if (earlier.length >= context.parts.flatMap((part) => reasonsToLoad(part, start, context)).length) continue
+    if (earlier.length >= context.subsets.flatMap((subset) => reasonsToLoad(subset, start, context)).length) continue
     loads.push(start)
     if (start.status !== 422) continue
     // A server without WatchList rejects `sendInitialEvents`, so also allow the list and the plain watch that follow.
@@ -26,18 +26,21 @@ export function allowedLoads(requests: readonly MeteredRequest[], context: Doubt
 }
 
 /**
- * Returns the revisions that justify loading a watch's namespace: each earlier time that it started to match the view.
- * A namespace that stops matching during a read counts too, because that read may have to load it again.
+ * Returns one revision for each time that the view was allowed to load the request's namespace. A load is allowed
+ * whenever the namespace starts to match. It is also allowed if the namespace stops matching during a read, because
+ * that read may still need its objects.
  */
 function reasonsToLoad(
-  view: Part,
+  view: Subset,
   { sender, scope, sent }: MeteredRequest,
-  { journal, model }: DoubtContext,
+  { journal, model }: RunRecords,
 ): number[] {
   const { members, options } = view
   if (!members || (options.labelSelector ?? '') !== scope.labelSelector) return []
   const key = keyOf({ name: scope.namespace })
-  const reads = journal.operations.filter((call) => isCachedRead(call) && call.part === view && call.process === sender)
+  const reads = journal.operations.filter(
+    (call) => isCachedRead(call) && call.subset === view && call.process === sender,
+  )
   const isDuringRead = ({ began, ended }: Write): boolean =>
     reads.some((read) => read.keys.includes(key) && read.began.order < ended.order && read.ended.order > began.order)
   const revisions = journal.operations.flatMap((call) => {

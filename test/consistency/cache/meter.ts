@@ -12,7 +12,7 @@ export interface Moment {
 export interface Scope {
   readonly resource: string
   readonly namespace: string
-  /** From the path or from a `metadata.name` selector. */
+  /** The object's name, from the path or from a `metadata.name` selector. */
   readonly name: string
   readonly labelSelector: string
   readonly fieldSelector: string

@@ -1,5 +1,5 @@
 import type { StorageHistory } from '../history/storage-history.ts'
-import { type Part, type Subject, isNamespaceKey, namespaceKeyOf, namespaceOf, namespacesOf } from './objects.ts'
+import { type Subset, type Subject, isNamespaceKey, namespaceKeyOf, namespaceOf, namespacesOf } from './objects.ts'
 
 /** Queries the storage's history. Objects have the key `namespace/name`, and Namespaces have the key `/name`. */
 export class Model {
@@ -27,31 +27,31 @@ export class Model {
   }
 
   /**
-   * Returns an object's version at revision `at`, or `undefined` if `part` did not select it. Ignores
+   * Returns an object's version at revision `at`, or `undefined` if it was not in `subset` then. Ignores
    * `namespaceSelector`.
    */
-  versionIn(part: Part, key: string, at: number = Infinity): number | undefined {
+  versionIn(subset: Subset, key: string, at: number = Infinity): number | undefined {
     const { object, revision } = this.#history.at(this.#pathOf(key), at)
-    const isInNamespace = isNamespaceKey(key) || namespacesOf(part).includes(namespaceOf(key))
-    return object && isInNamespace && part.matches(object as Subject) ? revision : undefined
+    const isInNamespace = isNamespaceKey(key) || namespacesOf(subset).includes(namespaceOf(key))
+    return object && isInNamespace && subset.matches(object as Subject) ? revision : undefined
   }
 
   /**
    * Whether an object's namespace has always matched `namespaceSelector` from revision `since` on. True without a
    * selector.
    */
-  isMemberSince({ members }: Part, key: string, since: number): boolean {
+  isMemberSince({ members }: Subset, key: string, since: number): boolean {
     const isOutside = (namespace: Subject | undefined): boolean => !namespace || !members?.matches(namespace)
     return !members || this.firstRevision(namespaceKeyOf(key), since, isOutside) === undefined
   }
 
   /** Returns the revisions at which an object left a selection, because it was deleted or stopped matching. */
-  departures(part: Part, key: string): number[] {
+  departures(subset: Subset, key: string): number[] {
     const revisions: number[] = []
     const next = (after: number): number | undefined =>
       this.#history.firstChange(this.#pathOf(key), after, Infinity)?.revision
     for (let at = next(0); at !== undefined; at = next(at)) {
-      if (this.versionIn(part, key, at - 1) && !this.versionIn(part, key, at)) revisions.push(at)
+      if (this.versionIn(subset, key, at - 1) && !this.versionIn(subset, key, at)) revisions.push(at)
     }
     return revisions
   }

@@ -35,48 +35,48 @@ export interface Subject extends KubeObject {
  * The subset of a collection that a view or list selects. `matches` implements the selectors independently of the
  * client.
  */
-export interface Part {
+export interface Subset {
   /** `''` means all namespaces, or the namespaces that `viewOptions` selects. */
   readonly namespace: string
   readonly options: Selection & { readonly metadataOnly?: boolean }
   /** Options that apply only to a cache view, not to a live list or an informer. */
   readonly viewOptions?: Pick<ViewOptions<Subject>, 'namespaces' | 'namespaceSelector' | 'transform'>
   /** The Namespaces that `namespaceSelector` matches. */
-  readonly members?: Part
+  readonly members?: Subset
   matches(object: Subject): boolean
 }
 
 const isWeb = ({ metadata }: Subject): boolean => metadata?.labels?.['app'] === 'web'
 
-export const EVERYTHING: Part = { namespace: '', options: {}, matches: () => true }
+export const EVERYTHING: Subset = { namespace: '', options: {}, matches: () => true }
 
-/** Narrows `part` to the objects whose `app` label has this value. */
-export function withApp(part: Part, app: string): Part {
-  const labelSelector = [part.options.labelSelector, `app=${app}`].filter(Boolean).join()
+/** Narrows `subset` to the objects whose `app` label has this value. */
+export function withApp(subset: Subset, app: string): Subset {
+  const labelSelector = [subset.options.labelSelector, `app=${app}`].filter(Boolean).join()
   return {
-    ...part,
-    options: { ...part.options, labelSelector },
-    matches: (object) => part.matches(object) && object.metadata?.labels?.['app'] === app,
+    ...subset,
+    options: { ...subset.options, labelSelector },
+    matches: (object) => subset.matches(object) && object.metadata?.labels?.['app'] === app,
   }
 }
 
-function inNamespacesWithApp(part: Part, app: string): Part {
+function inNamespacesWithApp(subset: Subset, app: string): Subset {
   return {
-    ...part,
-    viewOptions: { ...part.viewOptions, namespaceSelector: `app=${app}` },
+    ...subset,
+    viewOptions: { ...subset.viewOptions, namespaceSelector: `app=${app}` },
     members: withApp(EVERYTHING, app),
   }
 }
 
-const WITH_TRANSFORM: Part = {
+const WITH_TRANSFORM: Subset = {
   ...EVERYTHING,
   viewOptions: { transform: ({ metadata }) => void delete metadata?.labels?.['app'] },
 }
 
-export type PartOf = (resource: string) => Part
+export type SubsetOf = (resource: string) => Subset
 
 /** Views with one watch. */
-export const SELECTIONS: readonly PartOf[] = [
+export const SELECTIONS: readonly SubsetOf[] = [
   () => EVERYTHING,
   () => ({ ...EVERYTHING, namespace: 'default' }),
   () => ({ namespace: 'default', options: { labelSelector: 'app=web' }, matches: isWeb }),
@@ -93,7 +93,7 @@ export const SELECTIONS: readonly PartOf[] = [
 ]
 
 /** Views with a watch in each of their namespaces. Objects and Namespaces move between `app=web` and `app=db`. */
-export const WIDE_SELECTIONS: readonly PartOf[] = [
+export const MULTI_NAMESPACE_SELECTIONS: readonly SubsetOf[] = [
   () => ({ ...EVERYTHING, viewOptions: { namespaces: ALL_NAMESPACES } }),
   () => withApp({ ...EVERYTHING, viewOptions: { namespaces: ALL_NAMESPACES.slice(0, 5) } }, 'web'),
   () => withApp({ ...EVERYTHING, viewOptions: { ...WITH_TRANSFORM.viewOptions, namespaces: NAMESPACES } }, 'db'),
@@ -120,21 +120,21 @@ export function isNamespaceKey(key: string): boolean {
 }
 
 /** The namespaces that a selection can cover. */
-export function namespacesOf({ namespace, viewOptions }: Pick<Part, 'namespace' | 'viewOptions'>): readonly string[] {
+export function namespacesOf({ namespace, viewOptions }: Pick<Subset, 'namespace' | 'viewOptions'>): readonly string[] {
   return namespace ? [namespace] : (viewOptions?.namespaces ?? ALL_NAMESPACES)
 }
 
-export function keysIn(part: Pick<Part, 'namespace' | 'viewOptions'>): string[] {
-  const namespaces = namespacesOf(part)
+export function keysIn(subset: Pick<Subset, 'namespace' | 'viewOptions'>): string[] {
+  const namespaces = namespacesOf(subset)
   return OBJECT_KEYS.filter((key) => namespaces.includes(namespaceOf(key)))
 }
 
-export function hasSelector({ options }: Part): boolean {
+export function hasSelector({ options }: Subset): boolean {
   return Boolean(options.labelSelector || options.fieldSelector)
 }
 
-/** Whether the view is "wide", which means that it has a separate watch for each of several namespaces. */
-export function isWide({ viewOptions, members }: Part): boolean {
+/** Whether the view has a separate watch for each of several namespaces. */
+export function isMultiNamespace({ viewOptions, members }: Subset): boolean {
   return Boolean(viewOptions?.namespaces ?? members)
 }
 
@@ -144,14 +144,14 @@ export function isInScope({ resource, namespace, name }: Scope, key: string): bo
 }
 
 /**
- * Whether a request's scope includes any object that the read covers. A request with the view's own field selector
- * always counts, because a view of one name lists that name for every read.
+ * Whether a request may return any object that the read asks for. A request with the view's own field selector always
+ * counts: a view that selects one name sends that selector, whichever object is being read.
  */
-export function covers(scope: Scope, read: { readonly part: Part; readonly keys: readonly string[] }): boolean {
-  return read.keys.some((key) => isInScope(scope, key)) || scope.fieldSelector === read.part.options.fieldSelector
+export function covers(scope: Scope, read: { readonly subset: Subset; readonly keys: readonly string[] }): boolean {
+  return read.keys.some((key) => isInScope(scope, key)) || scope.fieldSelector === read.subset.options.fieldSelector
 }
 
-export function describePart({ namespace, options, viewOptions = {} }: Part): string {
+export function describeSubset({ namespace, options, viewOptions = {} }: Subset): string {
   const { namespaces, namespaceSelector, transform } = viewOptions
   const several = namespaces
     ? `${namespaces.length} namespaces`

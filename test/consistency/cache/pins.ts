@@ -12,8 +12,8 @@ export function isUser(sender: string): boolean {
 }
 
 /**
- * Checks cost rule 4 for live GETs. If all of a user's earlier calls returned an object with a version, the GET must
- * carry a resourceVersion, whatever other users have sent. Without one, it would have to wait for storage.
+ * Checks that other users' tokens do not slow down a user's live GETs (cost rule 4). If all of the user's earlier calls
+ * returned a version, the GET must carry a resourceVersion. A GET without one would have to wait for storage.
  */
 export function checkPins({ operations }: Journal, requests: readonly MeteredRequest[], log: RunLog): void {
   for (const read of operations) {

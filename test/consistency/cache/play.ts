@@ -11,12 +11,12 @@ import { Meter, type MeteredRequest } from './meter.ts'
 import { Model } from './model.ts'
 import {
   EVERYTHING,
-  type Part,
+  type Subset,
   SELECTIONS,
   TENANTS,
-  WIDE_SELECTIONS,
-  describePart,
-  isWide,
+  MULTI_NAMESPACE_SELECTIONS,
+  describeSubset,
+  isMultiNamespace,
   keyOf,
   keysIn,
   namespaceKeyOf,
@@ -62,7 +62,7 @@ class Run implements AsyncDisposable {
   /** The service's two replicas. The second runs the controllers. */
   readonly #replicas: readonly [Replica, Replica]
   readonly #context: ReplicaContext
-  readonly #parts: readonly Part[]
+  readonly #subsets: readonly Subset[]
   /** Each user's current token. As with a cookie, the response that arrives last replaces it. */
   readonly #tickets = new Map<CallerName, Ticket>()
   /** The descriptions of the calls that have not finished. */
@@ -75,13 +75,13 @@ class Run implements AsyncDisposable {
     const { clock, history, servers } = cluster
     this.#script = script
     this.#cluster = cluster
-    this.#parts = [
-      ...script.wideSelections.map((index) => WIDE_SELECTIONS[index]!(script.resource)),
+    this.#subsets = [
+      ...script.multiNamespaceSelections.map((index) => MULTI_NAMESPACE_SELECTIONS[index]!(script.resource)),
       ...script.selections.map((index) => SELECTIONS[index]!(script.resource)),
     ]
     this.#log = new RunLog(clock)
-    const selections = this.#parts.map(describePart)
-    this.#log.append(JSON.stringify({ ...script, steps: undefined, wideSelections: undefined, selections }))
+    const selections = this.#subsets.map(describeSubset)
+    this.#log.append(JSON.stringify({ ...script, steps: undefined, multiNamespaceSelections: undefined, selections }))
     this.#network = new Network(clock, history, servers, history, this.#log)
     this.#meter = new Meter(clock)
     this.#model = new Model(history, script.resource, cluster.hasFakeTime)
@@ -107,7 +107,7 @@ class Run implements AsyncDisposable {
     await this.#finishCalls()
     // Subscribe, because a view loads a newly matching namespace only for a read or a subscriber.
     for (const replica of this.#replicas) {
-      for (const part of this.#parts) if (part.members) replica.view(part).subscribe(() => {})
+      for (const subset of this.#subsets) if (subset.members) replica.view(subset).subscribe(() => {})
     }
     await this.#until(() => this.#differences().length === 0)
     await this.#cluster.pass(RECONCILE_MS)
@@ -120,7 +120,7 @@ class Run implements AsyncDisposable {
     const requests = sent.filter(({ sender }) => !isUser(sender))
     if (script.profile !== 'faults') checkPins(journal, sent, log)
     checkResults(journal, this.#model, log)
-    checkWakeUps(journal, this.#parts[0]!, this.#replicas[1].caller.calls, this.#model, log)
+    checkWakeUps(journal, this.#subsets[0]!, this.#replicas[1].caller.calls, this.#model, log)
     for (const difference of this.#differences()) log.fail('guarantee 6', log.lines.length, difference)
     const [first, second] = this.#replicas
     // Only the second replica's cache has a controller, so the first replica's cache never calls waitForSession().
@@ -130,7 +130,7 @@ class Run implements AsyncDisposable {
       [first.informersName]: first.caller.calls,
       [second.informersName]: second.caller.calls,
     }
-    const run = { script, journal, log, model: this.#model, parts: this.#parts, allRequests: requests }
+    const run = { script, journal, log, model: this.#model, subsets: this.#subsets, allRequests: requests }
     const costs = Object.entries(awaitedBySender).map(([sender, awaited]) =>
       checkCosts({ ...run, sender, awaited, requests: requests.filter((each) => each.sender === sender) }),
     )
@@ -154,13 +154,13 @@ class Run implements AsyncDisposable {
     const { signal } = this.#stopped
     const { steps } = this.#script
     const [first, second] = this.#replicas
-    const informed = this.#parts.find((part) => !isWide(part))!
-    for (const part of this.#parts) {
+    const informed = this.#subsets.find((subset) => !isMultiNamespace(subset))!
+    for (const subset of this.#subsets) {
       this.#start('load', () =>
         Promise.all([
-          first.view(part).list(),
-          second.view(part).list(),
-          isWide(part) || first.startInformer(part, signal),
+          first.view(subset).list(),
+          second.view(subset).list(),
+          isMultiNamespace(subset) || first.startInformer(subset, signal),
         ]),
       )
     }
@@ -172,7 +172,7 @@ class Run implements AsyncDisposable {
       if (step) await this.#write({ ...step, interruption: undefined }, second.caller, second)
     }
     void second.runWritingController(informed, writeNext, signal)
-    void second.runWatchingController(this.#parts[0]!, signal)
+    void second.runWatchingController(this.#subsets[0]!, signal)
     await this.#cluster.pass(200)
     this.#loadingRequests = this.#meter.requests.length
   }
@@ -200,7 +200,7 @@ class Run implements AsyncDisposable {
     const [replica] = this.#replicas
     this.#log.append(`${replica.name}: starts a new cache`)
     replica.startCache()
-    for (const part of this.#parts) this.#start('load', () => replica.view(part).list())
+    for (const subset of this.#subsets) this.#start('load', () => replica.view(subset).list())
   }
 
   async #createSecret(): Promise<void> {
@@ -263,9 +263,9 @@ class Run implements AsyncDisposable {
   }
 
   async #read(step: ReadStep, caller: Caller, replica: Replica): Promise<void> {
-    const part = this.#parts[step.selection % this.#parts.length]!
-    if (step.do === 'wait for session') return replica.waitForSession(part)
-    return step.do.startsWith('live') ? caller.readLive(step, part) : caller.readCached(step, part, replica)
+    const subset = this.#subsets[step.selection % this.#subsets.length]!
+    if (step.do === 'wait for session') return replica.waitForSession(subset)
+    return step.do.startsWith('live') ? caller.readLive(step, subset) : caller.readCached(step, subset, replica)
   }
 
   #start(description: string, run: () => Promise<unknown>, mayFail = false): void {
@@ -296,11 +296,11 @@ class Run implements AsyncDisposable {
   /** Guarantee 6: describes each view and informer that differs from the storage. */
   #differences(): string[] {
     return this.#replicas
-      .flatMap((replica) => replica.stores(this.#parts))
-      .flatMap(([description, part, items]) => {
+      .flatMap((replica) => replica.stores(this.#subsets))
+      .flatMap(([description, subset, items]) => {
         const versions = new Map(items.map(({ metadata }) => [keyOf(metadata), Number(metadata?.resourceVersion)]))
         const expected = (key: string): number | undefined =>
-          this.#model.isMemberSince(part, key, Infinity) ? this.#model.versionIn(part, key) : undefined
+          this.#model.isMemberSince(subset, key, Infinity) ? this.#model.versionIn(subset, key) : undefined
         const wrong = keysIn(EVERYTHING).filter((key) => versions.get(key) !== expected(key))
         return wrong.map((key) => `${description} never converged on ${key}; it holds ${describeItems(items)}`)
       })

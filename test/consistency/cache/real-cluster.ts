@@ -28,7 +28,7 @@ const JSON_STORAGE = ['--storage-media-type=application/json']
 export class RealServers implements AsyncDisposable {
   readonly #servers: readonly RealServer[]
 
-  /** @param apiServer the binary. Default: the oracle's */
+  /** @param apiServer the path of kube-apiserver. Default: the binary from `pnpm oracle build` */
   constructor(count: number, apiServer?: string, gates: Readonly<Record<string, boolean>> = {}) {
     const options = { flags: JSON_STORAGE, gates, ...(apiServer && { apiServer }) }
     const first = new RealServer(options)

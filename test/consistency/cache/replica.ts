@@ -13,7 +13,7 @@ import { BASE } from '../sessions/network.ts'
 import { Caller, type Context, describeItems } from './caller.ts'
 import type { Operation } from './journal.ts'
 import type { Fetch, Meter } from './meter.ts'
-import { type Part, type Subject, describePart, keyOf, keysIn } from './objects.ts'
+import { type Subset, type Subject, describeSubset, keyOf, keysIn } from './objects.ts'
 import { userSender } from './pins.ts'
 import type { CacheScript, Forgery } from './script.ts'
 
@@ -52,7 +52,7 @@ export class Replica {
   /** Only the cache sends through this client, so the meter can attribute its requests. */
   readonly #cached: ResourceClient<Subject>
   readonly #withSession: TokenMiddleware
-  readonly #informers = new Map<Part, CheckedInformer>()
+  readonly #informers = new Map<Subset, CheckedInformer>()
 
   constructor(name: string, context: ReplicaContext) {
     this.name = name
@@ -75,19 +75,19 @@ export class Replica {
     for (const cache of this.#caches) await cache.close()
   }
 
-  view(part: Part): CacheView<Subject> {
-    return this.#caches.at(-1)!.of(this.#cached.in(part.namespace), { ...part.options, ...part.viewOptions })
+  view(subset: Subset): CacheView<Subject> {
+    return this.#caches.at(-1)!.of(this.#cached.in(subset.namespace), { ...subset.options, ...subset.viewOptions })
   }
 
   /** The contents of each view and informer, by description. */
-  stores(parts: readonly Part[]): [description: string, part: Part, items: readonly Subject[]][] {
-    return parts.flatMap((part) => {
+  stores(subsets: readonly Subset[]): [description: string, subset: Subset, items: readonly Subject[]][] {
+    return subsets.flatMap((subset) => {
       const stores = {
-        view: this.view(part).getSnapshot().items ?? [],
-        informer: this.#informers.get(part)?.informer.store.list(),
+        view: this.view(subset).getSnapshot().items ?? [],
+        informer: this.#informers.get(subset)?.informer.store.list(),
       }
-      return Object.entries(stores).flatMap(([kind, items]): [string, Part, readonly Subject[]][] =>
-        items ? [[`the ${kind} ${describePart(part)} of ${this.name}`, part, items]] : [],
+      return Object.entries(stores).flatMap(([kind, items]): [string, Subset, readonly Subject[]][] =>
+        items ? [[`the ${kind} ${describeSubset(subset)} of ${this.name}`, subset, items]] : [],
       )
     })
   }
@@ -108,39 +108,39 @@ export class Replica {
     return { token: response.headers.get(TOKEN_HEADER) ?? ticket.token, known }
   }
 
-  async startInformer(part: Part, signal: AbortSignal): Promise<void> {
-    const resource = this.#resource(this.caller.session, this.informersName).in(part.namespace)
-    const checked: CheckedInformer = { informer: new Informer(resource, { ...part.options, signal }), promised: [] }
+  async startInformer(subset: Subset, signal: AbortSignal): Promise<void> {
+    const resource = this.#resource(this.caller.session, this.informersName).in(subset.namespace)
+    const checked: CheckedInformer = { informer: new Informer(resource, { ...subset.options, signal }), promised: [] }
     const onEvent = (object: Subject): void =>
       this.#recordStore(
         'event',
-        part,
+        subset,
         [object],
         checked.promised,
-        keysIn(part).filter((key) => key === keyOf(object.metadata)),
+        keysIn(subset).filter((key) => key === keyOf(object.metadata)),
       )
-    this.#informers.set(part, checked)
+    this.#informers.set(subset, checked)
     await checked.informer.on('add', onEvent).on('update', onEvent).start().whenSynced()
   }
 
-  async waitForSession(part: Part): Promise<void> {
-    const checked = this.#informers.get(part)
+  async waitForSession(subset: Subset): Promise<void> {
+    const checked = this.#informers.get(subset)
     if (!checked) return
     const { written } = this.caller
     await checked.informer.waitForSession()
     if (written.length > checked.promised.length) checked.promised = written
-    this.#recordStore('store after waitForSession()', part, checked.informer.store.list(), written)
+    this.#recordStore('store after waitForSession()', subset, checked.informer.store.list(), written)
   }
 
   /**
    * Runs a controller that calls `write` in each reconcile. Each reconcile must see all writes that finished before the
    * previous reconcile ended.
    */
-  runWritingController(part: Part, write: () => Promise<void>, signal: AbortSignal): Promise<void> {
-    const { informer } = this.#informers.get(part)!
+  runWritingController(subset: Subset, write: () => Promise<void>, signal: AbortSignal): Promise<void> {
+    const { informer } = this.#informers.get(subset)!
     let written: readonly Operation[] = []
     const reconcile = async (): Promise<void> => {
-      this.#recordStore('store in a reconcile', part, informer.store.list(), written)
+      this.#recordStore('store in a reconcile', subset, informer.store.list(), written)
       await write()
       written = this.caller.written
     }
@@ -148,21 +148,27 @@ export class Replica {
   }
 
   /** Runs a controller on a view, and records each reconcile in the journal. */
-  runWatchingController(part: Part, signal: AbortSignal): Promise<void> {
+  runWatchingController(subset: Subset, signal: AbortSignal): Promise<void> {
     const { journal, cluster } = this.#context
     const reconcile = async (key: string): Promise<void> => {
       journal.wakeUps.push({ key, revision: await cluster.currentRevision() })
     }
-    return new Controller({ informer: this.view(part), reconcile }).run({ signal })
+    return new Controller({ informer: this.view(subset), reconcile }).run({ signal })
   }
 
-  #recordStore(what: string, part: Part, items: Subject[], known: readonly Operation[], keys = keysIn(part)): void {
+  #recordStore(
+    what: string,
+    subset: Subset,
+    items: Subject[],
+    known: readonly Operation[],
+    keys = keysIn(subset),
+  ): void {
     const { journal } = this.#context
     const call = journal.instant(
       this.name,
-      `${this.name}: ${what} of informer ${describePart(part)} → ${describeItems(items)}`,
+      `${this.name}: ${what} of informer ${describeSubset(subset)} → ${describeItems(items)}`,
     )
-    journal.add({ kind: 'store', ...call, caller: this.name, part, selection: part, keys, items, known })
+    journal.add({ kind: 'store', ...call, caller: this.name, subset, selection: subset, keys, items, known })
   }
 
   #newSession(): FreshReadSession {

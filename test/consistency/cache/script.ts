@@ -13,14 +13,14 @@ import {
 import { type ServerVersion, serverVersions } from '../../../packages/client/test/server-versions.ts'
 import type { Delivery } from '../sessions/network.ts'
 import {
-  type Motif,
+  type Sequence,
   deletionBeforeLoad,
   moveBetweenViews,
   overtakenEvent,
   repeatedToken,
   shortLivedObject,
-} from './motifs.ts'
-import { ALL_NAMESPACES, NAMES, NAMESPACES, SELECTIONS, type Target, WIDE_SELECTIONS } from './objects.ts'
+} from './sequences.ts'
+import { ALL_NAMESPACES, NAMES, NAMESPACES, SELECTIONS, type Target, MULTI_NAMESPACE_SELECTIONS } from './objects.ts'
 import {
   largeToken,
   listsAfterLiveList,
@@ -28,7 +28,7 @@ import {
   objectInNewNamespace,
   pinAfterFutureVersion,
   readsAfterOwnLabel,
-} from './wide-motifs.ts'
+} from './multi-namespace-sequences.ts'
 
 /**
  * A profile sets what may happen in a run, and therefore which rules can be checked:
@@ -56,7 +56,7 @@ const PLAIN_WRITES = [
   'remove finalizers',
   'delete',
 ] as const
-const DOUBTFUL_WRITES = ['conflict', 'dry-run conflict', 'evict', 'delete collection'] as const
+const UNCONFIRMED_WRITES = ['conflict', 'dry-run conflict', 'evict', 'delete collection'] as const
 
 export const FORGERIES = ['future version', 'mark', 'marked future version', 'everything', 'other cluster'] as const
 export type Forgery = (typeof FORGERIES)[number]
@@ -66,15 +66,16 @@ export type CallerName = 'service 0' | 'service 1' | 'alice' | 'bob' | 'visitor'
 
 export interface WriteStep {
   readonly do: 'write'
-  readonly how: (typeof PLAIN_WRITES)[number] | (typeof DOUBTFUL_WRITES)[number]
+  readonly how: (typeof PLAIN_WRITES)[number] | (typeof UNCONFIRMED_WRITES)[number]
   readonly caller: CallerName
   readonly replica: number
   readonly target: Target
   /**
-   * Whether the write sets `app=web` or the phase Pending, which the selectors match, instead of `app=db` or Running.
+   * If true, the write makes the object match the selectors, with `app=web` or the phase Pending. Otherwise it sets
+   * `app=db` or Running.
    */
   readonly selected: boolean
-  /** If the write would fail because the object exists or is missing, a delete or a create replaces it. */
+  /** If true, a create of an existing object becomes a delete, and a write to a missing object becomes a create. */
   readonly mustSucceed: boolean
   /** The caller gives up before the response arrives, and reads the object at once. */
   readonly interruption?: 'timeout' | 'abort' | undefined
@@ -126,8 +127,8 @@ export interface CacheScript extends ServerVersion {
   readonly maxObjects: number
   /** The indexes in `SELECTIONS` of the views that each replica has. */
   readonly selections: readonly number[]
-  /** The indexes in `WIDE_SELECTIONS` of each replica's multi-namespace views. They precede the other views. */
-  readonly wideSelections: readonly number[]
+  /** The indexes in `MULTI_NAMESPACE_SELECTIONS` of each replica's multi-namespace views. They precede the other views. */
+  readonly multiNamespaceSelections: readonly number[]
   /** The maximum lag of the watch cache for Namespaces. */
   readonly namespaceLagMs: number
   /** Both servers have this lag throughout, and no other fault. Every read must then succeed. */
@@ -150,9 +151,9 @@ const writeFields = {
   mustSucceed: constant(true),
 }
 const plainWrite: Arbitrary<Step> = record(writeFields)
-const doubtfulWrite: Arbitrary<Step> = oneof(
+const unconfirmedWrite: Arbitrary<Step> = oneof(
   record({ ...writeFields, mustSucceed: constant(false) }),
-  record({ ...writeFields, how: constantFrom(...DOUBTFUL_WRITES), mustSucceed: constant(false) }),
+  record({ ...writeFields, how: constantFrom(...UNCONFIRMED_WRITES), mustSucceed: constant(false) }),
   record({ ...writeFields, interruption }),
 )
 
@@ -165,15 +166,15 @@ const readFields = {
   copies: constantFrom(1, 1, 1, 1, 3),
 }
 /**
- * A read in which each service keeps to its own cache, and each user to one view. A session that switches may know
- * versions that the next watch never delivers.
+ * Generates a read that should need no request: each service reads its own cache, and each user always reads the same
+ * view. A session that switched views could know of versions that the new view's watch never delivers.
  */
 const plainRead: Arbitrary<ReadStep> = record(readFields).map((step) =>
   step.caller.startsWith('service')
     ? { ...step, replica: Number(step.caller.at(-1)) }
     : { ...step, selection: step.caller === 'alice' ? 0 : 1 },
 )
-const doubtfulRead: Arbitrary<Step> = oneof(
+const unconfirmedRead: Arbitrary<Step> = oneof(
   record(readFields),
   record({ ...readFields, interruption }),
   record({ ...readFields, do: constantFrom('live get', 'live get', 'live list'), copies: constant(1) }),
@@ -206,7 +207,7 @@ const fault: Arbitrary<Step> = oneof(
   }),
 )
 
-function motif(motifs: Motif[], targets: Arbitrary<Target> = target, namespaceLagMs = 0): Arbitrary<Step[]> {
+function sequence(sequences: Sequence[], targets: Arbitrary<Target> = target, namespaceLagMs = 0): Arbitrary<Step[]> {
   const { selected } = writeFields
   const { selection } = readFields
   const choices = record({
@@ -217,7 +218,7 @@ function motif(motifs: Motif[], targets: Arbitrary<Target> = target, namespaceLa
     server: zeroOrOne,
     lagMs: constant(SHORT_LAG_MS),
   })
-  return tuple(constantFrom(...motifs), choices).map(([stepsOf, chosen]) => stepsOf({ ...chosen, namespaceLagMs }))
+  return tuple(constantFrom(...sequences), choices).map(([stepsOf, chosen]) => stepsOf({ ...chosen, namespaceLagMs }))
 }
 
 function steps(profile: Profile): Arbitrary<Step | Step[]> {
@@ -230,28 +231,28 @@ function steps(profile: Profile): Arbitrary<Step | Step[]> {
   return oneof(
     { weight: 30 - weights.doubts, arbitrary: plainWrite },
     { weight: 35 - weights.doubts, arbitrary: plainRead },
-    { weight: weights.doubts, arbitrary: doubtfulWrite },
-    { weight: weights.doubts, arbitrary: doubtfulRead },
-    { weight: weights.doubts && 2, arbitrary: motif([repeatedToken]) },
+    { weight: weights.doubts, arbitrary: unconfirmedWrite },
+    { weight: weights.doubts, arbitrary: unconfirmedRead },
+    { weight: weights.doubts && 2, arbitrary: sequence([repeatedToken]) },
     { weight: weights.forgeries, arbitrary: forgedRead },
     { weight: 16, arbitrary: record({ do: constant('wait'), ms: constantFrom(10, 10, 40, 200) }) },
     { weight: 10, arbitrary: delay },
-    { weight: 4, arbitrary: motif([deletionBeforeLoad, moveBetweenViews, overtakenEvent]) },
+    { weight: 4, arbitrary: sequence([deletionBeforeLoad, moveBetweenViews, overtakenEvent]) },
     { weight: weights.faults, arbitrary: fault },
     { weight: weights.faults && 1, arbitrary: record({ do: constant('import token'), replica: zeroOrOne }) },
   )
 }
 
 /** Extends {@link steps} with writes to Namespaces, objects in more namespaces, filtered lists and large tokens. */
-function wideSteps(profile: Profile, namespaceLagMs: number): Arbitrary<Step | Step[]> {
+function multiNamespaceSteps(profile: Profile, namespaceLagMs: number): Arbitrary<Step | Step[]> {
   const namespace = constantFrom(...NAMESPACES, ...NAMESPACES, ...ALL_NAMESPACES)
   const anyTarget = record({ namespace, name: constantFrom(...NAMES) })
   const namespaceTarget = record({ namespace: constant(''), name: namespace })
   const filter = record({ inNamespace: constantFrom(true, false), app: constantFrom('web', 'db', undefined) })
   const read = tuple(plainRead, anyTarget, filter).map(([step, target, filter]) => ({ ...step, target, filter }))
   const lag = record({ do: constant('lag namespaces'), server: zeroOrOne, ms: constantFrom(0, namespaceLagMs) })
-  const motifs = [objectInNewNamespace, readsAfterOwnLabel, namespaceBetweenViews, moveBetweenViews, largeToken]
-  const motifsOfProfile = {
+  const sequences = [objectInNewNamespace, readsAfterOwnLabel, namespaceBetweenViews, moveBetweenViews, largeToken]
+  const sequencesOfProfile = {
     calm: [],
     forged: [pinAfterFutureVersion],
     doubts: [listsAfterLiveList, listsAfterLiveList],
@@ -263,28 +264,28 @@ function wideSteps(profile: Profile, namespaceLagMs: number): Arbitrary<Step | S
     { weight: 6, arbitrary: record({ ...writeFields, how: constant('relabel'), target: namespaceTarget }) },
     { weight: 16, arbitrary: read },
     { weight: 2, arbitrary: lag },
-    { weight: 10, arbitrary: motif([...motifs, ...motifsOfProfile], anyTarget, namespaceLagMs) },
+    { weight: 10, arbitrary: sequence([...sequences, ...sequencesOfProfile], anyTarget, namespaceLagMs) },
   )
 }
 
 /**
- * Generates the script for a seed. Consecutive seeds cycle through the profiles and the server versions. In every
- * second cycle of profiles, the scripts are _wide_: two of their three views cover several namespaces.
+ * Generates the script for a seed. Consecutive seeds cycle through the profiles and the server versions. With seeds 4
+ * to 7, 12 to 15 and so on, two of the three views cover several namespaces.
  */
 export function cacheScriptOf(seed: number, length: number): CacheScript {
   const profile = PROFILES[seed % PROFILES.length]!
-  const isWide = Math.floor(seed / PROFILES.length) % 2 === 1
-  const namespaceLagMs = isWide && ['doubts', 'faults'].includes(profile) ? LONG_LAG_MS : SHORT_LAG_MS
+  const isMultiNamespace = Math.floor(seed / PROFILES.length) % 2 === 1
+  const namespaceLagMs = isMultiNamespace && ['doubts', 'faults'].includes(profile) ? LONG_LAG_MS : SHORT_LAG_MS
   const indexesIn = (all: readonly unknown[], minLength: number, maxLength: number): Arbitrary<number[]> =>
     uniqueArray(integer({ min: 0, max: all.length - 1 }), { minLength, maxLength })
-  const step = isWide ? wideSteps(profile, namespaceLagMs) : steps(profile)
+  const step = isMultiNamespace ? multiNamespaceSteps(profile, namespaceLagMs) : steps(profile)
   const scripts = record({
     resource: constantFrom('pods', 'configmaps'),
     maxObjects: profile === 'faults' ? constantFrom(3, 1000) : constant(1000),
-    selections: indexesIn(SELECTIONS, 1, isWide ? 1 : 3),
+    selections: indexesIn(SELECTIONS, 1, isMultiNamespace ? 1 : 3),
     steps: array(step, { minLength: length, maxLength: length, size: 'max' }),
-    ending: profile === 'faults' ? motif([shortLivedObject]) : constant([]),
-    wideSelections: isWide ? indexesIn(WIDE_SELECTIONS, 2, 2) : constant([]),
+    ending: profile === 'faults' ? sequence([shortLivedObject]) : constant([]),
+    multiNamespaceSelections: isMultiNamespace ? indexesIn(MULTI_NAMESPACE_SELECTIONS, 2, 2) : constant([]),
   })
   const { ending, ...drawn } = sample(scripts, { seed, numRuns: 1, unbiased: true })[0]!
   const script = { ...drawn, steps: [...drawn.steps.flat().slice(0, length), ...ending] }

@@ -1,7 +1,7 @@
 // Scripts whose lag is so long that every consistent list gets a 429 under ConsistentListFromCacheSkipTimeoutFallback.
 // In other scripts, the lag is shorter than the server's wait for its cache.
 import { gatedVersionOf } from '../stalls/gate.ts'
-import { wait } from './motifs.ts'
+import { wait } from './sequences.ts'
 import { type CacheScript, type Step, cacheScriptOf } from './script.ts'
 
 const LAGS_MS = [4000, 8000, 15_000]

@@ -1,6 +1,6 @@
 import type { RunLog } from '../sessions/run-log.ts'
 import type { CostResult } from './costs.ts'
-import { type DoubtContext, doubtsOf, isLostDetail } from './doubts.ts'
+import { type RunRecords, unconfirmedChangesOf, isLostDetail } from './unconfirmed-changes.ts'
 import { isAmbiguousDeletion } from './exceptions.ts'
 import { type CachedRead, type Journal, type Operation, isCachedRead, knownTo, mayHaveUsed } from './journal.ts'
 import type { MeteredRequest } from './meter.ts'
@@ -14,15 +14,16 @@ const WAIT_MS = 1000
  */
 const GRACE_MS = 100
 
-export interface WaitCheck extends DoubtContext, Pick<CostResult, 'excused' | 'loads'> {
+export interface WaitCheck extends RunRecords, Pick<CostResult, 'excused' | 'loads'> {
   /** The processes whose views have loaded. */
   readonly replicas: readonly string[]
   readonly log: RunLog
 }
 
 /**
- * Checks that no read waits too long (guarantee 4 and cost rule 4), in runs whose writes all succeed. A read must end
- * once the watch has had time to deliver the earlier writes to its objects, and the versions that its session has read.
+ * Checks that no read waits too long (guarantee 4 and cost rule 4), in runs whose writes all succeed. A read may wait
+ * for earlier writes to its objects, and for versions that its session has already read. It must end once the watch has
+ * had time to deliver those.
  */
 export function checkWaits(check: WaitCheck): void {
   const { journal, allRequests: requests, excused, replicas, model, log } = check
@@ -34,13 +35,13 @@ export function checkWaits(check: WaitCheck): void {
     const deadline = deadlineOf(read, check)
     if (read.ended.ms <= deadline) continue
     // If a read is allowed to query the server, count its wait only until it sends the request.
-    const doubts = doubtsOf(read, check)
+    const unconfirmed = unconfirmedChangesOf(read, check)
     const lookup = requests.find((each) => each.sender === read.process && mayHaveUsed(read, each))
-    const waitedUntil = lookup && (doubts.length > 0 || excused.includes(read)) ? lookup.sent.ms : read.ended.ms
+    const waitedUntil = lookup && (unconfirmed.length > 0 || excused.includes(read)) ? lookup.sent.ms : read.ended.ms
     const isAfterNotFound = ({ status, sent, scope }: MeteredRequest): boolean =>
       status === 404 && sent.order < read.began.order && covers(scope, read)
     const hasGrace =
-      doubts.some(isLostDetail) ||
+      unconfirmed.some(isLostDetail) ||
       requests.some(isAfterNotFound) ||
       knownTo(read).some((call) => isAmbiguousDeletion(journal, model, call, read))
     if (waitedUntil <= deadline + (hasGrace ? GRACE_MS : 0)) continue
@@ -51,8 +52,8 @@ export function checkWaits(check: WaitCheck): void {
 }
 
 /**
- * Returns the time by which a read must end. With `namespaceSelector`, it first waits for the Namespaces and then for
- * the objects. The second step may load a namespace, and also waits for writes made during the first.
+ * Returns the time by which a read must end. With `namespaceSelector`, a read waits twice: for the Namespaces, and then
+ * for the objects. The second wait may include loading a namespace, and any writes made during the first wait.
  */
 function deadlineOf(read: CachedRead, { journal, loads }: WaitCheck): number {
   const returned = knownTo(read).filter(({ kind }) => kind !== 'write')
@@ -62,7 +63,7 @@ function deadlineOf(read: CachedRead, { journal, loads }: WaitCheck): number {
     return Math.max(start, ...awaited.map(({ ended }) => ended.ms + SHORT_LAG_MS))
   }
   const isBeforeRead = ({ began }: Operation): boolean => began.order < read.began.order
-  if (!read.part.members) return endOfStep(read.keys, read.began.ms, isBeforeRead)
+  if (!read.subset.members) return endOfStep(read.keys, read.began.ms, isBeforeRead)
   const second = endOfStep(read.keys.filter(isNamespaceKey), read.began.ms, isBeforeRead)
   const loaded = loads
     .filter(
@@ -79,14 +80,14 @@ function deadlineOf(read: CachedRead, { journal, loads }: WaitCheck): number {
 /** In any history, a read that has waited for `waitMs` must have sent a request, or joined one. */
 export function checkWaitLimit({ operations }: Journal, requests: readonly MeteredRequest[], log: RunLog): void {
   for (const read of operations.filter(isCachedRead)) {
-    const steps = read.part.members ? 2 : 1
+    const steps = read.subset.members ? 2 : 1
     const deadline = read.began.ms + steps * (WAIT_MS + GRACE_MS)
     if (read.ended.ms <= deadline) continue
     const sent = requests.filter(
       (each) =>
         each.sender === read.process && each.kind !== 'watch' && each.sent.ms <= deadline && covers(each.scope, read),
     )
-    // A request that failed may be waiting for its next attempt.
+    // Count a failed request as still in flight, because the read may be waiting for its retry.
     const lastByScope = new Map(sent.map((each) => [JSON.stringify(each.scope), each]))
     if ([...lastByScope.values()].some(({ isComplete, ended }) => !isComplete || ended!.order > read.began.order))
       continue

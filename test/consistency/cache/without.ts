@@ -41,7 +41,7 @@ export function replaceMethod<T extends Record<Name, Method>, Name extends strin
   return { [Symbol.dispose]: () => void Reflect.set(prototype, name, original) }
 }
 
-/** Plants a bug: the cache assumes that its store already reflects every session fact that `isIgnored` matches. */
+/** Plants a bug: the cache does not wait for those of the session's writes and reads that `isIgnored` matches. */
 function ignoreFacts(isIgnored: (fact: Fact) => boolean): Disposable {
   return replaceMethod(Judge, 'judge', (judge, fact, scope) => (isIgnored(fact) ? 'met' : judge(fact, scope)))
 }

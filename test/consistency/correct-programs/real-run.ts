@@ -46,8 +46,9 @@ function snapshotOf(base: string): Cluster {
 }
 
 /**
- * Waits for `eventually` after the start and after each of the `others`, and checks `always` after each write. A program
- * that has returned is started again after each action.
+ * Runs a program, and performs the user actions in `others` one at a time. The `eventually` check must pass after the
+ * start and after each action. The `always` check must pass after each write. If the program has returned, each action
+ * starts it again.
  *
  * @returns the number of the program's write requests, without those for Leases
  */

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict'
 import { setTimeout as sleep } from 'node:timers/promises'
 
 const CLIENTS = 4
-/** How long traffic runs before the action, to open connections, and after it, to catch late failures. */
+/** How long traffic runs before and after the action. This opens connections first, and catches late failures. */
 const MARGIN_MS = 2000
 
 export function cronJob(version: 'v1' | 'v2', name: string, minute = '*') {

@@ -19,7 +19,7 @@ import {
   isNotFound,
   waitForDeletion,
 } from '@freshread/client'
-import { howToCall, readOptions } from '../../../scripts/options.ts'
+import { readOptions, usage } from '../../../scripts/options.ts'
 import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
@@ -38,7 +38,7 @@ const {
   values: { namespace },
   positionals: folders,
 } = readOptions({ allowPositionals: true, options: { namespace: { type: 'string', default: 'default' } } })
-if (folders.length === 0) throw new Error(howToCall())
+if (folders.length === 0) throw new Error(usage())
 const theirs = new RealServer()
 const ours = new RealServer({ port: defaultPort + 6 })
 const home = mkdtempSync(join(tmpdir(), 'freshread-deploy-'))

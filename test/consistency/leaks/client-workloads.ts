@@ -68,7 +68,7 @@ function requests(tls: boolean): Workload {
   }
 }
 
-/** Sends pinned reads through an adapter, which passes the application's own signal to the session. */
+/** Reads recent writes through an adapter. Every read passes the same long-lived AbortSignal to the session. */
 function pinnedReads(
   adapt: (session: FreshReadSession, signal: AbortSignal) => (url: string) => Promise<unknown>,
 ): Workload {

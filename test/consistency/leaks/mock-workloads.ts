@@ -6,8 +6,8 @@ import { changingMap, mapsOf, startPod } from './fixtures.ts'
 import { MB, type Workload } from './workload.ts'
 
 export const mockWorkloads: Readonly<Record<string, Workload>> = {
-  // Samples cannot show a backlog of updates, because sampling lets the event loop drain it. The heap limit catches
-  // that.
+  // If updates pile up in a queue, this workload fails by exceeding the heap limit. The memory samples would miss such
+  // a backlog, because the queue drains while a sample is taken.
   'mock server with large in-process updates': {
     operations: 3500,
     maxGrowthBytes: 20 * MB,

@@ -1,4 +1,4 @@
-// The client's public names, and those that `operations.ts` need not cover.
+// Lists the client's public names, and says which of them need no entry in `operations.ts`.
 import { readFileSync } from 'node:fs'
 import { FreshReadSession, KubeCache, KubeClient } from '@freshread/client'
 import { BASE } from './run.ts'

@@ -14,8 +14,8 @@ export interface CustomFault {
 export interface Interruption {
   readonly name: string
   /**
-   * How long an operation must keep retrying each kind of failure to succeed, in milliseconds from the interruption's
-   * start. The keys are the columns of the table in docs/client/retries.md.
+   * How long each kind of failure lasts, in milliseconds from the interruption's start. An operation must retry for
+   * that long to succeed. The keys are the columns of the table in docs/client/retries.md.
    */
   readonly needs: { readonly outage?: number; readonly throttling?: number; readonly startUp?: number }
   /** @param count the number of requests that have failed so far */
@@ -87,7 +87,8 @@ export interface Settings {
 }
 
 /**
- * The settings to test. Each entry without `waitForServerMs` precedes the waiting entries that are compared with it.
+ * The settings to test. Their order matters, because a run with `waitForServerMs` is compared with an earlier run
+ * without it.
  */
 export const SETTINGS: readonly Settings[] = [
   {},

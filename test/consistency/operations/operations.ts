@@ -208,8 +208,9 @@ const WAITS = [
     'waitForManifests',
     (w, limits) => client.waitForManifests(w.kube, [DEPLOYMENT, A], limits),
     { ...ROLLS_OUT, given: [DEPLOYMENT, A] },
-    // Without a timeout, only a wait's first read gives up. Discovery may be cached, so that rule covers every request
-    // up to the first object's GET.
+    // Without a timeout, a wait gives up only if its first read fails. Which request comes first depends on whether
+    // discovery is cached, so any request up to the first object's GET may give up. Interrupt only the very first
+    // request, and the requests after that GET.
     { only: /^GET \/apis\/apps\/v1$|watch=true|configmaps/ },
   ),
   ...waits('waitForDeletion', (w, limits) => client.waitForDeletion(maps(w), 'a', limits), {
@@ -229,8 +230,8 @@ const WAITS = [
         await jobs({ kube }).status.patch('a', { status: FAILED_JOB_STATUS }, 'merge')
       },
     },
-    // Without a timeout, the list of pods is an ordinary read. Skip the watch, because a long interruption that starts
-    // there would fail that list too.
+    // Without a timeout, the final list of the Job's pods gets only the retries of an ordinary read. Start no
+    // interruption at the watch: the watch would survive it, but the list that follows could still fail.
     { ...OWN_LIMITS, only: /^(?!.*watch=).*(jobs|pods)/, except: [/pods/, 'Read'] },
   ),
   ...waits('podLogs (waitForStart)', (w, all) => client.podLogs(pods(w), 'a', { waitForStart: true, ...all }), STARTS),

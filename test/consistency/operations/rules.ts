@@ -7,8 +7,8 @@ import { type Cell, TABLE } from './table.ts'
 type Rule = (run: Run, operation: Operation, others: readonly Run[]) => string | undefined
 
 /**
- * Even with a tiny `waitForServerMs`, a call may survive this long through default retries or the start-up grace
- * period.
+ * A call may keep retrying for this long even if `waitForServerMs` is tiny. It still has its default retries, and the
+ * grace period for a starting server.
  */
 const GRACE_MS = 10_000
 
@@ -38,7 +38,7 @@ function shouldSucceed(run: Run, operation: Operation): boolean | undefined {
     if (option === 'waitForServerMs') return Math.max(defaultMs, waitForServerMs)
     if (option === 'resilient') return settings.resilient ? waitForServerMs : defaultMs
     if (option !== 'timeoutMs') return defaultMs
-    // Without a timeout, only a wait's first read gives up.
+    // A wait without a timeout gives up only if its first read fails. After that read, it retries for ever.
     if (kind !== 'Wait') return operation.timeoutMs ?? defaultMs
     return hasRead || deadlineMs < Infinity ? deadlineMs : defaultMs
   }
@@ -75,8 +75,8 @@ const losesNoResult: Rule = (run, _, others) => {
 
 const honoursRetryAfter: Rule = ({ attempts, interruption }) => {
   for (const [index, { request, at, fault }] of attempts.entries()) {
-    // A WebSocket handshake first probes /version. A 429 shows that the server is up, so the handshake proceeds at
-    // once.
+    // Skip the GET of /version that precedes a WebSocket handshake. It only checks that the server is up. A 429 proves
+    // that, so the handshake need not wait for Retry-After.
     if (request === 'GET /version' && attempts[index + 1]?.request.startsWith('WS ')) continue
     const next = fault === 429 && attempts.slice(index + 1).find((each) => each.request === request)
     if (next && next.at - at < interruption!.retryAfterSeconds! * 1000) {

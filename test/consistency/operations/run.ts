@@ -9,7 +9,7 @@ import type { Interruption, Settings } from './interruptions.ts'
 import { type Attempt, Network, type Start } from './network.ts'
 
 export const BASE = 'http://kube.test'
-/** When an operation's `meanwhile` runs. */
+/** The time after an operation's start at which another client makes the change in `meanwhile`. */
 export const MEANWHILE_MS = 500
 const HORIZON_MS = 300_000
 const MAX_REAL_WAIT_MS = 5000
@@ -48,8 +48,8 @@ export interface Operation {
   /** Interruptions begin only at matching requests. The other requests are the operation's set-up. */
   readonly only?: RegExp
   /**
-   * Whether the client's `timeoutMs` applies, or a pattern of the requests that it applies to. Default: reads and
-   * writes.
+   * Whether the client's `timeoutMs` applies to the operation. A pattern means that it applies only to matching
+   * requests. By default, it applies to reads and writes.
    */
   readonly hasClientTimeout?: boolean | RegExp
   /** Whether the operation keeps retrying a permanent 403, as an informer does. */
@@ -97,7 +97,8 @@ export interface Player {
 export function startsOf({ only = /./, meanwhile }: Operation, { attempts }: Run): Start[] {
   const requests = attempts.map(({ request }) => request).filter((request) => only.test(request))
   const starts = requests.flatMap((request, index): Start[] => {
-    // Interrupt the first request from time 0, so that any probe before it fails too.
+    // For the first request, start the interruption at time 0. The client may check that the server is up before it
+    // sends that request, and this check must fail too.
     if (index === 0 && request === attempts[0]!.request) return [{ request, atMs: 0 }]
     const nth = requests.slice(0, index).filter((each) => each === request).length
     return nth === 0 || index === requests.lastIndexOf(request) ? [{ request, nth }] : []
@@ -138,7 +139,8 @@ export async function prepare(operation: Operation): Promise<Player> {
     watch.cancel()
     const keys = Object.keys(stored)
     isClean = keys.length === 0 || (!!operation.isRepeatable && !operation.meanwhile)
-    // Restore the server only if a CRD was involved, because a new namespace does not reset it. Restoring is slow.
+    // A new namespace isolates the next case from everything except CRDs, which are cluster-scoped. Restoring the
+    // server is slow, so do it only if the case involved a CRD.
     if (!isClean && keys.some((key) => key.includes('example.com'))) await server.control.restore(empty)
     return { ...run, stored }
   }

@@ -92,7 +92,10 @@ export class Checker {
     this.#heardAt.set(actor, Date.now())
   }
 
-  /** Checks that an operator with work to do never goes for longer than a failover without progress or an alarm. */
+  /**
+   * Reports an operator that stalls silently. While it has work to do, it must finish a reconcile or raise an alarm at
+   * least every {@link FAILOVER_MS}.
+   */
   observe(differences: readonly Difference[], at: number): void {
     const previous = this.#pending
     this.#pending = new Map(differences.map((one) => [one.subject, previous.get(one.subject) ?? { ...one, since: at }]))

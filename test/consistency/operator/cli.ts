@@ -61,7 +61,10 @@ async function attempt(step: Promise<unknown>): Promise<void> {
   await step.catch((error: unknown) => checker.violate(String(error)))
 }
 
-/** Waits until the cluster is healthy, so that an alarm from one fault cannot excuse a stall during the next. */
+/**
+ * Waits until the cluster is healthy. Otherwise a probe that still fails from this fault would make the checker accept
+ * a stall during the next fault.
+ */
 async function recover(what: string): Promise<void> {
   await sleep(3000)
   const since = Date.now()

@@ -24,7 +24,7 @@ export class Cluster {
   container!: Container
   readonly #isSharded: boolean
 
-  /** @param isSharded adds the verb that shards need to the guide's Role */
+  /** @param isSharded whether to extend the guide's Role with the extra verb that sharding needs */
   constructor(isSharded = false) {
     this.#isSharded = isSharded
   }

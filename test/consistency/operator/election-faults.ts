@@ -7,7 +7,8 @@ import { waitFor } from './wait-for.ts'
 const LEASE_SECONDS = 15
 
 export const ELECTION_FAULTS: Readonly<Record<string, Fault>> = {
-  // The leaders notice the deletion only when a renewal times out. Their slow reconciles continue until then.
+  // Drops the leaders' traffic and deletes their Leases during slow reconciles. The leaders cannot see the deletion, so
+  // they keep working until a renewal times out. No other replica may take over before then.
   async 'every Lease deleted'({ cluster, victims }) {
     const until = Date.now() + 20_000
     await withWebsites(cluster.admin, 16, { 'slow-until': until }, async () => {
@@ -18,7 +19,8 @@ export const ELECTION_FAULTS: Readonly<Record<string, Fault>> = {
     })
   },
 
-  // The test acts as a rival. It creates the Lease between the candidate's read and create, and later deletes it.
+  // The test acts as a rival. It creates the Lease just after the candidate has found it missing, and then deletes it.
+  // The rival could still be working, so the candidate must wait until that Lease would have expired.
   async 'lost race to create a Lease'({ cluster: { leases }, checker, replicas }) {
     await replicas.delete(replicas.pods('variant'), 'SIGTERM')
     await leases.delete('variant')
@@ -40,8 +42,8 @@ export const ELECTION_FAULTS: Readonly<Record<string, Fault>> = {
     replicas.replenish()
   },
 
-  // The old leader's reconcile resumes before its overdue timers fire, and tries to create a child that the new leader
-  // has already created.
+  // Blocks the leader in a reconcile until a new leader has created the same child. The old leader resumes before its
+  // timers can report the lost Lease, so it attempts the create too. The client must reject that write.
   async 'blocked event loop'({ cluster, checker, replicas }) {
     await withWebsites(cluster.admin, 1, { 'block-until': Date.now() + 10_000 }, async ([key]) => {
       const leader = await waitFor('the block', () => replicas.printerOf('blocked', key))

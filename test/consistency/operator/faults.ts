@@ -72,7 +72,8 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   // The new leader takes over before its watches have delivered the old leader's last writes.
   async 'SIGTERM under 6 s of lag'(scene) {
     await scene.cluster.server.control('lag', { ms: '6000' })
-    // Wait for twice the lag: 6 s until the leader sees changes again, and 6 s in which its own writes stay unseen.
+    // Wait for twice the lag. After 6 s, the leader receives changes again and starts to write. After another 6 s,
+    // there is a full backlog of its writes that no watch has delivered.
     await sleep(13_000)
     await kill('SIGTERM')(scene)
     await sleep(8000)

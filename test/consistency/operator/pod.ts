@@ -19,7 +19,7 @@ type PodCluster = Pick<Cluster, 'server' | 'folder' | 'caFile' | 'token' | 'cont
 
 export interface PodOptions {
   readonly name: string
-  /** The pod's index, which selects its probe port. Those ports follow the real server's six. */
+  /** The pod's index, which selects its probe port. Probe ports come after the six ports of the real server. */
   readonly slot: number
   readonly bundle: string
   readonly env?: Readonly<Record<string, string>>

@@ -6,8 +6,8 @@ import { withWebsites } from './users.ts'
 import { waitFor } from './wait-for.ts'
 
 /**
- * The lists allowed per resource when a replica joins: one to catch up, and two for shards that are released late. The
- * initial sync uses a watch.
+ * How often a joining replica may list each resource: once when it takes over its shards, and twice more for shards
+ * that their owners release late. Its initial sync uses a watch, and so needs no list.
  */
 const MAX_LISTS = 3
 /** The time allowed for shards to move: about seven seconds, plus a margin for a busy machine. */

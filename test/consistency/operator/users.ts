@@ -18,7 +18,7 @@ export async function changeWebsite(admin: KubeClient, checker: Checker, random:
     await (shouldDelete ? websites.delete(name, limits) : websites.patch(name, { spec }, 'merge', limits))
     return
   }
-  // Nothing else creates Websites, so the finalizer must have removed the listing by now.
+  // The Website is gone, and nothing else recreates it. Its finalizer must therefore have deleted its ConfigMap.
   if (await exists(listings.get(`website.sites.${name}`, read))) checker.violate(`the clean-up of ${name} was skipped`)
   await websites.create({ metadata: { name }, spec }, limits)
 }

@@ -100,8 +100,8 @@ export interface Stack {
   /** Whether the library's own retries outlast an outage, even without `waitForServerMs`. */
   readonly hasOwnRetries?: true
   /**
-   * The session cannot compare this client's request bodies. After one create with an unknown outcome, it reports that
-   * later creates may have been applied too.
+   * Whether the session cannot read this client's request bodies, and so cannot tell a new create from a retry. After
+   * one create with an unknown outcome, it reports that later creates may have been applied too.
    */
   readonly hidesBodies?: true
 }
@@ -131,8 +131,8 @@ export const STACKS: Readonly<Record<string, Stack>> = {
       axiosRetry(instance, {
         retries: OWN_RETRIES,
         retryDelay: () => OWN_DELAY_MS,
-        // Keep axios-retry's default condition, which would repeat a POST if the session passed on a plain network
-        // error.
+        // Keep axios-retry's default condition, which retries even a POST after a network error. This tests that the
+        // session prevents that unsafe retry.
         retryCondition: (error) => !error.config?.signal?.aborted && isNetworkOrIdempotentRequestError(error),
       })
       return overAxios(instance)

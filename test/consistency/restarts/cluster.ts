@@ -89,7 +89,10 @@ export class Cluster {
     this.#etcdRelay!.dropResponses()
   }
 
-  /** Forces a new connection to etcd. A restart does not, because the primary's lag proxy keeps the old connection. */
+  /**
+   * Forces a new connection to etcd. Restarting the primary is not enough, because it reaches etcd through a proxy that
+   * keeps the old connection open.
+   */
   reconnectEtcd(): void {
     this.#etcdRelay!.disconnect()
   }

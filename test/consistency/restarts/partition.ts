@@ -1,6 +1,8 @@
-// Drops the primary server's packets while clients set each object to 1 and then to 2. When the partition ends, no
-// abandoned attempt may set it back to 1. As with kube-proxy, the clients connect through NAT, so their own kernel
-// retransmits to the primary. `real.ts` runs this script in a network namespace.
+// Checks that a write from a dead connection cannot arrive late and undo a newer write. Clients set each object to 1
+// and then to 2, while the primary server's packets are dropped. Afterwards, no object may return to 1.
+//
+// The clients connect through NAT, as with kube-proxy, so their own kernel keeps retransmitting to the primary.
+// `real.ts` runs this script in a network namespace.
 import { execFileSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { FreshReadSession, type SessionOptions } from '@freshread/client'

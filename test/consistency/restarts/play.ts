@@ -43,7 +43,7 @@ interface Mode {
 export async function playOverSockets(name: string, seed: number, mode: Mode = {}): Promise<string[]> {
   const { resilient = false, phases = [...PHASES, ...GATEWAY_PHASES] } = mode
   const stack = STACKS[name]!
-  // On odd seeds, a program with its own retries relies on those alone.
+  // On odd seeds, turn `waitForServerMs` off for a library that has its own retries, to test those retries alone.
   const waits = !stack.hasOwnRetries || seed % 2 === 0
   await using server = new FailingServer()
   await server.listen()
@@ -69,8 +69,8 @@ export async function playOverSockets(name: string, seed: number, mode: Mode = {
       const isRepeatable = operation === 'read' || (operation === 'idempotent update' && stack.hasOptions)
       // Without `waitForServerMs`, each library decides whether it retries a create.
       const isRetried = waits || operation !== 'create'
-      // A 502 does not prove that a write was rejected, so the write may fail. An increment is safe, because its GET
-      // waits out the outage.
+      // A write that gets a 502 may have been applied, so the client cannot retry it unless it is idempotent. An
+      // increment never gets that far: it starts with a GET, which is retried until the outage is over.
       const isSafe = !isGateway(phase) || mustHold || isRepeatable || operation === 'increment'
       const isCovered = isInFlight ? isRepeatable && phase !== '303' : isRetried && isSafe
       const isUnsent = mustHold && !isInFlight && outage.isAborted && !(stack.hidesBodies && operation === 'create')
@@ -80,8 +80,8 @@ export async function playOverSockets(name: string, seed: number, mode: Mode = {
     const calls = early.map((operation) => start(operation, true))
     await down
     if (mustHold) {
-      // The read makes the session notice the outage. The create must then wait, and probe through the client's
-      // transport.
+      // Send a read first, so that its 502 shows the session that the server is down. The session must then hold the
+      // create back, and probe the server through the same HTTP client.
       calls.push(start('read', false))
       await Promise.race([nextBadGateway(session), calls.at(-1)])
       calls.push(start('create', false))

@@ -72,8 +72,8 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   // With the standby as a backup, all of a client's connections start on the replica that will fail.
   'hang-haproxy-tcp': hang({ kind: 'haproxy-tcp', standby: 'backup' }),
   'hang-haproxy-http': hang({ kind: 'haproxy-http', standby: 'backup' }),
-  // Writes may fail throughout the hang, as the manual says, because the healthy replica responds to the client's
-  // probes.
+  // The healthy replica responds to the client's probes, so the client keeps sending writes. Some reach the hung
+  // replica, so writes may fail throughout the hang. The manual states this limit.
   'hang-round-robin': { ...hang({ kind: 'haproxy-http', standby: 'round-robin' }), noticeMs: HANG_MS },
   etcd: {
     durationMs: 50_000,
@@ -89,8 +89,8 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     durationMs: 15_000,
     async play({ cluster, during }) {
       const webhook = await installWebhook(cluster)
-      // A write that the webhook fails is never stored, so it can be retried. Mark no interruption, because no call may
-      // fail.
+      // While the webhook is down, the server rejects writes without storing them, so they are all safe to retry. Every
+      // call must therefore succeed. Do not call `markInterruption()`, which would allow some to fail.
       await during(() => webhook.goDown(8000))
       await webhook.remove()
     },
@@ -140,7 +140,8 @@ function killInFlight(kind: Gateway['kind']): Scenario {
     durationMs: 15_000,
     play: ({ cluster, traffic, during }) =>
       during(async () => {
-        // Hold the writes back until the increments' GETs have finished, because those need etcd's responses too.
+        // Each increment starts with a GET, which would hang once etcd's responses are dropped. Let some GETs finish
+        // first, and hold their writes back until the responses are being dropped.
         await traffic.collectWrites(1200)
         cluster.dropEtcdResponses()
         traffic.markInterruption()

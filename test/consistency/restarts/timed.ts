@@ -124,7 +124,7 @@ async function playScenario(
   const from = clock.now() + 300
   const interruption = (gateway.interruption = { symptom, isForwarded, from, until: from + downMs })
   await Promise.all([run('early'), delay(clock, Math.max(0, 300 + downMs - 1000)).then(() => run('late'))])
-  // Run some calls before counting requests, because the session keeps probing until a request has succeeded.
+  // Let a few calls succeed before checking for extra requests. Until a request succeeds, the session still probes.
   await delay(clock, Math.max(0, interruption.until - clock.now()) + latencyMs)
   await run('healthy', 'recovery')
   violations.push(...(await runHealthy('after')))
@@ -151,8 +151,8 @@ function judge(name: string, result: TimedResult, { interruption, latencyMs, req
   const isIdempotent = operation === 'idempotent update' && STACKS[name]!.hasOptions
   const mayRunOutOfTime = until - from > WAIT_MS && until - startedAt > WAIT_MS
   const mayFail = mayRunOutOfTime || (!isIdempotent && lost.length > 0)
-  // After a minute, the session may send one write as a trial. No interruption here lasts long enough for a second
-  // trial.
+  // After holding writes back for a minute, the session may send one to test whether the server is back. Allow only one
+  // such write, because no interruption here lasts long enough for two.
   const trial = requests.find(
     ({ writer, isInterrupted, sentAt }) => writer && isInterrupted && sentAt >= knownAt + WAIT_MS,
   )

@@ -192,7 +192,7 @@ const steps: Arbitrary<Step> = oneof(
   { weight: 1, arbitrary: record({ do: constantFrom('compact', 'back up', 'back up', 'restore') }) },
 ) as Arbitrary<Step>
 
-/** Selects the last actor, which has no session, whether there are two, three or four. */
+/** The index of the last actor, which has no session. Indexes wrap around, and 11 is the last of 2, 3 or 4 actors. */
 const OUTSIDER = 11
 
 /**
@@ -252,9 +252,7 @@ export function scriptOf(seed: number, length: number): Script {
   return { ...sample(script(length), { seed, numRuns: 1 })[0]!, ...serverVersions.at(seed % serverVersions.length)! }
 }
 
-/**
- * Like {@link scriptOf}, but every lag exceeds the server's wait for its cache, and consistent lists then get a 429.
- */
+/** Like {@link scriptOf}, but the watch cache lags for longer than the server waits, so consistent lists get a 429. */
 export function steadyLagScriptOf(seed: number, length: number): Script {
   const usual = scriptOf(seed, length)
   const lengthened = usual.steps.map((step) => (step.do === 'lag' ? { ...step, ms: 4000 + 2 * step.ms } : step))

@@ -19,7 +19,7 @@ it.each([...serverVersions, ...serverVersions].map((version, from) => ({ ...vers
   },
 )
 
-// The second seed has a stalled watch at version 0. Replay a seed with `--steady-lag`.
+// The second seed opens a watch with resourceVersion=0 on a stalled cache. Replay a seed with `--steady-lag`.
 it.each([0, 673_560_909])('sessions keep their guarantees under a steady lag with seed %i', async (seed) => {
   expect((await play(steadyLagScriptOf(seed, 500))).violations).toEqual([])
 })

@@ -67,7 +67,8 @@ export class User {
   }
 
   /**
-   * Resets the minimum revisions after a restore from backup. The session may still pin old versions until it notices.
+   * Resets the minimum revisions after a restore from backup. Until the session notices the restore, it may still
+   * request versions from before it.
    */
   forget(): void {
     this.#mayPin = this.floors !== undefined && this.plainReads !== 'keep'
@@ -83,7 +84,8 @@ export class User {
   beginRequest({ method, path }: RequestSpec, plain = false, known?: Floor): PendingRequest {
     const line = this.log.append(`${this.name}: ${method} ${decodeURIComponent(path)}`)
     const { history } = this.#network
-    // A read without a resourceVersion must be fully consistent if the session has no version to pin, or never pins it.
+    // A read without a resourceVersion must be fully consistent unless the session adds a version to it. The session
+    // adds none if it knows none, or if `plainReads` is 'keep'.
     const fresh = plain && this.plainReads && (this.plainReads === 'keep' || !(known || this.#mayPin))
     if (fresh) {
       return {

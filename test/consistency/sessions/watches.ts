@@ -18,7 +18,7 @@ export async function watch(
   const collection = collectionOf(step.target)
   const prefix = `${collection}${step.target.namespace}/`
   const spec = watchRequest(step, user.lists.get(prefix) ?? '')
-  // The session pins only a watch that has `sendInitialEvents` and `resourceVersion=0`.
+  // The session replaces a watch's resourceVersion only if it is 0 and the watch has `sendInitialEvents`.
   const pinned = step.initial && step.from === '0'
   // Without WatchList, a watch with no resourceVersion starts from the cache as it is.
   const consistent = step.from === '' && hasWatchList
@@ -60,8 +60,9 @@ export async function watch(
 }
 
 /**
- * Whether a watch kept `resourceVersion=0` because the session's probe timed out in the server's cache. This is the
- * only exception to the guarantees. The session's writes then arrive after the initial events, and none may be skipped.
+ * Whether the session left a watch at `resourceVersion=0`, because its probe found the server's cache stalled. Such a
+ * watch may start with a stale state, which is the only exception to the guarantees. It must still deliver all of the
+ * session's writes as later events.
  */
 function isStalledWatch(watchAttempt: Attempt, sinceCall: readonly Attempt[]): boolean {
   const [target] = watchAttempt.request.split('?')

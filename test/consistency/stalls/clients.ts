@@ -43,7 +43,7 @@ export function createClient(name: ClientName, endpoint: Endpoint, caller: strin
   }
 }
 
-/** What a developer would write without FreshRead: pin the last write's version, and honour Retry-After. */
+/** Reads as a developer would without FreshRead: it requests the last write's version, and honours Retry-After. */
 export async function readByHand(endpoint: Endpoint, caller: string, path: string, version: string): Promise<unknown> {
   const { baseURL, clock, fetch = globalThis.fetch } = endpoint
   const url = new URL(path, baseURL)

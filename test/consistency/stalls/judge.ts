@@ -1,4 +1,5 @@
-// Checks reads against the guarantees and time margins in docs/internals/pinned-read.md.
+// Checks reads against the guarantees and time margins in docs/internals/pinned-read.md. A read is "pinned" if the
+// session adds a resourceVersion to it, which makes the server wait until its watch cache has reached that version.
 import { FeatureGates } from '@freshread/core'
 import { MAX_WAIT_MS } from './clients.ts'
 import { BLOCK_TIMEOUT_MS, type Exchange } from './network.ts'
@@ -9,12 +10,14 @@ import type { ReadResult } from './user.ts'
  * The longest that one pinned attempt takes: the server's 3 s wait for its cache, plus Retry-After with maximum jitter.
  */
 const PINNED_ATTEMPT_MS = 4500
-/** How long a read with a known timeout of less than eight seconds waits for its pin. */
-const BRIEF_WAIT_MS = 800
 /**
- * How long a read waits for a probe of the watch cache. `HEDGE_MS` is its wait before a parallel consistent attempt.
+ * How long the session waits for the server's watch cache before it falls back to a consistent read. This short limit
+ * applies if the session knows that the read times out in less than eight seconds.
  */
+const BRIEF_WAIT_MS = 800
+/** How long a read waits for a probe that checks whether the watch cache has recovered. */
 const PROBE_MS = 10
+/** How long a pinned read waits before the session sends a consistent read in parallel. */
 const HEDGE_MS = 250
 /**
  * How long probes delay a write while the cache is stalled: the first times out after 2 s, and the second takes 3 s.
@@ -34,12 +37,12 @@ export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
   const stalls = Map.groupBy(pairs, ({ client, episode }) => `${client} ${episode}`)
   return [...stalls.values()].flatMap((stall) => {
     const lost = stall.filter((pair) => isLost(pair, noiseMs))
-    // Skip reads whose version came only from a token. Tokens can be forged, so those reads do not warn other sessions
-    // of a stall.
+    // Once one read has met a stall, later reads should avoid it. Exempt reads whose version came only from a token: a
+    // token can be forged, so their timeouts are not reported to other sessions as a stall.
     const shared = stall.filter(({ program, step }) => !program.isPerRequest || step.writes.length > 0)
     const unexpected = shared.filter((pair) => isLost(pair, laterMarginMs(pair) + noiseMs))
-    // Skip lists with resourceVersion=0. They may be slow because of their size, so they do not open the circuit
-    // breaker.
+    // Exempt lists with resourceVersion=0. A list may be slow just because it is large, so the session does not treat a
+    // slow list as a stall.
     const slow = shared.filter(
       (pair) => pair.program.replicas === 1 && pair.step.read !== 'cached list' && isSlow(pair, noiseMs),
     )
@@ -67,7 +70,7 @@ export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
   })
 }
 
-/** Whether the read failed with a pin, although it succeeded without one and had `marginMs` to spare. */
+/** Whether pinning made the read fail: the same read succeeded unpinned, at least `marginMs` before its timeout. */
 export function isLost(pair: Pair, marginMs: number): boolean {
   return pair.session.outcome !== 'fresh' && neededMs(pair) + PROBE_MS + marginMs < limitMsOf(pair)
 }
@@ -82,8 +85,8 @@ function missesWrite({ program, step, session, unpinned, overlapping, exchanges,
 }
 
 /**
- * Returns the violating reads for each steady-lag rule. Reads without a session always fail here, so they are no
- * baseline.
+ * Returns the reads that break each rule for a constantly lagging cache. The rules do not compare with reads without a
+ * session, because those always fail under such a lag.
  */
 function failedUnderSteadyLag(pairs: readonly Pair[], noiseMs: number): Record<string, readonly Pair[]> {
   const { condition, program } = pairs[0]!
@@ -115,7 +118,8 @@ function failedUnderSteadyLag(pairs: readonly Pair[], noiseMs: number): Record<s
 }
 
 /**
- * The time available for all of a call's attempts. A per-attempt timeout counts only if one attempt could exceed it.
+ * Returns the time available for all of a call's attempts. Some timeouts restart with each attempt. Such a timeout
+ * limits the call only if a single attempt could exceed it.
  */
 function callMsOf(pair: Pair, noiseMs: number): number {
   const { client, step, program } = pair
@@ -148,8 +152,11 @@ function isStaler({ plain, session: { versions } }: Pair): boolean {
 }
 
 /**
- * The extra time that a resilient read may take. Only a list with resourceVersion=0 is pinned, and so needs any. It
- * gets one more round trip, because pinning removes its `limit`, and an initializing cache rejects such a list.
+ * Returns how much longer a resilient read may take than a plain one. Only a list with resourceVersion=0 may take
+ * longer, because no other read is pinned.
+ *
+ * The margin includes one extra round trip. Pinning removes the list's `limit`, and an initializing cache rejects a
+ * list without a limit, so the session may have to send it again.
  */
 function readMarginMs({ step, program, condition }: Pair): number {
   if (step.read !== 'cached list') return 0
@@ -172,7 +179,10 @@ export function isSlow(pair: Pair, noiseMs: number): boolean {
   return pair.session.ms > neededMs(pair) + SLOW_MS + noiseMs
 }
 
-/** The time that the read needs without a pin. It adds one retry for a late fault, which the unpinned read escaped. */
+/**
+ * Returns the time that the read needs without a pin. If a fault starts after a delay, the unpinned read may finish too
+ * early to meet it, so the time of one retry is added.
+ */
 function neededMs({ plain, unpinned, step: { read, fault }, program }: Pair): number {
   // Without a session, a list with resourceVersion=0 is fresh only by luck, so it is no baseline.
   const results = read === 'cached list' ? [unpinned] : [plain, unpinned]
@@ -191,7 +201,10 @@ function isKnownLimit({ client, step }: Pair): boolean {
   return client === 'KubeClient' && step.limit?.kind === 'client option'
 }
 
-/** Before a 504, an `abort()` without a reason looks like a user's cancellation, which must cause no warning. */
+/**
+ * Whether the session could mistake the read's timeout for a user's cancellation, and so need not warn. That is the
+ * case if `abort()` was called without a reason before any 504 arrived.
+ */
 function mayBeCancellation({ step, exchanges, session }: Pair): boolean {
   const has504 = exchanges.some(({ response }) => response?.status === 504 && response.ms < session.ms)
   return step.limit?.kind === 'abort()' && !has504
@@ -205,8 +218,9 @@ function firstMarginMs(pair: Pair): number {
 }
 
 /**
- * The time that later reads during a stall may spend on pinned attempts, apart from a probe. It is zero with one
- * replica. With two, the healthy replica can close the circuit breaker again.
+ * Returns the time that a read may spend on a pinned attempt after an earlier read has detected the stall. With one
+ * replica it is zero, because the session then only probes. With two, a response from the healthy replica can make the
+ * session pin again.
  */
 function laterMarginMs(pair: Pair): number {
   const { program, step } = pair
@@ -228,7 +242,8 @@ function isBypassed(pair: Pair): boolean {
 }
 
 /**
- * Whether a slow body alone exceeds `pinTimeoutMs`. axios passes a response to the session only after the whole body.
+ * Whether downloading the body alone takes longer than `pinTimeoutMs`. This matters only with axios, which passes a
+ * response to the session after the whole body has arrived.
  */
 function isPinTimeoutTooLow({ client, step, program }: Pair): boolean {
   return client === 'axios' && typeof step.read !== 'number' && program.bodyMs > program.pinTimeoutMs
@@ -241,14 +256,15 @@ interface Delay extends NonNullable<Exchange['response']> {
 }
 
 /**
- * Returns the Retry-After delays that the client must honour. A pinned attempt's 504 does not delay the unpinned retry.
+ * Returns the Retry-After delays that the client must honour. A pinned attempt's 504 is exempt, because the client may
+ * fall back to an unpinned read at once.
  */
 function delaysOf({ exchanges }: Pair, noiseMs: number): Delay[] {
   return exchanges.flatMap(({ response, hasLimit, version }, index) => {
     if (!response?.retryAfterMs || (response.status === 504 && version !== 'named')) return []
     const later = exchanges.slice(index + 1)
-    // A pinned and a consistent request may overlap. Allow for noise, because a response is timed before the client
-    // gets it.
+    // If the next request was sent before this response arrived, it is a parallel attempt and not a retry. Add
+    // `noiseMs`, because the response's time is recorded slightly before the client receives it.
     const isRaced =
       !!later[0] && (later[0].version === 'pin') !== (version === 'pin') && later[0].sentMs < response.ms + noiseMs
     const retry = later[isRaced ? 1 : 0]

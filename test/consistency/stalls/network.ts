@@ -13,8 +13,11 @@ export const BLOCK_TIMEOUT_MS = 3000
 export interface Exchange {
   readonly sentMs: number
   /**
-   * The request's resourceVersion: absent, 0, the session's pin, or `named` in the retry of a consistent read that got
-   * a 429 after waiting for the cache.
+   * The request's resourceVersion:
+   * - `none`: absent.
+   * - `any`: 0.
+   * - `pin`: the version that the session requires.
+   * - `named`: the version with which a consistent read is retried, after a lagging cache caused a 429.
    */
   readonly version: 'none' | 'any' | 'pin' | 'named'
   readonly hasLimit: boolean

@@ -23,7 +23,7 @@ const HEALTHY: Condition = { kind: 'healthy' }
 const WRITE_AND_GET: Step = { writes: ['create'], pauseMs: 0, read: 0, limit: undefined, fault: undefined, replica: 0 }
 const POLL: Step = { ...WRITE_AND_GET, writes: [], pauseMs: 2000, read: 'cached list' }
 const WRITE_AND_POLL: Step = { ...POLL, writes: ['update'] }
-/** The pause between episodes, which lets an ordinary lag drain. A steady lag has its own wait. */
+/** The pause between episodes, in which a lagging cache catches up. A 'steady lag' episode adds its own pause. */
 const BETWEEN_EPISODES_MS = 6000
 const MAX_PROBE_INTERVAL_MS = 60_000
 const OTHER_WRITER_INTERVAL_MS = 500
@@ -55,8 +55,8 @@ export async function play(program: Program, server: Server, prefix: string): Pr
     // With `resilient`, test with a list at resourceVersion=0, because plain GETs are never pinned.
     const pinned = program.isResilient ? WRITE_AND_POLL : WRITE_AND_GET
     const step = [pinned, WRITE_AND_POLL, hasIdleCaches ? pinned : POLL][episode % 3]!
-    // Only the last read must be pinned. The read before it may be a probe. Lists get one more read, because an earlier
-    // list with an unread body makes the next list consistent.
+    // Require only the last read to be pinned again, because the session may use the read before it to probe the cache.
+    // Lists need one more read: if an earlier list's body was never read, the session does not pin the next list.
     const expectations = step.read === 'cached list' ? [false, false, true] : [false, true]
     for (const isRecovered of expectations) await runStep(step, { episode, condition: HEALTHY, isRecovered })
   }

@@ -5,7 +5,7 @@ import { gatedVersionOf } from './gate.ts'
 /** The state of the server during one episode. */
 export type Condition =
   | { readonly kind: 'healthy' }
-  /** The cache receives nothing, until the episode ends or for `ms`. */
+  /** The watch cache receives no events for `ms`, or until the episode ends if that is sooner. */
   | { readonly kind: 'frozen'; readonly ms: number }
   /** The cache receives each write `ms` late. */
   | { readonly kind: 'lag'; readonly ms: number }
@@ -45,8 +45,11 @@ export interface Step {
    */
   readonly overlapMs?: number | undefined
   /**
-   * A number is a GET of the nth newest object. 'first page' is a list with a `limit`, and 'cached list' also has
-   * `resourceVersion=0`.
+   * The read to send:
+   * - A number n: a GET of the nth newest object.
+   * - 'list': a list of all objects.
+   * - 'first page': a list with a `limit`.
+   * - 'cached list': a list with a `limit` and `resourceVersion=0`.
    */
   readonly read: 'list' | 'first page' | 'cached list' | number
   readonly limit: Limit | undefined
@@ -174,7 +177,7 @@ const stepUnderSteadyLag: fc.Arbitrary<Step> = record({
   replica: constant(0),
 })
 
-/** Gives a program lags that exceed the server's wait for its cache, and a server that then returns 429. */
+/** Makes the watch cache lag for longer than the server waits, on a server version that then returns 429. */
 export function withSteadyLag(program: Program, seed: number): Program {
   const lagging: fc.Arbitrary<Episode> = record({
     condition: record({ kind: constant('steady lag'), ms: constantFrom(4000, 4000, 8000, 15_000) }),

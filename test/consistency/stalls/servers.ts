@@ -16,7 +16,8 @@ export interface Server extends Endpoint {
   lag(ms: number): Promise<void>
   readonly network: Network
   /**
-   * True before Kubernetes 1.31, where a watch cache reaches the version of a list from etcd only after another write.
+   * Whether a watch cache advances only when its resource is written, as before Kubernetes 1.31. A list from etcd can
+   * then have a version that the cache does not reach until the next write.
    */
   readonly hasIdleCaches: boolean
   /** Lets time pass until `work` has settled. */

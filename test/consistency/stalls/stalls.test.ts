@@ -19,7 +19,7 @@ it.each(SEEDS)('a stall costs each client at most one read with seed %d', async 
   expect(violationsOf(await playOnMock(programOf(seed)))).toEqual([])
 })
 
-// Each search starts at a seed that is known to expose the fault, and tries the others only if that one does not.
+// Each case plants a bug that the checker must detect. It tries the given seed first, and other seeds only if needed.
 it.each([
   ['a stall cost a second read its result', 9, () => vi.spyOn(CacheHealth.prototype, 'shareWith').mockReturnValue()],
   ['a stall delayed a third read', 6, () => vi.spyOn(CacheHealth.prototype, 'record').mockReturnValue()],

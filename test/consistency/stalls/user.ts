@@ -135,8 +135,8 @@ export class User {
         if (write === 'create') this.#createMs = Math.max(this.#createMs, clock.now() - startedAt)
       } catch (error) {
         if (write === 'create') throw error
-        // A resilient write may fail with its probe's error. Accept that only if the server also rejects a plain
-        // client's write.
+        // A resilient session may probe the server before a write, so the error may come from the probe. Send the write
+        // without a session, to check that the server really rejects it.
         const refusal = this.#isResilient ? await this.#plain({ method: 'PUT', path, body }).catch(String) : error
         if (!isRefusedByGate(refusal)) throw error
       }

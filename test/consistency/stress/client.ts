@@ -174,7 +174,8 @@ export class Client {
       }
       watching.over = true
     } catch {
-      // A broken connection is a valid end. A watch that the round had to abort has stalled.
+      // A watch may end with a broken connection. But if the test had to abort it after the round, the watch had
+      // stalled.
       watching.over = !end.aborted
     }
   }

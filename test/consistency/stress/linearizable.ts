@@ -1,6 +1,6 @@
 /** A read or write of one object, which may overlap with other operations. */
 export interface Operation<State> {
-  /** The logical time of the call. `returned` is that of the response, or `Infinity` if the outcome is unknown. */
+  /** The logical time of the call. `returned` is the time of the response, or `Infinity` if the outcome is unknown. */
   readonly called: number
   readonly returned: number
   /** Returns the state after the operation, or `undefined` if its response is impossible in the given state. */

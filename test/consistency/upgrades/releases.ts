@@ -1,5 +1,5 @@
-// The operator releases of the upgrade guide, and more that change only webhooks. This file must also run on FreshRead
-// 0.1.0.
+// Defines the operator releases from the upgrade guide, and further releases that change only the webhooks. This file
+// must also run on FreshRead 0.1.0.
 import {
   type OperatorManifest,
   type OperatorManifestsOptions,

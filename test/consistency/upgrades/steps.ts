@@ -47,7 +47,8 @@ export const STEPS: Readonly<Record<string, (upgrade: Upgrade) => Promise<void>>
 
   async 'the removal'(upgrade) {
     await rollOut(upgrade, 'removal')
-    // The object was last applied in v1, and its manager can still remove a field.
+    // This writer last applied the object in v1. Check that omitting a field from its next apply still removes the
+    // field.
     await upgrade.idleWriter.apply('idle', { size: 60 })
   },
 

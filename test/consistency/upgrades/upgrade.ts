@@ -33,7 +33,7 @@ export class Upgrade {
     if (from) this.#build()
   }
 
-  /** Bundles the operator for the following releases, with the FreshRead in `checkout` or else this checkout's. */
+  /** Bundles the operator that later pods run. It uses the FreshRead in `checkout`, or this repository's by default. */
   #build(checkout?: string): void {
     const aliases = ['extension', 'node'].map(
       (entry) => `--alias:@freshread/client/${entry}=${resolve(checkout ?? '', `packages/client/src/${entry}.ts`)}`,

@@ -31,8 +31,8 @@ afterAll(() => rmSync(folder, { recursive: true }))
 const change = { data: { changed: 'yes' } }
 
 /**
- * Calls to make before the token is exported. After each, the session knows every change since the reader's view
- * loaded.
+ * The calls that a session makes before it exports its token. Each entry makes or observes all of its changes through
+ * that session, so a read with the token must show them all.
  */
 const HISTORIES: Record<string, (maps: Maps, other: Maps, kube: current.KubeClient) => Promise<unknown>> = {
   'a create': (maps) => maps.create({ metadata: { name: 'new' } }),

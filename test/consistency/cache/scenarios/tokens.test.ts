@@ -178,8 +178,8 @@ describe.each([...FORGERIES, 'genuine'] as const)("cost rule 4, with one user's 
       await lab.finish<unknown>(read)
     })
     expect(waits).toEqual([0, 0, 0, 0, 0])
-    // The cache may restart a watch that is late with a genuine write. That request does not count toward the read's
-    // cost.
+    // With a genuine token, do not count watch requests. The cache may restart a watch that is slow to deliver the
+    // token's write.
     expect(requests.filter((request) => kind !== 'genuine' || request.kind !== 'watch').length).toBeLessThanOrEqual(1)
   })
 })

@@ -113,7 +113,7 @@ const informer: Program = {
   eventually: themesAreLabelled,
 }
 
-/** A job whose session makes the second list show the Secret that it has just created. */
+/** A job that lists Secrets, creates one and lists again. Its session ensures that the second list has the Secret. */
 const withSession: Program = {
   name: 'client-node-session',
   setup: oneTheme,

@@ -103,7 +103,7 @@ const informer: Program = {
   eventually: inventoryIsCurrent,
 }
 
-/** Counts children with generated names in a cache, which reflects its own writes. */
+/** Creates children with generated names, and counts them in a cache. The count includes the program's own writes. */
 const cachedReads: Program = {
   name: 'kube-cache',
   setup: oneWidget,

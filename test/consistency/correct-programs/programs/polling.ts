@@ -45,7 +45,7 @@ const pagedList: Program = {
   eventually: inventoryIsCurrent,
 }
 
-/** Counts its children with consistent lists, so generated names are safe. */
+/** Creates children with generated names. It counts them with consistent lists, so it never creates a duplicate. */
 const withSleep: Program = {
   name: 'poll-with-sleep',
   setup: oneWidget,
@@ -99,7 +99,7 @@ const withInterval: Program = {
   eventually: statusesAreCurrent,
 }
 
-/** Reads from the server's cache. The resourceVersion in each update protects it from a stale list. */
+/** Lists from the server's cache. A stale list is harmless, because an update of a stale object gets a conflict. */
 const withTimersPromises: Program = {
   name: 'poll-with-timers-promises',
   setup: oneTheme,

@@ -1,4 +1,4 @@
-// Chooses the cases. Every combination of operation, request, failure and settings would take several times as long.
+// Chooses which combinations of operation, request, failure and settings to record. Recording all would be too slow.
 import type { Interruption, Settings } from '../interruptions.ts'
 import { type Case, type Operation, type Run, startsOf } from '../run.ts'
 import { FAILURES } from './faults.ts'

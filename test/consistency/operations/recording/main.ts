@@ -41,7 +41,8 @@ function labelsOf({ name }: Operation, { settings, interruption, start }: Case) 
 }
 
 /**
- * Rounds a duration up to whole clock steps if the operation does real I/O, which may finish during or after a step.
+ * Rounds a duration so that it is the same in every run. Real I/O may finish at any point in a step of the fake clock,
+ * so an operation with real I/O is rounded up to whole steps.
  */
 function stableMs({ realIo }: Operation, ms: number): number {
   return realIo === 'each' ? Math.max(1, Math.ceil(ms / IO_STEP_MS)) * IO_STEP_MS : Math.round(ms)

@@ -29,7 +29,8 @@ export class Observer {
     for (const name of ['retry', 'response', 'wait', 'unpin', 'throttled', 'gone', 'give-up'] as const) {
       session.on(name, ({ request, reason }: { request: object; reason?: string }) => {
         if (reason) this.#facts.set(`session.${name}.${reason}`, 'emitted')
-        // Detect a request object that no 'try' event had, because listeners may use that object as a WeakMap key.
+        // Record if this event's request object is not the one from a 'try' event. Listeners may rely on its identity,
+        // for example as a WeakMap key.
         if (!requests.has(request)) this.#facts.set(`without-try.${name}`, 'emitted')
       })
     }

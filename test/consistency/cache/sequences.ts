@@ -1,9 +1,9 @@
-// A "motif" is a fixed sequence of steps that random generation would almost never produce. The objects, views and
-// servers that it uses are still random.
+// Fixed sequences of steps that random generation would almost never produce. The objects, views and servers that they
+// use are still random.
 import type { Target } from './objects.ts'
 import type { CallerName, ReadStep, Step, WriteStep } from './script.ts'
 
-export interface MotifChoices {
+export interface SequenceChoices {
   readonly target: Target
   readonly selected: boolean
   readonly replica: number
@@ -13,13 +13,14 @@ export interface MotifChoices {
   readonly namespaceLagMs: number
 }
 
-export type Motif = (choices: MotifChoices) => Step[]
+export type Sequence = (choices: SequenceChoices) => Step[]
 
 /**
- * A user lists on a replica that started after a deletion, and then on a lagging replica. The first never saw the
- * DELETED event, so only the object count in the user's token can make the second wait.
+ * A user lists on a replica that started after a deletion, and then on a lagging replica that still has the object. The
+ * first replica never saw the DELETED event, so the user's token cannot name the object. The lagging replica must
+ * detect that it is stale from the object count in the token.
  */
-export const deletionBeforeLoad: Motif = (choices) => {
+export const deletionBeforeLoad: Sequence = (choices) => {
   const { server, lagMs } = choices
   const list = listBy('alice', { ...choices, selection: 0 })
   return [
@@ -35,7 +36,7 @@ export const deletionBeforeLoad: Motif = (choices) => {
 }
 
 /** Another client changes a label while one watch lags, so the object may leave one view before it enters the next. */
-export const moveBetweenViews: Motif = (choices) => {
+export const moveBetweenViews: Sequence = (choices) => {
   const { server, lagMs, replica, selection } = choices
   const lists = [0, 1, 2].map((offset) => listBy(serviceOf(replica), { ...choices, selection: selection + offset }))
   const relabel = (selected: boolean): Step => writeBy('outsider', 'relabel', { ...choices, selected })
@@ -52,10 +53,10 @@ export const moveBetweenViews: Motif = (choices) => {
 }
 
 /**
- * The session relabels an object out of a selection before the watch has delivered the object, and then calls its
- * informer's `waitForSession()`.
+ * The session changes an object's label so that it stops matching a selector. The watch lags, and has not yet delivered
+ * the version that matched. The session then calls its informer's `waitForSession()`.
  */
-export const overtakenEvent: Motif = (choices) => {
+export const overtakenEvent: Sequence = (choices) => {
   const { lagMs, selected } = choices
   return [
     ...[0, 1].map((server): Step => ({ do: 'lag', server, ms: lagMs })),
@@ -66,9 +67,10 @@ export const overtakenEvent: Motif = (choices) => {
 }
 
 /**
- * A user sends the same token twice. It records a change without a resourceVersion. Only the first read may need a GET.
+ * A user reads twice with the same token, which records a change that has no resourceVersion. The first read may send a
+ * GET to confirm the change, but the second must not.
  */
-export const repeatedToken: Motif = (choices) => {
+export const repeatedToken: Sequence = (choices) => {
   const how = choices.selected ? 'conflict' : 'delete collection'
   const write: Step = { ...writeBy('bob', how, choices), mustSucceed: false }
   const get: Step = { ...listBy('bob', choices), do: 'cached get', keepsToken: true }
@@ -79,7 +81,7 @@ export const repeatedToken: Motif = (choices) => {
  * The controller's session creates an object, another client deletes it, and a reload hides both events. These steps
  * must come last, because any later change to the object would also trigger a reconcile.
  */
-export const shortLivedObject: Motif = (choices) => {
+export const shortLivedObject: Sequence = (choices) => {
   const onBoth = (fault: 'thaw' | 'freeze' | 'restart'): Step[] => [0, 1].map((server) => ({ do: fault, server }))
   const remove = writeBy('outsider', 'delete', choices)
   return [
@@ -112,14 +114,14 @@ function lagOnly(server: number, ms: number): Step[] {
   ]
 }
 
-export function listBy(caller: CallerName, { replica, target, selection }: MotifChoices): ReadStep {
+export function listBy(caller: CallerName, { replica, target, selection }: SequenceChoices): ReadStep {
   return { do: 'cached list', caller, replica, target, selection, copies: 1 }
 }
 
 export function writeBy(
   caller: CallerName,
   how: WriteStep['how'],
-  { replica, target, selected }: MotifChoices,
+  { replica, target, selected }: SequenceChoices,
 ): WriteStep {
   return { do: 'write', how, caller, replica, target, selected, mustSucceed: true }
 }

@@ -1,10 +1,10 @@
 // Fixed sequences of steps for the scripts whose first two views have a separate watch for each of several namespaces.
-import { type Motif, type MotifChoices, listBy, serviceOf, wait, writeBy } from './motifs.ts'
+import { type Sequence, type SequenceChoices, listBy, serviceOf, wait, writeBy } from './sequences.ts'
 import { BATCH } from './objects.ts'
 import type { CallerName, ReadStep, Step } from './script.ts'
 
 /** The index of the view that has one watch. */
-const NARROW_VIEW = 2
+const SINGLE_WATCH_VIEW = 2
 /** Slightly longer than the default `waitMs`, after which a cached read falls back to the server. */
 const FALLBACK_MS = 1100
 /** Slightly longer than the three seconds that a server waits for its cache to reach a version. */
@@ -14,7 +14,7 @@ const PIN_TIMEOUT_MS = 3500
  * Another client creates or relabels a namespace. The session uses an object in it before the watch delivers that
  * change.
  */
-export const objectInNewNamespace: Motif = (choices) => {
+export const objectInNewNamespace: Sequence = (choices) => {
   const caller = callerOf(choices)
   const write = writeBy(choices.selection % 3 ? caller : 'outsider', 'relabel', { ...choices, selected: false })
   return [
@@ -24,16 +24,16 @@ export const objectInNewNamespace: Motif = (choices) => {
     wait(10),
     write,
     wait(10),
-    { ...getBy(caller, choices), selection: NARROW_VIEW },
+    { ...getBy(caller, choices), selection: SINGLE_WATCH_VIEW },
     wait(10),
-    ...inWideViews(getBy(caller, choices), listBy(caller, choices)),
+    ...inMultiNamespaceViews(getBy(caller, choices), listBy(caller, choices)),
   ]
 }
 
 /** The session labels a namespace, and reads from it several times before the Namespaces' watch delivers the label. */
-export const readsAfterOwnLabel: Motif = (choices) => {
+export const readsAfterOwnLabel: Sequence = (choices) => {
   const caller = callerOf(choices)
-  const gets = inWideViews(getBy(caller, choices))
+  const gets = inMultiNamespaceViews(getBy(caller, choices))
   return [
     { do: 'new visitor' },
     ...lagNamespaces(choices.namespaceLagMs),
@@ -43,9 +43,9 @@ export const readsAfterOwnLabel: Motif = (choices) => {
 }
 
 /** Another client relabels a namespace while one server lags, so its objects may leave one view before they enter the next. */
-export const namespaceBetweenViews: Motif = (choices) => {
+export const namespaceBetweenViews: Sequence = (choices) => {
   const { server, lagMs, replica, selected } = choices
-  const lists = inWideViews(listBy(serviceOf(replica), choices))
+  const lists = inMultiNamespaceViews(listBy(serviceOf(replica), choices))
   return [
     ...lagNamespaces(0),
     labelNamespace('outsider', { ...choices, selected: !selected }),
@@ -59,7 +59,7 @@ export const namespaceBetweenViews: Motif = (choices) => {
 }
 
 /** A visitor writes more objects than a token can describe, and then reads. */
-export const largeToken: Motif = (choices) => {
+export const largeToken: Sequence = (choices) => {
   const [get, list] = [getBy('visitor', choices), listBy('visitor', choices)]
   return [
     { do: 'new visitor' },
@@ -68,9 +68,12 @@ export const largeToken: Motif = (choices) => {
   ]
 }
 
-/** A visitor's token has a live list that is newer than the watches. The visitor then repeats a list with a selector. */
-export const listsAfterLiveList: Motif = (choices) => {
-  const list = listBy('visitor', choices.replica ? choices : { ...choices, selection: NARROW_VIEW })
+/**
+ * A visitor lists from the server, which puts its token ahead of the watches. It then repeats a cached list with a
+ * selector.
+ */
+export const listsAfterLiveList: Sequence = (choices) => {
+  const list = listBy('visitor', choices.replica ? choices : { ...choices, selection: SINGLE_WATCH_VIEW })
   const filtered = { ...list, filter: { app: choices.selected ? 'web' : 'db' } }
   return [
     { do: 'new visitor' },
@@ -83,7 +86,7 @@ export const listsAfterLiveList: Motif = (choices) => {
 /**
  * A visitor reads twice. In between, a read with a forged token times out on a version that the server never reaches.
  */
-export const pinAfterFutureVersion: Motif = (choices) => {
+export const pinAfterFutureVersion: Sequence = (choices) => {
   const get: ReadStep = { ...getBy('visitor', choices), do: 'live get' }
   return [
     { do: 'new visitor' },
@@ -96,23 +99,23 @@ export const pinAfterFutureVersion: Motif = (choices) => {
   ]
 }
 
-function callerOf({ server, replica }: MotifChoices): CallerName {
+function callerOf({ server, replica }: SequenceChoices): CallerName {
   return server === 0 ? serviceOf(replica) : 'visitor'
 }
 
-function getBy(caller: CallerName, choices: MotifChoices): ReadStep {
+function getBy(caller: CallerName, choices: SequenceChoices): ReadStep {
   return { ...listBy(caller, choices), do: 'cached get' }
 }
 
-function inWideViews(...reads: ReadStep[]): ReadStep[] {
+function inMultiNamespaceViews(...reads: ReadStep[]): ReadStep[] {
   return reads.flatMap((read) => [0, 1].map((selection) => ({ ...read, selection })))
 }
 
 /**
- * Separates reads with waits. Depending on `selection`, each sends the latest response's token, or all send the same
- * token.
+ * Inserts a pause before each read. The random `selection` also decides whether all reads send the same token, or each
+ * sends the token from the previous response.
  */
-function oneByOne({ lagMs, selection }: MotifChoices, ...reads: ReadStep[]): Step[] {
+function oneByOne({ lagMs, selection }: SequenceChoices, ...reads: ReadStep[]): Step[] {
   return reads.flatMap((read) => [wait(2 * lagMs), selection < 3 ? read : { ...read, keepsToken: true }])
 }
 
@@ -121,6 +124,6 @@ function lagNamespaces(ms: number): Step[] {
 }
 
 /** Labels the target's namespace, and creates it if it does not exist. */
-function labelNamespace(caller: CallerName, choices: MotifChoices): Step {
+function labelNamespace(caller: CallerName, choices: SequenceChoices): Step {
   return writeBy(caller, 'relabel', { ...choices, target: { namespace: '', name: choices.target.namespace } })
 }
