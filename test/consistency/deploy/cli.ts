@@ -2,7 +2,7 @@
 // compares the stored objects after each step.
 //   pnpm suite deploy [--namespace NAME] FOLDER...
 // Each folder has old.yaml and new.yaml, such as the output of `helm template`. kubectl's ApplySets need all objects
-// in one namespace, which must be one that a new server has.
+// in one namespace. That namespace must already exist on a new server, as kube-system does.
 // It needs `pnpm oracle build`, kubectl 1.27 or later on PATH, and twelve ports from ORACLE_PORT.
 import assert from 'node:assert/strict'
 import { execFile } from 'node:child_process'
@@ -23,7 +23,10 @@ import { readOptions, usage } from '../../../scripts/options.ts'
 import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
-/** The server assigns these, or they name the tool. kubectl's second apply of a takeover raises `generation`. */
+/**
+ * The keys that the comparison ignores, because the server assigns their values or they are specific to one tool.
+ * `generation` differs because kubectl applies an object twice when it takes the object over.
+ */
 const IGNORED = new Set(
   [
     ['uid', 'resourceVersion', 'creationTimestamp', 'generation', 'managedFields', 'status'],
@@ -42,7 +45,7 @@ if (folders.length === 0) throw new Error(usage())
 const theirs = new RealServer()
 const ours = new RealServer({ port: defaultPort + 6 })
 const home = mkdtempSync(join(tmpdir(), 'freshread-deploy-'))
-// Staying alive lets `finally` stop the servers, which are detached.
+// Do not exit at once on Ctrl-C. The servers are detached, so they keep running unless the `finally` block stops them.
 let isInterrupted = false
 process.on('SIGINT', () => (isInterrupted = true))
 
@@ -68,12 +71,12 @@ function keyOf({ kind, metadata }: KubeObject): string {
   return `${kind}.${metadata!.namespace ?? ''}.${metadata!.name}`
 }
 
-/** Every object on the server, except those that it creates for itself with random names or contents. */
+/** Returns every object on the server, except those that the server creates with random names or contents. */
 async function snapshot({ base }: RealServer): Promise<Snapshot> {
   const kube = new KubeClient({ baseURL: base })
   kube.session.on('warning', () => {})
   const skipped = /^(Event|Lease|IPAddress|Endpoints|EndpointSlice|ComponentStatus|ClusterTrustBundle)$/
-  // Neither tool waits for a pruned CRD's finalizer.
+  // Wait until pruned CRDs are gone. Both kubectl and the client return before a CRD's finalizer has finished.
   const crds = kube.resource('apiextensions.k8s.io/v1', 'customresourcedefinitions')
   for (const { metadata } of (await crds.list({ metadataOnly: true }).all()).items) {
     if (metadata?.deletionTimestamp) await waitForDeletion(crds, metadata.name!, { timeoutMs: 60_000 })
@@ -81,7 +84,7 @@ async function snapshot({ base }: RealServer): Promise<Snapshot> {
   const objects: Snapshot = {}
   for (const { apiVersion, name, kind, verbs } of (await kube.discover()).resources) {
     if (!verbs.includes('list') || skipped.test(kind)) continue
-    // Discovery lists a deleted CRD for a moment longer.
+    // Treat a 404 as an empty list, because a deleted CRD stays in discovery for a moment.
     const { items } = await kube
       .resource(apiVersion, name)
       .list()
@@ -96,7 +99,7 @@ async function snapshot({ base }: RealServer): Promise<Snapshot> {
   return objects
 }
 
-/** Checks that both servers store the same, and that the diff predicted it. */
+/** Checks that both servers store the same objects, and that `diffs` predicted those objects. */
 async function compare(step: string, before: Snapshot, diffs: readonly ManifestDiff[] = []): Promise<Snapshot> {
   if (isInterrupted) throw new Error('Interrupted')
   const [expected, actual] = await Promise.all([snapshot(theirs), snapshot(ours)])
@@ -129,7 +132,8 @@ async function deploy(folder: string): Promise<void> {
 
   for (const server of [theirs, ours]) await kubectl(server, 'apply', '-f', path('old'))
   const takeOverDiffs = await diffManifests(kube, text('new'), { takeOver: true })
-  // Unlike takeOver, kubectl conflicts with its own fields if the server has defaulted or normalized them.
+  // Only kubectl needs to force conflicts. It conflicts with its own earlier apply wherever the server has defaulted or
+  // normalized a value.
   await run('apply', '--server-side', '--force-conflicts', '-f', path('new'))
   await kube.apply(text('new'), { takeOver: true })
   stored = await compare('take over', stored, takeOverDiffs)
