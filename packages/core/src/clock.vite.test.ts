@@ -51,7 +51,7 @@ const fakeTimers = [
 ]
 
 describe.each(fakeTimers)('with fake timers ($name)', ({ install, advance }) => {
-  it('monotonic time follows them and does not go back', () => {
+  it('monotonic time advances with the fake timers, and does not go back when they are removed', () => {
     const before = monotonicNow(systemClock)
     install()
     expect(monotonicNow(systemClock)).toBe(before)
@@ -62,7 +62,7 @@ describe.each(fakeTimers)('with fake timers ($name)', ({ install, advance }) => 
     expect(monotonicNow(systemClock)).toBe(before + 60_000)
   })
 
-  it('pauseRealTime waits when it is imported afterwards', async () => {
+  it('pauseRealTime waits in real time even if it is imported after the timers are faked', async () => {
     install()
     const { pauseRealTime } = await import('./clock.ts')
     // No fake timer replaces process.uptime().
@@ -71,7 +71,7 @@ describe.each(fakeTimers)('with fake timers ($name)', ({ install, advance }) => 
     expect(process.uptime() - start).toBeGreaterThan(0.02)
   })
 
-  it('a FakeClock imported afterwards steps', async () => {
+  it('FakeClock.step fires timers even if FakeClock is imported after the timers are faked', async () => {
     install()
     const { FakeClock } = await import('./testing/fake-clock.ts')
     const clock = new FakeClock()
@@ -100,7 +100,7 @@ it('a copy of systemClock measures durations with its own now()', () => {
   expect(monotonicNow({ ...systemClock, now: () => 42 })).toBe(42)
 })
 
-it('waits of any length share one abort listener and leave nothing behind', async () => {
+it('pause() calls of any length share one abort listener, and leave no timer or listener after an abort', async () => {
   vi.useFakeTimers()
   const controller = new AbortController()
   const ended: number[] = []

@@ -137,9 +137,12 @@ describe('an approved CertificateSigningRequest', () => {
   })
 })
 
-it.each(['Denied', ''])('issues nothing for the decision "%s"', async (decision) => {
-  expect((await submit(cluster(), { decision })).status.certificate).toBeUndefined()
-})
+it.each(['Denied', ''])(
+  'issues no certificate for a request that is not approved (decision: "%s")',
+  async (decision) => {
+    expect((await submit(cluster(), { decision })).status.certificate).toBeUndefined()
+  },
+)
 
 it('loads without Node, because a bundler may evaluate the module in a browser', async () => {
   using getBuiltinModule = vi.spyOn(process, 'getBuiltinModule')

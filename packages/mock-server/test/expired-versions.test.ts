@@ -60,7 +60,7 @@ const expire = (server: KubeServer): void => server.control.dropWatches({ resour
 
 function describeExpiry(startServer: () => Promise<KubeServer>): void {
   it.each([MAPS, '/api/v1/configmaps?labelSelector=app%3Da', `${MAPS}?fieldSelector=metadata.name%3Dnext`])(
-    'repeats the 410 for %s, and serves a new list and watch each time',
+    'keeps returning 410 to watches of %s from expired versions, but serves a watch from a new list',
     async (url) => {
       const server = await startServer()
       const original = await listVersion(server, url)
@@ -76,14 +76,14 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
     },
   )
 
-  it('expires all resources by default, even one without a cache', async () => {
+  it('dropWatches({ expired: true }) expires the versions of all resources, including uncached resources', async () => {
     const server = await startServer()
     const old = await listVersion(server)
     server.control.dropWatches({ expired: true })
     for (const url of [MAPS, SECRETS, EVENTS]) expect(await firstEvent(server, old, url)).toMatchObject(EXPIRED)
   })
 
-  it("keeps another resource's watches and versions", async () => {
+  it("expiring one resource does not affect another resource's watches and resourceVersions", async () => {
     const server = await startServer()
     const old = await listVersion(server, SECRETS)
     const next = await watch(server, old, SECRETS)
@@ -104,17 +104,20 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
     expect(await firstEvent(server, bookmark.object.metadata.resourceVersion!)).toMatchObject(added('next'))
   })
 
-  it.each(['continue', 'limit', 'Exact'])('repeats the 410 after a list of an old snapshot (%s)', async (kind) => {
-    const server = await startServer()
-    await create(server, 'second')
-    const page = await ask(server, 'GET', `${MAPS}?limit=1`)
-    const { resourceVersion: old, continue: token } = page.metadata as { resourceVersion: string; continue: string }
-    expire(server)
-    const exact = `resourceVersion=${old}&${kind === 'limit' ? 'limit=500' : 'resourceVersionMatch=Exact'}`
-    expect(await listVersion(server, `${MAPS}?${kind === 'continue' ? `continue=${token}` : exact}`)).toBe(old)
-    await create(server, 'next')
-    expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
-  })
+  it.each(['continue', 'limit', 'Exact'])(
+    'still returns 410 to a watch from an expired version after a list at that version (%s)',
+    async (kind) => {
+      const server = await startServer()
+      await create(server, 'second')
+      const page = await ask(server, 'GET', `${MAPS}?limit=1`)
+      const { resourceVersion: old, continue: token } = page.metadata as { resourceVersion: string; continue: string }
+      expire(server)
+      const exact = `resourceVersion=${old}&${kind === 'limit' ? 'limit=500' : 'resourceVersionMatch=Exact'}`
+      expect(await listVersion(server, `${MAPS}?${kind === 'continue' ? `continue=${token}` : exact}`)).toBe(old)
+      await create(server, 'next')
+      expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
+    },
+  )
 
   describe.each([
     ['frozen', (server: KubeServer, resource: string): void => server.control.freeze({ resource })],
@@ -123,17 +126,20 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
     // etcd may still be sending the objects of the reset to other caches, which would count as pending.
     const holdBack = (server: KubeServer): void => ['configmaps', 'secrets'].forEach((each) => hold(server, each))
 
-    it.each([MAPS, SECRETS])('does not delay a list of %s, whose cache has missed nothing', async (url) => {
-      const server = await startServer()
-      const old = await listVersion(server)
-      await listVersion(server, SECRETS)
-      holdBack(server)
-      expire(server)
-      expect(Number(await listVersion(server, url))).toBeGreaterThan(Number(old))
-      expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
-    })
+    it.each([MAPS, SECRETS])(
+      'serves a list of %s right after versions expire, if its cache has no pending changes',
+      async (url) => {
+        const server = await startServer()
+        const old = await listVersion(server)
+        await listVersion(server, SECRETS)
+        holdBack(server)
+        expire(server)
+        expect(Number(await listVersion(server, url))).toBeGreaterThan(Number(old))
+        expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
+      },
+    )
 
-    it('does not delay a list once the earlier changes are delivered', async () => {
+    it('serves a list without waiting once the changes from before the expiry reach the cache', async () => {
       const server = await startServer()
       const old = await listVersion(server)
       holdBack(server)
@@ -146,7 +152,7 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
       expect(await ask(server, 'GET', MAPS)).toMatchObject({ items: [{}, { metadata: { name: 'held' } }] })
     })
 
-    it('repeats the 410 after a plain watch from version 0', async () => {
+    it('still returns 410 for an expired version after another watch starts from resourceVersion 0', async () => {
       const server = await startServer()
       const old = await listVersion(server)
       holdBack(server)
@@ -157,19 +163,22 @@ function describeExpiry(startServer: () => Promise<KubeServer>): void {
       expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
     })
 
-    it.each(['list', 'streaming list'])('serves a watch from a stale %s', async (kind) => {
-      const server = await startServer()
-      const old = await listVersion(server)
-      holdBack(server)
-      await create(server, 'held')
-      await expect.poll(async () => (await server.control.state()).pending, { timeout: 5000 }).toBe(1)
-      expire(server)
-      expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
-      if (kind === 'list') expect(await listVersion(server, `${MAPS}?resourceVersion=0`)).toBe(old)
-      else expect(await firstEvent(server, '0', `${MAPS}?${STREAMING}`)).toMatchObject(added('first'))
-      server.control.deliver()
-      expect(await firstEvent(server, old)).toMatchObject(added('held'))
-    })
+    it.each(['list', 'streaming list'])(
+      'accepts a watch from an expired version again after a stale %s returns that version',
+      async (kind) => {
+        const server = await startServer()
+        const old = await listVersion(server)
+        holdBack(server)
+        await create(server, 'held')
+        await expect.poll(async () => (await server.control.state()).pending, { timeout: 5000 }).toBe(1)
+        expire(server)
+        expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
+        if (kind === 'list') expect(await listVersion(server, `${MAPS}?resourceVersion=0`)).toBe(old)
+        else expect(await firstEvent(server, '0', `${MAPS}?${STREAMING}`)).toMatchObject(added('first'))
+        server.control.deliver()
+        expect(await firstEvent(server, old)).toMatchObject(added('held'))
+      },
+    )
   })
 }
 
@@ -193,7 +202,7 @@ describe.skipIf(binary === undefined)('on a real etcd (skipped without one: set 
   })
 })
 
-it('a cached list returns a new version, even after a write to another resource', async () => {
+it('a cached list does not make an expired version valid again, even after a write to another resource', async () => {
   const server = await start()
   const old = await listVersion(server)
   await create(server, 'other', SECRETS)
@@ -202,7 +211,7 @@ it('a cached list returns a new version, even after a write to another resource'
   expect(await firstEvent(server, old)).toMatchObject(EXPIRED)
 })
 
-it('does not delay reads of a frozen server on the same storage', async () => {
+it('expiring versions does not delay reads from a frozen server that shares the storage', async () => {
   const storage = new MemoryKV()
   onTestFinished(() => storage.close())
   const server = await start({ storage })
@@ -216,7 +225,7 @@ it('does not delay reads of a frozen server on the same storage', async () => {
   expect(await listVersion(replica, `${MAPS}?resourceVersion=${version}`)).toBe(version)
 })
 
-it('a delayed progress notification does not move a cache back', async () => {
+it("a delayed progress notification does not lower a cache's resourceVersion", async () => {
   const clock = new FakeClock()
   const server = await start({ clock })
   server.control.lag(1000, { resource: 'configmaps' })
@@ -228,7 +237,7 @@ it('a delayed progress notification does not move a cache back', async () => {
   expect(await listVersion(server, `${MAPS}?resourceVersion=0`)).toBe(version)
 })
 
-it.each(['reset', 'restore'])('%s() forgets the expired versions', async (method) => {
+it.each(['reset', 'restore'])('after %s(), a watch can start from a previously expired version', async (method) => {
   const server = await start({ initialResourceVersion: 1 })
   const snapshot = server.control.snapshot()
   await create(server, 'second')
@@ -240,7 +249,7 @@ it.each(['reset', 'restore'])('%s() forgets the expired versions', async (method
   expect(await firstEvent(server, String(revision))).toMatchObject(added('next'))
 })
 
-it('warns if storage rejects the new revision', async () => {
+it('warns that versions may not have expired if the write to storage fails', async () => {
   const storage = new MemoryKV()
   onTestFinished(() => storage.close())
   const server = await start({ storage })
@@ -250,7 +259,7 @@ it('warns if storage rejects the new revision', async () => {
   expect((await server.fetch(MAPS)).status).toBe(200)
 })
 
-it.each([false, true])("FreshRead's cache and waits recover (cluster: %s)", async (cluster) => {
+it.each([false, true])('KubeCache and waitFor recover after their watches expire (cluster: %s)', async (cluster) => {
   const server = createKubeServer({ cluster })
   const cache = new KubeCache()
   onTestFinished(() => cache.close().then(() => server.close()))

@@ -98,7 +98,7 @@ describe("preset: 'kind'", () => {
     expect(await (await server.fetch('/api/v1/namespaces/default/pods/web/proxy/')).text()).toBe('mine')
   })
 
-  describe('an entry for nginx without a main process', () => {
+  describe('an nginx image that is registered without a main process', () => {
     const extension = {
       commands: { curl: ({ stdout, env }) => stdout.write(env.GREETING) },
       files: { '/usr/share/nginx/html/extra.txt': 'extra' },
@@ -111,7 +111,7 @@ describe("preset: 'kind'", () => {
       ['nginx', 'nginx:1.27'],
       ['docker.io/library/nginx:1.27', 'nginx:1.27'],
       ['public.ecr.aws/nginx/nginx', 'public.ecr.aws/nginx/nginx:stable'],
-    ])('extends the stand-in under the name %s', async (name, image) => {
+    ])('extends the simulated nginx if it is registered as %s', async (name, image) => {
       const { server } = kind({ cluster: { images: { [name]: extension } } })
       await server.load(pod('web', { containers: [{ name: 'main', image, args }] }))
       await server.cluster.settled()
@@ -120,7 +120,7 @@ describe("preset: 'kind'", () => {
       expect(await pageOf(server, 'curl.txt')).toBe('hello')
     })
 
-    it('extends it through registerImage, and still does after a reset', async () => {
+    it('extends the simulated nginx through registerImage(), even after a reset', async () => {
       const { server } = kind()
       await server.cluster.registerImage('nginx', extension)
       for (const prepare of [() => {}, () => server.reset()]) {
@@ -131,7 +131,7 @@ describe("preset: 'kind'", () => {
       }
     })
 
-    it('serves nothing without the preset', async () => {
+    it('serves no HTTP if the preset is not set', async () => {
       const { server } = kind({ preset: undefined, cluster: { images: { nginx: extension } } })
       await server.load(pod('web'))
       await server.cluster.settled()
@@ -139,7 +139,7 @@ describe("preset: 'kind'", () => {
     })
   })
 
-  it('has no stand-in for a different image with the same last name', async () => {
+  it('does not simulate nginx for bitnami/nginx, and warns about the image', async () => {
     expectWarning('image "bitnami/nginx" is not the official "nginx" that the preset simulates')
     const { server } = kind()
     await server.load(pod('web', { containers: [{ name: 'main', image: 'bitnami/nginx' }] }))
@@ -150,7 +150,7 @@ describe("preset: 'kind'", () => {
   it.each([
     ['a custom configuration', ['-c', '/my.conf']],
     ['option -T', ['-T']],
-  ])('suggests a function that serves the port if nginx has %s', async (feature, options) => {
+  ])('warns and suggests registering a custom image function if nginx runs with %s', async (feature, options) => {
     expectWarning(
       new RegExp(String.raw`${feature}.*register "nginx": \(\{ serve \}\) => serve\(80.*replaces the stand-in`),
     )
@@ -160,7 +160,7 @@ describe("preset: 'kind'", () => {
     expect((await server.fetch('/api/v1/namespaces/default/pods/web/proxy/')).ok).toBe(false)
   })
 
-  it('names further nodes as kind does, and keeps workloads off the control plane', async () => {
+  it('names worker nodes kind-worker and kind-worker2, and schedules no workloads on the control plane', async () => {
     const { server, get } = kind({ cluster: { nodes: 3 } })
     const { items } = await get('/api/v1/nodes')
     expect(items.map(({ metadata }) => metadata.name)).toEqual(['kind-control-plane', 'kind-worker', 'kind-worker2'])
@@ -179,7 +179,7 @@ describe("preset: 'kind'", () => {
     expect((await get(KUBE_DNS)).spec.clusterIP.slice(0, -1)).toBe(prefix)
   })
 
-  it('keeps RBAC and its admin without the cluster', async () => {
+  it('still enforces RBAC and authorizes the admin with cluster: false', async () => {
     const { server, get } = kind({ cluster: false })
     expect((await get('/api/v1/nodes')).items).toEqual([])
     expect((await server.fetch('/api/v1/nodes', { headers: { 'impersonate-user': 'jane' } })).status).toBe(403)
@@ -197,7 +197,7 @@ describe("preset: 'kind'", () => {
     expect((await kind({ anonymousAuth: false }).server.fetch('/api/v1/pods')).status).toBe(401)
   })
 
-  it('names the valid value of the option', () => {
+  it("rejects an unknown preset, and names 'kind' as the valid value", () => {
     expect(() => createKubeServer({ preset: 'k3d' } as never)).toThrow(`option preset must be 'kind', got "k3d"`)
   })
 
@@ -206,7 +206,7 @@ describe("preset: 'kind'", () => {
     await expect(exploring).rejects.toThrow('the simulated cluster and its garbage collector are not supported')
   })
 
-  it('adds nothing to a cluster without it', async () => {
+  it('does not add its Deployments or node names to a cluster that has no preset', async () => {
     const { get } = kind({ preset: undefined, cluster: true })
     expect((await get('/apis/apps/v1/deployments')).items).toEqual([])
     expect((await get('/api/v1/nodes')).items[0].metadata.name).toBe('node-1')
@@ -249,13 +249,13 @@ describe("serve({ preset: 'kind' })", () => {
 })
 
 describe('clientCertificate without the preset', () => {
-  it('warns that a wrong token is the admin under RBAC', async () => {
+  it('warns under RBAC that a request with an invalid token is authenticated as the admin', async () => {
     expectWarning(/a request with a wrong token or no credentials is the admin's/)
     const port = await served({ tls: true, clientCertificate: true, authorize: 'rbac' })
     expect((await overTls(port, '/api/v1/pods', { headers: { authorization: 'Bearer wrong' } })).status).toBe(200)
   })
 
-  it('does not warn once tokens are checked', async () => {
+  it('returns 401 for an invalid token, without a warning, if the tokens option is set', async () => {
     const port = await served({ tls: true, clientCertificate: true, authorize: 'rbac', tokens: {} })
     expect((await overTls(port, '/api/v1/pods', { headers: { authorization: 'Bearer wrong' } })).status).toBe(401)
   })

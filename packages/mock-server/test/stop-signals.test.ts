@@ -26,17 +26,17 @@ describe.skipIf(process.platform === 'win32').each([
   ['SIGINT', 130],
   ['SIGTERM', 143],
 ] as const)('%s', { timeout: 60_000 }, (signal, exitCode) => {
-  test('ends a process that explores runOperator', async () => {
+  test('terminates a process that is running runOperator inside explore()', async () => {
     expect((await interrupt([SCRIPT], signal)).killedBy).toBe(signal)
   })
 
-  test('only rejects the exploration if the process has its own handler', async () => {
+  test('makes explore() reject without terminating the process, if the process has its own signal handler', async () => {
     const { code, output } = await interrupt([SCRIPT, 'handled'], signal)
     expect(output).toContain(`rejected: explore: stopped by ${signal}`)
     expect(code).toBe(0)
   })
 
-  test('ends freshread explore and its command, and leaves no files', async () => {
+  test('terminates freshread explore and its child command, and leaves no temporary files', async () => {
     const folder = await mkdtemp(join(tmpdir(), 'stop-signals-'))
     onTestFinished(() => rm(folder, { recursive: true }))
     const operator = `process.on('${signal}', () => {}); console.log('running'); setTimeout(() => {}, 90_000)`

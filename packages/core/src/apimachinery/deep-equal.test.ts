@@ -21,7 +21,7 @@ describe('deepEqual', () => {
     [new JSONNumber('1'), { text: '1' }, false],
     [JSON.parse('{"__proto__":{}}'), {}, false],
     [{}, JSON.parse('{"__proto__":{}}'), false],
-  ])('compares %o and %o', (a, b, same) => {
+  ])('for %o and %o returns %s', (a, b, same) => {
     expect(deepEqual(a, b)).toBe(same)
   })
 

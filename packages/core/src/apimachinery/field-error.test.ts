@@ -52,7 +52,7 @@ describe('field errors', () => {
     [tooMany('a', -1, -1), 'FieldValueTooMany', 'a: Too many: has too many items'],
     [tooFew('a', 0, 2), 'FieldValueTooFew', 'a: Too few: 0: must have at least 2 items'],
     [internalFieldError('a', new Error('broken')), 'InternalError', 'a: Internal error: broken'],
-  ] as const)('prints %o', (error, type, message) => {
+  ] as const)('sets the type and message of %o', (error, type, message) => {
     expect(error).toMatchObject({ type, message })
     expect(`${error.field}: ${error.body}`).toBe(message)
   })
@@ -67,7 +67,7 @@ describe('field errors', () => {
     const validate = (items: number): FieldError[] =>
       Array.from({ length: items }, (_, i) => required(`items[${i}]`, ''))
 
-    it('are not allocated beyond the reporting limit', () => {
+    it('stop being allocated individually once their number exceeds the reporting limit', () => {
       const found = errorsOf(() => validate(60_000))
       expect(found).toHaveLength(60_000)
       expect(new Set(found).size).toBeLessThan(55_000)

@@ -68,7 +68,7 @@ describe.each<[string, (status: object) => object]>([
     [{ code: 429, reason: 'Timeout' }, [isTooManyRequests]],
     [{ code: 504, details: { causes: [{ reason: 'ResourceVersionTooLarge' }] } }, [isTooLargeResourceVersion]],
     [{ code: 409, reason: 'Conflict' }, []],
-  ])('with %j passes only its own guard', (status, expected) => {
+  ])('with the Status %j is matched only by the guard for that Status', (status, expected) => {
     expect(guards.filter((guard) => guard(errorOf(status)))).toEqual(expected)
   })
 

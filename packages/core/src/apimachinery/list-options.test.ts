@@ -76,7 +76,7 @@ describe('defaults', () => {
     ['watch=1&sendInitialEvents=false&resourceVersionMatch=NotOlderThan', false, 'NotOlderThan'],
     ['', undefined, ''],
   ])(
-    'for %j are sendInitialEvents %s and resourceVersionMatch %j',
+    'give the query %j sendInitialEvents %s and resourceVersionMatch %j',
     (query, sendInitialEvents, resourceVersionMatch) => {
       expect(read(query)).toMatchObject({ sendInitialEvents, resourceVersionMatch })
     },
@@ -151,7 +151,7 @@ describe('field labels and names', () => {
 })
 
 describe('isListWatchRequest', () => {
-  it('needs initial events and bookmarks', () => {
+  it('is true only if both sendInitialEvents and allowWatchBookmarks are set', () => {
     expect(isListWatchRequest({ sendInitialEvents: true, allowWatchBookmarks: true })).toBe(true)
     expect(isListWatchRequest({ sendInitialEvents: true, allowWatchBookmarks: false })).toBe(false)
     expect(isListWatchRequest({ allowWatchBookmarks: true })).toBe(false)

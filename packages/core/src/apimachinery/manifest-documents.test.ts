@@ -7,6 +7,6 @@ it('readManifestDocuments can be the callback of map', () => {
   expect(documents).toEqual([{ a: 2 }])
 })
 
-it("readJSON's callback receives only the two values", () => {
+it('readJSON passes only the two values of a duplicate key to the merge callback', () => {
   expect(readJSON('{"a":1,"a":2}', Number, (...values) => values)).toEqual({ a: [1, 2] })
 })

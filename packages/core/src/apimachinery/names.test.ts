@@ -47,7 +47,7 @@ describe('names', () => {
     expect(check(value)).toEqual(errors)
   })
 
-  it('count bytes, not characters', () => {
+  it('are limited by their length in bytes, not in characters', () => {
     expect(isLabelValue('é'.repeat(32))[0]).toBe('must be no more than 63 bytes')
   })
 })

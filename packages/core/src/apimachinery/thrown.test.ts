@@ -18,7 +18,7 @@ describe('an Error of another realm', () => {
     expect(messageOf(foreign)).toBe('too deep')
   })
 
-  it('leads to the StatusError that caused it', () => {
+  it('is matched by isNotFound if its cause is a NotFound StatusError', () => {
     foreign.cause = newNotFound({ group: '', resource: 'pods' }, 'a')
     expect(isNotFound(foreign)).toBe(true)
   })

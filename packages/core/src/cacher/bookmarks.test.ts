@@ -31,7 +31,7 @@ describe('BookmarkTimeBuckets', () => {
     expect(buckets.size).toBe(0)
   })
 
-  it('returns a watcher that is due immediately once per bucket', async () => {
+  it('returns a watcher at most once per second, even if its bookmark is due immediately', async () => {
     const clock = new FakeClock()
     const buckets = new BookmarkTimeBuckets<Receiver>(clock)
     const waiting = receiver('waiting', () => 'immediately')

@@ -158,7 +158,7 @@ describe('CacheWatcher', () => {
     expect(brief(w)).toEqual(['ADDED o10 10'])
   })
 
-  it('delivers both events of one revision that follows its start', () => {
+  it('delivers both events when two deletions share a revision', () => {
     const { watcher: w, send } = watcher({ interval: new StateInterval(() => [], 5) as never })
     send(event('DELETED', element('a', 6), element('a', 1)))
     send(event('DELETED', element('b', 6), element('b', 2)))
@@ -208,7 +208,7 @@ describe('CacheWatcher', () => {
       expect(w.poll()).toBeUndefined()
     })
 
-    it('notifies its client', () => {
+    it('calls onReadable to notify the client', () => {
       const { watcher: w } = watcher()
       let readable = 0
       w.onReadable = () => readable++
@@ -219,7 +219,7 @@ describe('CacheWatcher', () => {
   })
 
   describe('with bookmarks', () => {
-    it('sends only bookmarks that are newer than its start', () => {
+    it('sends only bookmarks that are newer than the resourceVersion at which the watch started', () => {
       const { watcher: w } = watcher({ interval: new StateInterval(() => [], 5) as never, allowWatchBookmarks: true })
       w.offerBookmark(5)
       w.offerBookmark(6)
@@ -227,7 +227,7 @@ describe('CacheWatcher', () => {
       expect(brief(w)).toEqual(['BOOKMARK 6', 'BOOKMARK 6'])
     })
 
-    it('marks the first awaited bookmark as the end of the initial events', () => {
+    it('marks the first bookmark that reaches bookmarkAfterResourceVersion as initial-events-end', () => {
       const { watcher: w } = watcher({ bookmarkAfterResourceVersion: 10, allowWatchBookmarks: true })
       expect(w.nextBookmarkTime(0, 60_000)).toBe('immediately')
       w.offerBookmark(9)
@@ -321,7 +321,7 @@ it('keeps the order and ends only after its backlog, whenever the client reads',
   expect(w.ended).toBe(true)
 })
 
-it('notifies a reader of a bookmark and of a drained end, but not from within its own poll', () => {
+it('calls onReadable for a bookmark and when draining ends, but not during a poll', () => {
   const { watcher: w, send } = watcher({ size: 1 })
   let notified = 0
   w.onReadable = () => notified++
@@ -371,7 +371,7 @@ it('calls onRoom only when a full input queue has room again', () => {
   expect([brief(w).length, rooms]).toEqual([3, 1])
 })
 
-it('sends the awaited bookmark at its own version, and later only newer ones', () => {
+it('sends the initial-events-end bookmark at the requested resourceVersion, then only newer bookmarks', () => {
   const { watcher: w } = watcher({ requiredResourceVersion: 5, bookmarkAfterResourceVersion: 4 })
   for (const version of [4, 5, 5, 6]) w.offerBookmark(version)
   expect(brief(w)).toEqual(['END 5', 'BOOKMARK 6'])

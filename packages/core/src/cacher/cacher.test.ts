@@ -69,7 +69,7 @@ describe('Cacher.watch', () => {
     ['6', false, false, []],
     ['6', undefined, true, []],
   ])(
-    'starts a watch from %j with sendInitialEvents %j and bookmarks %j with the events %j',
+    'given resourceVersion %j, sendInitialEvents %j and allowWatchBookmarks %j, first sends %j',
     async (rv, send, bookmarks, expected) => {
       await populated()
       const options = { sendInitialEvents: send, allowWatchBookmarks: bookmarks }
@@ -581,7 +581,7 @@ describe('Cacher', () => {
     expect(names(await list('0'))).toEqual(['bad'])
   })
 
-  it('keeps snapshots until storage reports their compaction, then drops even the newest', async () => {
+  it('keeps snapshots until storage reports a compaction past them, which can drop even the newest snapshot', async () => {
     let compacted = 0
     await populated({ compactor: { compactRevision: () => compacted } })
     expect(names(await list('3', 'Exact'))).toEqual(['a', 'b'])

@@ -281,7 +281,7 @@ describe('Dispatcher, blocked by a watcher', () => {
     return { clock, dispatcher, log, send, makeRoom }
   }
 
-  it('is full at its queue size, and reaches the queued versions afterwards', async () => {
+  it('reports isFull when its queue is full, and advances to the last queued version once unblocked', async () => {
     const { dispatcher, log, makeRoom } = await blocked()
     dispatcher.progress(5)
     expect(dispatcher.isFull).toBe(false)
@@ -292,7 +292,7 @@ describe('Dispatcher, blocked by a watcher', () => {
     expect([dispatcher.isFull, log]).toEqual([false, ['bookmark 7']])
   })
 
-  it('keeps the unused part of its budget for the next wait', async () => {
+  it('keeps its unused time budget for the next blocked watcher', async () => {
     const { clock, log, send, makeRoom } = await blocked()
     await clock.step(40)
     await makeRoom()
@@ -308,11 +308,14 @@ describe('Dispatcher, blocked by a watcher', () => {
     ['keeps running', () => {}, ['bookmark 5']],
     ['is refilled', (dispatcher: Dispatcher) => dispatcher.replaced(20), ['bookmark 20']],
     ['closes', (dispatcher: Dispatcher) => dispatcher.close(), []],
-  ])('sends the right bookmark if the cache %s meanwhile', async (_, meanwhile, expected) => {
-    const { dispatcher, log, makeRoom } = await blocked()
-    meanwhile(dispatcher)
-    dispatcher.bookmarks()
-    await makeRoom()
-    expect(log).toEqual(expected)
-  })
+  ])(
+    'once unblocked, sends a current bookmark unless the cache has closed (the cache %s)',
+    async (_, meanwhile, expected) => {
+      const { dispatcher, log, makeRoom } = await blocked()
+      meanwhile(dispatcher)
+      dispatcher.bookmarks()
+      await makeRoom()
+      expect(log).toEqual(expected)
+    },
+  )
 })

@@ -183,7 +183,7 @@ describe('Freshness', () => {
     expect(result.error).toBeDefined()
   })
 
-  it('rejects an aborted read immediately, and measures its wait to the end', async () => {
+  it('rejects an aborted read immediately, but records its wait time only when the version or timeout is reached', async () => {
     const { clock, freshness, samples } = newFreshness()
     const controller = new AbortController()
     const result = outcome(freshness.waitUntilFresh(2, controller.signal))

@@ -35,19 +35,22 @@ describe('WatchCacheHistory', () => {
       [8, fresh / 9, 16, {}],
       [8, fresh / 8, 8, {}],
       [8, fresh / 2 + 1_000, 4, {}],
-    ])('resizes from %i with events every %i ms to %i, given the bounds %o', (capacity, spacing, expected, bounds) => {
-      for (const rotation of [0, 3]) {
-        const ring = history({ capacity, lowerBoundCapacity: 1, upperBoundCapacity: 1_000, ...bounds })
-        // Filled and emptied, so that the ring begins in the middle of its slots.
-        fill(ring, rotation, 0)
-        ring.reset()
-        fill(ring, capacity, spacing)
-        ring.append({ resourceVersion: capacity + 1, recordTime: capacity * spacing })
-        expect(ring.capacity).toBe(expected)
-        expect(ring.endIndex).toBe(rotation + capacity + 1)
-        expect(ring.at(ring.endIndex - 1).resourceVersion).toBe(capacity + 1)
-      }
-    })
+    ])(
+      'with capacity %i and an event every %i ms, resizes to capacity %i (bounds: %o)',
+      (capacity, spacing, expected, bounds) => {
+        for (const rotation of [0, 3]) {
+          const ring = history({ capacity, lowerBoundCapacity: 1, upperBoundCapacity: 1_000, ...bounds })
+          // Filled and emptied, so that the ring begins in the middle of its slots.
+          fill(ring, rotation, 0)
+          ring.reset()
+          fill(ring, capacity, spacing)
+          ring.append({ resourceVersion: capacity + 1, recordTime: capacity * spacing })
+          expect(ring.capacity).toBe(expected)
+          expect(ring.endIndex).toBe(rotation + capacity + 1)
+          expect(ring.at(ring.endIndex - 1).resourceVersion).toBe(capacity + 1)
+        }
+      },
+    )
 
     it('preserves indexes and events across a resize', () => {
       const ring = history({ capacity: 2, lowerBoundCapacity: 2, upperBoundCapacity: 8 })

@@ -26,7 +26,7 @@ async function sourceOf(version: string, match = '', selector = {}) {
 }
 
 describe('tuning', () => {
-  it('times a wait by blockTimeout and progressRequestPeriod, and passes failed requests to onError', async () => {
+  it('applies blockTimeout and progressRequestPeriod to a waiting read, and passes progress errors to onError', async () => {
     const onError = vi.fn()
     at = await setup({ onError, tuning: { blockTimeout: 500, progressRequestPeriod: 200, eagerProgress: false } })
     at.kv.requestProgress = () => Promise.reject(new Error('down'))
@@ -55,7 +55,7 @@ describe('tuning', () => {
     expect(at.resource.state()).toMatchObject({ historyLength: 1 })
   })
 
-  it('reports how the history grows and shrinks, and starts it again after a restart', async () => {
+  it('reports history capacity changes in metrics, and empties the history on restart', async () => {
     at = await setup({ tuning: { history: { lowerBoundCapacity: 4 } } })
     const capacity = () =>
       ['', '_increase_total', '_decrease_total'].map((suffix) => at.counter(`watch_cache_capacity${suffix}`))
@@ -84,7 +84,7 @@ describe('a sharded watch', () => {
   it.each([
     ['1.37', 16],
     ['1.38', 8],
-  ])('receives its part of the events, and Kubernetes %s counts %i as filtered', async (version, filtered) => {
+  ])("receives only its shard's events, and Kubernetes %s counts %i events as filtered", async (version, filtered) => {
     at = await setup(emulating(version, { ShardedListAndWatch: true }))
     const shards = [shard(zero, half), shard(half, full)]
     const watches = await Promise.all([...shards, undefined].map((each) => watch('1', { shard: each, labels: 'app' })))
@@ -117,13 +117,13 @@ describe('watches', () => {
     expect([a!, b!, named!].map(brief)).toEqual([['ADDED a 2'], ['ADDED b 3'], ['ADDED b 3']])
   })
 
-  it('replay only the events that match', async () => {
+  it('replay only the past events that match their selector', async () => {
     at = await setup()
     for (const app of ['a', 'b']) await at.create(app, { labels: { app } })
     expect(brief(await watch('1', { labels: 'app=b' }))).toEqual(['ADDED b 3'])
   })
 
-  it('of one key start with that object, if it exists', async () => {
+  it('of a single key start with an ADDED event only if the object exists', async () => {
     at = await setup()
     for (const name of ['a', 'ab']) await at.create(name)
     const watchKey = async (name: string) =>
@@ -135,7 +135,7 @@ describe('watches', () => {
     ['no trigger', false, {}, 100],
     ['a trigger that they use', true, { fields: 'metadata.name=a', indexFields: ['metadata.name'] }, 10],
     ['a trigger that they do not use', true, { fields: 'metadata.name=a' }, 120],
-  ])('with %s buffer as many events as upstream', async (_, hasTrigger, selector, size) => {
+  ])('with %s have the same buffer size as in kube-apiserver', async (_, hasTrigger, selector, size) => {
     const trigger = hasTrigger ? { field: 'metadata.name', value: () => 'a' } : undefined
     at = await setup({ trigger, tuning: { history: { capacity: 120 * 75 } } })
     const slow = await watch('1', selector)
@@ -145,7 +145,7 @@ describe('watches', () => {
     expect([drain(slow).length, slow.ended]).toEqual([size, true])
   })
 
-  it('get bookmarks from one shared timer, which is set for the earliest watch and outlives it', async () => {
+  it('share one bookmark timer, which fires for the earliest due watch and runs until the last watch stops', async () => {
     at = await setup()
     const timers = at.clock.pendingTimers
     const bookmarks = { allowWatchBookmarks: true }
@@ -177,7 +177,7 @@ describe('a cache that is behind', () => {
   it.each([
     ['0', ''],
     ['0', 'NotOlderThan'],
-  ])('serves a list of one key at "%s" %s without waiting', async (version, match) => {
+  ])('serves a single-key list with resourceVersion "%s" and match "%s" without waiting', async (version, match) => {
     at = await setup()
     await at.create('a')
     at.kv.freeze()
@@ -202,7 +202,7 @@ describe('routing', () => {
     ['1.30', '0', 1, 'cache'],
     ['1.31', '2', 1, 'cache'],
   ])(
-    'Kubernetes %s serves a list not older than %s with limit %i from %s',
+    'Kubernetes %s serves a NotOlderThan list at resourceVersion %s with limit %i from %s',
     async (version, resourceVersion, limit, source) => {
       at = await setup(emulating(version))
       await at.create('a')
@@ -210,14 +210,14 @@ describe('routing', () => {
     },
   )
 
-  it('without snapshots, follows the compaction of storage and serves exact versions from it', async () => {
+  it("without snapshots, reports storage's compacted revision and serves Exact lists from storage", async () => {
     at = await setup({ ...emulating('1.33'), compactor: { compactRevision: () => 1 } })
     await at.create('a')
     at.resource.followCompaction()
     expect([at.delegator.compactRevision(), await sourceOf('2', 'Exact')]).toEqual([1, 'storage'])
   })
 
-  it('before ResilientWatchCacheInitialization, ends a blocked read with its abort, or with 503 on close', async () => {
+  it('before ResilientWatchCacheInitialization, a blocked read rejects when aborted, and gets 503 on close', async () => {
     at = await setup(emulating('1.30'))
     at.resource.restart({ delayMs: 10_000 })
     const signal = AbortSignal.abort(new Error('left'))
@@ -230,7 +230,7 @@ describe('routing', () => {
 })
 
 describe('housekeeping', () => {
-  it('runs on its own clock, and finds a healthy cache consistent', async () => {
+  it('runs on housekeepingClock, and its consistency check passes for a healthy cache', async () => {
     const housekeepingClock = new FakeClock()
     let compacted = 0
     at = await setup({ housekeepingClock, compactor: { compactRevision: () => compacted } })
@@ -269,8 +269,8 @@ describe('housekeeping', () => {
   })
 })
 
-describe('a signal that outlives its calls', () => {
-  it('keeps no listener from a wait, a watch or a wait for readiness', async () => {
+describe("a caller's AbortSignal", () => {
+  it('has no listeners left after a waiting get, a watch and ready() have finished', async () => {
     at = await setup()
     const { signal } = new AbortController()
     const read = at.delegator.get(keyOf('a'), { resourceVersion: '2', signal })
@@ -283,7 +283,7 @@ describe('a signal that outlives its calls', () => {
     expect(getEventListeners(signal, 'abort')).toEqual([])
   })
 
-  it('aborts the request for the current version of a list', async () => {
+  it("aborts a consistent list's request for the current revision", async () => {
     at = await setup()
     const signal = AbortSignal.abort(new Error('left'))
     await expect(at.delegator.getList(PREFIX, { ...listOptions(''), signal })).rejects.toThrow('left')
@@ -331,7 +331,7 @@ it('sets one timer for the time when the next bookmark is due', async () => {
   expect(brief(watcher)).toEqual(['BOOKMARK 2'])
 })
 
-it('removes a deleted object from a field index, and lists without an index that it lacks', async () => {
+it('removes a deleted object from a field index, and still filters by a field that has no index', async () => {
   at = await setup({ indexers: { 'f:metadata.name': ({ metadata }) => [metadata.name!] } })
   for (const name of ['a', 'b']) await at.create(name)
   await at.remove('a')
@@ -340,7 +340,7 @@ it('removes a deleted object from a field index, and lists without an index that
   expect([await select('metadata.name', 'a'), await select('metadata.namespace', 't1')]).toEqual([[], ['b']])
 })
 
-it('gives a cluster-scoped resource no namespace field', async () => {
+it('a metadata.namespace selector matches no object of a cluster-scoped resource', async () => {
   at = await setup({ namespaced: false })
   await at.create('a')
   expect(names(await list('0', '', { fields: 'metadata.namespace=t1' }))).toEqual([])
@@ -360,7 +360,7 @@ it.each([
   },
 )
 
-it('reports a missing object to an update under ConsistentGetFromCache, unless it may create one', async () => {
+it('under ConsistentGetFromCache, updating a missing object fails unless ignoreNotFound is set', async () => {
   at = await setup(emulating('1.38'))
   const tryUpdate = () => ({ object: configMap('a') })
   await expect(at.delegator.guaranteedUpdate(keyOf('a'), { tryUpdate })).rejects.toMatchObject({
@@ -369,7 +369,7 @@ it('reports a missing object to an update under ConsistentGetFromCache, unless i
   expect((await at.delegator.guaranteedUpdate(keyOf('a'), { tryUpdate, ignoreNotFound: true })).resourceVersion).toBe(2)
 })
 
-it('starts from the `beginning` option, including its history', async () => {
+it("loads the cache's objects and event history from the `beginning` option", async () => {
   at = await setup()
   await at.create('a')
   const { kvs } = await at.kv.range({ start: '/', end: '0' })
@@ -386,7 +386,7 @@ it('starts from the `beginning` option, including its history', async () => {
   await resource.close()
 })
 
-it('ends the watches of a resource without a cache on close', async () => {
+it('close() ends the watches of a resource that has no watch cache', async () => {
   at = await setup({ watchCache: false })
   const watcher = await watch('1')
   await at.resource.close()

@@ -12,7 +12,7 @@ describe('a label index', () => {
   let at: Setup
   afterEach(() => at.close())
 
-  it('is built on the second selection from many objects, and lets lists and watches skip non-matching ones', async () => {
+  it('is built the second time that a large resource is filtered by the label, so reads skip non-matching objects', async () => {
     at = await setup()
     for (let i = 0; i < many; i++) await at.create(nameOf(i), { labels: { app: `a${i % 30}` } })
     const fetched = (index: string): number =>
@@ -90,9 +90,12 @@ describe('WatchCacheStorage.indexed', () => {
     [250, 125, 'app=a', 125],
     [250, 126, 'app=a', undefined],
     [250, 1, 'app!=b', undefined],
-  ])('given %i objects of which %i are labelled, narrows the selector %s to %s', (count, labelled, selector, size) => {
-    expect(filled(count, (index) => ({ app: index < labelled ? 'a' : 'b' })).findTwice(selector)).toBe(size)
-  })
+  ])(
+    'given %i objects of which %i have app=a, the number of indexed candidates for %s is %s',
+    (count, labelled, selector, size) => {
+      expect(filled(count, (index) => ({ app: index < labelled ? 'a' : 'b' })).findTwice(selector)).toBe(size)
+    },
+  )
 
   it('keeps at most eight indexes, and empties them when the cache is replaced', () => {
     const { storage, find, findTwice } = filled(250, (index) => (index === 0 ? { l0: 'a' } : {}))
@@ -111,9 +114,12 @@ describe('WatchCacheStorage.indexed', () => {
   it.each([
     [99, 0],
     [100, undefined],
-  ])('limits the candidate labels that it remembers: after %i other labels, a lookup returns %s', (others, size) => {
-    const { find } = filled(250, () => ({}))
-    for (let index = 0; index <= others; index++) find(`l${index}=a`)
-    expect(find('l0=a')).toBe(size)
-  })
+  ])(
+    "remembers at most 100 queried labels: after %i other labels, the first label's indexed count is %s",
+    (others, size) => {
+      const { find } = filled(250, () => ({}))
+      for (let index = 0; index <= others; index++) find(`l${index}=a`)
+      expect(find('l0=a')).toBe(size)
+    },
+  )
 })

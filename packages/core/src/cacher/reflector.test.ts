@@ -295,7 +295,7 @@ describe('Reflector, after its initial sync', () => {
   it.each([
     [999, true],
     [1000, false],
-  ])('decides whether to stop when a watch ends without events after %i ms: %s', async (ms, done) => {
+  ])('stops only if an empty watch ends within one second (after %i ms, stops: %s)', async (ms, done) => {
     const watch = newWatch()
     const at = await listed(watch)
     await at.clock.step(ms)
@@ -332,7 +332,7 @@ it.each([
   [[2, 3, 4], 5, ['ADDED o2 2', 'ADDED o3 3', 'ADDED o4 4', 'at 5']],
   [[], 1, []],
 ])(
-  'Reflector starts from the objects %j at %i without a list, and skips their events',
+  'Reflector starts from the preloaded versions %j at revision %i, without listing or applying them twice',
   async (versions, reached, log) => {
     const at = newReflector()
     const watch = newWatch()

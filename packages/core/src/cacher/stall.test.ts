@@ -48,7 +48,7 @@ describe('a slow watcher under WatchCacheStallResume', () => {
     expect(versions([...received, ...drain(slow)])).toEqual(selected)
   })
 
-  it('gets its buffered events and then 410 once the history has passed it', async () => {
+  it('gets its buffered events and then 410 once the history has dropped its next event', async () => {
     await start()
     const slow = await watch()
     const written = await write(150)

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { FakeClock } from '../testing/fake-clock.ts'
 import { TimeBudget } from './time-budget.ts'
 
-it('starts empty, grows by 50 ms per second, and is withdrawn in full', async () => {
+it('TimeBudget starts empty, grows by 50 ms per second, and is emptied by takeAvailable()', async () => {
   const clock = new FakeClock()
   const budget = new TimeBudget(clock)
   expect(budget.takeAvailable()).toBe(0)
@@ -15,7 +15,7 @@ it('starts empty, grows by 50 ms per second, and is withdrawn in full', async ()
   expect(budget.takeAvailable()).toBeCloseTo(5)
 })
 
-it('never holds more than 100 ms', async () => {
+it('TimeBudget never accumulates more than 100 ms', async () => {
   const clock = new FakeClock()
   const budget = new TimeBudget(clock)
   await clock.step(10_000)

@@ -41,11 +41,11 @@ it.each([
   [both, 'n1', ['t1/a', 't1/', '/a', '/', 'n1']],
   [{ 'metadata.name': 'a' }, 'n3', ['/a', '/']],
   [{ 'metadata.namespace': 't1' }, 'n2', ['t1/', '/', 'n2']],
-])('offers an event with %j on %s once to each of %j', (fields, node, expected) => {
+])('offers an event with the fields %j and node %s once to each of the watchers %j', (fields, node, expected) => {
   expect(setUp().concerned(fields, node)).toEqual(expected)
 })
 
-it('removes a group when its last watcher leaves', () => {
+it('stops offering events to watchers that were deleted', () => {
   const { watchers, added, concerned } = setUp()
   for (const watcher of added.slice(1)) watchers.delete(watcher)
   expect(concerned(both, 'n1')).toEqual(['/'])

@@ -166,7 +166,7 @@ describe('CacheDelegator.getList', () => {
     ['1', 'Exact', {}, true],
     ['9', 'NotOlderThan', {}, false],
   ])(
-    'decides whether storage serves the list %j %j %o while the cache is not ready: %j',
+    'while the cache is not ready, a list (version %j, match %j, %o) gets 429 unless storage serves it: %j',
     async (rv, match, selector, answered) => {
       const { calls } = await counted()
       await at.create('a')
@@ -252,7 +252,7 @@ describe('CacheDelegator.get', () => {
 })
 
 describe('CacheDelegator', () => {
-  it('passes the cached object to storage as the first guess, overriding the one from the caller', async () => {
+  it("passes the cached object to storage as cachedExistingObject, overriding the caller's value", async () => {
     await counted()
     await at.create('a', { data: 'old' })
     const seen: unknown[] = []
@@ -318,7 +318,7 @@ describe('CacheDelegator', () => {
 })
 
 describe('createResourceStorage', () => {
-  it('works without a cache', async () => {
+  it('serves writes and lists with watchCache: false', async () => {
     await counted()
     const { createResourceStorage } = await import('./resource-storage.ts')
     const plain = createResourceStorage({

@@ -47,7 +47,7 @@ describe('clocks', () => {
     expect((await storage.getList('/pods/', listOptions({}))).items).toHaveLength(1)
   })
 
-  it('LaggedKV warns about a clock inside an object', async () => {
+  it('LaggedKV warns if it is given { clock } instead of a clock', async () => {
     expectWarning('new LaggedKV(kv, clock)')
     const kv = closeLater(new LaggedKV(new MemoryKV(), { clock: new FakeClock() } as never))
     const storage = await readyStorage({ kv })
@@ -56,7 +56,7 @@ describe('clocks', () => {
     await expect.poll(() => kv.pending).toBe(1)
   })
 
-  it('MemoryKV warns about a clock outside an object', () => {
+  it('MemoryKV warns if it is given a clock instead of { clock }', () => {
     expectWarning('new MemoryKV({ clock })')
     closeLater(new MemoryKV(new FakeClock() as never))
   })
@@ -66,7 +66,7 @@ it.each([
   [{ WatchList: false }, 'new FeatureGates({ overrides: { WatchList: … } })'],
   [{ featureGates: { WatchList: false } }, 'featureGates. Its options are emulatedVersion and overrides'],
   ['WatchList=false', 'ignores its argument'],
-])('FeatureGates warns about %j, and keeps its defaults', (options, warning) => {
+])('FeatureGates warns about the invalid options %j, and keeps its defaults', (options, warning) => {
   expectWarning(warning)
   expect(new FeatureGates(options as never).enabled('WatchList')).toBe(true)
 })
@@ -83,16 +83,19 @@ describe.each([
     [{ tuning: { blockTimeoutMs: 20 } }, 'blockTimeoutMs. Its options are blockTimeout, '],
     [{ emulatedVersion: '1.30' }, 'new FeatureGates({ emulatedVersion: … })'],
     [{ WatchList: false }, 'overrides: { WatchList: … }'],
-  ])('warns once about %j', (options, warning) => {
+  ])('warns once about the unknown or misplaced option in %j', (options, warning) => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
     onTestFinished(() => warn.mockRestore())
     create(options)
     expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(warning))
   })
 
-  it.each([{ WatchList: false }, 'WatchList=false'])('gives the remedy for featureGates: %j', (featureGates) => {
-    expect(() => create({ featureGates })).toThrow('new FeatureGates({ overrides:')
-  })
+  it.each([{ WatchList: false }, 'WatchList=false'])(
+    'rejects featureGates: %j, and suggests new FeatureGates()',
+    (featureGates) => {
+      expect(() => create({ featureGates })).toThrow('new FeatureGates({ overrides:')
+    },
+  )
 })
 
 it('CacheDelegator works without getAttributes', async () => {
@@ -103,7 +106,7 @@ it('CacheDelegator works without getAttributes', async () => {
 })
 
 describe.each([true, false])('with watchCache: %s', (watchCache) => {
-  it("gives the remedy for a write's numeric version", async () => {
+  it('rejects a numeric resourceVersion, and suggests String(resourceVersion)', async () => {
     const storage = await readyStorage({ watchCache })
     const { resourceVersion } = await storage.create('/pods/a', pod('a'))
     const options = listOptions({ resourceVersion })
@@ -114,17 +117,23 @@ describe.each([true, false])('with watchCache: %s', (watchCache) => {
     await expect(storage.delete('/pods/a', { preconditions: options })).rejects.toThrow(remedy)
   })
 
-  it.each([undefined, { resourceVersion: '0' }])('shows complete list options in place of %j', async (options) => {
-    const storage = await readyStorage({ watchCache })
-    await expect(storage.getList('/pods/', options as never)).rejects.toThrow('predicate: new SelectionPredicate()')
-  })
+  it.each([undefined, { resourceVersion: '0' }])(
+    'rejects the incomplete list options %j, and shows a complete example',
+    async (options) => {
+      const storage = await readyStorage({ watchCache })
+      await expect(storage.getList('/pods/', options as never)).rejects.toThrow('predicate: new SelectionPredicate()')
+    },
+  )
 
-  it.each([{ label: 'app=b' }, { field: 'metadata.name=b' }])('parses the selector in %j', async (selectors) => {
-    const storage = await readyStorage({ watchCache })
-    for (const name of ['a', 'b']) await storage.create(`/pods/${name}`, pod(name))
-    const predicate = new SelectionPredicate(selectors as never)
-    expect((await storage.getList('/pods/', listOptions({ predicate }))).items).toMatchObject([{ key: '/pods/b' }])
-  })
+  it.each([{ label: 'app=b' }, { field: 'metadata.name=b' }])(
+    'filters a list by a selector that is given as a string: %j',
+    async (selectors) => {
+      const storage = await readyStorage({ watchCache })
+      for (const name of ['a', 'b']) await storage.create(`/pods/${name}`, pod(name))
+      const predicate = new SelectionPredicate(selectors as never)
+      expect((await storage.getList('/pods/', listOptions({ predicate }))).items).toMatchObject([{ key: '/pods/b' }])
+    },
+  )
 })
 
 it.each(['label', 'field'])('SelectionPredicate warns about the option %sSelector', (name) => {

@@ -42,7 +42,7 @@ describe('ConsistentGetFromCache', () => {
     { lag: 9000, skip: false, outcome: 'ok after 3000', fallback: 'true' },
     { lag: 9000, skip: true, outcome: '429 after 3000', fallback: 'skipped' },
   ])(
-    'ends a get, update and delete with $outcome, and counts only the get',
+    'a get, update and delete on a lagging cache result in $outcome ms, and metrics count only the get',
     async ({ lag, skip, outcome, fallback }) => {
       await start('1.38', { ConsistentListFromCacheSkipTimeoutFallback: skip })
       at.kv.lag = lag
@@ -58,7 +58,7 @@ describe('ConsistentGetFromCache', () => {
     },
   )
 
-  it('can be turned off', async () => {
+  it('when disabled, lets a get and an update complete without waiting for a frozen cache', async () => {
     await start('1.38', { ConsistentGetFromCache: false })
     at.kv.freeze()
     await at.update('a', { data: 'old' })

@@ -24,7 +24,7 @@ describe('deprecated exports', () => {
     expect(errors.map((error) => guard(error))).toEqual([true, true, false])
   })
 
-  it('return what the first release returned', () => {
+  it('return the same values as in the first release', () => {
     expect(['7', 'x'].map(core.tryParseInt64)).toEqual([7n, undefined])
     expect(core.compareResourceVersion('9', '10')).toBe(-1)
     expect(() => core.compareResourceVersion('0', '1')).toThrow('not well formed: 0')
@@ -34,7 +34,7 @@ describe('deprecated exports', () => {
     expect(String(core.LabelSelector.fromSet({ app: 'web' }))).toBe('app=web')
   })
 
-  it('encode a StoredObject once', () => {
+  it('StoredObject.json and jsonLine share one encoded buffer', () => {
     const stored = core.StoredObject.at('/pods/a', 2, { metadata: { name: 'a' } })
     expect(new TextDecoder().decode(stored.json)).toBe('{"metadata":{"name":"a","resourceVersion":"2"}}')
     expect(stored.json.buffer).toBe(stored.jsonLine.buffer)
@@ -42,7 +42,7 @@ describe('deprecated exports', () => {
     expect(stored.forms.get('key')).toBe(1)
   })
 
-  it('control the cache through CacheDelegator', async () => {
+  it("CacheDelegator's ready(), state() and restart() still control the cache", async () => {
     const clock = new FakeClock()
     const kv = new core.MemoryKV({ clock })
     const resource = core.createResourceStorage({ kv, clock, groupResource, resourcePrefix: '/pods' })

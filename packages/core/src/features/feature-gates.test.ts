@@ -15,7 +15,7 @@ describe('FeatureGates', () => {
     ['WatchListClient', false, true, true, true],
     ['ShardedListAndWatch', false, false, false, false],
     ['SeparateCacheWatchRPC', false, false, false, false],
-  ])('has %s at 1.34 %s, 1.35 %s, 1.36 %s, 1.37 %s', (name, ...expected) => {
+  ])('defaults %s to %s in 1.34, %s in 1.35, %s in 1.36 and %s in 1.37', (name, ...expected) => {
     const versions = ['1.34', '1.35', '1.36', '1.37']
     expect(versions.map((emulatedVersion) => new FeatureGates({ emulatedVersion }).enabled(name))).toEqual(expected)
   })
@@ -85,7 +85,7 @@ describe('FeatureGates', () => {
 })
 
 describe('parseFeatureGates', () => {
-  it('reads a list', () => {
+  it('parses comma-separated Name=value pairs', () => {
     expect(parseFeatureGates(' A=true,B=F,, C=0 ')).toEqual({ A: true, B: false, C: false })
     expect(parseFeatureGates('')).toEqual({})
   })

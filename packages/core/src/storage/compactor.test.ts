@@ -50,7 +50,7 @@ describe('Compactor', () => {
     two.close()
   })
 
-  it('shares the work with another compactor', async () => {
+  it('compacts only once per interval when two compactors share the storage', async () => {
     const { clock, kv, start, write } = setUp()
     const one = start(1000)
     await clock.step(500)

@@ -47,7 +47,7 @@ describe('hasPathPrefix', () => {
     ['/ab', '/a', false],
     ['/ab', '/b', false],
     ['/a', '/a/', false],
-  ])('of %s and %s is %s', (key, prefix, expected) => {
+  ])('for the key %s and the prefix %s returns %s', (key, prefix, expected) => {
     expect(hasPathPrefix(key, prefix)).toBe(expected)
   })
 })

@@ -29,14 +29,14 @@ describe('LeaseManager', () => {
     expect(granted).toEqual([3660, 3660])
   })
 
-  it('adds 5% to a shorter TTL', async () => {
+  it('adds 5% to a short TTL, such as 100 s', async () => {
     const { granted, leases } = setUp()
     await leases.getLease(100)
     await leases.getLease(10)
     expect(granted).toEqual([105, 10])
   })
 
-  it('does not share a lease that lasts too long', async () => {
+  it('does not reuse a lease whose TTL is much longer than requested', async () => {
     const { leases, granted } = setUp()
     await leases.getLease(3600)
     await leases.getLease(1800)

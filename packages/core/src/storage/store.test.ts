@@ -41,7 +41,7 @@ describe('Store', () => {
     expect(updated.resourceVersion).toBe(created.resourceVersion)
   })
 
-  it('with rewriteDecoded, writes such an update once', async () => {
+  it('with rewriteDecoded, writes a no-op update once if the decoder changed the stored value', async () => {
     const { store, create } = setUp({ decode: ({ object }) => ({ metadata: object.metadata }), rewriteDecoded: true })
     const touch = () => store.guaranteedUpdate('/widgets/ns/a', { tryUpdate: (current) => current! })
     const created = await create('a', { legacy: true })
@@ -69,7 +69,7 @@ describe('Store', () => {
     expect(event.type === 'ADDED' && event.object).toBe(created)
   })
 
-  it('lets objects expire', async () => {
+  it('deletes objects when their TTL expires', async () => {
     const { clock, store, create } = setUp()
     const watch = await store.watch('/widgets', all)
     await create('a', {}, 100)
@@ -327,7 +327,7 @@ describe('Store', () => {
   })
 })
 
-it('drops a cached encoding that was replaced after another encoding was dropped', () => {
+it('dropForm removes a cached encoding completely, even after other encodings were dropped or replaced', () => {
   const stored = new StoredObject('/pods/a', 1, { metadata: { name: 'a' } })
   stored.keepForm('json', 'first')
   stored.keepForm('table', 'old')

@@ -18,7 +18,7 @@ async function file(name: string, text: string): Promise<string> {
 }
 
 describe('authentication, authorization and audit flags', () => {
-  it('read tokens as kube-apiserver does', async () => {
+  it('parse the CSV token file as kube-apiserver does', async () => {
     const tokenAuthFile = await file('tokens.csv', 'a,jane,1,"dev,ops"\nb,bob,2\n"c ""d""",joe,3,dev\n')
     expect(await accessOptions({ authorizationMode: 'RBAC', tokenAuthFile })).toEqual({
       authorize: 'rbac',
@@ -45,7 +45,7 @@ describe('authentication, authorization and audit flags', () => {
     expect(Object.keys(tokens!)).toEqual(accepted)
   })
 
-  it('name an empty audit policy file', async () => {
+  it('reject an empty audit policy file, and name the file', async () => {
     const auditPolicyFile = await file('policy.yaml', '')
     await expect(accessOptions({ auditLogPath: '-', auditPolicyFile })).rejects.toThrow('policy.yaml is empty')
   })

@@ -12,7 +12,7 @@ function writeModule(source: string) {
   return path
 }
 
-it('loads the default export', async () => {
+it("--images loads the module's default export", async () => {
   expect(await loadImages(writeModule('export default { a() {} }'))).toEqual({ a: expect.any(Function) })
 })
 
@@ -20,7 +20,7 @@ it.each([
   ['export const a = 1', 'expected a default export'],
   ['export default { a: 1 }', 'Invalid image "a"'],
   ['throw new Error("broken")', 'broken'],
-])('names the file and the problem in %j', async (source, message) => {
+])('--images rejects the module %j, and names the file and the problem', async (source, message) => {
   const path = writeModule(source)
   await expect(loadImages(path)).rejects.toThrow(`--images ${path}: ${message}`)
 })

@@ -104,11 +104,14 @@ describe('freshread serve', { timeout: 60_000 }, () => {
     [['--preset=kind', '--no-tls'], /^$/],
     [['--tls', '--no-control'], /^$/],
     [['--tls', '--json'], /^$/],
-  ])('with %j, explains the certificate warning only if the printed link causes one', async (flags, notice) => {
-    const child = spawn(process.execPath, [...main, 'serve', '--port=0', ...flags])
-    child.stdout.once('data', () => child.kill())
-    expect(await text(child.stderr)).toMatch(notice)
-  })
+  ])(
+    "with %j, mentions the browser's certificate warning only if it prints an HTTPS dashboard link",
+    async (flags, notice) => {
+      const child = spawn(process.execPath, [...main, 'serve', '--port=0', ...flags])
+      child.stdout.once('data', () => child.kill())
+      expect(await text(child.stderr)).toMatch(notice)
+    },
+  )
 })
 
 describe('freshread run', { timeout: 60_000 }, () => {
@@ -232,7 +235,7 @@ describe('files for clients', () => {
     await expect(writeKubeconfig(file, fresh)).rejects.toThrow('refusing to overwrite')
   })
 
-  it('the first run reports its service account files, and a second does not get the in-cluster address', async () => {
+  it('the first run warns about its service account files, and a concurrent run gets no KUBERNETES_SERVICE_HOST', async () => {
     using warn = vi.spyOn(console, 'error').mockReturnValue()
     const setUp = (url: string) => setUpInCluster(url, { token: 't', ca: 'c', namespace: 'n' }, join(folder, 'pod'))
     expect((await setUp('https://[::1]:1')).env).toEqual({

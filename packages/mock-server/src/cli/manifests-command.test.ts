@@ -36,7 +36,7 @@ test("sends the module's own output to stderr", () => {
   expect(run({ 'a.js': text })).toMatchObject({ stdout: YAML, stderr: 'a\nb' })
 })
 
-test('strings stay strings, also in a large object', () => {
+test('prints strings such as "on" and "1.0" so that YAML parses them as strings, even in a large object', () => {
   const strings = [
     'True',
     'on',
@@ -83,6 +83,6 @@ test.each([
   ['a.ts', "throw new Error('No image')", 'Error: No image'],
   ['a.ts', 'enum A {}', 'for enums, path aliases or imports without ".ts", run "npm install --save-dev tsx"'],
   ['a.ts', 'process.exit(0)', 'a.ts failed or exited while it was loading'],
-])('fails for %s with %j', (file, text, message) => {
+])('exits with 2 and an explanation for the file %s with the content %j', (file, text, message) => {
   expect(run({ 'a.ts': text }, file)).toMatchObject({ status: 2, stdout: '', stderr: expect.stringContaining(message) })
 })

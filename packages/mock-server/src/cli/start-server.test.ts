@@ -10,7 +10,7 @@ async function start(line: string) {
   return served.server
 }
 
-it('--custom-kind adds a kind each time', async () => {
+it('--custom-kind can be repeated to add several kinds', async () => {
   const server = await start('--custom-kind a.dev/v1/Task --custom-kind a.dev/v1/Mouse,plural=mice,namespaced=false')
   expect(await server.dump('customresourcedefinitions')).toMatchObject([
     { metadata: { name: 'mice.a.dev' }, spec: { scope: 'Cluster' } },

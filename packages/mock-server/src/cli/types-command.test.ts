@@ -139,7 +139,7 @@ test.each([
   expect(await generate([plain, { ...plain, ...fields }])).toBe(await generate([plain]))
 })
 
-test('a group under k8s.io needs no approval', async () => {
+test('generates types for a CRD in a k8s.io group without the approval annotation', async () => {
   expect(await generate([crd({}, 'widgets.k8s.io')])).toContain("'widgets.k8s.io/v1/Widget': WidgetV1")
 })
 
@@ -147,7 +147,7 @@ test('keeps a property that has the name of an ignored keyword', async () => {
   expect(await generate([crd({ spec: object({ pattern: string }) })])).toContain('spec?: { pattern?: string }')
 })
 
-test('a key that overrides a merged one causes no warning', async () => {
+test('does not warn about a YAML key that overrides a key merged with <<', async () => {
   const yaml = JSON.stringify(crd({ a: 'A', b: 'B' }))
     .replace('"A"', '&base { type: string }')
     .replace('"B"', '{ <<: *base, type: integer }')

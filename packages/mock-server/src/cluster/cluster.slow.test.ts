@@ -29,7 +29,7 @@ describe('start-up', () => {
     expect(await kube.dump('serviceaccounts')).toHaveLength(4)
   })
 
-  test('does not block clients if the caches are frozen at once', async () => {
+  test('does not block clients if the caches are frozen right after the server is created', async () => {
     const kube = create({ clock: new FakeClock() })
     kube.control.freeze()
     await kube.load(deployment(1))
@@ -55,7 +55,7 @@ describe('start-up', () => {
     )
   })
 
-  test('names the option when there is no cluster', async () => {
+  test('settled() suggests cluster: true if the server has no cluster', async () => {
     await expect(create({ cluster: false }).cluster.settled()).rejects.toThrow('cluster: true')
   })
 })
@@ -80,7 +80,7 @@ test('a token Secret authenticates its account, and is deleted with it', async (
 })
 
 describe('settled()', () => {
-  test('leaves nothing to do, without advancing the clock', async () => {
+  test('resolves once the controllers have no more writes to make, without advancing the clock', async () => {
     const { kube, clock, list, settled } = await startCluster()
     const start = clock.now()
     await kube.load(deployment(25))
@@ -92,7 +92,7 @@ describe('settled()', () => {
     expect(kube.control.snapshot().revision).toBe(revision)
   })
 
-  test('names a frozen cache, and controllers create no duplicates while it is frozen', async () => {
+  test('names a frozen cache in its timeout error, and controllers create no duplicate pods meanwhile', async () => {
     const { kube, clock, list, settled } = await startCluster()
     kube.control.freeze({ resource: 'pods' })
     await kube.load(deployment(2))
@@ -198,15 +198,18 @@ describe('lifecycle', () => {
   })
 })
 
-test.each([false, true])('visibleTraffic: %s decides whether the journal and faults apply', async (visibleTraffic) => {
-  const { kube, list, step } = await startCluster({ visibleTraffic })
-  kube.control.failNext({ status: 500, match: { verb: 'create', resource: 'pods' } })
-  await kube.load(deployment(1))
-  await step(5000)
-  expect(await list('deployments.apps')).toMatchObject(ready(1))
-  expect(kube.journal.entries().length > 0).toBe(visibleTraffic)
-  expect((await list('events')).some(({ reason }) => reason === 'FailedCreate')).toBe(visibleTraffic)
-})
+test.each([false, true])(
+  'the journal and injected faults cover controller requests only with visibleTraffic (%s)',
+  async (visibleTraffic) => {
+    const { kube, list, step } = await startCluster({ visibleTraffic })
+    kube.control.failNext({ status: 500, match: { verb: 'create', resource: 'pods' } })
+    await kube.load(deployment(1))
+    await step(5000)
+    expect(await list('deployments.apps')).toMatchObject(ready(1))
+    expect(kube.journal.entries().length > 0).toBe(visibleTraffic)
+    expect((await list('events')).some(({ reason }) => reason === 'FailedCreate')).toBe(visibleTraffic)
+  },
+)
 
 async function twoNodes() {
   const cluster = await startCluster({ nodes: 2 })
@@ -233,7 +236,7 @@ describe('node loss', () => {
     expect(await placement()).toEqual(['node-1', 'node-1'])
   })
 
-  test('a node that returns in time keeps its pods', async () => {
+  test('a node that recovers before the eviction timeout keeps its pods', async () => {
     const { kube, list, step, placement } = await twoNodes()
     await kube.cluster.failNode('node-2')
     await step(1000)
@@ -244,7 +247,7 @@ describe('node loss', () => {
     await expect(kube.cluster.failNode('node-9')).rejects.toThrow('"node-9" not found')
   })
 
-  test('control routes fail a node, crash a container and settle', async () => {
+  test('failNode, crashContainer and settled are available as HTTP control routes', async () => {
     const { kube, list } = await twoNodes()
     const post = (route: string) => kube.fetch(`/_freshread/cluster/${route}`, { method: 'POST' })
     const { metadata } = (await list('pods')).find(({ spec }) => spec.nodeName === 'node-1')

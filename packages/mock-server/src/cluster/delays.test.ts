@@ -110,7 +110,7 @@ describe('holdPods()', () => {
     expect(await after(0)).not.toContain('ContainerCreating')
   })
 
-  it('rejects an invalid filter, and ends at a reset', async () => {
+  it('rejects an invalid pod filter, and no longer holds pods after reset()', async () => {
     const { kube, api, after } = await setUp({})
     for (const filter of ['web', null, { pod: 'a' }, { labelSelector: 'a in' }]) {
       await expect(kube.cluster.holdPods(filter as never)).rejects.toThrow('Invalid pod filter')

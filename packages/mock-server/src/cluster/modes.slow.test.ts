@@ -36,7 +36,7 @@ async function setUp(options: ClusterOptions = {}) {
 }
 
 describe.each(['guess', 'strict'] as const)('mode %s', (mode) => {
-  it('reports each guess in a Job once', async () => {
+  it('warns once about each unsimulated command or shell feature in a Job', async () => {
     const { api, settled, warnings } = await setUp({ mode })
     const problems = Object.entries({
       'a=(x y); exit 1': 'an array is not supported',
@@ -67,7 +67,7 @@ describe.each(['guess', 'strict'] as const)('mode %s', (mode) => {
     }
   })
 
-  it('only warns about shell features that a script may not depend on', async () => {
+  it('warns but lets the Job succeed if an unsupported shell feature may not affect the result', async () => {
     const { api, settled, warnings } = await setUp({ mode })
     const problems = Object.entries({
       'x=$(echo $((2#1))); true': 'arithmetic syntax error: 2#1',
@@ -85,7 +85,7 @@ describe.each(['guess', 'strict'] as const)('mode %s', (mode) => {
     }
   })
 
-  it('reports guesses about servers, probes, hooks and volumes', async () => {
+  it('warns about servers, probes, hooks and volumes that it cannot simulate', async () => {
     const { run, warnings } = await setUp({ mode })
     const projected = { sources: [{ clusterTrustBundle: { name: 'ca', path: 'ca.pem' } }] }
     const fileKeyRef = { volumeName: 'v', path: 'env', key: 'A' }
@@ -143,7 +143,7 @@ describe.each(['guess', 'strict'] as const)('mode %s', (mode) => {
     }
   })
 
-  it("runs an image's files and their copies, until chmod sets a mode", async () => {
+  it("treats an image's files and their copies as executable, unless chmod removes the permission", async () => {
     const { run, warnings } = await setUp({ mode })
     const runOnce = (container: object) => run({ image: 'scripts', ...container }, { restartPolicy: 'Never' })
     expect(await runOnce({ command: ['/run.sh'] })).toBe('Succeeded')
@@ -165,7 +165,7 @@ describe.each(['guess', 'strict'] as const)('mode %s', (mode) => {
     expect(warnings).toEqual([expect.stringMatching(/Pod default\/migrate-.*no command.*"migrate": \(\) => 0/)])
   })
 
-  it('stays quiet about an image without a command, and about simulated behaviour', async () => {
+  it('does not warn about a container without a command, or about features that are simulated', async () => {
     const { run, step, warnings } = await setUp({ mode })
     const readinessProbe = { tcpSocket: { port: 80 } }
     for (const container of [{}, { args: ['--port=80'], workingDir: '/app/src' }, { image: 'web' }]) {
@@ -204,7 +204,7 @@ describe('mode chart', () => {
     expect(await list('jobs.batch')).toEqual([])
   })
 
-  it('starts a pod without its Secrets, and names them', async () => {
+  it('starts a pod whose Secrets are missing, and warns about each Secret', async () => {
     const { run, warnings } = await setUp({ mode: 'chart' })
     const env = [{ name: 'A', valueFrom: { secretKeyRef: { name: 'auth', key: 'a' } } }]
     const volumes = [{ name: 'v', secret: { secretName: 'tls', items: [{ key: 'a', path: 'a' }] } }]
@@ -239,7 +239,7 @@ it('rejects an unknown mode', () => {
   expect(() => createKubeServer({ cluster: { mode: 'helm' as never } })).toThrow('one of guess, strict, chart')
 })
 
-it('a deleted pod names the finalizers that keep it', async () => {
+it('the warning for a pod that is stuck in Terminating names its finalizers', async () => {
   const { api, run, step, warnings } = await setUp()
   await run({})
   await api('pods').patch('p0', { metadata: { finalizers: ['a.io/backup'] } })
@@ -260,7 +260,7 @@ it('an init container that still runs after 48 s is reported', async () => {
   expect(warnings).toEqual([expect.stringMatching(/p1 is stuck after 48 s: ContainersNotInitialized.*\[wait\]/)])
 })
 
-it('a stuck pod prints why, once for all replicas', async () => {
+it('warns with the reason why a pod is stuck, once for all replicas', async () => {
   const { kube, api, run, step, warnings } = await setUp({ images: { v1: { pullError: 'denied' } } })
   await run({ volumeMounts }, { volumes: [{ name: 'v', secret: { secretName: 'tls' } }] })
   await run({}, { nodeSelector: { a: 'b' } })

@@ -2,7 +2,7 @@ import { Controller, FreshReadSession, Informer, KubeClient } from '@freshread/c
 import { expect, onTestFinished, test } from 'vitest'
 import { plainPod, startCluster } from '../../test/cluster.ts'
 
-test('settled({ controllers }) follows work that passes between the cluster and a controller', async () => {
+test("settled({ controllers }) waits while the cluster and a user's controller keep triggering each other", async () => {
   const { kube, api, list } = await startCluster({ delays: 'realistic' })
   const controller = new Controller({
     for: new Informer(api('replicasets')),
@@ -30,7 +30,7 @@ test('settled({ controllers }) follows work that passes between the cluster and 
   expect(await list('replicasets')).toMatchObject([{ status: { readyReplicas: 4 } }])
 })
 
-test('settled({ controllers }) ends if a watch expires at the end of a step of the fake clock', async () => {
+test('settled({ controllers }) resolves even if a watch times out exactly when clock.step() ends', async () => {
   const { kube: server, clock } = await startCluster()
   // Every watch of this session expires after exactly five minutes.
   const session = new FreshReadSession({ clock, random: () => 0 })

@@ -40,7 +40,7 @@ describe('without anonymous access', () => {
     expect((await send(server, 'POST', '/_freshread/freeze')).status).toBe(200)
   })
 
-  test.each(['fail', 'failNext'])('%s needs an admin only if the fault has an effect', async (route) => {
+  test.each(['fail', 'failNext'])('the %s route needs an admin only if the fault sets `effect`', async (route) => {
     const server = start({ tokens, anonymousAuth: false })
     const status = async (fault: object, headers = {}) =>
       (await send(server, 'POST', `/_freshread/${route}`, fault, headers)).status
@@ -118,7 +118,7 @@ describe('reset on shared storage', () => {
   }
 
   test.each(['k8s\0protobuf}', 'k8s:enc:aescbc:v1:', '{"metadata":{}}\n'])(
-    'erases %j only if allowed',
+    'erases the value %j, which FreshRead did not write, only with allowForeignReset',
     async (value) => {
       const storage = await storageWith(value)
       const server = start({ storage })
@@ -130,7 +130,7 @@ describe('reset on shared storage', () => {
     },
   )
 
-  test('erases what FreshRead wrote', async () => {
+  test('erases values that FreshRead wrote, without allowForeignReset', async () => {
     const storage = await storageWith('{"metadata":{}}')
     await start({ storage }).reset()
     expect((await storage.get(key)).kv).toBeUndefined()
@@ -157,7 +157,7 @@ describe('a configured webhook', () => {
   })
 })
 
-test('privileged containers are allowed by default, and refused per server', async () => {
+test('privileged containers are allowed by default, and rejected with allowPrivileged: false', async () => {
   const containers = [{ name: 'c', image: 'a', securityContext: { privileged: true } }]
   const create = (options = {}) =>
     ask(start(options), 'POST', '/api/v1/namespaces/default/pods', { metadata: { name: 'a' }, spec: { containers } })

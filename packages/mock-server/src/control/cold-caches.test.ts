@@ -43,7 +43,7 @@ describe('coldCaches', () => {
     }
   })
 
-  it('can be scheduled, until the faults are cleared', async () => {
+  it('is turned on by the schedule event "cold", and off by clearFaults()', async () => {
     const { kube, status } = start({ coldCaches: false })
     await kube.load(widgetDefinition())
     kube.control.schedule('2 cold')

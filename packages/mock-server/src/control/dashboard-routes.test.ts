@@ -19,11 +19,14 @@ test.each([
     { tokens: {}, authorize: 'rbac' },
     { hasCluster: false, isAnonymous: true },
   ],
-] satisfies [KubeServerOptions, object][])('info describes a server with %j', async (options, expected) => {
-  expect(await start(options).get('info')).toEqual(expected)
-})
+] satisfies [KubeServerOptions, object][])(
+  'the info route reports hasCluster and isAnonymous for the server options %j',
+  async (options, expected) => {
+    expect(await start(options).get('info')).toEqual(expected)
+  },
+)
 
-test('differences compares each cached object with its last stored state', async () => {
+test('the differences route lists the objects that differ between the cache and storage', async () => {
   const { server, get } = start()
   const create = (name: string) => send(server, 'POST', MAPS, { metadata: { name } })
   const update = (name: string) => send(server, 'PUT', `${MAPS}/${name}`, { metadata: { name }, data: { a: 'b' } })
@@ -55,7 +58,7 @@ test('differences compares each cached object with its last stored state', async
   expect(await get('differences?resource=configmaps')).toEqual([[]])
 })
 
-test('admin sends a request that is journaled and subject to faults', async () => {
+test('a request through the admin route is recorded in the journal, and is subject to injected faults', async () => {
   const { server } = start({ tokens: {}, authorize: 'rbac' })
   const create = () => send(server, 'POST', `/_freshread/dashboard/admin${MAPS}`, { metadata: { name: 'a' } })
   server.control.failNext({ status: 503 })
@@ -75,7 +78,7 @@ test.each(['info', 'differences?resource=secrets', 'admin/api/v1/secrets'])(
   },
 )
 
-test('faults lists each latency and fault, with the requests that it has left', async () => {
+test('the faults route lists each injected latency and fault, with its remaining number of requests', async () => {
   const { server, get } = start()
   server.control.failNext({ status: 500, times: 3, match: { verb: 'list' } })
   server.control.fail({ status: 403, match: () => false })
@@ -93,7 +96,7 @@ test('faults lists each latency and fault, with the requests that it has left', 
 test.each([
   ['POST', 403],
   ['GET', 500],
-])('only a POST removes a fault, and leaves the others: %s', async (method, status) => {
+])('the remove route removes only the given fault, and only for a POST (%s)', async (method, status) => {
   const { server } = start()
   server.control.fail({ status: 500 })
   server.control.fail({ status: 403 })

@@ -22,7 +22,7 @@ afterEach(() => {
 })
 
 describe('stale reads', () => {
-  it('marks exactly the reads whose result misses a change', async () => {
+  it('marks a read as stale only if its result lacks a stored change', async () => {
     const kube = start()
     const loaded = await kube.load([map('same', 'db'), map('changed'), map('deleted', 'old')])
     const version = loaded.at(-1)!.metadata.resourceVersion
@@ -88,7 +88,7 @@ describe('filters that can never match', () => {
     expect(warn.mock.calls).toEqual([[expect.stringContaining(hint)]])
   })
 
-  it('suggests values for faults and controls', () => {
+  it('suggests the correct resource, verb or method for a mistyped filter in freeze, failNext and latency', () => {
     const warn = vi.spyOn(console, 'warn').mockReturnValue()
     const { control } = start()
     expect(() => control.freeze({ resource: 'pod' })).toThrow("Did you mean resource: 'pods'?")
@@ -133,7 +133,7 @@ describe('resourceVersions', () => {
     expect(await versionOf(start())).toBe(before)
   })
 
-  it('restart at initialResourceVersion', async () => {
+  it('start again from initialResourceVersion after a reset, if that option is set', async () => {
     const kube = start({ initialResourceVersion: 1001 })
     const expected = (await versionOf(start())) + 1000
     expect(await versionOf(kube)).toBe(expected)

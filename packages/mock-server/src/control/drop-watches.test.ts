@@ -11,16 +11,19 @@ function start() {
   return server
 }
 
-it.each(['method', 'route'])('the %s expires the watches of one resource with a 410 event', async (form) => {
-  const server = start()
-  const pods = await server.fetch('/api/v1/pods?watch=true')
-  const secrets = await server.fetch('/api/v1/secrets?watch=true')
-  if (form === 'method') server.control.dropWatches({ resource: 'pods', expired: true })
-  else await server.fetch('/_freshread/dropWatches?resource=pods&expired=true', { method: 'POST' })
-  expect(await pods.json()).toMatchObject(EXPIRED)
-  expect((await server.control.state()).watches).toBe(1)
-  await secrets.body!.cancel()
-})
+it.each(['method', 'route'])(
+  'the dropWatches %s with expired: true sends a 410 event only to watches of the given resource',
+  async (form) => {
+    const server = start()
+    const pods = await server.fetch('/api/v1/pods?watch=true')
+    const secrets = await server.fetch('/api/v1/secrets?watch=true')
+    if (form === 'method') server.control.dropWatches({ resource: 'pods', expired: true })
+    else await server.fetch('/_freshread/dropWatches?resource=pods&expired=true', { method: 'POST' })
+    expect(await pods.json()).toMatchObject(EXPIRED)
+    expect((await server.control.state()).watches).toBe(1)
+    await secrets.body!.cancel()
+  },
+)
 
 it('a compressed watch that has not started sends one 410 event', async () => {
   const server = start()

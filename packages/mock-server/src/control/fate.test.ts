@@ -32,12 +32,12 @@ it.each([
   expect(() => server.control.disruptNext(fault as never)).toThrow(message)
 })
 
-it('accepts an Error with a status, whatever its cause', async () => {
+it("failNext accepts an Error that has a status, and ignores the Error's own cause", async () => {
   server.control.failNext(Object.assign(new Error('down', { cause: 1 }), { status: 503 }))
   expect(await (await server.fetch(PATH)).json()).toMatchObject({ code: 503, message: 'down' })
 })
 
-it('returns and records the second response of a repeated request', async () => {
+it('a request with the effect "twice" returns and records the second response', async () => {
   server.control.disruptNext({ effect: 'twice' })
   expect(await create()).toBe(409)
   expect(server.journal.writes()).toMatchObject([{ status: 409, reason: 'AlreadyExists' }])
@@ -55,21 +55,24 @@ it.each([
   expect(await stored()).toBe(count)
 })
 
-it.each(['now', 'later', 'twice'] as const)('the effect %s does not store a forbidden write', async (effect) => {
-  server.control.failNext({ effect, status: 504 })
-  const headers = { 'content-type': 'application/json', 'impersonate-user': 'jane' }
-  await server.fetch(PATH, { method: 'POST', headers, body: JSON.stringify(secret) })
-  await server.control.applyDelayedWrites()
-  expect(await stored()).toBe(0)
-})
+it.each(['now', 'later', 'twice'] as const)(
+  'a fault with the effect "%s" does not store a forbidden write',
+  async (effect) => {
+    server.control.failNext({ effect, status: 504 })
+    const headers = { 'content-type': 'application/json', 'impersonate-user': 'jane' }
+    await server.fetch(PATH, { method: 'POST', headers, body: JSON.stringify(secret) })
+    await server.control.applyDelayedWrites()
+    expect(await stored()).toBe(0)
+  },
+)
 
-it('a read does not consume a fault with an effect', async () => {
+it('a fault that sets `effect` skips reads, and applies to the next write', async () => {
   server.control.failNext({ effect: 'later', status: 504 })
   expect((await server.fetch(PATH)).status).toBe(200)
   expect(await create()).toBe(504)
 })
 
-it('latency delays the response to an effect', async () => {
+it('injected latency also delays the response of a fault that sets `effect`', async () => {
   server.control.latency(5000)
   server.control.failNext({ effect: 'now', status: 504 })
   const result = create()
@@ -115,7 +118,7 @@ it('server.fetch rejects and cancels an upload that is aborted while it stalls',
 it.each([
   ['close()', () => server.close()],
   ['an outage', () => server.control.outage()],
-])('%s breaks a silent connection', async (_, end) => {
+])('%s rejects a request that hangs because of connection: "silent"', async (_, end) => {
   server.control.disruptNext({ connection: 'silent' })
   const result = create().catch((error: unknown) => error)
   await yieldMacrotask()
@@ -123,7 +126,7 @@ it.each([
   expect(await result).toBeInstanceOf(TypeError)
 })
 
-it('a schedule delays a write until arrive, and repeats a DELETE but no POST', async () => {
+it('a scheduled delayedWrite is stored at the "arrive" event, and repeatedWrite repeats a DELETE but not a POST', async () => {
   server.control.schedule('1 delayedWrite, 3 arrive, 4 repeatedWrite, 5 repeatedWrite')
   expect(await create()).toBe(504)
   expect((await server.fetch(`${PATH}/a`)).status).toBe(404)
@@ -135,16 +138,19 @@ it('a schedule delays a write until arrive, and repeats a DELETE but no POST', a
 it.each([
   ['silent', 1],
   ['silent dropped', 0],
-])("a schedule's %s breaks the connection after more than two minutes", async (event, count) => {
-  server.control.schedule(`1 ${event}`)
-  const result = create().catch((error: unknown) => error)
-  await yieldMacrotask()
-  await clock.step(121_000)
-  expect(server.journal.format()).toContain('pending')
-  await clock.step(4000)
-  expect(await result).toBeInstanceOf(TypeError)
-  expect(await stored()).toBe(count)
-})
+])(
+  'the schedule event "%s" makes a request hang for over two minutes, then breaks the connection',
+  async (event, count) => {
+    server.control.schedule(`1 ${event}`)
+    const result = create().catch((error: unknown) => error)
+    await yieldMacrotask()
+    await clock.step(121_000)
+    expect(server.journal.format()).toContain('pending')
+    await clock.step(4000)
+    expect(await result).toBeInstanceOf(TypeError)
+    expect(await stored()).toBe(count)
+  },
+)
 
 it.each(['', '1 slow 5 ms', '1 unanswered'])(
   'server.fetch drops a write that is aborted during latency: %j',
@@ -165,7 +171,7 @@ it('server.fetch sends nothing with a signal that has already aborted', async ()
   expect(server.journal.entries()).toEqual([])
 })
 
-it("infers a required status for a wrapper's fault, and accepts a stub's socket", () => {
+it('the types require `status` in a wrapped fail() or failNext(), and allow a WebSocketLike stub', () => {
   const { control } = server
   const spy: Control = {
     ...control,

@@ -22,7 +22,7 @@ it('fail() fails every matching request until the returned function is called', 
   expect([await statusOf('secrets'), await statusOf('pods')]).toEqual([200, 500])
 })
 
-it.each(['clearFaults', 'reset'] as const)('the fail route lasts until %s', async (end) => {
+it.each(['clearFaults', 'reset'] as const)('a fault from the /_freshread/fail route lasts until %s()', async (end) => {
   const { signal } = new AbortController()
   const request = { method: 'POST', path: '/_freshread/fail', query: 'status=403&resource=pods', headers: {}, signal }
   expect((await kube.handleControl(request)).status).toBe(200)
@@ -64,7 +64,7 @@ describe('the reason of an injected Status', () => {
     expect(await reasonOf()).toBe(reason)
   })
 
-  it('can be chosen', async () => {
+  it('can be set with the reason option', async () => {
     kube.control.failNext({ status: 409, reason: 'AlreadyExists' })
     expect(await reasonOf()).toBe('AlreadyExists')
   })
@@ -135,7 +135,7 @@ it.each<[string, (control: Control) => void]>([
   expect(clock.pendingTimers).toBe(0)
 })
 
-it('close() leaves a request to the responder that holds it', async () => {
+it('close() lets a pending responder function still send its response', async () => {
   const server = createKubeServer()
   const [isHeld, release] = [Promise.withResolvers<void>(), Promise.withResolvers<{ status: number }>()]
   server.control.failNext(() => (isHeld.resolve(), release.promise))
@@ -158,7 +158,7 @@ it('still accepts every response form from earlier releases', async () => {
   await expect(send({ status: 0, headers: {}, isLost: true })).rejects.toThrow(TypeError)
 })
 
-it('gives a responder the next request that matches', async () => {
+it('failNext calls a responder function for the next request that matches the filter', async () => {
   kube.control.failNext(() => ({ status: 418 }), { resource: 'pods' })
   expect(await statusOf('secrets')).toBe(200)
   expect(await statusOf('pods')).toBe(418)
@@ -172,12 +172,12 @@ it.each<[string, Control]>([
     'a narrower type',
     { ...kube.control, failNext: (fault: StatusFault | FaultResponder) => kube.control.failNext(fault) },
   ],
-])('a wrapper of failNext with %s is a Control', async (_, control) => {
+])('a wrapper of failNext with %s satisfies the Control type, and injects the fault', async (_, control) => {
   control.failNext({ status: 418 })
   expect(await statusOf('pods')).toBe(418)
 })
 
-it('the second argument of failNext is ignored with a warning for a status', async () => {
+it('failNext warns and ignores its second argument if the first is not a function', async () => {
   expectWarning('the second argument applies only to a function')
   kube.control.failNext({ status: 418 }, { resource: 'pods' })
   expect(await statusOf('secrets')).toBe(418)

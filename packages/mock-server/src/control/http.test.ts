@@ -74,7 +74,7 @@ describe('control over HTTP', () => {
     expect([names.includes('a'), names.includes('b')]).toEqual([true, false])
   })
 
-  it('holds changes back and delivers them one by one', async () => {
+  it('the hold route withholds changes from the cache, and the deliver route releases them one by one', async () => {
     start()
     await kube.ready()
     await control('POST', 'hold')
@@ -114,7 +114,7 @@ describe('control over HTTP', () => {
     expect((await kube.control.state()).frozen).toBe(true)
   })
 
-  it('serves a scheduled read from a replica, and calls the handlers for crashes and actors', async () => {
+  it('serves a read from a replica, and calls the given handlers for the schedule events "crash" and "other"', async () => {
     const clock = new FakeClock()
     kube = createKubeServer({ clock })
     const done: string[] = []

@@ -17,7 +17,7 @@ function start(): KubeServer {
 
 describe('failNext', () => {
   it.each<FaultMatch | undefined>([undefined, {}, { method: 'GET' }, { verb: 'list', namespace: 'default' }])(
-    'with the match %o skips an optional read',
+    'with the broad match %o does not fail a read that the client marks as optional',
     async (match) => {
       const server = start()
       server.control.failNext({ status: 500, ...(match && { match }) })
@@ -26,14 +26,14 @@ describe('failNext', () => {
     },
   )
 
-  it('with a responder skips an optional read', async () => {
+  it('with a responder function does not fail a read that the client marks as optional', async () => {
     const server = start()
     server.control.failNext(() => ({ status: 500, headers: {} }))
     expect((await server.fetch(OPTIONAL)).status).toBe(200)
   })
 
   it.each<FaultMatch>([{ resource: 'events' }, ({ path }) => path === EVENTS])(
-    'with the match %o fails an optional read',
+    'with the specific match %o fails even a read that the client marks as optional',
     async (match) => {
       const server = start()
       server.control.failNext({ status: 500, match })
@@ -42,28 +42,28 @@ describe('failNext', () => {
   )
 })
 
-it('fail() also fails optional reads', async () => {
+it('fail() also fails reads that the client marks as optional', async () => {
   const server = start()
   server.control.fail({ status: 500 })
   expect((await server.fetch(OPTIONAL)).status).toBe(500)
 })
 
 describe('a schedule', () => {
-  it('counts an optional read', async () => {
+  it('includes reads marked as optional when it numbers requests', async () => {
     const server = start()
     server.control.schedule('2 unavailable')
     await server.fetch(OPTIONAL)
     expect((await server.fetch(EVENTS)).status).toBe(503)
   })
 
-  it('warns if its fault lands on an optional read', async () => {
+  it('warns if a fault applies to a read that the client marks as optional', async () => {
     expectWarning(`'1 unavailable' lands on GET ${EVENTS}`)
     const server = start()
     server.control.schedule('1 unavailable')
     expect((await server.fetch(OPTIONAL)).status).toBe(503)
   })
 
-  it("does not count a watch's probe, which 0.2.0 did not send", async () => {
+  it("skips a watch's probe when it numbers requests, because 0.2.0 sent no probes", async () => {
     const server = start()
     server.control.schedule('1 unavailable')
     expect((await server.fetch(`${EVENTS}?limit=1&freshread=probe`)).status).toBe(200)
@@ -102,7 +102,7 @@ describe("FreshRead's client", () => {
     ['a missing namespace', (kube) => podLogs(kube.resource('v1', 'pods', { namespace: 'gone' }), 'a')],
     ['an unknown resource', (kube) => kube.resource('apps/v1', 'things', namespace).get('a')],
     ['a missing subresource', (kube) => kube.resource('v1', 'secrets', namespace).status.get('a')],
-  ])('leaves the fault pending while it explains %s', async (_, call) => {
+  ])('does not consume an injected fault with the extra reads that diagnose %s', async (_, call) => {
     const server = start()
     await server.load(stalled)
     await expect(call(clientOf(server))).rejects.toThrow()
@@ -110,7 +110,7 @@ describe("FreshRead's client", () => {
     expect((await server.fetch(EVENTS)).status).toBe(418)
   })
 
-  it('still gets an RBAC rule for the namespace that it reads', async () => {
+  it('gets a rule from rbacRules for its diagnostic read of the Namespace', async () => {
     const server = start()
     await expect(podLogs(clientOf(server).resource('v1', 'pods', namespace), 'a')).rejects.toThrow()
     expect(JSON.stringify(rbacRules(server.journal, { user: 'admin', namespace: 'default' }))).toContain('"namespaces"')

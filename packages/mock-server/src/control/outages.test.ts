@@ -18,7 +18,7 @@ function start(options: KubeServerOptions = {}) {
   return { server, clock, control: server.control }
 }
 
-it('refuses requests without recording them or using up a fault', async () => {
+it('an outage refuses requests without recording them or consuming an injected fault', async () => {
   const { server, control } = start()
   control.failNext({ status: 503 })
   const end = control.outage()
@@ -29,7 +29,7 @@ it('refuses requests without recording them or using up a fault', async () => {
   expect((await server.fetch(PATH)).status).toBe(503)
 })
 
-it('reloads the caches from the stored objects, even if the end is not awaited', async () => {
+it('ending an outage reloads the caches from storage, even if the call is not awaited', async () => {
   const { server, control } = start()
   await server.ready()
   control.freeze()
@@ -39,7 +39,7 @@ it('reloads the caches from the stored objects, even if the end is not awaited',
   expect((await control.state()).frozen).toBe(true)
 })
 
-it('resets a watch and a read that waits for the cache', async () => {
+it('an outage resets the connections of a watch and of a read that waits for the cache', async () => {
   const { server, control } = start()
   const watch = await server.fetch(`${PATH}?watch=true`)
   const read = server.fetch(`${PATH}?resourceVersion=999999`)
@@ -50,7 +50,7 @@ it('resets a watch and a read that waits for the cache', async () => {
   expect(server.journal.entries().at(-1)).toMatchObject({ reason: 'NoResponse' })
 })
 
-it.each(['latency', 'responder', 'webhook'])('never applies a write that a %s was holding', async (holder) => {
+it.each(['latency', 'responder', 'webhook'])('an outage discards a write that a %s was delaying', async (holder) => {
   const release = Promise.withResolvers<undefined>()
   let isHeld = holder === 'latency'
   const hold = () => {
@@ -87,7 +87,7 @@ webhooks:
   expect(await server.dump('secrets')).toEqual([])
 })
 
-it('resets a write that waits for the cluster to start', async () => {
+it('an outage resets the connection of a write that waits for the cluster to start', async () => {
   const { server, control } = start({ cluster: true })
   const write = server.fetch(PATH, POST)
   const ended = control.outage()()
@@ -96,14 +96,14 @@ it('resets a write that waits for the cluster to start', async () => {
   expect((await (await server.fetch(PATH)).json()).items).toEqual([])
 })
 
-it("does not pass on another server's refusal for a write that was stored", async () => {
+it('a stored write fails with ECONNRESET if a responder then forwards it to a server that has an outage', async () => {
   const [{ server, control }, other] = [start(), start()]
   other.control.outage()
   control.failNext((request) => server.handle(request).then(() => other.server.handle(request)))
   await expect(server.fetch(PATH, POST)).rejects.toMatchObject({ cause: { code: 'ECONNRESET' } })
 })
 
-it('lasts until the last outage ends, despite repeated end calls and restarts', async () => {
+it('the server stays down until all overlapping outages end, despite repeated end calls and restarts', async () => {
   const { server, control } = start()
   const [first, second] = [control.outage(), control.outage()]
   await first()
@@ -116,20 +116,23 @@ it('lasts until the last outage ends, despite repeated end calls and restarts', 
   expect((await control.state()).watches).toBe(1)
 })
 
-it.each(['reset', 'clearFaults'] as const)('%s ends earlier outages, but not a later one', async (method) => {
-  const { server, control } = start({ cluster: true })
-  await server.ready()
-  const end = control.outage()
-  control.outage()
-  await control[method]()
-  expect((await server.fetch(PATH)).status).toBe(200)
-  const cleared = control[method]()
-  control.outage()
-  await Promise.all([cleared, end()])
-  await expect(server.fetch(PATH)).rejects.toMatchObject(refused)
-})
+it.each(['reset', 'clearFaults'] as const)(
+  '%s ends current outages, but not an outage that starts right after the call',
+  async (method) => {
+    const { server, control } = start({ cluster: true })
+    await server.ready()
+    const end = control.outage()
+    control.outage()
+    await control[method]()
+    expect((await server.fetch(PATH)).status).toBe(200)
+    const cleared = control[method]()
+    control.outage()
+    await Promise.all([cleared, end()])
+    await expect(server.fetch(PATH)).rejects.toMatchObject(refused)
+  },
+)
 
-it.each(['before', 'during'])('leaves no timer after a close() %s the end', async (when) => {
+it.each(['before', 'during'])('close() leaves no timer if it is called %s the end of an outage', async (when) => {
   const storage = new MemoryKV()
   onTestFinished(() => storage.close())
   const { server, control, clock } = start({ storage })
@@ -140,7 +143,7 @@ it.each(['before', 'during'])('leaves no timer after a close() %s the end', asyn
   expect(() => control.outage()).toThrow('outage: the server is closed')
 })
 
-it.each([false, true])('keeps pods running with visibleTraffic: %s', async (visibleTraffic) => {
+it.each([false, true])('pods keep running through an outage (visibleTraffic: %s)', async (visibleTraffic) => {
   if (visibleTraffic) allowWarning('fetch failed')
   const { kube, api, list, settled, clock } = await startCluster({ visibleTraffic })
   await api('pods').create(plainPod('a'))
@@ -159,12 +162,12 @@ it.each([false, true])('keeps pods running with visibleTraffic: %s', async (visi
   expect(await list('pods')).toMatchObject([before, running, running])
 })
 
-it('is rejected under explore()', async () => {
+it('outage() throws inside explore()', async () => {
   const exploring = explore({ setup: (server) => void server.control.outage(), run() {}, eventually() {} })
   await expect(exploring).rejects.toThrow('outage() is not supported')
 })
 
-it('refuses a duration, which it would ignore', async () => {
+it('outage() throws if it is given a duration', async () => {
   const server = createKubeServer()
   expect(() => Reflect.apply(server.control.outage, undefined, [3000])).toThrow('call the function that it returns')
   await server.close()

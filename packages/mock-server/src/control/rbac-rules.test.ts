@@ -37,7 +37,7 @@ const brief = (rules: readonly PolicyRule[]): string =>
     .join('; ')
 
 describe('rbacRules', () => {
-  it('adds no rule for the reads that explain a failed wait', async () => {
+  it('adds no rule for the diagnostic reads after waitForJob fails', async () => {
     const { server, admin, kube, rules } = await start()
     const jobs = admin.resource('batch/v1', 'jobs', { namespace: 'default' })
     const spec = { restartPolicy: 'Never', containers: [{ name: 'c', image: 'i' }] }
@@ -49,7 +49,7 @@ describe('rbacRules', () => {
     expect(brief(rules())).toBe('jobs: get')
   })
 
-  it("grants the get of resilient's probe only for its name", async () => {
+  it("limits the rule for a resilient client's probe request to the name freshread-probe", async () => {
     const { server, rules } = await start()
     const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, resilient: true })
     const secrets = kube.with({ impersonate: { user: 'jane' } }).resource('v1', 'secrets', { namespace: 'default' })
@@ -61,7 +61,7 @@ describe('rbacRules', () => {
     ])
   })
 
-  it("omits the probe's rule where another rule covers it", async () => {
+  it('omits the rule for freshread-probe if a broader get rule covers that name', async () => {
     const { asJane, rules } = await start()
     await asJane('GET', `${MAPS}/freshread-probe`)
     await asJane('GET', '/api/v1/namespaces/other/configmaps/a')
@@ -117,7 +117,7 @@ describe('rbacRules', () => {
     expect(brief(rules())).toBe(expected)
   })
 
-  it("includes a view's fallback get", async () => {
+  it('includes the get verb for a KubeCache view, which may fall back to a direct read', async () => {
     const { server, maps, rules } = await start()
     const cache = new KubeCache()
     await cache.of(maps).list()
@@ -165,7 +165,7 @@ describe('rbacRules', () => {
   it.each([
     ['default', 'configmaps: list'],
     ['', 'nodes,pods: list'],
-  ])('narrows to the namespace "%s"', async (namespace, expected) => {
+  ])('returns only the rules for requests in the namespace "%s"', async (namespace, expected) => {
     const { asJane, rules } = await start()
     for (const path of [MAPS, '/api/v1/nodes', '/api/v1/pods', '/api/v1/namespaces/a/secrets'])
       await asJane('GET', path)

@@ -17,13 +17,13 @@ function start(options: KubeServerOptions = {}) {
 
 const RBAC = { authorize: 'rbac', tokens: { nobody: { username: 'nobody', groups: [] } } } as const
 
-it.each(['slow 1 ms', 'replica 1'])('a forbidden read stays forbidden under %s', async (event) => {
+it.each(['slow 1 ms', 'replica 1'])('a forbidden read still gets 403 with the scheduled fault "%s"', async (event) => {
   const { server, get } = start(RBAC)
   server.control.schedule(`1 ${event}`)
   expect((await get()).status).toBe(403)
 })
 
-it('a forbidden write does not take effect under unanswered', async () => {
+it('a forbidden write is not stored with the scheduled fault "unanswered"', async () => {
   const { server, create } = start(RBAC)
   server.control.schedule('1 unanswered')
   await expect(create()).rejects.toThrow('breaks')
@@ -35,30 +35,38 @@ it.each([
   ['notYet', 429],
   ['tooOld', 410],
   ['conflict', 409],
-])('a create under %s gets %i', async (event, status) => {
+])('the scheduled fault "%s" fails a create with %i', async (event, status) => {
   const { server, create } = start()
   server.control.schedule(`1 ${event}`)
   expect((await create()).status).toBe(status)
 })
 
-it.each(['configmaps', 'events'])('a watch of %s under tooOld starts with the 410 event', async (resource) => {
-  const { server } = start()
-  server.control.schedule('1 tooOld')
-  const response = await server.fetch(`/api/v1/${resource}?watch=true&timeoutSeconds=1`)
-  expect(await response.json()).toMatchObject({ type: 'ERROR', object: { code: 410 } })
-})
+it.each(['configmaps', 'events'])(
+  'the scheduled fault "tooOld" sends a 410 ERROR as the first event of a watch of %s',
+  async (resource) => {
+    const { server } = start()
+    server.control.schedule('1 tooOld')
+    const response = await server.fetch(`/api/v1/${resource}?watch=true&timeoutSeconds=1`)
+    expect(await response.json()).toMatchObject({ type: 'ERROR', object: { code: 410 } })
+  },
+)
 
 it.each([
   ['of an unknown resource', {}, 'widgets', 404],
   ['without permission', RBAC, 'configmaps', 403],
-])('a watch %s keeps its error under tooOld', async (_, options, resource, status) => {
-  const { server } = start(options)
-  server.control.schedule('1 tooOld')
-  const response = await server.fetch(`/api/v1/${resource}?watch=true`, { headers: { authorization: 'Bearer nobody' } })
-  expect(response.status).toBe(status)
-})
+])(
+  'a watch %s gets its usual error instead of 410 from the scheduled fault "tooOld"',
+  async (_, options, resource, status) => {
+    const { server } = start(options)
+    server.control.schedule('1 tooOld')
+    const response = await server.fetch(`/api/v1/${resource}?watch=true`, {
+      headers: { authorization: 'Bearer nobody' },
+    })
+    expect(response.status).toBe(status)
+  },
+)
 
-it('a watch under tooOld does not wait for a frozen cache', async () => {
+it('the scheduled fault "tooOld" sends 410 to a watch without waiting for a frozen cache', async () => {
   const { server, create } = start({ clock: new FakeClock() })
   await server.control.freeze()
   await create()
@@ -67,7 +75,7 @@ it('a watch under tooOld does not wait for a frozen cache', async () => {
   expect(await response.json()).toMatchObject({ type: 'ERROR', object: { code: 410 } })
 })
 
-it('a watch under tooOld does not stay open on the server', async () => {
+it('the server closes a watch that the scheduled fault "tooOld" has expired', async () => {
   const { server } = start()
   server.control.schedule('1 tooOld')
   await (await server.fetch(`${PATH}?watch=true`)).text()

@@ -17,7 +17,7 @@ async function childExistsWithWidget(kube: KubeServer): Promise<void> {
   expect(children).toHaveLength((await kube.dump('widgets')).length)
 }
 
-describe('a finalizer', () => {
+describe('exploring a controller with a finalizer', () => {
   const scenario = (isRemovedFirst: boolean, electsLeader = false): ExploreOptions => ({
     setup,
     run: operator({
@@ -36,17 +36,17 @@ describe('a finalizer', () => {
     eventually: childExistsWithWidget,
   })
 
-  test('that is removed before the clean-up fails within a few runs, under a delete and one fault', async () => {
+  test('finds a failure within 40 runs if the finalizer is removed before the clean-up', async () => {
     const explored = explore({ ...scenario(true), schedules: { limit: 40 } })
     await expect(explored).rejects.toThrow(/schedule '\d+ other a user deletes it, \d+ \w+'/)
   })
 
-  test('that withFinalizer() removes passes the same runs', async () => {
+  test('finds no failure in 40 runs if the controller uses withFinalizer()', async () => {
     const { unmet } = await explore({ ...scenario(false), schedules: { limit: 40 } })
     expect(unmet).not.toContain('lost')
   })
 
-  test('of a leader fails under one 503, and the trace folds the Lease renewals', async () => {
+  test('finds an early finalizer removal despite leader election, and summarizes Lease renewals in the trace', async () => {
     const explored = explore({ ...scenario(true, true), schedules: { faults: ['unavailable'], limit: 30 } })
     await expect(explored).rejects.toThrow(
       /deletes it, \d+ unavailable':\n\n(.+\n){9,20}.* \d more Lease requests succeed\n\n/,
@@ -54,7 +54,7 @@ describe('a finalizer', () => {
   })
 })
 
-describe('an actor on an idle program', () => {
+describe("another client's action while the program is idle", () => {
   const scenario = (requeueAfterMs: number): ExploreOptions => ({
     setup,
     run: operator({ ignoresMaps: true, reconcile: (...args) => applyChild(...args).then(() => ({ requeueAfterMs })) }),
@@ -63,37 +63,37 @@ describe('an actor on an idle program', () => {
     schedules: { faults: [] },
   })
 
-  test('finds a missing watch, and replays it', async () => {
+  test('exposes a missing watch, with a schedule that can be replayed', async () => {
     await expect(explore(scenario(Infinity))).rejects.toThrow("'v1: 3 idle a user'")
     await expect(explore({ ...scenario(Infinity), schedules: { only: '3 idle a user' } })).rejects.toThrow(
       'length of 1',
     )
   })
 
-  test('is not implied by an `other` event whose request never comes', async () => {
+  test('does not run for an `other` event whose request number is never reached', async () => {
     const replayed = await explore({ ...scenario(Infinity), schedules: { only: '3 other a user' } })
     expect(replayed).toMatchObject({ requests: 2 })
   })
 
-  test('waits for a periodic requeue that is longer than the patience', async () => {
+  test('passes with a warning if the program reacts only at a periodic requeue, later than `patience`', async () => {
     expectWarning('passed only after 10 min')
     expect(await explore(scenario(600_000))).toMatchObject({ complete: true })
   })
 
-  test('injects no fault during that wait, because the program could not recover', async () => {
+  test('is not followed by faults while the program waits for a late requeue, because it could not recover', async () => {
     expectWarning('passed only after 10 min')
     expect(await explore({ ...scenario(600_000), schedules: { faults: ['crash'], limit: 12 } })).toMatchObject({
       unmet: [],
     })
   })
 
-  test('is skipped if it throws', async () => {
+  test('is skipped if the action throws', async () => {
     const others = { 'a user': async (kube: KubeServer) => expect((await kube.fetch(CHILD)).status).toBe(404) }
     expect(await explore({ ...scenario(Infinity), others })).toMatchObject({ complete: true })
   })
 })
 
-test('shrinking drops an event that only renumbers the later requests', async () => {
+test('shrinking a failing schedule removes faults that only shift the numbers of later requests', async () => {
   const failed: string[] = []
   const run = async ({ fetch, schedule }: RunContext): Promise<void> => {
     for (const path of ['/api', '/apis', '/version', '/livez']) while (!(await fetch(path)).ok);

@@ -73,7 +73,7 @@ describe('explore', () => {
     await expect(explore({ run })).rejects.toThrow('run throws: \\u001b[2J')
   })
 
-  test('quotes the schedule to replay', async () => {
+  test('escapes quotes in the replay schedule that it prints', async () => {
     const others = { "a user's pod": (server: KubeServer) => server.load(pod({ name: 'x' }) as never) }
     const explored = explore({ run: careful, others, always: atMostOnePod })
     await expect(explored).rejects.toThrow(String.raw`only: 'v1: 1 other a user\'s pod'`)
@@ -94,7 +94,7 @@ describe('explore', () => {
   test.each([
     ['pods', 410],
     ['widgets', 404],
-  ])('a watch of %s under tooOld ends with %i', async (resource, code) => {
+  ])('with the scheduled fault "tooOld", a watch of %s fails with %i', async (resource, code) => {
     const received = new Set()
     const run = async ({ fetch }: RunContext): Promise<void> => {
       const response = await fetch(`/api/v1/${resource}?watch=true`)
@@ -104,7 +104,7 @@ describe('explore', () => {
     expect([...received]).toEqual([code])
   })
 
-  test('assumes that code which reads `call` keeps state between calls', async () => {
+  test('finds a failure that depends on state kept between calls, if the program reads `call`', async () => {
     let failures = 0
     const run = async ({ fetch, call }: RunContext): Promise<void> => {
       if (call === 0) failures = 0
@@ -133,7 +133,7 @@ describe('explore', () => {
     await expect(run).rejects.toThrow("'1 other a user makes a pod'")
   })
 
-  test('lets an endless program reach its goal, then aborts it', async () => {
+  test('runs an endless program until `eventually` can pass, then aborts the program', async () => {
     const warn = vi.spyOn(console, 'warn').mockReturnValue()
     let ended = 0
     const explored = await explore({
@@ -153,7 +153,7 @@ describe('explore', () => {
     warn.mockRestore()
   })
 
-  test('finds a response that arrives after the next timer', async () => {
+  test("finds a failure that occurs when a response arrives after the program's next timer", async () => {
     const run = async ({ fetch, signal }: RunContext): Promise<void> => {
       const reconcile = async (): Promise<void> => {
         const { items } = (await (await fetch(PODS)).json()) as List
@@ -219,12 +219,12 @@ describe('explore', () => {
     expect([Date, setTimeout, Math.random, crypto.randomUUID]).toEqual(before)
   })
 
-  test('is incomplete when requests lie beyond upTo', async () => {
+  test('reports complete: false if the program sends more requests than upTo', async () => {
     const explored = await explore({ run: naive, schedules: { upTo: 1, faults: ['unavailable'] } })
     expect(explored).toMatchObject({ complete: false, unexplored: expect.arrayContaining(['CREATE pods']) })
   })
 
-  test('injects faults into requests that only a fault leads to', async () => {
+  test('also injects faults into requests that the program sends only after an earlier fault', async () => {
     const run = async ({ fetch }: RunContext): Promise<void> => {
       for (let i = 0; i < 6; i++) await fetch('/version')
       if (!(await fetch(PODS)).ok) expect((await fetch('/api/v1/nodes')).ok).toBe(true)
@@ -234,7 +234,7 @@ describe('explore', () => {
     )
   })
 
-  test('does not create a second generateName object as a conflict', async () => {
+  test('does not create a duplicate object when it injects a conflict into a create with generateName', async () => {
     const explored = explore({ run: naive, always: atMostOnePod, schedules: { only: '2 conflict' } })
     await expect(explored).resolves.toMatchObject({ schedules: 1 })
   })

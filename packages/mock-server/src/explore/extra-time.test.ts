@@ -27,14 +27,14 @@ const requeuesAfter = (ms: number): ExploreOptions => ({
   schedules: { only: '1 unavailable' },
 })
 
-test('warns how late a periodic requeue reached the goal', async () => {
+test('warns with the delay if `eventually` passes only after a late periodic requeue', async () => {
   expectWarning(
     "explore: under the schedule 'v1: 1 unavailable', `eventually` passed only after 10 min of virtual time, which is 9 min late. A long",
   )
   await expect(explore(requeuesAfter(10 * MINUTE))).resolves.toMatchObject({ schedules: 1 })
 })
 
-test('warns once for a search, and counts the other schedules', async () => {
+test('warns once per exploration, with the number of other schedules that needed extra time', async () => {
   expectWarning(/after 10 min of .* Other schedules that needed extra time: \d+\./)
   const { run: requeues, ...options } = requeuesAfter(10 * MINUTE)
   const run = async (context: RunContext): Promise<unknown> => {
@@ -44,11 +44,11 @@ test('warns once for a search, and counts the other schedules', async () => {
   await expect(explore({ ...options, run, schedules: { faults: ['unavailable'], upTo: 2 } })).resolves.toBeDefined()
 })
 
-test('does not warn if the goal is reached within the patience', async () => {
+test('does not warn if `eventually` passes within the `patience` time', async () => {
   await expect(explore(requeuesAfter(MINUTE / 2))).resolves.toMatchObject({ schedules: 1 })
 })
 
-test('reports the change that reached the goal, and not an earlier or a later one', async () => {
+test('warns with the time of the write that made `eventually` pass, not of an earlier or later write', async () => {
   expectWarning('with no faults injected, `eventually` passed only after 15 min of virtual time')
   const run = async ({ fetch }: RunContext): Promise<void> => {
     for (let round = 0; ; round++)
@@ -57,7 +57,7 @@ test('reports the change that reached the goal, and not an earlier or a later on
   await expect(explore({ run, eventually, schedules: { only: '' } })).resolves.toMatchObject({ schedules: 1 })
 })
 
-test('warns without a time if the goal is not in the cluster', async () => {
+test('warns without an exact time if `eventually` passes late and checks state outside the cluster', async () => {
   expectWarning('`eventually` passed only within 1 h of extra time')
   let isDone = false
   const run = async ({ fetch }: RunContext): Promise<void> => {
@@ -72,7 +72,7 @@ test.each([
   [0, 10 * MINUTE],
   [5 * MINUTE, 10 * MINUTE],
   [undefined, DAY],
-])('with extraTimeMs %s, a requeue after %i ms fails', async (extraTimeMs, ms) => {
+])('with extraTimeMs %s, `eventually` fails if the program requeues only after %i ms', async (extraTimeMs, ms) => {
   const options = { ...requeuesAfter(ms), ...(extraTimeMs !== undefined && { extraTimeMs }) }
   await expect(explore(options)).rejects.toThrow("The `eventually` check failed under the schedule '1 unavailable'")
 })

@@ -25,7 +25,7 @@ const counter: Reconcile = ({ status }, { setStatus }) => setStatus({ count: (st
 const timestamp: Reconcile = (_, { setStatus }) => setStatus({ time: now() })
 
 describe('a hot loop', () => {
-  test('fails without faults, and its trace shows only the first rounds', async () => {
+  test('fails the exploration even without faults, and the trace shows only the first iterations', async () => {
     await expect(check({ reconcile: counter })).rejects.toThrow(
       /hot loop: PATCH widgets\/a\/status .*\n\n.* no faults injected:\n\n(.+\n){4,8}.* more requests follow\n\nTo replay/,
     )
@@ -50,13 +50,13 @@ describe('a hot loop', () => {
       (...args) => timestamp(...args).then(() => ({ requeueAfterMs: 30_000 })),
     ],
     ['a counter and an exception', '', (...args) => counter(...args).then(() => Promise.reject(new Error('down')))],
-  ])('is found and replayed for %s', async (_, schedule, reconcile) => {
+  ])('is detected and can be replayed if the reconciler writes %s', async (_, schedule, reconcile) => {
     const expected = new RegExp(`hot loop[^]*only: 'v1:${schedule}'`)
     await expect(check({ reconcile })).rejects.toThrow(expected)
     await expect(check({ reconcile }, { schedules: { only: schedule } })).rejects.toThrow(expected)
   })
 
-  test('is found when only an actor leads to it', async () => {
+  test('is detected even if it starts only after another client deletes the object', async () => {
     const reconcile: Reconcile = async (widget, api) => {
       if (widget.metadata?.deletionTimestamp) await timestamp(widget, api)
       else await api.widgets.patch('a', { metadata: { finalizers: ['example.com/a'] } })
@@ -112,7 +112,7 @@ describe('no hot loop is reported for', () => {
   test.each<[string, (api: Parameters<Reconcile>[1], count: number) => Promise<unknown>]>([
     ['rewrites', ({ setStatus }, count) => setStatus({ count })],
     ['generated names', ({ maps }) => maps.create({ metadata: { generateName: 'child-' } })],
-  ])('a burst of %s that needs no watch events', async (_, write) => {
+  ])('a burst of %s within a single reconcile', async (_, write) => {
     const reconcile: Reconcile = async ({ status }, api) => {
       if (status) return
       for (let count = 0; count < 31; count++) await write(api, count)
@@ -121,7 +121,7 @@ describe('no hot loop is reported for', () => {
     expect(await check({ reconcile })).toMatchObject({ complete: true })
   })
 
-  test('a finite loop, if the limit is raised', async () => {
+  test('a finite loop of 40 updates, if hotLoopLimit is Infinity', async () => {
     const reconcile: Reconcile = async (widget, api) => (widget.status?.count === 40 ? undefined : counter(widget, api))
     await expect(check({ reconcile })).rejects.toThrow('set hotLoopLimit: Infinity')
     expect(await check({ reconcile }, { hotLoopLimit: Infinity })).toMatchObject({ complete: true })
@@ -136,7 +136,7 @@ describe('without hotLoopLimit', () => {
     return () => limit.mockRestore()
   })
 
-  test('a long finite chain runs to its end, with one warning', async () => {
+  test('a loop of 40 self-triggered updates runs to its end, with one warning', async () => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
     onTestFinished(() => warn.mockRestore())
     await defaults(async (widget, api) => (widget.status?.count === 40 ? undefined : counter(widget, api)), {
@@ -145,7 +145,7 @@ describe('without hotLoopLimit', () => {
     expect(warn.mock.calls).toEqual([[expect.stringContaining('possible hot loop: PATCH widgets/a/status')]])
   })
 
-  test('an endless chain warns, and runs until the signal aborts', async () => {
+  test('an endless loop of updates causes a warning, and runs until the signal aborts', async () => {
     const stop = new AbortController()
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
     onTestFinished(() => warn.mockRestore())
@@ -157,7 +157,7 @@ describe('without hotLoopLimit', () => {
     expect(warn.mock.calls).toEqual([[expect.stringContaining('Set hotLoopLimit to a number to fail with a trace')]])
   })
 
-  test('a timestamp in whole seconds only causes a warning', async () => {
+  test('writing a whole-second timestamp on every reconcile causes a warning, not a failure', async () => {
     expectWarning('possible hot loop: PATCH widgets/a/status writes the time in whole seconds')
     const explored = await defaults((_, { setStatus }) => setStatus({ time: wholeSeconds() }), {
       schedules: { faults: [], limit: 9 },
@@ -165,7 +165,7 @@ describe('without hotLoopLimit', () => {
     expect(explored).toMatchObject({ complete: true })
   })
 
-  test('a rewritten timestamp still fails, also in a replay', async () => {
+  test('writing a millisecond timestamp on every reconcile still fails as a hot loop, also in a replay', async () => {
     await expect(defaults(timestamp, { schedules: { faults: [], limit: 9 } })).rejects.toThrow(
       /hot loop[^]*1 tick 1 ms/,
     )
@@ -198,23 +198,23 @@ describe('an update every 100 ms', () => {
       },
     })
 
-  test('is a hot loop if its watch event triggers the next', async () => {
+  test("is reported as a hot loop if each update's watch event triggers the next update", async () => {
     await expect(paced(true)).rejects.toThrow('hot loop: PATCH widgets/a/status')
   })
 
-  test('only causes a warning without hotLoopLimit', async () => {
+  test('that triggers the next update causes a warning, not a failure, if hotLoopLimit is unset', async () => {
     const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
     onTestFinished(() => warn.mockRestore())
     await paced(true, {})
     expect(warn.mock.calls).toEqual([[expect.stringContaining('possible hot loop: PATCH widgets/a/status')]])
   })
 
-  test('is a heartbeat if it needs no watch event', async () => {
+  test('is not reported as a hot loop if a timer drives the updates instead of watch events', async () => {
     expect((await paced(false)).requests).toBeGreaterThan(1000)
   })
 })
 
-test('checks see the same times before and after the search for hot loops', async () => {
+test('hot loop detection does not change the time that the `always` check sees', async () => {
   const times = new Set<string>()
   await check(
     { reconcile: (_, { setStatus }) => setStatus({ count: 1 }) },

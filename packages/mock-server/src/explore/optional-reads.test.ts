@@ -15,15 +15,15 @@ function replay(only: string, marker: string): Promise<unknown> {
   })
 }
 
-it('a replay warns if its fault lands on an optional read', async () => {
+it('a replay warns if a fault applies to a read that the client marks as optional', async () => {
   expectWarning(`'1 unavailable' lands on GET ${EVENTS}`)
   await expect(replay('1 unavailable', 'optional')).resolves.toMatchObject({ requests: 2 })
 })
 
-it('a replay counts an optional read', async () => {
+it('a replay includes reads marked as optional when it numbers requests', async () => {
   await expect(replay('2 unavailable', 'optional')).rejects.toThrow("'2 unavailable'")
 })
 
-it("a replay does not count a watch's probe, which 0.2.0 did not send", async () => {
+it("a replay skips a watch's probe when it numbers requests, because 0.2.0 sent no probes", async () => {
   await expect(replay('1 unavailable', 'probe')).rejects.toThrow("'1 unavailable'")
 })

@@ -64,12 +64,12 @@ const { randomBytes: unseededBytes } = nodeCrypto
 test.each<[string, () => string]>([
   ['a key pair', () => String(generateKeyPairSync('ed25519').publicKey.export({ format: 'jwk' }).x)],
   ['a function that was saved earlier', () => unseededBytes(8).toString('hex')],
-])('the value from %s, which cannot be seeded, only causes a warning', async (_, generate) => {
+])('a random value from %s, which cannot be seeded, causes a warning instead of a failure', async (_, generate) => {
   expectWarning(/the body of request 1, POST \/api\/v1\/namespaces\/default\/secrets, differs between runs/)
   expect((await generated(generate)).length).toBeGreaterThan(4)
 })
 
-test('state that changes only once causes a warning', async () => {
+test("warns instead of failing if the program's behaviour changes only once between runs", async () => {
   expectWarning('one run differed from an earlier one, although its replays agree')
   let calls = 0
   // The two warm-up runs and the fault-free run call it twice each.

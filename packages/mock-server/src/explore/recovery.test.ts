@@ -39,11 +39,11 @@ describe('a fault ends before `eventually`', () => {
     for await (const chunk of watch.body!) if (chunk.length > 0) await ensureMap(fetch, 'done')
   }
 
-  test('a replica that serves a watch catches up', async () => {
+  test('a lagging replica catches up, so its watch receives the missing events', async () => {
     await explore({ run: listThenWatch, eventually: hasMap('done'), schedules: { only: '3 replica 2' } })
   })
 
-  test('a watch on the replica ends with the other watches', async () => {
+  test('the "watchEnd" fault also ends a watch that a replica serves', async () => {
     let hasEnded = false
     const run = async ({ fetch, call }: RunContext): Promise<void> => {
       if (call > 0) return
@@ -57,7 +57,7 @@ describe('a fault ends before `eventually`', () => {
     expect(hasEnded).toBe(true)
   })
 
-  test('a function whose last read came from the replica is called again', async () => {
+  test('`run` is called again if its last read came from a lagging replica', async () => {
     const run = async ({ fetch, call }: RunContext): Promise<void> => {
       if (call === 0) return ensureMap(fetch, 'request')
       const { items } = await read(fetch, `${MAPS}?resourceVersion=0`)
@@ -66,7 +66,7 @@ describe('a fault ends before `eventually`', () => {
     await explore({ run, eventually: hasMap('done'), schedules: { only: '2 replica 1' } })
   })
 
-  test('a function that fails for as long as the cache is stale is called again', async () => {
+  test('`run` is called again if it failed while the cache was stale', async () => {
     const run = async ({ fetch }: RunContext): Promise<void> => {
       await ensureMap(fetch, 'request')
       await read(fetch, `${MAPS}/request?resourceVersion=0`)
@@ -75,7 +75,7 @@ describe('a fault ends before `eventually`', () => {
     await explore({ run, eventually: hasMap('done'), schedules: { only: '1 stale' } })
   })
 
-  test('a function that fails until its CRD is established is called again', async () => {
+  test('`run` is called again if it failed while its CRD was not established', async () => {
     const run = async ({ fetch }: RunContext): Promise<void> => {
       await ensure(fetch, '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', widgetCrd)
       await read(fetch, WIDGETS)
@@ -85,7 +85,7 @@ describe('a fault ends before `eventually`', () => {
   })
 })
 
-test('the replica does not establish a CRD, so it changes nothing before it serves a read', async () => {
+test('scheduling a later read from a replica does not establish a CRD any earlier', async () => {
   const crds = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'
   const conditions = new Map<string, unknown>()
   const run = async ({ fetch, call, schedule }: RunContext): Promise<void> => {
@@ -99,7 +99,7 @@ test('the replica does not establish a CRD, so it changes nothing before it serv
   expect(conditions.get('1 cold, 3 replica 3')).toEqual(conditions.get('1 cold'))
 })
 
-describe('a program gets time to recover', () => {
+describe('the extra time for recovery', () => {
   const poll =
     (intervalMs: number, pings: number) =>
     async ({ fetch, server, signal }: RunContext): Promise<void> => {
@@ -113,16 +113,16 @@ describe('a program gets time to recover', () => {
       await ensureMap(fetch, 'done')
     }
 
-  test('if its next attempt is due after the patience', async () => {
+  test('lets a program pass whose next attempt is due later than `patience`', async () => {
     expectWarning('passed only after 5 min')
     await explore({ run: poll(300_000, 0), eventually: hasMap('done'), schedules: { only: '1 stale' } })
   })
 
-  test('if it has used up its requests during the fault', async () => {
+  test('lets a program pass that reached the request limit during the fault', async () => {
     await explore({ run: poll(10, 50), eventually: hasMap('done'), schedules: { only: '1 stale' } })
   })
 
-  test('if it sleeps for longer than the patience, but the exploration is then incomplete', async () => {
+  test('lets a program pass that sleeps for longer than `patience`, but the exploration is incomplete', async () => {
     expectWarning('passed only after 10 min')
     const run = async ({ fetch, call }: RunContext): Promise<void> => {
       if (call > 0) return
@@ -135,7 +135,7 @@ describe('a program gets time to recover', () => {
     expect(explored).toMatchObject({ complete: false, unexplored: ['requests after the run was cut off'] })
   })
 
-  test('but not until the server ends its watch, which would hide a missing retry', async () => {
+  test("ends before the server's watch timeout, which would hide a missing retry", async () => {
     const run = async ({ fetch }: RunContext): Promise<void> => {
       for (;;) {
         await ensureMap(fetch, 'done').catch(() => {})
@@ -146,7 +146,7 @@ describe('a program gets time to recover', () => {
     await expect(explored).rejects.toThrow('The `eventually` check failed')
   })
 
-  test('and the trace of one that does not recover leaves that time out', async () => {
+  test('is omitted from the trace if the program does not recover', async () => {
     const run = async ({ fetch }: RunContext): Promise<void> => {
       for (;;) await fetch(MAPS).then(() => wait(50_000))
     }
@@ -179,7 +179,7 @@ describe('a watch from the version of a list does not expire', () => {
   })
 })
 
-describe('a heartbeat', () => {
+describe('a program with periodic heartbeat writes', () => {
   const beat = (fetch: Fetch, count: number) =>
     write(fetch, 'PUT', `${MAPS}/beat`, { metadata: { name: 'beat' }, data: { count: String(count) } })
 
@@ -196,7 +196,7 @@ describe('a heartbeat', () => {
       }
     }
 
-  test('ends the runs of a search after the other work, which leaves the search incomplete', async () => {
+  test('is stopped once only heartbeats remain, and the exploration is reported as incomplete', async () => {
     const run = beating((fetch) => ensureMap(fetch, 'done'))
     const { requests, complete } = await explore({ run, patience: 5000, schedules: { faults: [] } })
     expect(requests).toBeGreaterThan(210)
@@ -204,7 +204,7 @@ describe('a heartbeat', () => {
     expect(complete).toBe(false)
   })
 
-  test('of an object that another client adds ends the run too', async () => {
+  test('is also stopped if the heartbeats update an object that another client created', async () => {
     const run = async ({ fetch, server, signal }: RunContext): Promise<void> => {
       await ensureMap(fetch, 'beat')
       for (;;) {
@@ -219,7 +219,7 @@ describe('a heartbeat', () => {
     expect(requests).toBeLessThan(300)
   })
 
-  test('is followed to the events of a replayed schedule', async () => {
+  test('keeps running in a replay until the last scheduled event is reached', async () => {
     const run = beating(async () => {})
     const others = { late: (server: KubeServer) => ensureMap(server.fetch, 'late') }
     const always = async (server: KubeServer) => expect(hasMap('late')(server)).rejects.toThrow('late')
@@ -227,7 +227,7 @@ describe('a heartbeat', () => {
     await expect(explored).rejects.toThrow("under the schedule '200 other late'")
   })
 
-  test('that ends is ordinary progress, so faults reach its last step', async () => {
+  test('gets faults injected up to its last request if the heartbeats end by themselves', async () => {
     const run = async ({ fetch, call }: RunContext): Promise<void> => {
       if (call > 0) return
       await ensureMap(fetch, 'beat')
@@ -249,7 +249,7 @@ test('`eventually` is checked after the signal has aborted', async () => {
   expect([...seen]).toEqual([true])
 })
 
-test('the trace suggests outsideMs if the program waits for something unknown', async () => {
+test('the trace suggests outsideMs if the program awaits something other than a request or timer', async () => {
   const run = ({ fetch }: RunContext) => fetch(MAPS).then(() => new Promise(() => {}))
   await expect(explore({ run, eventually: hasMap('done') })).rejects.toThrow('for real I/O, set outsideMs')
 })

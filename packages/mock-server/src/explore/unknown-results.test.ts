@@ -81,7 +81,7 @@ describe.each([
   })
 })
 
-it('leaves the opt-in faults out of the defaults, but names them in the error', async () => {
+it('injects no opt-in faults by default, but lists them in the error for an unknown fault', async () => {
   const schedules: string[] = []
   const run: ExploreOptions['run'] = (context) => {
     schedules.push(context.schedule)
@@ -92,7 +92,7 @@ it('leaves the opt-in faults out of the defaults, but names them in the error', 
   await expect(explore({ run, schedules: { faults: ['odd' as Fault] } })).rejects.toThrow(faults.join(', '))
 })
 
-it('finds a delayed write that arrives between two requests', async () => {
+it('finds a failure that occurs when a delayed write is stored between two later requests', async () => {
   const program = script(async (secrets) => {
     const create = () => secrets.create({ metadata: { name: 'a' } })
     await create().catch(() => undefined)
@@ -103,12 +103,12 @@ it('finds a delayed write that arrives between two requests', async () => {
   expect(schedule).toMatch(/^1 delayedWrite, \d arrive$/)
 })
 
-it('never repeats a POST', async () => {
+it('the repeatedWrite fault never repeats a POST', async () => {
   const program = script((secrets) => secrets.create(report))
   await expect(explore({ ...program, schedules: { only: '1 repeatedWrite' } })).resolves.toMatchObject({ requests: 1 })
 })
 
-it('ends a silence with a broken connection, however short the patience', async () => {
+it('the "silent" fault breaks the connection after 125 s, even if `patience` is shorter', async () => {
   const { trace } = await failureOf({
     run: ({ fetch }) => fetch('/version').catch((error) => expect.fail(String(error))),
     patience: 1000,
@@ -122,7 +122,7 @@ it.each([
   ['a plain object', { code: 'too slow' }],
   ['an object without a prototype', Object.assign(Object.create(null), { code: 'too slow' })],
   ['a frozen error', Object.freeze(new Error('too slow'))],
-])('reports %s with its trace', async (_, error) => {
+])('reports the failure with a trace if the program throws %s', async (_, error) => {
   const explored = explore({ run: ({ fetch }) => fetch('/version').then(() => Promise.reject(error)) })
   await expect(explored).rejects.toThrow(/too slow[^]*GET .version[^]*To replay/)
 })
@@ -144,7 +144,7 @@ it.each([
   await expect(explore({ run() {}, schedules: schedules as never })).rejects.toThrow(message)
 })
 
-it("describes an event's suffix in the trace", async () => {
+it('the trace explains that "silent dropped" hangs before the request reaches the server', async () => {
   const program: ExploreOptions = {
     ...script((secrets) => secrets.create(report)),
     eventually: async (server) => expect(await server.dump('secrets')).toHaveLength(1),
@@ -156,22 +156,25 @@ it("describes an event's suffix in the trace", async () => {
 const SECRETS = '/api/v1/namespaces/default/secrets'
 const POST = { method: 'POST', headers: { 'content-type': 'application/json' }, body: '{"metadata":{"name":"a"}}' }
 
-it.each(['1 silent dropped', '1 delayedWrite'])("lets a program that polls quickly outlast '%s'", async (only) => {
-  let isDone = false
-  await explore({
-    async run({ fetch }) {
-      isDone = false
-      void fetch(SECRETS, POST).catch(() => fetch(SECRETS, POST))
-      while (!(await fetch(`${SECRETS}/a`)).ok) await new Promise((resolve) => setTimeout(resolve, 10))
-      isDone = true
-    },
-    eventually: () => expect(isDone).toBe(true),
-    schedules: { only },
-  })
-})
+it.each(['1 silent dropped', '1 delayedWrite'])(
+  "a program that polls every 10 ms runs long enough to recover from the schedule '%s'",
+  async (only) => {
+    let isDone = false
+    await explore({
+      async run({ fetch }) {
+        isDone = false
+        void fetch(SECRETS, POST).catch(() => fetch(SECRETS, POST))
+        while (!(await fetch(`${SECRETS}/a`)).ok) await new Promise((resolve) => setTimeout(resolve, 10))
+        isDone = true
+      },
+      eventually: () => expect(isDone).toBe(true),
+      schedules: { only },
+    })
+  },
+)
 
 it.each(['', '1 slow 5 ms', '1 lost', '1 delayedWrite'])(
-  'numbers and rejects an already aborted request: %j',
+  'counts and rejects an already aborted request, and stores nothing (schedule: %j)',
   async (only) => {
     let result: unknown
     const { requests } = await explore({

@@ -73,7 +73,7 @@ describe.each(Object.keys(HOSTS))('%s', (name) => {
     return { result, giveUp: () => caller.abort(GAVE_UP) }
   }
 
-  describe.each(EFFECTS)('the effect %s', (effect, before, after) => {
+  describe.each(EFFECTS)('a write fault with the effect "%s"', (effect, before, after) => {
     async function expectEffect() {
       await until(async () => expect(await stored()).toBe(before))
       expect(await server.control.applyDelayedWrites()).toBe(after - before)
@@ -81,7 +81,7 @@ describe.each(Object.keys(HOSTS))('%s', (name) => {
       expect(server.journal.writes()).toHaveLength(1)
     }
 
-    it('with the response', async () => {
+    it('applies the effect, and returns 201', async () => {
       // Only a responder can invent the response to a request that the server never handles.
       if (effect === 'none') server.control.failNext(() => ({ status: 201 }))
       const { result } = await create(effect === 'none' ? undefined : { effect })
@@ -89,19 +89,19 @@ describe.each(Object.keys(HOSTS))('%s', (name) => {
       expect(await result).toBe(201)
     })
 
-    it('with an error status', async () => {
+    it('applies the effect, and returns the injected error status', async () => {
       const { result } = await create({ effect, status: 504 })
       expect(await result).toBe(504)
       await expectEffect()
     })
 
-    it('with a broken connection', async () => {
+    it('applies the effect, and breaks the connection', async () => {
       const { result } = await create({ effect, connection: 'broken' })
       expect(await result).toBeInstanceOf(TypeError)
       await expectEffect()
     })
 
-    it('with silence', async () => {
+    it('applies the effect, and sends no response on a silent connection', async () => {
       const { result, giveUp } = await create({ effect, connection: 'silent' })
       await until(async () => expect(await stored()).toBe(before))
       expect(server.journal.format()).toContain('pending')
@@ -111,7 +111,7 @@ describe.each(Object.keys(HOSTS))('%s', (name) => {
       await expectEffect()
     })
 
-    it('with a caller that gives up during latency', async () => {
+    it('applies the effect even if the caller aborts during injected latency', async () => {
       // The latency outlasts the test, so polling cannot hide an effect that waits for it.
       server.control.latency(600_000)
       const { result, giveUp } = await create({ effect, status: 504 })
@@ -125,7 +125,7 @@ describe.each(Object.keys(HOSTS))('%s', (name) => {
     it.each([
       ['reset', 0],
       ['restart', 1],
-    ] as const)('%s() breaks the connection, and leaves %i writes', async (method, count) => {
+    ] as const)('%s() breaks the connection, and leaves %i delayed writes to apply', async (method, count) => {
       const { result } = await create(fault)
       await server.control[method]()
       expect(await result).toBeInstanceOf(TypeError)
@@ -151,7 +151,7 @@ describe.each(Object.keys(HOSTS))('%s', (name) => {
     expect(await stored()).toBe(1)
   })
 
-  it('rejects with the reason of an abort behind a responder that hangs', async () => {
+  it('rejects with the abort reason if the caller aborts while a responder function hangs', async () => {
     server.control.failNext(() => new Promise(() => {}))
     const { result, giveUp } = await create()
     giveUp()

@@ -63,7 +63,7 @@ describe('server.webSocket', () => {
   it.each([
     ['getter', (socket: object) => Object.defineProperty(socket, 'readyState', { get: () => 7 })],
     ['value', (socket: object) => Object.assign(socket, { readyState: 7 })],
-  ])("keeps the caller's own readyState %s", async (_, shim) => {
+  ])('does not overwrite a readyState %s that the caller defines on the socket', async (_, shim) => {
     const { server } = await start()
     const socket = server.webSocket(EXEC, V5)
     shim(socket)
@@ -101,7 +101,7 @@ describe('server.webSocket', () => {
     expect((await execInPod(pods, 'a', ['echo', 'hi'])).stdout).toBe('hi\n')
   })
 
-  it('carries more than its buffer in both directions', async () => {
+  it("transfers stdin and stdout that are larger than the socket's buffer", async () => {
     const { pods } = await start()
     const stdin = 'abcde'.repeat(HIGH_WATER_BYTES)
     const { stdout } = await execInPod(pods, 'a', ['cat'], { stdin })
@@ -138,7 +138,7 @@ describe('server.webSocket', () => {
     await lines.return()
   })
 
-  it('watches until the client leaves', async () => {
+  it('serves a watch, and ends the watch when the client disconnects', async () => {
     const { server, pods } = await start()
     const countWatches = async () => (await server.control.state()).watches
     const before = await countWatches()
@@ -191,27 +191,30 @@ describe('server.webSocket', () => {
     expect(event).toMatchObject({ data: expect.stringContaining('ADDED') })
   })
 
-  it('rejects a listener that on() would never call', async () => {
+  it('throws for on("message"), and suggests addEventListener', async () => {
     const { server } = await start()
     const socket = new InProcessSocket(server, EXEC, V5)
     expect(() => socket.on('message', () => undefined)).toThrow('use addEventListener("message"')
   })
 
-  it.each([403, 429, 503])('blames no proxy for an injected %i', async (status) => {
-    const { server, pods } = await start({}, { resilient: false })
-    server.control.failNext({ status, match: { subresource: 'exec' } })
-    await expect(execInPod(pods, 'a', ['true'])).rejects.toMatchObject({
-      cause: { message: expect.stringMatching(new RegExp(`response: ${status}\\)$`)) },
-    })
-  })
+  it.each([403, 429, 503])(
+    'reports an injected %i without suggesting that a proxy caused the error',
+    async (status) => {
+      const { server, pods } = await start({}, { resilient: false })
+      server.control.failNext({ status, match: { subresource: 'exec' } })
+      await expect(execInPod(pods, 'a', ['true'])).rejects.toMatchObject({
+        cause: { message: expect.stringMatching(new RegExp(`response: ${status}\\)$`)) },
+      })
+    },
+  )
 
-  it('is named in the error if the client gets fetch in its place', async () => {
+  it('the client reports an invalid webSocket option if it is given server.fetch instead', async () => {
     const { server } = await start()
     const pods = clientOf(server, { webSocket: server.fetch as never }).resource('v1', 'pods')
     await expect(execInPod(pods, 'a', ['true'])).rejects.toThrow('option webSocket must return a WebSocket')
   })
 
-  it('breaks in an outage', async () => {
+  it('closes with code 1006 when an outage starts', async () => {
     const { server } = await start()
     const socket = server.webSocket(EXEC, V5)
     await next(socket, 'open')

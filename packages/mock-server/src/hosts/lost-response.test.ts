@@ -66,14 +66,14 @@ describe.each([
   ['lost', false],
   ['unanswered', true],
   ['crash', false],
-])('no status arrives under %s', (event, takesEffect) => {
+])('the scheduled fault "%s" sends no HTTP response', (event, takesEffect) => {
   const schedule = (server: KubeServer) => server.control.schedule(`1 ${event}`, { crash() {} })
 
   describe.each([
     ['on a port', onPort],
     ['under MSW', underMsw],
   ])('%s', (_, start) => {
-    it.each(Object.keys(CLIENTS))('with %s', async (client) => {
+    it.each(Object.keys(CLIENTS))('%s rejects, and the next request succeeds', async (client) => {
       const { server, url } = await start()
       schedule(server)
       await expect(CLIENTS[client]!(url)).rejects.toThrow()
@@ -82,7 +82,7 @@ describe.each([
     })
   })
 
-  it('in server.fetch', async () => {
+  it('server.fetch rejects with ECONNRESET, and the journal shows "no response"', async () => {
     const server = inProcess({ journalBodies: true })
     schedule(server)
     await expect(server.fetch(PATH, POST)).rejects.toMatchObject({ name: 'TypeError', cause: { code: 'ECONNRESET' } })
@@ -94,7 +94,7 @@ describe.each([
     ['HEAD', PATH],
     ['GET', `${PATH}?watch=true`],
     ['GET', '/version'],
-  ])('for %s %s', async (method, path) => {
+  ])('%s %s rejects, and leaves no watch open', async (method, path) => {
     const server = inProcess()
     schedule(server)
     await expect(server.fetch(path, { method })).rejects.toThrow('breaks')
@@ -113,15 +113,18 @@ it.each([
   await expect(CLIENTS['fetch']!(url)).rejects.toMatchObject({ cause: { code: 'UND_ERR_SOCKET' } })
 })
 
-it.each(['curl/8', 'Mozilla/5.0'])('sends no byte on a port to the program %s', async (userAgent) => {
-  const { server, url } = await onPort()
-  server.control.schedule('1 lost')
-  const socket = connectTcp(Number(new URL(url).port), '127.0.0.1')
-  socket.write(`GET ${PATH} HTTP/1.1\r\nHost: localhost\r\nUser-Agent: ${userAgent}\r\nReferer: /\r\n\r\n`)
-  expect(await text(socket)).toBe('')
-})
+it.each(['curl/8', 'Mozilla/5.0'])(
+  'a lost request closes the socket without sending any bytes (User-Agent: %s)',
+  async (userAgent) => {
+    const { server, url } = await onPort()
+    server.control.schedule('1 lost')
+    const socket = connectTcp(Number(new URL(url).port), '127.0.0.1')
+    socket.write(`GET ${PATH} HTTP/1.1\r\nHost: localhost\r\nUser-Agent: ${userAgent}\r\nReferer: /\r\n\r\n`)
+    expect(await text(socket)).toBe('')
+  },
+)
 
-it('resets an HTTP/2 stream without a status', async () => {
+it('a lost request resets its HTTP/2 stream without response headers', async () => {
   const { server, url } = await onPort({ tls: true })
   server.control.schedule('1 lost')
   const session = connect(url, { rejectUnauthorized: false })
@@ -156,26 +159,29 @@ it.skipIf(!launchOptions)(
   },
 )
 
-it('fails with an error that p-retry treats as a network error', async () => {
+it('a lost request fails with an error that p-retry treats as a network error', async () => {
   const server = inProcess()
   server.control.schedule('1 lost')
   expect((await pRetry(() => server.fetch(PATH, POST), { minTimeout: 0 })).status).toBe(201)
 })
 
-it.each(['lost', 'unanswered'])('no status arrives under %s in explore()', async (event) => {
-  const outcomes: unknown[] = []
-  await explore({
-    async run({ fetch, schedule }) {
-      const outcome = await fetch(PATH, POST).then(({ status }) => status, String)
-      if (schedule !== '') outcomes.push(outcome)
-    },
-    eventually() {},
-    schedules: { only: `1 ${event}` },
-  })
-  expect(outcomes[0]).toBe('TypeError: fetch failed')
-})
+it.each(['lost', 'unanswered'])(
+  'in explore(), the fault "%s" makes fetch reject with a network error',
+  async (event) => {
+    const outcomes: unknown[] = []
+    await explore({
+      async run({ fetch, schedule }) {
+        const outcome = await fetch(PATH, POST).then(({ status }) => status, String)
+        if (schedule !== '') outcomes.push(outcome)
+      },
+      eventually() {},
+      schedules: { only: `1 ${event}` },
+    })
+    expect(outcomes[0]).toBe('TypeError: fetch failed')
+  },
+)
 
-it('no status arrives on a port under explore()', async () => {
+it('in explore(), a lost request to a real port fails with a socket error', async () => {
   const outcomes: unknown[] = []
   await explore({
     async run({ server, schedule }) {

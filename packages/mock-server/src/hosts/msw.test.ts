@@ -265,7 +265,7 @@ describe('setupKubeServer', () => {
     real.close()
   })
 
-  it('leaves an existing server running', async () => {
+  it('does not close a server that was passed in the server option', async () => {
     const server: KubeServer = createKubeServer()
     const first = await setupKubeServer({ server })
     await axios.post(CONFIG_MAPS, { metadata: { name: 'kept' } })

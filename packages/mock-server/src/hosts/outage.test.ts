@@ -84,7 +84,7 @@ const CLIENTS: Record<string, (host: Host) => () => Promise<unknown>> = {
 
 describe.each(Object.entries(HOSTS))('an outage %s', (_host, start) => {
   describe.each(Object.entries(CLIENTS))('with %s', (_client, prepare) => {
-    it('refuses the very next write, and serves the one after its end', async () => {
+    it('refuses writes as soon as the outage starts, and accepts writes as soon as it ends', async () => {
       const host = await start()
       const create = prepare(host)
       await Promise.all([create(), create()])
@@ -115,7 +115,7 @@ describe.each(Object.entries(HOSTS))('an outage %s', (_host, start) => {
       }
     })
 
-    it('resets a write that was stored', async () => {
+    it('breaks the connection of a write that was already stored', async () => {
       const host = await start()
       const create = prepare(host)
       await create()
@@ -125,18 +125,25 @@ describe.each(Object.entries(HOSTS))('an outage %s', (_host, start) => {
     })
   })
 
-  it.each([`${PATH}?watch=true`, `${POD}/log?follow=true`])('breaks %s and refuses a write beside it', async (path) => {
-    const host = await start({ server: await serverWithPod() })
-    const send = undiciFetch(host)
-    const broken = rootCause((await send(path)).text())
-    host.server.control.outage()
-    await expect(send(PATH, POST)).rejects.toMatchObject({ name: 'TypeError', message: 'fetch failed', cause: REFUSED })
-    expect(await broken).toMatchObject(BROKEN)
-    expect((await host.server.control.state()).watches).toBe(0)
-  })
+  it.each([`${PATH}?watch=true`, `${POD}/log?follow=true`])(
+    'breaks the open stream of %s, and refuses a new write',
+    async (path) => {
+      const host = await start({ server: await serverWithPod() })
+      const send = undiciFetch(host)
+      const broken = rootCause((await send(path)).text())
+      host.server.control.outage()
+      await expect(send(PATH, POST)).rejects.toMatchObject({
+        name: 'TypeError',
+        message: 'fetch failed',
+        cause: REFUSED,
+      })
+      expect(await broken).toMatchObject(BROKEN)
+      expect((await host.server.control.state()).watches).toBe(0)
+    },
+  )
 
   it.each([`${PATH}?watch=true`, `${POD}/exec?command=cat&stdin=true&stdout=true`, `${POD}/portforward?ports=7`])(
-    'breaks and refuses a WebSocket for %s',
+    'closes an open WebSocket for %s with 1006, and refuses a new connection',
     async (path) => {
       const { server, url, ca } = await start({ server: await serverWithPod() })
       const open = () => new WebSocket(url + path, 'v4.channel.k8s.io', { ca, origin: url })
@@ -164,8 +171,8 @@ async function serverWithPod() {
   return kube
 }
 
-describe('the port of an outage', () => {
-  it('fails with the same error as server.fetch', async () => {
+describe('the listening port during an outage', () => {
+  it('refuses a request with the same error as server.fetch', async () => {
     const { server, url } = await onPort()
     server.control.outage()
     expect(await rootCause(server.fetch(url))).toEqual(await rootCause(fetch(url)))
@@ -184,7 +191,7 @@ describe('the port of an outage', () => {
     expect(onGoaway).not.toHaveBeenCalled()
   })
 
-  it('stays closed if the next outage begins while it reopens', async () => {
+  it('stays closed if a second outage begins while the port is reopening', async () => {
     const { server, url } = await onPort()
     const ended = server.control.outage()()
     const end = server.control.outage()
@@ -194,7 +201,7 @@ describe('the port of an outage', () => {
     expect((await fetch(url + PATH)).status).toBe(200)
   })
 
-  it('starts closed if it is served during the outage', async () => {
+  it('starts closed if serve() is called after the outage began', async () => {
     const { server } = await onPort()
     server.control.outage()
     const { url } = await onPort({ server })
@@ -203,7 +210,7 @@ describe('the port of an outage', () => {
     expect((await fetch(url + PATH)).status).toBe(200)
   })
 
-  it.each(['before', 'during'])('stays closed after a close() %s the end', async (when) => {
+  it.each(['before', 'during'])('stays closed if close() is called %s the end of the outage', async (when) => {
     const { server } = await onPort()
     const { url, close } = await onPort({ server })
     const end = server.control.outage()
@@ -211,7 +218,7 @@ describe('the port of an outage', () => {
     await expect(nodePost(url)).rejects.toMatchObject(REFUSED)
   })
 
-  it('reports that another program has taken it', async () => {
+  it('fails to reopen with EADDRINUSE if another program has bound the port', async () => {
     const { server, url, port } = await onPort()
     const end = server.control.outage()
     const other = createServer().listen(port, '127.0.0.1')

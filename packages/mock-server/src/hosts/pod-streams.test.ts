@@ -158,7 +158,7 @@ describe('a proxied request whose client closes its side', () => {
     await expect.poll(() => request.signal.aborted).toBe(true)
   })
 
-  it('still receives a prompt response', async () => {
+  it('still receives the response if the pod responds immediately', async () => {
     const response = Promise.withResolvers<Response>()
     const { socket } = await send(() => response.promise)
     expect(await text(socket.end(() => response.resolve(new Response('done'))))).toContain('done')

@@ -6,7 +6,7 @@ it.each([
   ['Deno', { deno: '2.6.0', node: '24.2.0' }],
   ['Node 22\\.12 or later, and this is 20\\.20\\.2', { node: '20.20.2' }],
   ['Node 22\\.12 or later, and this is 22\\.11\\.0', { node: '22.11.0' }],
-])('names %s in its error, and suggests serve()', (name, versions) => {
+])('the error for an unsupported runtime names %s, and suggests serve()', (name, versions) => {
   expect(() => checkRuntime('setupKubeServer', versions)).toThrow(new RegExp(`^setupKubeServer .*${name}.*serve\\(`))
 })
 

@@ -28,13 +28,13 @@ describe('outside the body of a test that uses kube', () => {
     beforeEach(async () => void (seen['beforeEach'] = await remove()))
     afterEach(async () => void (seen['afterEach'] = await remove()))
     afterAll(async () => void (seen['afterAll'] = await remove()))
-    test('a test gets a server without asking', async () => {
+    test('a test gets a mock server even if it does not use the kube fixture', async () => {
       expect(await remove()).toBe(404)
       expect(await remove(`${real.url}/k8s/clusters/c-1/api/v1/nodes/a`)).toBe(404)
     })
   })
 
-  it('per-test hooks reach the mock, and everything else is blocked', async () => {
+  it('requests from beforeEach and afterEach reach the mock, but those from imports and suite hooks are blocked', async () => {
     expect(seen).toEqual({ atImport: BLOCKED, beforeAll: BLOCKED, beforeEach: 404, afterEach: 404, afterAll: BLOCKED })
     expect(await remove(`${real.url}/any/prefix/apis/apps/v1/deployments`)).toEqual(BLOCKED)
   })
@@ -46,7 +46,7 @@ describe('outside the body of a test that uses kube', () => {
       while (!String(await remove()).includes('Blocked'));
     })()
   })
-  it('the loop is blocked after that test', () => expect(leftover).resolves.toBeUndefined())
+  it('a request loop that the previous test left running is blocked', () => expect(leftover).resolves.toBeUndefined())
 
   test('servers that the test starts itself take precedence', async () => {
     const served = await serve()
@@ -72,10 +72,13 @@ describe('a Kubernetes request that the running mock does not serve', () => {
     expect(real.received.splice(0)).toHaveLength(2)
   })
 
-  test.extend({ kubeOptions: { ...elsewhere, onUnhandledRequest: () => 'bypass' } })('follows a policy', async () => {
-    await remove()
-    expect(real.received.splice(0)).toHaveLength(1)
-  })
+  test.extend({ kubeOptions: { ...elsewhere, onUnhandledRequest: () => 'bypass' } })(
+    'reaches the network if onUnhandledRequest returns "bypass"',
+    async () => {
+      await remove()
+      expect(real.received.splice(0)).toHaveLength(1)
+    },
+  )
 })
 
 describe('a server in another process', () => {
@@ -96,9 +99,10 @@ describe('a server in another process', () => {
       await remove()
       return real.received.splice(0).length
     }
-    it('is reached by a plain test', async () => expect(await countReceived()).toBe(1))
-    test('is reached by a test without kube', async () => expect(await countReceived()).toBe(1))
-    test('is mocked in a test with kube', async ({ kube }) => {
+    it('receives requests from a plain vitest test', async () => expect(await countReceived()).toBe(1))
+    test('receives requests from a test that does not use the kube fixture', async () =>
+      expect(await countReceived()).toBe(1))
+    test('is mocked in a test that uses the kube fixture', async ({ kube }) => {
       expect(await countReceived()).toBe(0)
       expect(kube).toHaveReceivedRequest({ verb: 'delete' })
     })
@@ -108,7 +112,7 @@ describe('a server in another process', () => {
 describe('consecutive tests', () => {
   let pin = '0'
   for (const round of [1, 2, 3])
-    test(`accept the resourceVersions of earlier ones (${round})`, async ({ kube }) => {
+    test(`accept a resourceVersion from the previous test (${round})`, async ({ kube }) => {
       expect((await fetch(`${real.maps}?resourceVersion=${pin}`)).status).toBe(200)
       pin = (await kube.load(MAP))[0]!.metadata.resourceVersion!
     })
@@ -116,11 +120,11 @@ describe('consecutive tests', () => {
 
 describe('a failed test', () => {
   let printed = ''
-  test.fails('fails', async () => {
+  test.fails('fails on purpose, so that the next test can check the output', async () => {
     vi.spyOn(console, 'error').mockImplementation((text) => (printed = text))
     expect(await remove()).toBe(200)
   })
-  it('has printed its last requests', () => {
+  it('prints the last requests that the mock server received', () => {
     vi.restoreAllMocks()
     expect(printed).toMatch(/#1 DELETE \S+configmaps\/a -> 404 NotFound/)
   })
@@ -134,33 +138,36 @@ describe('the report of a failed test', () => {
   afterEach(() => void vi.useRealTimers())
   afterAll(() => void vi.restoreAllMocks())
 
-  test.fails('after a wait without a cluster', async () => {
+  test.fails('is captured from a test that waits for a rollout without a cluster', async () => {
     capture()
     expect((await waitForRollout()).status).toBe(0)
   })
-  it('names the option', () => expect(printed).toContain('cluster: true'))
-  it('does not mention timers', () => expect(printed).not.toContain('timer'))
+  it('suggests cluster: true after a wait for a rollout', () => expect(printed).toContain('cluster: true'))
+  it('does not mention timers if the test used real timers', () => expect(printed).not.toContain('timer'))
 
   describe('with a cluster', () => {
-    test.extend({ kubeOptions: { cluster: true } }).fails('after a wait', async () => {
-      capture()
-      expect((await waitForRollout()).status).toBe(0)
-    })
-    it('does not name the option', () => expect(printed).toMatch(/deployments\S+ -> 200[^\n]*$/))
+    test
+      .extend({ kubeOptions: { cluster: true } })
+      .fails('is captured from a test that waits for a rollout', async () => {
+        capture()
+        expect((await waitForRollout()).status).toBe(0)
+      })
+    it('does not suggest cluster: true', () => expect(printed).toMatch(/deployments\S+ -> 200[^\n]*$/))
   })
 
-  test.fails('after a retry under fake timers', async ({ kube }) => {
+  test.fails('is captured from a test that times out under fake timers', async ({ kube }) => {
     capture()
     vi.useFakeTimers()
     await kube.fetch('/version')
     await new Promise((resolve) => setTimeout(resolve, 1000))
   }, 100)
-  it('says that a timer is waiting', () => expect(printed).toContain('a timer is waiting'))
+  it('says that a timer is waiting if the test timed out under fake timers', () =>
+    expect(printed).toContain('a timer is waiting'))
 })
 
 describe('a request that is still delayed when its test ends', () => {
   let hasEnded = false
-  test('holds a loading state', async ({ kube }) => {
+  test('does not keep the test from finishing', async ({ kube }) => {
     kube.control.latency(20_000)
     void kube.fetch('/api/v1/pods').finally(() => (hasEnded = true))
     await vi.waitUntil(() => kube.journal.entries({ resource: 'pods' }).length > 0)
@@ -188,9 +195,9 @@ describe('the server of a test', () => {
     await kube.load(MAP)
     onTestFinished(async () => expect(await remove()).toBe(200))
   })
-  it('is closed afterwards', async () => expect(await remove()).toEqual(BLOCKED))
+  it('is closed before the next test starts', async () => expect(await remove()).toEqual(BLOCKED))
 
-  test('can be abandoned by skip()', async ({ kube, skip }) => {
+  test('is left with an object by a test that calls skip(), as set-up for the next test', async ({ kube, skip }) => {
     expect(await kube.load(MAP)).toHaveLength(1)
     skip('on purpose, for the next test')
   })
@@ -211,26 +218,27 @@ describe('after a test that ends with', () => {
   const endings: Record<string, () => void> = {
     'a failing beforeEach'() {
       beforeEach<KubeFixture>(({ kube }) => kube.ready().then(fail))
-      test.fails('fails', useServer)
+      test.fails('fails on purpose', useServer)
     },
     'a failing cleanup of beforeEach'() {
       beforeEach(() => fail)
-      test.fails('fails', useServer)
+      test.fails('fails on purpose', useServer)
     },
     'a failing afterEach'() {
       afterEach(fail)
-      test.fails('fails', useServer)
+      test.fails('fails on purpose', useServer)
     },
     'a timeout in afterEach'() {
       afterEach(hang, 1)
-      test.fails('fails', useServer)
+      test.fails('fails on purpose', useServer)
     },
-    'a failing onTestFinished': () => test.fails('fails', ({ kube }) => onTestFinished(() => kube.ready().then(fail))),
+    'a failing onTestFinished': () =>
+      test.fails('fails on purpose', ({ kube }) => onTestFinished(() => kube.ready().then(fail))),
     'a failing set-up of a fixture': () => failing.fails('fails', ({ inSetup }) => expect(inSetup).toBeDefined()),
     'a failing teardown of a fixture': () =>
       failing.fails('fails', ({ inTeardown }) => expect(inTeardown).toBeTruthy()),
-    'a timeout': () => test.fails('fails', ({ kube }) => kube.ready().then(hang), 1),
-    'skip()': () => test('skips', ({ kube, skip }) => kube.ready().then(() => skip('on purpose'))),
+    'a timeout': () => test.fails('fails on purpose', ({ kube }) => kube.ready().then(hang), 1),
+    'skip()': () => test('skips itself on purpose', ({ kube, skip }) => kube.ready().then(() => skip('on purpose'))),
   }
 
   for (const [ending, declare] of Object.entries(endings)) {
@@ -239,7 +247,8 @@ describe('after a test that ends with', () => {
         describe('the test', { retry }, () => {
           declare()
         })
-        it('a plain test is blocked', async () => expect(await remove()).toEqual(BLOCKED))
+        it('Kubernetes requests from a plain vitest test are blocked', async () =>
+          expect(await remove()).toEqual(BLOCKED))
         test('the next test has its own server', async ({ kube }) => {
           expect(await remove()).toBe(404)
           expect(kube).toHaveReceivedRequest({ verb: 'delete' }, { times: 1 })
@@ -251,7 +260,7 @@ describe('after a test that ends with', () => {
   describe('an afterEach that fails once', { retry: 1 }, () => {
     const servers: unknown[] = []
     afterEach(() => (servers.length === 1 ? fail() : undefined))
-    test('the retry has an open server, which is new from vitest 4.1', async ({ kube }) => {
+    test('the retry gets an open server, which is a new instance in vitest 4.1 and later', async ({ kube }) => {
       if (servers.push(kube) === 1) return
       expect(await remove()).toBe(404)
       expect(kube).toHaveReceivedRequest({ verb: 'delete' })
@@ -278,7 +287,7 @@ describe('concurrent tests', () => {
       })
     }
   })
-  it('cannot both run', () => {
+  it('cannot share an address, so one of the two fails with an explanation', () => {
     expect(results.toSorted()).toEqual([expect.stringContaining('Concurrent tests cannot share'), 'on purpose', 'ran'])
   })
 })
@@ -323,16 +332,18 @@ describe('a server in this process', () => {
     for (const path of paths) await fetch(real.url + path, { method: 'POST', body: 'a' })
     return real.received.splice(0).map((line) => line.split(' ')[1])
   }
-  it('receives paths that name no resource, in a plain test', async () => expect(await deliveredPaths()).toEqual(paths))
-  test('receives them in a test without kube', async () => expect(await deliveredPaths()).toEqual(paths))
-  test('receives them in a test with kube', async ({ kube }) => {
+  it('receives requests for non-resource paths from a plain vitest test', async () =>
+    expect(await deliveredPaths()).toEqual(paths))
+  test('receives requests for non-resource paths from a test without the kube fixture', async () =>
+    expect(await deliveredPaths()).toEqual(paths))
+  test('receives requests for non-resource paths from a test with the kube fixture', async ({ kube }) => {
     expect(await deliveredPaths()).toEqual(paths)
     expect(kube.journal.entries()).toEqual([])
   })
   test.extend({ kubeOptions: { baseUrl: real.url } })('is mocked if baseUrl names it', async () => {
     expect(await deliveredPaths()).toEqual([])
   })
-  test('leaves them to the mock once it has closed', async () => {
+  test('is replaced by the mock server for /healthz after it closes', async () => {
     const app = await startStandIn()
     app.close()
     expect(await (await fetch(`${app.url}/healthz`)).text()).toBe('ok')
@@ -342,7 +353,7 @@ describe('a server in this process', () => {
 describe('time', () => {
   afterEach(() => void vi.useRealTimers())
 
-  test('lag ends under vi.setSystemTime()', async ({ kube }) => {
+  test('a lagging cache still catches up while vi.setSystemTime() freezes the date', async ({ kube }) => {
     vi.setSystemTime(new Date('2020-01-01'))
     kube.control.lag(20)
     const { resourceVersion, creationTimestamp } = (await kube.load(MAP))[0]!.metadata
@@ -351,7 +362,7 @@ describe('time', () => {
   })
 
   test.extend({ kubeOptions: { tuning: { blockTimeout: 20 } } })(
-    'a wait expires under vi.setSystemTime()',
+    'a read of a future resourceVersion still times out while vi.setSystemTime() freezes the date',
     async () => {
       vi.setSystemTime(new Date('2020-01-01'))
       expect((await fetch(`${real.maps}/a?resourceVersion=999999999`)).status).toBe(504)
@@ -381,7 +392,9 @@ describe('matchers', () => {
     expect(kube.journal).toHaveNoStaleReads({ resource: 'pods' })
   })
 
-  test('toHaveReceivedRequest counts requests, and rejects impossible filters under not', async ({ kube }) => {
+  test('toHaveReceivedRequest counts requests, and throws for a filter that can never match, even with .not', async ({
+    kube,
+  }) => {
     await remove()
     expect(kube).toHaveReceivedRequest({ verb: 'delete', name: 'a' }, { times: 1 })
     expect(kube).not.toHaveReceivedRequest({ verb: 'delete' }, { times: 2 })
@@ -393,8 +406,11 @@ describe('matchers', () => {
     warn.mockRestore()
   })
 
-  test.extend({ kubeOptions: { journalLimit: 1 } })('do not pass on a truncated journal', async ({ kube }) => {
-    await Promise.all([remove(), remove()])
-    expect(() => expect(kube).toHaveNoStaleReads()).toThrow('Raise journalLimit')
-  })
+  test.extend({ kubeOptions: { journalLimit: 1 } })(
+    'throw and suggest raising journalLimit if the journal has dropped entries',
+    async ({ kube }) => {
+      await Promise.all([remove(), remove()])
+      expect(() => expect(kube).toHaveNoStaleReads()).toThrow('Raise journalLimit')
+    },
+  )
 })

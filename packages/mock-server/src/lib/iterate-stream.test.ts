@@ -7,7 +7,7 @@ function withoutIterator<T>(source: UnderlyingDefaultSource<T>): ReadableStream<
   return { getReader: () => stream.getReader() } as ReadableStream<T>
 }
 
-it('cancels a stream without an iterator when the loop is left', async () => {
+it('iterateStream cancels a stream that lacks Symbol.asyncIterator when the loop exits', async () => {
   const cancel = vi.fn()
   for await (const value of iterateStream(withoutIterator({ pull: (stream) => stream.enqueue(1), cancel }))) {
     expect(value).toBe(1)
@@ -16,7 +16,7 @@ it('cancels a stream without an iterator when the loop is left', async () => {
   expect(cancel).toHaveBeenCalledOnce()
 })
 
-it('throws the error of a stream without an iterator', async () => {
+it('iterateStream throws the error of a stream that lacks Symbol.asyncIterator', async () => {
   const error = new Error('reset')
   const values = iterateStream(withoutIterator({ pull: (stream) => stream.error(error) }))
   await expect(values[Symbol.asyncIterator]().next()).rejects.toBe(error)

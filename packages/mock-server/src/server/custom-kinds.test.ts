@@ -28,14 +28,17 @@ it.each([{}, { coldCaches: true }, { cluster: true }])(
 it.each([
   { status: true, patched: { done: true }, subresourceCode: 200 },
   { status: false, patched: { done: false }, subresourceCode: 404 },
-])('with status: $status, a patch of the object leaves $patched', async ({ status, patched, subresourceCode }) => {
-  const server = start({ customKinds: [{ ...TASK, status }] })
-  await server.load(task)
-  expect((await ask(server, 'PATCH', `${TASKS}/a`, { status: { done: false } }))['status']).toEqual(patched)
-  expect((await server.fetch(`${TASKS}/a/status`)).status).toBe(subresourceCode)
-})
+])(
+  'with the option status: $status, patching the main resource results in the status $patched',
+  async ({ status, patched, subresourceCode }) => {
+    const server = start({ customKinds: [{ ...TASK, status }] })
+    await server.load(task)
+    expect((await ask(server, 'PATCH', `${TASKS}/a`, { status: { done: false } }))['status']).toEqual(patched)
+    expect((await server.fetch(`${TASKS}/a/status`)).status).toBe(subresourceCode)
+  },
+)
 
-it('status: false applies only to its version', async () => {
+it('status: false removes the status subresource only from the version that sets it', async () => {
   const server = start({ customKinds: [TASK, { ...TASK, apiVersion: 'tekton.dev/v2', status: false }] })
   await server.load(task)
   expect((await server.fetch(`${TASKS}/a/status`)).status).toBe(200)
@@ -45,7 +48,7 @@ it('status: false applies only to its version', async () => {
 it.each([
   { kind: 'PodMetrics', plural: 'pods', namespaced: true },
   { kind: 'NodeMetrics', plural: 'nodes', namespaced: false },
-])('loads $kind if the kind is declared', async (names) => {
+])('loads $kind objects if customKinds declares the kind', async (names) => {
   const apiVersion = 'metrics.k8s.io/v1beta1'
   const server = start({ customKinds: [{ apiVersion, ...names }] })
   const metrics = { apiVersion, kind: names.kind, metadata: { name: 'a' }, window: '30s' }
@@ -56,19 +59,19 @@ it.each([
 it.each([
   ['PodMetrics', "add plural: 'pods'"],
   ['NodeMetrics', "add plural: 'nodes', namespaced: false"],
-])('warns about %s without a plural, and keeps the default', async (kind, remedy) => {
+])('warns if %s is declared without a plural, and serves it under the default plural', async (kind, remedy) => {
   expectWarning(remedy)
   const server = start({ customKinds: [{ apiVersion: 'metrics.k8s.io/v1beta1', kind }] })
   expect((await server.fetch(`/apis/metrics.k8s.io/v1beta1/${kind.toLowerCase()}es`)).status).toBe(200)
 })
 
-it('the warning for undeclared metrics names the option', async () => {
+it('load() skips undeclared PodMetrics with a warning that suggests customKinds', async () => {
   expectWarning(/skipped: clusters do not store this kind.*customKinds/)
   const metrics = { apiVersion: 'metrics.k8s.io/v1beta1', kind: 'PodMetrics', metadata: { name: 'a' } }
   expect(await start().load(metrics)).toEqual([])
 })
 
-it('skips declared metrics without a name', async () => {
+it('load() skips a metrics object that has no name, even if customKinds declares its kind', async () => {
   expectWarning(/skipped: clusters do not store this kind$/)
   const entry = { apiVersion: 'custom.metrics.k8s.io/v1beta2', kind: 'MetricValue' }
   expect(await start({ customKinds: [entry] }).load({ ...entry, metadata: {} })).toEqual([])
@@ -81,7 +84,7 @@ it('reset() keeps the kind and removes its objects', async () => {
   expect(await (await server.fetch(TASKS)).json()).toMatchObject({ kind: 'TaskList', items: [] })
 })
 
-it('a deleted CRD returns only with reset()', async () => {
+it('a deleted CRD from customKinds is recreated by reset(), but not by restart()', async () => {
   const clock = new FakeClock()
   const server = start({ clock })
   await server.fetch(CRD, { method: 'DELETE' })
@@ -111,7 +114,7 @@ it.each([
   expect(created!['spec']).toEqual(crd!['spec'])
 })
 
-it('a loaded CRD replaces the generated one', async () => {
+it('a loaded CRD replaces the CRD that customKinds generated', async () => {
   const server = start()
   const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }]
   const crd = await (await server.fetch(CRD)).json()
@@ -132,7 +135,7 @@ it.each([
   [[true, false].map((status) => ({ ...TASK, status })), 'status must be the same in all entries of version v1'],
   [[TASK, { ...TASK, kind: 'Run', plural: 'tasks' }], 'Task is already served as tasks.tekton.dev'],
   [[{ apiVersion: 'networking.k8s.io/v1', kind: 'Ingress' }], 'Ingress is already served'],
-])('rejects %j', (customKinds, message) => {
+])('rejects the invalid customKinds value %j', (customKinds, message) => {
   expect(() => start({ customKinds } as never)).toThrow(message)
 })
 
@@ -140,7 +143,7 @@ it.each([
   { apiVersion: 'tekton.dev/v1', kind: 'Run' },
   { apiVersion: 'tekton.dev/v2', kind: 'Task' },
   { apiVersion: 'serving.knative.dev/v1', kind: 'Service' },
-])('a load error for $kind of $apiVersion names the option', async ({ apiVersion, kind }) => {
+])('a load error for the unknown $kind of $apiVersion suggests customKinds', async ({ apiVersion, kind }) => {
   await expect(start().load({ ...task, apiVersion, kind })).rejects.toThrow(
     `add { apiVersion: '${apiVersion}', kind: '${kind}' } to the option customKinds`,
   )
@@ -152,14 +155,14 @@ it.each([
   '/apis/a.dev/v1/mice',
   '/apis/tekton.dev/v2/tasks',
   '/apis/tekton.dev/v1/runs',
-])('only the report names the option after a request for %s', async (path) => {
+])('after a request for %s, the failure report suggests customKinds but the response does not', async (path) => {
   const server = start()
   expect(await (await server.fetch(path)).text()).not.toContain('customKinds')
   expect(failureReport(server)).toContain('customKinds')
 })
 
 it.each([`${TASKS}/missing`, '/apis/networking.k8s.io/v1beta1/ingresses', '/apis/metrics.k8s.io/v1beta1/pods'])(
-  'the report does not name the option for %s',
+  'the failure report does not suggest customKinds after a request for %s',
   async (path) => {
     const server = start()
     await server.fetch(path)
@@ -173,7 +176,7 @@ it('a load error mentions namespaced: false only for an object without a namespa
   await expect(start().load({ ...run, metadata: { name: 'a', namespace: 'b' } })).rejects.toThrow(/dev\/v1\/Run$/m)
 })
 
-it('a load error for a kind in the wrong built-in group only names its apiVersion', async () => {
+it('a load error for a kind in the wrong built-in group suggests the right apiVersion, not customKinds', async () => {
   await expect(start().load({ ...task, apiVersion: 'apps/v1', kind: 'Pod' })).rejects.toThrow(/; use v1$/m)
 })
 
@@ -181,11 +184,14 @@ it.each([
   ['serving.knative.dev/v1', 'Service', 'v1'],
   ['batch.volcano.sh/v1alpha1', 'Job', 'batch/v1'],
   ['example.com/v1', 'Pod', 'v1'],
-])('a load error for %s %s names %s, then the option', async (apiVersion, kind, builtIn) => {
-  await expect(start().load({ apiVersion, kind, metadata: { name: 'a' } })).rejects.toThrow(
-    new RegExp(`; use ${builtIn}\\. .*customKinds`),
-  )
-})
+])(
+  'a load error for %s %s suggests the built-in apiVersion %s first, then customKinds',
+  async (apiVersion, kind, builtIn) => {
+    await expect(start().load({ apiVersion, kind, metadata: { name: 'a' } })).rejects.toThrow(
+      new RegExp(`; use ${builtIn}\\. .*customKinds`),
+    )
+  },
+)
 
 it.each([
   ['GET', 'mice/a', /plural: 'mice', namespaced: false } to the option customKinds\.$/m],
@@ -193,7 +199,7 @@ it.each([
   ['GET', 'mice', /plural: 'mice' } .* If the kind is cluster-scoped, also set namespaced: false/],
   ['GET', 'namespaces/a/mice', /plural: 'mice' } to the option customKinds\.$/m],
   ['GET', 'namespaces/a/pods', /For the built-in Pod, use v1\./],
-])('the advice in the report fits %s %s', async (method, path, advice) => {
+])('the failure report infers the suggested customKinds entry from the request %s %s', async (method, path, advice) => {
   const server = start()
   await server.fetch(`/apis/a.dev/v1/${path}`, { method })
   expect(failureReport(server)).toMatch(advice)

@@ -34,23 +34,26 @@ async function watch(object: typeof job | typeof deployment, path: string, optio
 it.each([
   ['Deployment', deployment, DEPLOYMENTS],
   ['Job', job, '/apis/batch/v1/namespaces/default/jobs?watch=true'],
-])('the report of a wait for a %s without a cluster names the option', async (kind, object, path) => {
-  const { server } = await watch(object, path + NAMED)
-  await server.load({ apiVersion: 'v1', kind: 'Pod', metadata, spec })
-  expect(failureReport(server)).toMatch(new RegExp(`${kind} default/web.*cluster: true`))
-})
+])(
+  'the failure report suggests cluster: true if a test waits for a %s without a cluster',
+  async (kind, object, path) => {
+    const { server } = await watch(object, path + NAMED)
+    await server.load({ apiVersion: 'v1', kind: 'Pod', metadata, spec })
+    expect(failureReport(server)).toMatch(new RegExp(`${kind} default/web.*cluster: true`))
+  },
+)
 
 it.each([
   ['with a cluster', deployment, DEPLOYMENTS + NAMED, { cluster: true }],
   ['for a whole collection', deployment, DEPLOYMENTS, {}],
   ['if the test loads a status', { ...deployment, status: { observedGeneration: 1 } }, DEPLOYMENTS + NAMED, {}],
-])('the report has no hint %s', async (_, object, path, options) => {
+])('the failure report does not suggest cluster: true %s', async (_, object, path, options) => {
   const { server } = await watch(object, path, options)
   expect(failureReport(server)).not.toContain('cluster: true')
 })
 
 // An undeclared warning fails this test.
-it('a test that writes the status late gets no warning and no hint', async () => {
+it("a test that writes a Deployment's status late gets no warning and no suggestion of cluster: true", async () => {
   const { clock, server } = await watch(deployment, DEPLOYMENTS + NAMED)
   await clock.step(10_000)
   await server.fetch('/apis/apps/v1/namespaces/default/deployments/web/status', {

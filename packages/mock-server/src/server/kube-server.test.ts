@@ -128,7 +128,7 @@ describe('an unused cache', () => {
     expect(await told(false)).toEqual(await told(true))
   })
 
-  test('costs a new server nothing', async () => {
+  test('opens no storage watch when the server starts', async () => {
     const { kube, clock } = await setUp()
     const watch = vi.spyOn(MemoryKV.prototype, 'watch')
     const all = kube.control.caches().length
@@ -152,7 +152,7 @@ describe('a lagging cache', () => {
     expect(kube.metrics()).toMatch(/^apiserver_request_total\{.*code="504".*verb="GET".*\} 1$/m)
   })
 
-  test('expires a continue token only after a compaction that the server knows about', async () => {
+  test('expires a continue token after compact({ known: true }), but not after a plain compact()', async () => {
     const { kube } = await setUp()
     for (const name of ['a', 'b']) await send(kube, 'POST', CONFIG_MAPS, configMap(name))
     const first = await json(send(kube, 'GET', `${CONFIG_MAPS}?limit=1`))
@@ -179,7 +179,7 @@ describe('a lagging cache', () => {
     })
   })
 
-  test('holds a pinned read until it catches up, and records the wait in the journal', async () => {
+  test('delays a read of a newer resourceVersion until the cache catches up, and records the wait in the journal', async () => {
     const { kube, clock } = await setUp()
     kube.control.freeze()
     const { metadata } = await json(send(kube, 'POST', CONFIG_MAPS, configMap('a')))
@@ -203,7 +203,7 @@ describe('a lagging cache', () => {
     })
   })
 
-  test('refuses a pinned read after three seconds', async () => {
+  test('fails a read of a newer resourceVersion with 504 after three seconds', async () => {
     const { kube, clock } = await setUp()
     kube.control.freeze()
     const { metadata } = await json(send(kube, 'POST', CONFIG_MAPS, configMap('a')))
@@ -253,7 +253,7 @@ describe('a lagging cache', () => {
 })
 
 describe('restart', () => {
-  test('ends watches without an ERROR and keeps the objects and the freeze', async () => {
+  test('ends watches without an ERROR event, keeps the objects, and leaves frozen caches frozen', async () => {
     const { kube } = await setUp()
     await send(kube, 'POST', CONFIG_MAPS, configMap('a'))
     const { lines, ended } = readLines(await send(kube, 'GET', `${CONFIG_MAPS}?watch=true&resourceVersion=0`))
@@ -349,7 +349,7 @@ describe('requests during a reset', () => {
     await Promise.all(resets)
   })
 
-  test('to a shared storage wait too', async () => {
+  test('also wait for the reset if the server uses shared storage', async () => {
     const storage = new MemoryKV()
     const { kube } = await setUp({ storage })
     await send(kube, 'POST', CONFIG_MAPS, configMap('a'))
@@ -361,7 +361,7 @@ describe('requests during a reset', () => {
 })
 
 describe('faults', () => {
-  test('hit the next request that matches, once', async () => {
+  test('failNext fails only the next matching request', async () => {
     const { kube } = await setUp()
     kube.control.failNext({ status: 429, reason: 'TooManyRequests', retryAfterSeconds: 7, match: { verb: 'create' } })
     expect((await send(kube, 'GET', CONFIG_MAPS)).status).toBe(200)
@@ -379,7 +379,7 @@ describe('faults', () => {
     expect((await send(kube, 'GET', CONFIG_MAPS)).status).toBe(200)
   })
 
-  test('are named in the error if invalid', async () => {
+  test('are rejected with an error that names the invalid field', async () => {
     const { kube } = await setUp()
     expect(() => kube.control.failNext({ status: 200 })).toThrow(/status must be/)
     expect(() => kube.control.failNext({ status: 500, time: 2 } as never)).toThrow(/unknown field time;/)
@@ -399,7 +399,7 @@ describe('faults', () => {
     expect(answered).toBe(true)
   })
 
-  test('break watches as a lost connection does, or end them', async () => {
+  test('dropWatches breaks watch connections, or ends them normally with clean: true', async () => {
     const { kube } = await setUp()
     const broken = readLines(await send(kube, 'GET', `${CONFIG_MAPS}?watch=true&resourceVersion=0`))
     kube.control.dropWatches()
@@ -705,7 +705,7 @@ describe('an object that is too large for its storage', () => {
     })
   })
 
-  test('is refused for its size before anything else when it has very many values', async () => {
+  test('gets the size error instead of validation errors if it has over 100,000 values', async () => {
     const { kube } = await setUp()
     const data = Object.fromEntries(Array.from({ length: 101_000 }, (_, i) => [`not a key ${i}`, 'value']))
     const maps = '/api/v1/namespaces/default/configmaps'

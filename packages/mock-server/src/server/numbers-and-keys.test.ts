@@ -99,7 +99,7 @@ describe('integers beyond 2^53', () => {
 })
 
 describe('floats', () => {
-  it('are printed as Go prints them if they do not parse as an int64', async () => {
+  it("are returned with Go's float64 rounding if the literal has a decimal point or exceeds int64", async () => {
     const body = widget(
       'huge-ones',
       '"low":-9223372036854775809,"whole":1152921504606846976.0,"exact":1152921504606846976',

@@ -73,7 +73,7 @@ it.each<KubeServerOptions>([{ cluster: true }, { cluster: { nodes: 3, delays: 'r
   },
 )
 
-it("generates the values that users' snapshots hold", async () => {
+it("a seed generates a fixed name and uid, because users' test snapshots depend on them", async () => {
   expect(await generate(start())).toMatchInlineSnapshot(`
     {
       "name": "a-k75cr",
@@ -82,24 +82,24 @@ it("generates the values that users' snapshots hold", async () => {
   `)
 })
 
-it('another seed generates other values', async () => {
+it('a different seed generates a different name and uid', async () => {
   expect(await generate(start({ seed: 0 }))).not.toEqual(await generate(start()))
 })
 
-it('other objects do not change the values', async () => {
+it("creating unrelated objects does not change an object's generated name and uid", async () => {
   const server = start()
   await generate(server, 'other-')
   expect(await generate(server)).toEqual(await generate(start()))
 })
 
-it('repeats no name or uid of a dump that has the same seed', async () => {
+it('generated names and uids do not collide with those of a loaded dump from the same seed', async () => {
   const [source, target] = [start(), start()]
   for (let i = 0; i < 20; i++) await generate(source)
   await target.load(await source.dump('secrets'))
   expect(await generate(target)).toEqual(await generate(source))
 })
 
-it('tokens stay random', async () => {
+it('admin and service account tokens stay random despite a seed', async () => {
   expect(start({ tokens: {} }).adminToken).not.toBe(start({ tokens: {} }).adminToken)
   const token = async (server: KubeServer) => {
     await post(server, 'serviceaccounts', { metadata })

@@ -83,7 +83,7 @@ await describeBrowsers(ENGINES, (tab, engine) => {
       expect(results[check]).toEqual(expected)
     })
 
-    it('warns once if the worker holds back a watch, and otherwise never', () => {
+    it('warns once if the service worker buffers a watch, and does not warn otherwise', () => {
       const remedies = expect.stringMatching(/watchTransport: 'websocket'.*via: 'page'/)
       expect(results['warnings']).toEqual({ before: [], after: buffers ? [remedies] : [] })
     })
@@ -160,7 +160,7 @@ await describeBrowsers(ENGINES, (tab, engine) => {
       expect(await run(scenario)).toMatchObject({ warnings: [expect.stringContaining('/exec is not guarded')] })
     })
 
-    it('lets a socket pass after the remedy that the error names', async () => {
+    it('allows a blocked socket after the fix that the error message suggests', async () => {
       expect(await run('the remedy that the error names')).toMatchObject({ warnings: [], reachesCluster: true })
     })
 
@@ -168,7 +168,7 @@ await describeBrowsers(ENGINES, (tab, engine) => {
       'a fake class before the guard',
       'a fake class after the guard',
       'a guard that is undone before the worker stops',
-    ])("leaves the page's class in place: %s", async (scenario) => {
+    ])("does not replace the page's own WebSocket class: %s", async (scenario) => {
       expect(await run(scenario)).toEqual({ result: true, warnings: [], reachesCluster: false })
     })
   })

@@ -33,7 +33,7 @@ describe('YAML input', () => {
     expect(parseYAML(Uint8Array.of(0xff, 0xfe, 0x61, 0, 0x3a, 0, 0x20, 0, 0x31, 0)).value).toEqual({ a: 1 })
   })
 
-  it('may be 10 000 levels deep', () => {
+  it('may be nested up to 10,000 levels deep', () => {
     expect(parseYAML('['.repeat(9999) + ']'.repeat(9999)).value).toBeInstanceOf(Array)
     expect(() => parseYAML('['.repeat(20_000))).toThrow(new YAMLSyntaxError('yaml: exceeded max depth of 10000'))
   })
@@ -52,7 +52,7 @@ describe('allowOverrides', () => {
     '{<<: {k: 1}, k: 3}',
     '{<<: [{k: 1}, {k: 2}]}',
     '{!!merge <<: *a, k: {<<: *a, k: 3}}',
-  ])('finds no duplicate in %s, and keeps its value', (map) => {
+  ])('reports no duplicate key in %s, and does not change the parsed value', (map) => {
     const text = `${bases}c: ${map}`
     expect(read(text)).toEqual({ value: parseYAML(text).value, duplicates: [] })
   })
@@ -64,7 +64,7 @@ describe('allowOverrides', () => {
     ['{k: *a, k: *b}', 'k'],
     ['[&c {x: 1, x: 2}, *c, {<<: *c}]', 'x'],
     ['{"<<": 1, "<<": 2}', '<<'],
-  ])('reports the key that %s has twice, once', (map, key) => {
+  ])('reports the duplicate key in %s exactly once', (map, key) => {
     expect(read(`${bases}c: ${map}`).duplicates).toEqual([expect.stringContaining(`key "${key}" already set`)])
   })
 

@@ -88,7 +88,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
     }
     const all = (): { start: string; end: string } => ({ start: prefix, end: prefix.slice(0, -1) + '0' })
 
-    it('counts one revision for each write, and none for a read or a failed compare', async () => {
+    it('increments the revision for each write, but not for a read or a failed compare', async () => {
       const start = await currentRevision()
       expect(await put('a')).toBe(start + 1)
       expect(await put('b')).toBe(start + 2)
@@ -97,7 +97,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect(await currentRevision()).toBe(start + 2)
     })
 
-    it('counts a write of the same value', async () => {
+    it('increments the revision even if a write stores the same value', async () => {
       const first = await put('a', 'same')
       expect(await put('a', 'same')).toBe(first + 1)
     })
@@ -109,7 +109,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect(await currentRevision()).toBe(start)
     })
 
-    it('tells creation, change and version of a key', async () => {
+    it("returns a key's createRevision, modRevision and version", async () => {
       const created = await put('a', 'one')
       const changed = await put('a', 'two')
       const { kv: found } = await kv.get(prefix + 'a')
@@ -126,7 +126,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect((await kv.get(prefix + 'a')).kv).toMatchObject({ createRevision: again, modRevision: again, version: 1 })
     })
 
-    it('answers a failed compare with what the key holds', async () => {
+    it("returns the key's current value when a compare fails", async () => {
       const revision = await put('a', 'there')
       const refused = await kv.txn({ key: prefix + 'a', expectedRevision: 0, put: value('mine') })
       expect(refused.current).toMatchObject({ modRevision: revision })
@@ -135,7 +135,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect(absent).toMatchObject({ succeeded: false, current: undefined })
     })
 
-    it('reads the past', async () => {
+    it('reads a key at an earlier revision', async () => {
       const first = await put('a', 'one')
       await put('a', 'two')
       const deleted = await remove('a')
@@ -152,7 +152,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect({ count, more }).toEqual({ count: 7, more: false })
     })
 
-    it('counts all of a range whatever the limit', async () => {
+    it('counts every key in a range, regardless of the limit', async () => {
       for (const key of ['a', 'b', 'c', 'd']) await put(key)
       const page = await kv.range({ ...all(), limit: 2 })
       expect(page).toMatchObject({ count: 4, more: true, revision: await currentRevision() })
@@ -162,7 +162,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect(await kv.range({ ...all(), countOnly: true })).toMatchObject({ count: 4, kvs: [] })
     })
 
-    it('lists a range as it was', async () => {
+    it('lists a range at an earlier revision', async () => {
       await put('a')
       const revision = await put('b')
       await remove('a')
@@ -172,14 +172,14 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect(past).toMatchObject({ count: 2, revision: revision + 2 })
     })
 
-    it('refuses to read the future', async () => {
+    it('rejects a read at a future revision', async () => {
       const revision = (await put('a')) + 100
       const text = 'etcdserver: mvcc: required revision is a future revision'
       await expect(kv.range({ ...all(), revision })).rejects.toMatchObject({ code: 'future-revision', message: text })
       await expect(kv.get(prefix + 'a', { revision })).rejects.toMatchObject({ code: 'future-revision' })
     })
 
-    it('reads at the compacted revision and refuses what lies below', async () => {
+    it('reads at the compacted revision, and rejects older revisions', async () => {
       await put('a', 'one')
       const revision = await put('a', 'two')
       await put('a', 'three')
@@ -193,14 +193,14 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       })
     })
 
-    it('compacts only forwards, and not into the future', async () => {
+    it('rejects a compaction at an already compacted or future revision', async () => {
       const revision = await put('a')
       await kv.compact(revision)
       await expect(kv.compact(revision)).rejects.toMatchObject({ code: 'compacted' })
       await expect(kv.compact(revision + 100)).rejects.toMatchObject({ code: 'future-revision' })
     })
 
-    it('watches from now on', async () => {
+    it('sends later puts and deletes, with previous values, to a watch from the next revision', async () => {
       await put('before')
       const start = await currentRevision()
       const watched = watch({ startRevision: start + 1 })
@@ -217,7 +217,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect(events.map((event) => event.previous?.modRevision)).toEqual([undefined, start + 1, start + 2])
     })
 
-    it('watches from the past', async () => {
+    it('replays past events to a watch from an earlier revision', async () => {
       const first = await put('a')
       await put('b')
       const watched = watch({ startRevision: first })
@@ -226,7 +226,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect(events.map((event) => event.kv.modRevision)).toEqual([first, first + 1, first + 2])
     })
 
-    it('keeps previous versions to those who asked', async () => {
+    it('omits previous values from events if the watch sets previous: false', async () => {
       const first = await put('a')
       await put('a')
       const watched = watch({ startRevision: first, previous: false })
@@ -234,7 +234,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect(events.map((event) => event.previous)).toEqual([undefined, undefined])
     })
 
-    it('watches one key, or what lies under a prefix', async () => {
+    it('watches a single key, or all keys with a prefix', async () => {
       const startRevision = (await currentRevision()) + 1
       const one = watch({ key: prefix + 'a', prefix: false, startRevision })
       const under = watch({ key: prefix + 'a/', startRevision })
@@ -251,7 +251,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       })
     })
 
-    it('lets a watch wait for a future revision', async () => {
+    it('sends no events to a watch from a future revision until that revision is reached', async () => {
       const startRevision = (await currentRevision()) + 3
       const watched = watch({ startRevision })
       for (const key of ['a', 'b', 'c', 'd']) await put(key)
@@ -259,7 +259,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect(events.map((event) => event.kv.key)).toEqual([prefix + 'c', prefix + 'd'])
     })
 
-    it('watches from the compacted revision, without the previous version there', async () => {
+    it("watches from the compacted revision, but omits the previous value from that revision's event", async () => {
       await put('a', 'one')
       const revision = await put('a', 'two')
       await put('a', 'three')
@@ -270,7 +270,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect(events.map((event) => event.previous?.modRevision)).toEqual([undefined, revision])
     })
 
-    it('ends a watch from below the compaction', async () => {
+    it('ends a watch with "compacted" if it starts before the compacted revision', async () => {
       const first = await put('a')
       const revision = await put('a')
       await kv.compact(revision)
@@ -280,7 +280,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect(watched.responses).toHaveLength(1)
     })
 
-    it('tells nothing once a watch is cancelled', async () => {
+    it('sends no more events to a cancelled watch', async () => {
       const startRevision = (await currentRevision()) + 1
       const watched = watch({ startRevision })
       const other = watch({ startRevision })
@@ -293,7 +293,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect(watched.responses).toHaveLength(1)
     })
 
-    it('tells progress on demand when everything is delivered', async () => {
+    it('sends the current revision to an up-to-date watch on requestProgress()', async () => {
       const startRevision = await put('a')
       const watched = watch({ startRevision, progressNotify: true })
       await watched.untilEvents(1)
@@ -305,7 +305,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect(progress).toEqual({ type: 'progress', revision: elsewhere.revision })
     })
 
-    it('lets the keys of a lease vanish together, in order', async () => {
+    it('deletes all keys of an expired lease in one revision, in key order', async () => {
       const startRevision = (await currentRevision()) + 1
       const watched = watch({ startRevision })
       const lease = await kv.grantLease(2)
@@ -324,7 +324,7 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect((await kv.range(all())).kvs.map((kv) => kv.key)).toEqual([prefix + 'b'])
     })
 
-    it('keeps objects as they are', async () => {
+    it('returns a stored object unchanged, including special characters', async () => {
       const object: KubeObject = {
         metadata: { name: 'a', labels: { x: 'é"\\\u2028' } },
         data: { n: 1.5, list: [null, true] },
@@ -333,12 +333,12 @@ export function describeKV(name: string, open: () => Promise<KVUnderTest>): void
       expect((await kv.get(prefix + 'a')).kv!.value.object).toEqual(object)
     })
 
-    it('refuses an aborted call', async () => {
+    it('rejects a get whose signal is already aborted', async () => {
       const signal = AbortSignal.abort(new Error('given up'))
       await expect(kv.get(prefix + 'a', { signal })).rejects.toThrow('given up')
     })
 
-    it('ends its watches when it is closed, and answers no more', async () => {
+    it('ends open watches and rejects later reads after close()', async () => {
       const watched = watch({ startRevision: (await currentRevision()) + 1 })
       await kv.close()
       await kv.close()

@@ -108,7 +108,7 @@ export function describeStorage(
     }
 
     describe('create and get', () => {
-      it('answers the object with its resource version, and stores it without', async () => {
+      it('returns the created object with a resourceVersion, but does not store that field', async () => {
         const created = await create('a', { spec: { x: 1 } })
         expect(created.key).toBe(keyOf('a'))
         expect(created.object).toEqual({
@@ -120,20 +120,20 @@ export function describeStorage(
         expect((await storage.get(keyOf('a'))).object).toEqual(created.object)
       })
 
-      it('refuses a key that is taken', async () => {
+      it('rejects a create if the key already exists', async () => {
         await create('a')
         const error = await failure(create('a'))
         expect(error).toMatchObject({ code: 'key exists', key: `/registry${keyOf('a')}` })
       })
 
-      it('refuses an object that has a resource version', async () => {
+      it('rejects a create if the object has a resourceVersion', async () => {
         const object = widget('a')
         object.metadata.resourceVersion = '5'
         const error = await failure(storage.create(keyOf('a'), object))
         expect(error.message).toBe('resourceVersion should not be set on objects to be created')
       })
 
-      it('says what key it did not find', async () => {
+      it('names the missing key in a "key not found" error', async () => {
         const error = await failure(storage.get(keyOf('a')))
         expect(error.message).toBe(
           `StorageError: key not found, Code: 1, Key: /registry${keyOf('a')}, ResourceVersion: 0, AdditionalErrorMsg: <nil>`,
@@ -162,7 +162,7 @@ export function describeStorage(
         })
       })
 
-      it('refuses keys outside of its prefix', async () => {
+      it('rejects keys outside the resource prefix', async () => {
         await expect(storage.get('/other/a')).rejects.toThrow(
           `invalid key: "/other/a" lacks resource prefix: "${prefix}"`,
         )
@@ -172,7 +172,7 @@ export function describeStorage(
     })
 
     describe('delete', () => {
-      it('answers the last state with the resource version of the deletion', async () => {
+      it('returns the deleted object with the resourceVersion of the deletion', async () => {
         const { resourceVersion } = await create('a', { spec: 1 })
         const deleted = await storage.delete(keyOf('a'))
         expect(deleted.resourceVersion).toBe(resourceVersion + 1)
@@ -183,7 +183,7 @@ export function describeStorage(
         expect((await failure(storage.delete(keyOf('a')))).code).toBe('key not found')
       })
 
-      it('holds preconditions against the object', async () => {
+      it('fails if the uid or resourceVersion precondition does not match', async () => {
         await create('a')
         const error = await failure(storage.delete(keyOf('a'), { preconditions: { uid: 'other' } }))
         expect((interpretDeleteError(error, groupResource, 'a') as StatusError).status).toEqual({
@@ -213,7 +213,7 @@ export function describeStorage(
         expect(deleted.object['spec']).toBe(2)
       })
 
-      it('lets the truth decide when only the guess is refused', async () => {
+      it('succeeds if validateDeletion rejects a stale cached object but accepts the stored object', async () => {
         const guess = await create('a', { spec: 'refused' })
         await set('a', 'fine')
         const validateDeletion = (current: StoredObject): void => {
@@ -224,7 +224,7 @@ export function describeStorage(
         await expect(storage.delete(keyOf('b'), { validateDeletion })).rejects.toThrow('refused')
       })
 
-      it('refuses what the truth refuses, though the guess did not', async () => {
+      it('fails if validateDeletion accepts a stale cached object but rejects the stored object', async () => {
         const guess = await create('a', { spec: 'fine' })
         await set('a', 'refused')
         const validateDeletion = (current: StoredObject): void => {
@@ -235,13 +235,13 @@ export function describeStorage(
         )
       })
 
-      it('says that the object is gone when the guess is of a deleted one', async () => {
+      it('fails with "key not found" if the cached object was already deleted', async () => {
         const guess = await create('a')
         await storage.delete(keyOf('a'))
         expect((await failure(storage.delete(keyOf('a'), { cachedExistingObject: guess }))).code).toBe('key not found')
       })
 
-      it('deletes the newer object when an update comes between', async () => {
+      it('deletes and returns the updated object after a concurrent update', async () => {
         await create('a', { spec: 1 })
         let updated = false
         const deleted = await storage.delete(keyOf('a'), {
@@ -255,7 +255,7 @@ export function describeStorage(
     })
 
     describe('guaranteedUpdate', () => {
-      it('writes what it is given, with a new resource version', async () => {
+      it('stores the object that tryUpdate returns, with a new resourceVersion', async () => {
         const created = await create('a', { spec: 1 })
         const updated = await storage.guaranteedUpdate(keyOf('a'), {
           tryUpdate: (current, meta) => {
@@ -271,7 +271,7 @@ export function describeStorage(
         })
       })
 
-      it('writes nothing when nothing changes, whatever the order of keys', async () => {
+      it("skips the write if only the order of the object's keys changes", async () => {
         const created = await create('a', { spec: { x: 1, y: [{ z: 2 }] } })
         const watch = await startWatch({ resourceVersion: String(created.resourceVersion) })
         const same = await set('a', { y: [{ z: 2 }], x: 1 })
@@ -281,7 +281,7 @@ export function describeStorage(
         expect(await take(watch, 1)).toEqual([['MODIFIED', 'a', changed.resourceVersion]])
       })
 
-      it('looks again before it believes that a guess is already as wanted', async () => {
+      it('writes an update that equals a stale cached object but differs from the stored object', async () => {
         const guess = await create('a', { spec: 1 })
         await set('a', 2)
         const result = await storage.guaranteedUpdate(keyOf('a'), {
@@ -292,7 +292,7 @@ export function describeStorage(
         expect(result.resourceVersion).toBe(guess.resourceVersion + 2)
       })
 
-      it('creates what is absent, if it may', async () => {
+      it('creates a missing object only with ignoreNotFound', async () => {
         const tryUpdate = (current: StoredObject | undefined): { object: KubeObject } => {
           expect(current).toBeUndefined()
           return { object: widget('a') }
@@ -302,7 +302,7 @@ export function describeStorage(
         expect(created.object.metadata.name).toBe('a')
       })
 
-      it('tries again on what came between', async () => {
+      it('calls tryUpdate again with the new object after a concurrent update', async () => {
         await create('a', { spec: [] })
         const seen: unknown[] = []
         const updated = await storage.guaranteedUpdate(keyOf('a'), {
@@ -317,7 +317,7 @@ export function describeStorage(
         expect(updated.object['spec']).toEqual(['theirs', 'mine'])
       })
 
-      it('looks again when a guess does not meet the preconditions or is refused', async () => {
+      it('retries with the stored object if a stale cached object fails the preconditions', async () => {
         const guess = await create('a', { spec: 'stale' })
         const current = await set('a', 'fresh')
         const tryUpdate = (current: StoredObject | undefined): { object: KubeObject } => {
@@ -331,7 +331,7 @@ export function describeStorage(
         expect((interpretUpdateError(error, groupResource, 'a') as StatusError).code).toBe(409)
       })
 
-      it('passes on what a true guess is refused for, after one look', async () => {
+      it('rethrows an error from tryUpdate without a retry if the cached object is current', async () => {
         const guess = await create('a')
         let calls = 0
         const refused = storage.guaranteedUpdate(keyOf('a'), {
@@ -345,7 +345,7 @@ export function describeStorage(
         expect(calls).toBe(1)
       })
 
-      it('counts every one of many concurrent updates', async () => {
+      it('loses none of ten concurrent updates', async () => {
         await create('a', { spec: 0 })
         const increment = (): Promise<StoredObject> =>
           storage.guaranteedUpdate(keyOf('a'), {
@@ -357,7 +357,7 @@ export function describeStorage(
     })
 
     describe('getList', () => {
-      it('lists what lies under a key, in order, at one resource version', async () => {
+      it('lists the objects under a key prefix in key order, at the current resourceVersion', async () => {
         await create('b')
         await create('a')
         await storage.create(keyOf('c', 'other'), widget('c'))
@@ -373,13 +373,13 @@ export function describeStorage(
         expect((await list({ recursive: false }, keyOf('absent'))).resourceVersion).toBe(resourceVersion)
       })
 
-      it('gives an empty list a resource version, too', async () => {
+      it('returns the current resourceVersion for an empty list', async () => {
         const empty = await list()
         expect(empty.items).toEqual([])
         expect(Number(empty.resourceVersion)).toBe(await storage.currentResourceVersion())
       })
 
-      it('gives pages of one revision', async () => {
+      it('serves every page at the resourceVersion of the first page', async () => {
         for (const name of ['a', 'b', 'c', 'd', 'e']) await create(name)
         const first = await list({ limit: 2 })
         expect(names(first.items)).toEqual(['a', 'b'])
@@ -399,7 +399,7 @@ export function describeStorage(
         expect(last.remainingItemCount).toBeUndefined()
       })
 
-      it('goes on where the page is full though it ends exactly there', async () => {
+      it('returns no continue token if all items fit within the limit, even exactly', async () => {
         for (const name of ['a', 'b']) await create(name)
         expect((await list({ limit: 2 })).continue).toBe('')
         expect((await list({ limit: 3 })).continue).toBe('')
@@ -412,7 +412,7 @@ export function describeStorage(
         expect(names((await list({ field: FieldSelector.parse('metadata.name!=b') })).items)).toEqual(['a'])
       })
 
-      it('fills pages from what the selector leaves, and does not guess what remains', async () => {
+      it('fills each page with objects that match the selector, and omits remainingItemCount', async () => {
         for (let i = 0; i < 40; i++)
           await create(`w${String(i).padStart(2, '0')}`, {}, i % 13 === 12 ? { rare: 'yes' } : {})
         const label = LabelSelector.parse('rare')
@@ -429,7 +429,7 @@ export function describeStorage(
         expect(last).toMatchObject({ items: [], continue: '' })
       })
 
-      it('lists as it was at an exact resource version', async () => {
+      it('lists the earlier state at an Exact resourceVersion', async () => {
         const { resourceVersion } = await create('a')
         await create('b')
         await storage.delete(keyOf('a'))
@@ -488,7 +488,7 @@ export function describeStorage(
         expect(inconsistent.resourceVersion).toBe(String(await storage.currentResourceVersion()))
       })
 
-      it('calls what contradicts itself a bad request', async () => {
+      it('returns 400 for a malformed continue token or resourceVersion, and for setting both', async () => {
         const bad = async (parts: ListParts): Promise<string> => {
           const { status } = await failure(list(parts))
           expect(status.code).toBe(400)
@@ -514,7 +514,7 @@ export function describeStorage(
     })
 
     describe('watch', () => {
-      it('begins with what is there, and goes on with what changes', async () => {
+      it('sends ADDED for existing objects, followed by later changes', async () => {
         const a = await create('a')
         const watch = await startWatch()
         const b = await create('b')
@@ -528,14 +528,14 @@ export function describeStorage(
         ])
       })
 
-      it('begins after a resource version', async () => {
+      it('sends only the changes after the given resourceVersion', async () => {
         const a = await create('a')
         const b = await create('b')
         const watch = await startWatch({ resourceVersion: String(a.resourceVersion) })
         expect(await take(watch, 1)).toEqual([['ADDED', 'b', b.resourceVersion]])
       })
 
-      it('begins now, without what is there, if asked to', async () => {
+      it('skips existing objects if sendInitialEvents is false', async () => {
         await create('a')
         const watch = await startWatch({ sendInitialEvents: false, resourceVersionMatch: 'NotOlderThan' })
         const b = await create('b')
@@ -572,7 +572,7 @@ export function describeStorage(
         expect(watch.ended).toBe(true)
       })
 
-      it('shows a deletion as the last state with the resource version of the deletion', async () => {
+      it("sends DELETED with the object's last state and the resourceVersion of the deletion", async () => {
         const a = await create('a', { spec: 1 })
         const watch = await startWatch({ resourceVersion: String(a.resourceVersion) })
         const deleted = await storage.delete(keyOf('a'))
@@ -584,7 +584,7 @@ export function describeStorage(
         expect(event).toMatchObject({ type: 'DELETED', object: { key: keyOf('a'), object: deleted.object } })
       })
 
-      it('shows what a selector makes of a change', async () => {
+      it('sends ADDED when an object starts matching the selector, and DELETED when it stops matching', async () => {
         const a = await create('a', {}, { app: 'x' })
         await create('b', {}, { app: 'y' })
         const label = LabelSelector.parse('app=x')
@@ -658,13 +658,13 @@ export function describeStorage(
         expect(watch.poll()).toBeUndefined()
       })
 
-      it('throws a malformed resource version as it is', async () => {
+      it('rejects a malformed resourceVersion with the unwrapped parse error', async () => {
         await expect(startWatch({ resourceVersion: 'abc' })).rejects.toThrow(
           /^resourceVersion: Invalid value: "abc": strconv.ParseUint: parsing "abc": invalid syntax$/,
         )
       })
 
-      it('waits silently for a resource version that is not there yet', async () => {
+      it('sends no events until storage passes a future resourceVersion', async () => {
         const current = await storage.currentResourceVersion()
         const watch = await startWatch({ resourceVersion: String(current + 2) })
         for (const name of ['a', 'b']) await create(name)
@@ -707,7 +707,7 @@ export function describeStorage(
         for (const watch of [byAbort, byStop, byClose]) expect([watch.poll(), watch.ended]).toEqual([undefined, true])
       })
 
-      it('can be iterated', async () => {
+      it('is async iterable, and ends when the loop exits', async () => {
         await create('a')
         await create('b')
         const watch = await startWatch()

@@ -158,21 +158,24 @@ describe.skipIf(binary === undefined)('EtcdKV on a real etcd (skipped without on
     await kv.close()
   })
 
-  it.each(['compacted', 'future'])('reports progress beside a watch at a %s revision', async (kind) => {
-    const kv = await EtcdKV.connect({ endpoints: etcd.endpoint })
-    for (const key of ['/beside/a', '/beside/b']) await put(kv, key)
-    const revision = await put(kv, '/beside/c')
-    await kv.compact(revision - 1)
-    const healthy = record(kv, '/beside/', revision)
-    const other = record(kv, '/events/', kind === 'future' ? revision + 1000 : 1)
-    if (kind === 'compacted') await other.until(() => other.responses.length > 0)
-    await vi.waitUntil(
-      () => kv.requestProgress().then(() => healthy.responses.some(({ type }) => type === 'progress')),
-      { timeout: 4000 },
-    )
-    expect(healthy.responses).toContainEqual({ type: 'progress', revision })
-    await kv.close()
-  })
+  it.each(['compacted', 'future'])(
+    'reports progress to one watch although another watch starts at a %s revision',
+    async (kind) => {
+      const kv = await EtcdKV.connect({ endpoints: etcd.endpoint })
+      for (const key of ['/beside/a', '/beside/b']) await put(kv, key)
+      const revision = await put(kv, '/beside/c')
+      await kv.compact(revision - 1)
+      const healthy = record(kv, '/beside/', revision)
+      const other = record(kv, '/events/', kind === 'future' ? revision + 1000 : 1)
+      if (kind === 'compacted') await other.until(() => other.responses.length > 0)
+      await vi.waitUntil(
+        () => kv.requestProgress().then(() => healthy.responses.some(({ type }) => type === 'progress')),
+        { timeout: 4000 },
+      )
+      expect(healthy.responses).toContainEqual({ type: 'progress', revision })
+      await kv.close()
+    },
+  )
 
   it('watches right after a compaction', async () => {
     const kv = await EtcdKV.connect({ endpoints: etcd.endpoint })

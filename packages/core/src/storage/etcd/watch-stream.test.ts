@@ -192,7 +192,7 @@ describe('WatchStream', () => {
 })
 
 describe('WatchPool', () => {
-  it('keeps client watches and future revisions off the stream of the caches', async () => {
+  it('uses separate streams for cache watches, client watches and watches from a future revision', async () => {
     const { connection, clock, streams } = setUp()
     const pool = new WatchPool(connection, clock)
     const watch = (startRevision: number, progressNotify: boolean) =>

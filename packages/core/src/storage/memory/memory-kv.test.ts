@@ -56,7 +56,7 @@ describe('MemoryKV', () => {
     expect(order).toEqual(['first2', 'second2', 'first3', 'second3'])
   })
 
-  it('continues if a listener throws', async () => {
+  it('completes a write and notifies the other watches if one listener throws', async () => {
     const { kv, put, watch } = setUp()
     const thrown: (() => void)[] = []
     vi.stubGlobal('queueMicrotask', (callback: () => void) => thrown.push(callback))
@@ -150,7 +150,7 @@ describe('MemoryKV', () => {
       expect(clock.pendingTimers).toBe(0)
     })
 
-    it('must exist to be used', async () => {
+    it('cannot be used in a write after they expire', async () => {
       const { clock, kv, put } = setUp()
       const lease = await kv.grantLease(5)
       await clock.step(5_000)
@@ -158,7 +158,7 @@ describe('MemoryKV', () => {
       await expect(kv.grantLease(0)).rejects.toThrow(TypeError)
     })
 
-    it('release a key that is rewritten without a lease', async () => {
+    it('do not delete a key that was rewritten without a lease', async () => {
       const { clock, kv, put } = setUp()
       const lease = await kv.grantLease(5)
       await put('/a/x', lease)
@@ -210,7 +210,7 @@ describe('MemoryKV', () => {
       }
     })
 
-    it('rewinds without ending watches only if no watch has received a later event', async () => {
+    it('rewind() keeps watches open, and returns false if a watch has received an event since the snapshot', async () => {
       const { kv, put } = setUp()
       await put('/a/x')
       const snapshot = kv.snapshot()
@@ -296,13 +296,16 @@ it.each([
   [1, 100],
   [10, 100],
   [100, 10],
-])('watches a snapshot that began at revision %i in a store that began at %i', async (saved, initialRevision) => {
-  const source = setUp({ initialRevision: saved })
-  await source.put('/a/old')
-  const { kv, put, watch } = setUp({ initialRevision })
-  kv.restore(source.kv.snapshot())
-  const responses = watch()
-  await put('/a/new')
-  expect(responses).toMatchObject([{ type: 'events', revision: saved + 2 }])
-  if (saved > 1) expect(watch({ startRevision: saved })).toEqual([{ type: 'compacted', compactRevision: saved + 1 }])
-})
+])(
+  'serves watches after a snapshot with initialRevision %i is restored into a store with initialRevision %i',
+  async (saved, initialRevision) => {
+    const source = setUp({ initialRevision: saved })
+    await source.put('/a/old')
+    const { kv, put, watch } = setUp({ initialRevision })
+    kv.restore(source.kv.snapshot())
+    const responses = watch()
+    await put('/a/new')
+    expect(responses).toMatchObject([{ type: 'events', revision: saved + 2 }])
+    if (saved > 1) expect(watch({ startRevision: saved })).toEqual([{ type: 'compacted', compactRevision: saved + 1 }])
+  },
+)

@@ -89,7 +89,7 @@ it.each([
   expect(body).toMatchObject({ code: 400, message: 'pod a does not have a host assigned' })
 })
 
-it('a mutating webhook changes the options', async () => {
+it('a mutating webhook can change the container of an exec', async () => {
   const { server } = await start(setField('container', 'zz'), { kind: 'Mutating' })
   const body = await (await server.fetch(`${POD}/exec?command=ls`)).json()
   expect(body).toMatchObject({ code: 400, message: 'container zz is not valid for pod a' })

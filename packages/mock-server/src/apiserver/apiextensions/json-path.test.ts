@@ -39,13 +39,16 @@ describe('parseJsonPath', () => {
     ['..v', [1, 2, 3]],
     ['.missing.deep', []],
     ['.nothing', [null]],
-  ])('finds %s', (path, expected) => {
+  ])('returns the values at the path %s', (path, expected) => {
     expect(parseJsonPath(path).find(data)).toEqual(expected)
   })
 
-  it.each(['.list[5]', '.a[0]', '.list[2:1]', '.list[?(@.v=="x")].v'])('fails on %s', (path) => {
-    expect(() => parseJsonPath(path).find(data)).toThrow(/./)
-  })
+  it.each(['.list[5]', '.a[0]', '.list[2:1]', '.list[?(@.v=="x")].v'])(
+    'throws when it evaluates the path %s',
+    (path) => {
+      expect(() => parseJsonPath(path).find(data)).toThrow(/./)
+    },
+  )
 
   it.each(['.a[', '.a[x]', '.a[?(@.b==1)', '"x', '#', '....'])('refuses %s', (path) => {
     expect(() => parseJsonPath(path)).toThrow(/./)
@@ -83,7 +86,7 @@ describe('parseJsonPath', () => {
   })
 })
 
-it('prints objects as JSON and all else as Go does', () => {
+it("printResult formats objects as JSON, and scalars and null in Go's format", () => {
   expect(printResult({ b: '<', a: [1, null] })).toBe('{"a":[1,null],"b":"\\u003c"}')
   expect(printResult(1.5)).toBe('1.5')
   expect(printResult(null)).toBe('<nil>')

@@ -107,7 +107,7 @@ describe('objects that a real kube-apiserver accepted or rejected', () => {
   })
 })
 
-it('covers a minimum number of recorded cases', () => {
+it('the recordings contain more than 60 CRDs and 100 objects', () => {
   expect(definitions.length).toBeGreaterThan(60)
   expect(objects.length).toBeGreaterThan(100)
 })

@@ -114,7 +114,7 @@ describe('roles', () => {
     ['GET /api/v1/pods', 403],
     ['PUT /api/v1/namespaces/default/configmaps/yours', 403],
     ['PUT /api/v1/namespaces/default/configmaps/mine', 404],
-  ])('decide that %s returns %i', async (call, status) => {
+  ])("limit a user's access, so that %s returns %i", async (call, status) => {
     await start()
     const body = call.startsWith('PUT') ? { metadata: { name: call.split('/').at(-1) } } : undefined
     expect((await send(call, { token: 'jane', body })).status).toBe(status)
@@ -156,7 +156,7 @@ describe('roles', () => {
     expect(await view()).toMatchObject({ rules: expect.not.arrayContaining([rule]) })
   })
 
-  it('control impersonation', async () => {
+  it('determine who may impersonate, and what the impersonated user may do', async () => {
     await start()
     const headers = { 'impersonate-user': 'joe' }
     expect((await send(`GET ${PODS}`, { token: 'jane', headers })).status).toBe(403)

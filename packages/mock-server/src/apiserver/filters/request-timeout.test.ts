@@ -3,7 +3,7 @@ import { parseQuery } from '../wire/query.ts'
 import { requestTimeout } from './request-timeout.ts'
 
 describe('requestTimeout', () => {
-  it('lowers the deadline but never raises it', () => {
+  it('lets the timeout parameter shorten the 60 s default, but not extend it', () => {
     expect(requestTimeout(parseQuery('timeout=5s'))).toBe(5000)
     for (const query of ['', 'timeout=', 'timeout=2m', 'timeout=0', 'timeout=-1s'])
       expect(requestTimeout(parseQuery(query))).toBe(60_000)

@@ -21,7 +21,7 @@ describe('fromUnstructuredError', () => {
       container({ livenessProbe: { httpGet: { port: true } } }),
       'json: cannot unmarshal bool into Go value of type int32',
     ],
-  ])('of %j is %s', (object, message) => {
+  ])('reports the type error in %j as: %s', (object, message) => {
     expect(fromUnstructuredError(object, schema)).toBe(message)
   })
 
@@ -34,7 +34,7 @@ describe('fromUnstructuredError', () => {
     expect(fromUnstructuredError(object, schema)).toBeUndefined()
   })
 
-  it('is avoided for out-of-range integers, which are converted as in Go', () => {
+  it('withFittingIntegers converts out-of-range integers as Go does, instead of failing', () => {
     const numbers = [2 ** 31, 2 ** 32 + 5, 9223372036854775807n, 2 ** 63, -(2 ** 80), 7]
     const fitting = numbers.map((replicas) => {
       const object = { spec: { replicas, minReadySeconds: 1, nope: replicas } }

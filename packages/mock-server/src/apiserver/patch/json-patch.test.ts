@@ -53,7 +53,7 @@ describe('applyJsonPatch', () => {
     ['null for null', { op: 'test', path: '/data/nothing', value: null }],
     ['null for what is missing', { op: 'test', path: '/data/none' }],
     ['the whole', { op: 'test', path: '', value: object }],
-  ])('tests %s', (_, operation) => {
+  ])('passes a test operation on %s', (_, operation) => {
     expect(run(operation)).toEqual(object)
   })
 

@@ -17,7 +17,7 @@ const examples: readonly [object: unknown, patch: unknown, result: unknown][] = 
 ]
 
 describe('applyMergePatch', () => {
-  it.each(examples)('of %j by %j gives %j', (object, patch, result) => {
+  it.each(examples)('given the object %j and the patch %j, returns %j', (object, patch, result) => {
     expect(applyMergePatch(object, patch, 'Warn')).toEqual(result)
   })
 

@@ -53,7 +53,7 @@ describe('quotaCovers', () => {
     [['NotBestEffort', 'NotTerminating'], true],
     [['Terminating'], false],
     [[], true],
-  ])('%j', (scopes, covers) => {
+  ])('for a pod and a quota with the scopes %j returns %s', (scopes, covers) => {
     const quota = { metadata: {}, spec: { scopes } } as KubeObject
     expect(quotaCovers(quota, pods, pod({ containers: [container] }))).toBe(covers)
   })

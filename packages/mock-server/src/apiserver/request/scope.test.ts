@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { addFindings, findingsOf, type RequestScope } from './scope.ts'
 
-it('does not share findings between objects that the same request writes', () => {
+it('addFindings on one RequestScope does not affect a copy of the scope for another object', () => {
   const scope = { name: 'a' } as RequestScope
   addFindings(scope, { withoutManagedFields: true })
   const other: RequestScope = { ...scope, name: 'b' }

@@ -16,7 +16,7 @@ describe('matchesSelector', () => {
     [{ matchExpressions: [{ key: 'gone', operator: 'Near' }] }, false],
     [{}, true],
     [undefined, false],
-  ])('%j', (selector, matches) => {
+  ])('for the selector %j returns %s', (selector, matches) => {
     expect(matchesSelector(selector, { app: 'x', cores: '10' })).toBe(matches)
   })
 })

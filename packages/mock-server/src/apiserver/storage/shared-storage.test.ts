@@ -82,7 +82,7 @@ async function after(clock: FakeClock, ms: number, asked: Promise<Response>): Pr
 }
 
 describe('an object that cannot be read', () => {
-  it('fails its own get and the list, but no other request', async () => {
+  it('causes errors only for a get of that object and a list of its resource', async () => {
     const { kv, clock, start } = setUp()
     await start().ready()
     await kv.write('/registry/secrets/default/enc', 'k8s:enc:aescbc:v1:key1:…')

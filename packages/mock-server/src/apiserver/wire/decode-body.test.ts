@@ -98,7 +98,7 @@ describe('kindWithDefaults', () => {
       { group: 'other', version: '', kind: '' },
       { group: 'other', version: '', kind: 'Deployment' },
     ],
-  ])('fills in %j', (actual, expected) => {
+  ])('defaults the missing group, version and kind in %j', (actual, expected) => {
     expect(kindWithDefaults(actual, defaults)).toEqual(expected)
   })
 })

@@ -117,7 +117,7 @@ describe('respondValue', () => {
     expect(show(resourceOf({ verbs: ['create'] }))).toEqual(scale)
   })
 
-  it('writes objects that are not stored', () => {
+  it('encodes an object that does not come from storage in the requested format', () => {
     const context = contextOf({ accept: 'application/yaml' })
     const response = respondValue(context, 201, configMap('a'), resource, {
       format: negotiateFormat(context, resource),

@@ -53,7 +53,7 @@ describe('respondError', () => {
     expect(bodyText(tooLong).length).toBeLessThan(1_100_000)
   })
 
-  it('does not let negotiation hide a failure', () => {
+  it('returns the original error as JSON if the Accept header requests a Table', () => {
     const response = respondError(contextOf({ accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' }), notFound)
     expect(response.status).toBe(404)
     expect(bodyText(response)).toMatch(/^\{\n {2}"kind": "Status"/)
@@ -62,7 +62,7 @@ describe('respondError', () => {
     )
   })
 
-  it('returns plain text if no handler is found, and at the deadline', () => {
+  it('uses text/plain for the 404 of an unknown path and the 504 of a request timeout', () => {
     const missing = respondError(contextOf(), newPageNotFound())
     expect([missing.status, bodyText(missing), missing.headers['x-content-type-options']]).toEqual([
       404,

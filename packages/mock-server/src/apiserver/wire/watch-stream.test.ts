@@ -95,7 +95,7 @@ describe('respondWatch', () => {
     expect(lines(plain.sink)[0]).toMatchObject({ object: { kind: 'ConfigMap' } })
   })
 
-  it('sends errors as they are, in any format', () => {
+  it('sends an ERROR event as a Status, even to a watch that requests Tables', () => {
     const { watch, sink, start } = open({ accept: TABLE })
     start()
     watch.feed({

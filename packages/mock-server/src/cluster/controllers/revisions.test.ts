@@ -19,7 +19,7 @@ it.each([
   expect((await api('deployments').get('web')).metadata.annotations[REVISION]).toBe(next)
 })
 
-it('the ControllerRevision after 9007199254740994 is exact', async () => {
+it("increments a ControllerRevision's revision above 2^53 without losing precision", async () => {
   const { kube, api, list, settled } = await startCluster()
   await api('statefulsets').create(workload('web', { replicas: 0 }))
   await settled()

@@ -116,7 +116,7 @@ describe('the default site', () => {
     ['nginx:1.14.2', 'nginx/1.14.2'],
     ['nginx:1.27-alpine3.20', 'nginx/1.27.0'],
     ['nginx:alpine3.20', 'nginx/1.29.1'],
-  ])('reports the version of %s', async (image, server) => {
+  ])('reports the nginx version of the image %s as %s', async (image, server) => {
     const { request, exec } = await start({ container: { image } })
     expect((await request()).headers.get('server')).toBe(server)
     expect((await exec('nginx', '-v')).stderr).toBe(`nginx version: ${server}\n`)
@@ -140,7 +140,7 @@ describe('the default site', () => {
 })
 
 describe('the log', () => {
-  it('reports the start', async () => {
+  it("contains nginx's start-up messages", async () => {
     const log = await (await start()).log()
     expect(log).toContain('Configuration complete; ready for start up\n')
     expect(log).toMatch(/^\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d \[notice\] 1#1: start worker processes$/m)
@@ -173,7 +173,7 @@ describe('the command', () => {
     expect(await (await request()).text()).toContain('Welcome')
   })
 
-  it('replaces the server', async () => {
+  it('runs instead of the nginx server if it is a custom script', async () => {
     const { request, log } = await start({ container: { command: ['sh', '-c', 'echo mine; sleep 3600'] } })
     expect(await log()).toBe('mine\n')
     expect((await request()).status).toBe(503)
@@ -199,7 +199,7 @@ describe('the command', () => {
     expect((await status()).state).toMatchObject({ terminated: { exitCode: 0 } })
   })
 
-  it("fails in a pod's second nginx container", async () => {
+  it('fails with "Address already in use" in a pod\'s second nginx container', async () => {
     const containers = ['nginx', 'second'].map((name) => ({ name, image: 'nginx' }))
     const { pods, step, status } = await start({ spec: { containers, restartPolicy: 'Never' } })
     await step(2500)
@@ -216,7 +216,7 @@ describe('a custom configuration', () => {
     ['/etc/nginx/conf.d/site.conf', { mount: { mountPath: '/etc/nginx/conf.d/site.conf', subPath: 'site.conf' } }],
     ['/etc/nginx/templates/site.conf.template', { mount: { mountPath: '/etc/nginx/templates' } }],
     ['/my/nginx.conf', { mount: { mountPath: '/my' }, command: ['nginx', '-c', '/my/nginx.conf'] }],
-  ])('in %s causes a warning, and its probes pass', async (path, { mount, ...container }) => {
+  ])("in %s causes a warning, but the container's probes still pass", async (path, { mount, ...container }) => {
     expectWarning(`a custom configuration (${path}) is not supported`)
     const readinessProbe = { httpGet: { path: '/healthz', port: 80 } }
     const { step, status } = await start({ files, mount, container: { ...container, readinessProbe } })
@@ -224,7 +224,7 @@ describe('a custom configuration', () => {
     expect((await status()).ready).toBe(true)
   })
 
-  it('fails in strict mode', async () => {
+  it('makes the container exit with 127 in strict mode', async () => {
     expectWarning('This fails in strict mode')
     const mount = { mountPath: '/etc/nginx/conf.d' }
     const { status } = await start({ files, mount, mode: 'strict', spec: { restartPolicy: 'Never' } })
@@ -236,7 +236,7 @@ describe('dd', () => {
   it.each([
     ['/dev/zero', 1],
     ['/dev/random', 256],
-  ])('creates a file to download from %s', async (input, distinctBytes) => {
+  ])('copies from %s into a file that nginx serves', async (input, distinctBytes) => {
     const { exec, request } = await start()
     expect((await exec('dd', `if=${input}`, `of=${ROOT}/a.dat`, 'bs=64K', 'count=3')).exitCode).toBe(0)
     const bytes = new Uint8Array(await (await request('/a.dat')).arrayBuffer())
@@ -254,7 +254,7 @@ describe('dd', () => {
     expect((await (await start()).exec('dd', ...operands.split(' '))).exitCode).toBe(127)
   })
 
-  it('refuses more than a volume holds', async () => {
+  it('fails if the output would exceed the simulated volume size limit', async () => {
     const { stderr } = await (await start()).exec('dd', 'if=/dev/zero', 'of=/tmp/a', 'bs=1G', 'count=100')
     expect(stderr).toContain('exceed the simulated limit')
   })

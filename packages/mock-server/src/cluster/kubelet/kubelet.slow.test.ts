@@ -164,7 +164,7 @@ describe('pod lifecycle', () => {
     expect(await list('jobs')).toMatchObject([{ status: { succeeded: 1 } }])
   })
 
-  it('runs preStop, signals, and kills at the end of the grace period', async () => {
+  it('runs preStop, sends SIGTERM, and kills the container when the grace period ends', async () => {
     let context!: ContainerContext
     const { run, pods, step, list, condition } = await setUp({
       app: (container) => new Promise(() => (context = container)),
@@ -214,7 +214,7 @@ describe('resources and identity', () => {
     },
   )
 
-  it('allocatable follows capacity, unless a test has set it', async () => {
+  it("a node's allocatable resources follow its capacity, except values that a test has set", async () => {
     const { run, api, status, settled } = await setUp()
     const patch = async (change: object) => {
       await api('nodes').status.patch('node-1', { status: change })
@@ -237,14 +237,14 @@ describe('resources and identity', () => {
 })
 
 describe('images', () => {
-  it("does not run * in the cluster's own pod", async () => {
+  it('does not apply the wildcard image "*" to the cluster\'s system pod', async () => {
     const { kube } = await setUp({ '*': () => 1 })
     expect(await kube.dump('pods')).toMatchObject([
       { status: { containerStatuses: [{ ready: true, restartCount: 0 }] } },
     ])
   })
 
-  it('backs off from a failing pull, and follows changes of the image', async () => {
+  it('reports ImagePullBackOff for a failing pull, and restarts the container when its image changes', async () => {
     expectWarning('does not match "app:bad"')
     const { kube, run, pods, container, events, log } = await setUp({ 'app:bad': { pullError: 'not found' } })
     const setImage = (image: string) => pods.patch('p', { spec: { containers: [{ name: 'app', image }] } }, 'strategic')
@@ -266,7 +266,7 @@ describe('images', () => {
     ['a:2', 'a'],
     ['b', 'b:latest'],
     ['host:5000/a', '*'],
-  ])('matches %s to %s', (reference, name) => {
+  ])('matches the image reference %s to the registered name %s', (reference, name) => {
     const registry = new ImageRegistry(
       Object.fromEntries(['a', 'a:1', 'b:latest', '*'].map((key) => [key, { env: { key } }])),
     )
@@ -339,7 +339,7 @@ describe('configuration', () => {
     [{ emptyDir: {} }, 'q\n'],
     [{ hostPath: { path: '/simulated' } }, 'p\nq\n'],
     [{ persistentVolumeClaim: { claimName: 'c' } }, 'p\nq\n'],
-  ])('shares the files of %j', async (source, expected) => {
+  ])('shares files between containers that mount the volume %j', async (source, expected) => {
     const { run, api, log } = await setUp()
     await api('persistentvolumeclaims').create({
       metadata: { name: 'c' },
@@ -357,7 +357,7 @@ describe('configuration', () => {
 })
 
 describe('readiness and probes', () => {
-  it('requires setReady, the probe and the readiness gates', async () => {
+  it('marks a pod Ready only if setReady, the readiness probe and the readiness gates all pass', async () => {
     let context!: ContainerContext
     let status = 200
     const { run, pods, step, condition, container } = await setUp({
@@ -385,7 +385,7 @@ describe('readiness and probes', () => {
     expect((await container()).ready).toBe(false)
   })
 
-  it('passes probes that nothing simulates, after their initial delay', async () => {
+  it('treats a probe of an unsimulated port or command as successful after its initial delay', async () => {
     expectWarning('command "redis-cli" is not simulated')
     const { run, step, container } = await setUp()
     await run({
@@ -413,7 +413,7 @@ describe('readiness and probes', () => {
 })
 
 describe('test controls', () => {
-  it('crashes a container', async () => {
+  it('crashContainer() terminates a container with the given reason, and the container restarts', async () => {
     const { kube, run, container } = await setUp()
     await run()
     await expect(kube.cluster.crashContainer('nope')).rejects.toThrow('Pod default/nope: no node runs it')
@@ -447,7 +447,7 @@ describe('test controls', () => {
 })
 
 describe('images without set-up', () => {
-  it('creates the directories that a real image would have, and no others', async () => {
+  it('assumes that common image directories such as /app exist, but not other directories', async () => {
     expectWarning('Assuming that the real image has it')
     const { run } = await setUp({ exact: { files: {} } })
     const securityContext = { readOnlyRootFilesystem: true }

@@ -58,7 +58,7 @@ describe.each([
     expect(slice.endpoints).toMatchObject([{ targetRef: { uid: running[0].metadata.uid } }])
   })
 
-  it('a Job counts the pod', async () => {
+  it('a Job counts the pod as succeeded or failed in its status', async () => {
     const { api, list, patch, settled, step } = await setUp()
     await api('jobs').create({ metadata: { name: 'j' }, spec: jobSpec('sleep 3600', { backoffLimit: 0 }) })
     await settled()
@@ -68,7 +68,7 @@ describe.each([
   })
 })
 
-it('is not ready at once, and kills a container that ignores SIGTERM after the grace period', async () => {
+it('a pod set to Failed is unready at once, and a container that ignores SIGTERM is killed after the grace period', async () => {
   const { patch, status, step } = await setUp(sh('trap "" TERM; while true; do sleep 100; done'))
   await patch({ phase: 'Failed' })
   expect(conditionOf(await status(), 'Ready').status).toBe('False')
@@ -108,7 +108,7 @@ describe('the exit code', () => {
   it.each([
     ['Failed', 42],
     ['Succeeded', 143],
-  ])('that a test reports with the phase %s stays %i', async (phase, exitCode) => {
+  ])('is kept if a test patches it into the status (phase %s, code %i)', async (phase, exitCode) => {
     const { patch, status } = await setUp({})
     const [container] = (await status()).containerStatuses
     const state = { terminated: { exitCode, reason: 'OOMKilled' } }
@@ -119,7 +119,7 @@ describe('the exit code', () => {
   it.each([
     ['Failed', 0],
     ['Succeeded', 3],
-  ])("that a %s pod's script chooses stays %i", async (phase, exitCode) => {
+  ])("is kept if the script's SIGTERM trap sets it (phase %s, code %i)", async (phase, exitCode) => {
     const { patch, status, step } = await setUp(sh(`trap "exit ${exitCode}" TERM; while true; do sleep 1; done`))
     await patch({ phase })
     await step(2000)
@@ -127,7 +127,7 @@ describe('the exit code', () => {
   })
 })
 
-it('never starts the containers of a pending pod', async () => {
+it('never starts the containers of a pending pod whose phase is set to Failed', async () => {
   const { api, patch, status, step } = await setUp({
     containers: [{ name: 'app', image: 'app', envFrom: [{ configMapRef: { name: 'late' } }] }],
   })
@@ -139,7 +139,7 @@ it('never starts the containers of a pending pod', async () => {
   ])
 })
 
-it('leaves the status of a pod that was loaded as finished', async () => {
+it('adds no container statuses to a pod that is loaded as Succeeded', async () => {
   const { kube, list, settled, status } = await setUp()
   const [node] = await list('nodes')
   await kube.load({ ...plainPod('p', { nodeName: node.metadata.name }), status: { phase: 'Succeeded' } })

@@ -53,7 +53,7 @@ describe('garbage collection', () => {
     expect(await names('nodes')).toEqual([])
   })
 
-  test('keeps owners in the foreground until their dependents are gone', async () => {
+  test('keeps an owner during Foreground deletion until its dependents are gone', async () => {
     const { maps, create, names } = await collectorAlone()
     await create('c', { ...HOLD, ...ownedBy(await create('b', ownedBy(await create('a')))) })
     await maps.delete('a', { propagationPolicy: 'Foreground' })
@@ -62,14 +62,14 @@ describe('garbage collection', () => {
     expect(await names()).toEqual([])
   })
 
-  test('deletes a cycle in the foreground', async () => {
+  test('completes the Foreground deletion of two objects that own each other', async () => {
     const { maps, create, names } = await collectorAlone()
     await maps.patch('a', { metadata: ownedBy(await create('b', ownedBy(await create('a')))) })
     await maps.delete('a', { propagationPolicy: 'Foreground' })
     expect(await names()).toEqual([])
   })
 
-  test('orphans a dependent that a frozen cache hides', async () => {
+  test('orphans a dependent even if it is missing from a frozen cache', async () => {
     const { kube, clock, api, maps, create, names } = await collectorAlone()
     kube.control.freeze({ resource: 'secrets' })
     await api('secrets').create({ metadata: { name: 'child', ...ownedBy(await create('a')) } })
@@ -80,17 +80,20 @@ describe('garbage collection', () => {
     expect((await api('secrets').get('child')).metadata.ownerReferences).toBeUndefined()
   })
 
-  test.each([false, true])('follows an owner that a frozen cache hides (deleted: %s)', async (isDeleted) => {
-    const { kube, clock, api, create, names } = await collectorAlone()
-    kube.control.freeze({ resource: 'secrets' })
-    await create('child', ownedBy(await api('secrets').create({ metadata: { name: 'owner' } })))
-    await clock.step(10)
-    if (isDeleted) await api('secrets').delete('owner')
-    kube.control.thaw()
-    expect(await names()).toEqual(isDeleted ? [] : ['child'])
-  })
+  test.each([false, true])(
+    'deletes a dependent only if its owner is deleted, not merely missing from a frozen cache (deleted: %s)',
+    async (isDeleted) => {
+      const { kube, clock, api, create, names } = await collectorAlone()
+      kube.control.freeze({ resource: 'secrets' })
+      await create('child', ownedBy(await api('secrets').create({ metadata: { name: 'owner' } })))
+      await clock.step(10)
+      if (isDeleted) await api('secrets').delete('owner')
+      kube.control.thaw()
+      expect(await names()).toEqual(isDeleted ? [] : ['child'])
+    },
+  )
 
-  test('follows custom resources as their CRD comes and goes', async () => {
+  test('handles custom resources as owners and dependents, even after their CRD is deleted and recreated', async () => {
     const { kube, client, maps, create, names } = await collectorAlone()
     const widgets = client.resource('example.com/v1', 'widgets', { namespace: 'default' })
     await create('early', ownedBy({ apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'x', uid: '1' } }))
@@ -107,7 +110,7 @@ describe('garbage collection', () => {
   })
 
   test.each(['Background', 'Foreground'] as const)(
-    "follows an owner that is one of the server's initial objects (%s)",
+    'deletes the dependents of a deleted built-in FlowSchema (%s)',
     async (propagationPolicy) => {
       const { client, create, names } = await collectorAlone()
       const schemas = client.resource('flowcontrol.apiserver.k8s.io/v1', 'flowschemas')
@@ -119,7 +122,7 @@ describe('garbage collection', () => {
     },
   )
 
-  test('watches a resource with only initial objects from its first change on', async () => {
+  test('does not watch a resource that has only built-in objects until the first write to that resource', async () => {
     const { kube, client, settled } = await startCluster({ visibleTraffic: true })
     const watches = () => kube.journal.entries({ verb: 'watch', resource: 'priorityclasses' })
     expect(watches()).toHaveLength(0)
@@ -128,7 +131,7 @@ describe('garbage collection', () => {
     expect(watches()).toHaveLength(1)
   })
 
-  test('collects a restored object whose revision is below those of the initial objects', async () => {
+  test('deletes a restored object with a missing owner, even if its revision predates the built-in objects', async () => {
     const source = createKubeServer()
     onTestFinished(() => source.close())
     const owner = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'gone', uid: '1' } }
@@ -141,7 +144,7 @@ describe('garbage collection', () => {
     expect(await target.list('storageclasses')).toEqual([])
   })
 
-  test('waits for load() to reach the owner', async () => {
+  test('keeps dependents that come before their owner in the same load()', async () => {
     const { kube, names } = await collectorAlone()
     const owner = configMap('owner', { uid: 'owner' })
     const children = Array.from({ length: 30 }, (_, i) => configMap(`c${i}`, { uid: `c${i}`, ...ownedBy(owner) }))

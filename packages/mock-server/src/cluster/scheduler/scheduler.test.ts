@@ -79,7 +79,7 @@ test('honours pod affinity and anti-affinity in both directions', async () => {
   expect(await place('plain', {}, web)).toContain("2 node(s) didn't satisfy existing pods anti-affinity rules")
 })
 
-test('keeps the skew of a topology spread constraint', async () => {
+test('does not schedule a pod that would exceed the maxSkew of a topology spread constraint', async () => {
   const { api, place } = await setUp()
   await api('nodes').patch('a', { spec: { unschedulable: true } })
   const spread = { topologySpreadConstraints: [{ ...webInZone, maxSkew: 1, whenUnsatisfiable: 'DoNotSchedule' }] }
@@ -95,7 +95,7 @@ test('leaves alone gated pods and those of other schedulers', async () => {
   expect(await outcome('gated')).toBe('b')
 })
 
-test('counts sidecars, the largest init stage and overhead', () => {
+test('podRequests counts sidecars, the largest init container and the pod overhead', () => {
   const initContainers = [
     container({ cpu: '100m', memory: '1Ki' }, { restartPolicy: 'Always' }),
     container({ cpu: '2' }),

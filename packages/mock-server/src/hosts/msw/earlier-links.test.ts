@@ -17,7 +17,7 @@ describe("the prototype of MSW's WebSocketHandler", () => {
     expect(currentMethod()).toBe(original)
   })
 
-  it('is restored when a set-up closes and leaves its server running', async () => {
+  it('is restored when setupKubeServer() is closed, even if the given server keeps running', async () => {
     const server = createKubeServer()
     onTestFinished(() => server.close())
     const intercepted = await setupKubeServer({ server })

@@ -73,18 +73,18 @@ describe('an unhandled request', () => {
     expect(await outcome(`${real.maps}/a.json`)).toBe('stand-in')
   })
 
-  it("keeps the default of a policy's own second parameter", async () => {
+  it("is passed to onUnhandledRequest without overriding the default of the callback's second parameter", async () => {
     await start({ onUnhandledRequest: (_: Request, isStrict: boolean = false) => (isStrict ? 'error' : 'bypass') })
     expect(await outcome(real.url)).toBe('stand-in')
   })
 
-  it("names onUnhandledFrame if a policy needs msw 2's print", async () => {
+  it("causes a warning that suggests onUnhandledFrame if the callback uses msw 2's print argument", async () => {
     expectWarning('use onUnhandledFrame')
     await start({ onUnhandledRequest: (_: Request, print?: { error(): void }) => print!.error() })
     expect(await outcome(real.url)).not.toBe('stand-in')
   })
 
-  it('is not logged if it is for an asset', async () => {
+  it('is not logged if it is for a static asset, such as an SVG file', async () => {
     await start({ onUnhandledFrame: 'warn' })
     expect(await outcome(`${real.url}/logo.svg`)).toBe('stand-in')
   })
@@ -94,7 +94,7 @@ describe('an unhandled request', () => {
     await expect(fetch(real.url)).rejects.toThrow('fetch failed')
   })
 
-  it('cannot have two policies', async () => {
+  it('cannot be configured with both onUnhandledRequest and onUnhandledFrame', async () => {
     await expect(start({ onUnhandledRequest: 'error', onUnhandledFrame: 'warn' })).rejects.toThrow('set only one')
   })
 })
@@ -111,7 +111,7 @@ describe('resetHandlers', () => {
     expect(await outcome(`${real.url}/mock/healthz`)).toBe('ok')
   })
 
-  it('ignores the context that it receives as a hook', async (context) => {
+  it('ignores the test context argument when it is used as a vitest hook', async (context) => {
     const server = await start({ handlers: [named('first')] })
     const hook: (given: typeof context) => void = server.resetHandlers
     hook(context)
@@ -177,16 +177,19 @@ describe.each(['the global WebSocket', 'ws', 'the WebSocket of a setupServer()']
   },
 )
 
-it.each(['server.fetch', 'setupKubeServer'])("a watch's first chunk is an event with %s", async (host) => {
-  const server = createKubeServer()
-  onTestFinished(() => server.close())
-  await start({ server, baseUrl: real.url })
-  const { body } = await (host === 'server.fetch' ? server.fetch : fetch)(`${real.maps}?watch=true`)
-  await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } })
-  expect(new TextDecoder().decode((await body!.getReader().read()).value)).toContain('ADDED')
-})
+it.each(['server.fetch', 'setupKubeServer'])(
+  'with %s, the first chunk of a watch response contains an event',
+  async (host) => {
+    const server = createKubeServer()
+    onTestFinished(() => server.close())
+    await start({ server, baseUrl: real.url })
+    const { body } = await (host === 'server.fetch' ? server.fetch : fetch)(`${real.maps}?watch=true`)
+    await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } })
+    expect(new TextDecoder().decode((await body!.getReader().read()).value)).toContain('ADDED')
+  },
+)
 
-it("lets a project's own set-up read the handlers and call the policy", async () => {
+it('the option types let a wrapper read `handlers` and call onUnhandledRequest', async () => {
   const given: Options = { handlers: [], onUnhandledRequest: () => 'error' }
   const handlers: readonly RequestHandler[] = given.handlers ?? []
   const policy = given.onUnhandledRequest

@@ -33,7 +33,7 @@ it('serves Kubernetes requests in an msw 2 set-up, and leaves the rest to other 
   expect(await (await fetch('https://shop.example/api/orders')).json()).toEqual({ orders: [] })
 })
 
-it('breaks the connection of a lost request, with a code where the client uses a socket', async () => {
+it('fails a lost request with ECONNRESET in axios, and with a network error in fetch', async () => {
   const url = 'https://any.cluster/api/v1/namespaces'
   server.control.schedule('1 lost, 2 lost')
   await expect(axios.get(url, { adapter: 'http', proxy: false })).rejects.toMatchObject({ code: 'ECONNRESET' })
@@ -72,7 +72,7 @@ it('lets msw 2 reject unhandled requests', async () => {
   outside.close()
 })
 
-it('fails to set up with only msw 2, and names the alternative', async () => {
+it('setupKubeServer rejects with msw 2, and suggests kubeHandlers', async () => {
   vi.doMock('msw/experimental', async () => ({
     NetworkReadyState: undefined,
     ...(await import('msw-v2/experimental')),

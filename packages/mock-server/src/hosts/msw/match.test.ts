@@ -84,12 +84,12 @@ describe.each([
     '/apis/apps/namespaces/default/deployments/api',
     '/api/v1/api/v1/pods',
     '//api/v1/pods',
-  ])('keeps the mistyped path %s, also after a prefix', (path) => {
+  ])('does not shorten the mistyped Kubernetes path %s, with or without a prefix', (path) => {
     expect(on(address, `https://ui.example${path}`)).toBe(path)
     if (!path.startsWith('//')) expect(on(address, `https://ui.example/api/k8s${path}`)).toMatch(path)
   })
 
-  it('keeps any other path, so that the request does not reach the network', () => {
+  it('matches a non-Kubernetes path unchanged, so that the request does not reach the network', () => {
     expect(on(address, 'https://ui.example/api/k8s/unknown')).toBe('/api/k8s/unknown')
   })
 })
@@ -111,18 +111,21 @@ describe('baseUrl as a string', () => {
     },
   )
 
-  it.each(['api/k8s', new URL('https://ui.example')])('names the forms of a URL for %s', (address) => {
-    expect(() => urlMatcher(address as string)).toThrow("a string such as 'https://cluster.example' or '/api/k8s'")
-  })
+  it.each(['api/k8s', new URL('https://ui.example')])(
+    'rejects %s, and shows valid examples in the error',
+    (address) => {
+      expect(() => urlMatcher(address as string)).toThrow("a string such as 'https://cluster.example' or '/api/k8s'")
+    },
+  )
 
-  it('names the remedy for a path outside a page', () => {
+  it('rejects a relative path if there is no page URL to resolve it against', () => {
     expect(() => urlMatcher('/api/k8s')).toThrow('baseUrl /api/k8s is relative')
   })
 
   it.each([
     ['ws://ui.example:8080/k8s', 'http://ui.example:8080'],
     ['WSS://ui.example/k8s', 'https://ui.example'],
-  ])('matches the handshakes of %s', (address, origin) => {
+  ])('%s matches the HTTP URL of a WebSocket handshake', (address, origin) => {
     expect(on(address, `${origin}/k8s/api/v1/pods`)).toBe('/api/v1/pods')
   })
 

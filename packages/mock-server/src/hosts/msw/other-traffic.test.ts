@@ -64,7 +64,7 @@ describe.each([
     expect(await eventsOf(connect(await closedPort()))).toEqual(['error ECONNREFUSED', 'close true'])
   })
 
-  it('a port is refused while HTTP clients are connecting too', async () => {
+  it('a closed port gives ECONNREFUSED even while HTTP clients are connecting to another port', async () => {
     await start()
     const [port, closed] = [await listen(http.createServer((_, response) => response.end())), await closedPort()]
     const agent = new http.Agent({ maxSockets: 1 })
@@ -173,7 +173,7 @@ describe('HTTP clients reach the mock without a real connection', () => {
   })
 })
 
-it('the guard blocks a request that is written after a real connect', async () => {
+it('blockRealClusters() blocks a request on an already connected socket', async () => {
   const real = await startStandIn()
   onTestFinished(() => real.close())
   onTestFinished(await blockRealClusters())

@@ -58,7 +58,7 @@ describe.each(['3', '2', '2.7', '2.0'] as const)("an outage in the user's own se
   it.each([
     ['fetch', () => fetch(url + PATH, POST)],
     ['node:http', () => nodePost(url)],
-  ])('resets a stored write of %s', async (_, create) => {
+  ])('fails an already stored write from %s with ECONNRESET', async (_, create) => {
     outageAfterNextWrite(server)
     expect(await rootCause(create())).toMatchObject({ code: 'ECONNRESET' })
   })

@@ -79,7 +79,7 @@ describe.each(['localhost', '127.0.0.1', '[::1]', '1st_name.localhost'])('CONNEC
     })
   })
 
-  it('leads to a cluster only if that is allowed', async () => {
+  it('blocks a tunnelled Kubernetes request unless FRESHREAD_ALLOW_CLUSTERS lists the target', async () => {
     const { real, target, get } = await startProxy(name)
     await startGuard()
     await expect(get(PODS)).rejects.toThrow(`Blocked GET http://${target}${PODS}`)
@@ -91,7 +91,7 @@ describe.each(['localhost', '127.0.0.1', '[::1]', '1st_name.localhost'])('CONNEC
     expect(await get(PODS)).toBe('stand-in')
   })
 
-  it('leads to the mock server, which applies onUnhandledRequest inside the tunnel', async () => {
+  it('sends tunnelled requests to the mock server, and applies onUnhandledRequest to other paths', async () => {
     const { real, target, get } = await startProxy(name)
     await startMock({ onUnhandledRequest: 'error' })
     expect(await get(PODS)).toContain('PodList')

@@ -67,25 +67,28 @@ const hosts = {
 } satisfies Record<string, Host>
 const start = (name: string, options?: KubeServerOptions) => (hosts as Record<string, Host>)[name]!(options)
 
-describe('connections opened before the set-up', () => {
-  it.each(['fetch', 'undici'])('of %s lead to the mock, and to the network again afterwards', async (client) => {
-    expectWarning("after the mock server's close()")
-    const dispatcher = new Agent()
-    const send = async (url: string, init = {}) =>
-      (await (client === 'fetch' ? fetch(url, init) : undiciFetch(url, { ...init, dispatcher }))).text()
-    await Promise.all([send(real.url), send(real.url)])
-    const kube = closing(await setupKubeServer())
-    for (const name of 'abcd') expect(await send(real.maps, post(name))).toContain('"uid"')
-    expect(real.received).toHaveLength(2)
-    expect(await send(real.url)).toBe('stand-in')
-    await kube.close()
-    expect(await send(real.maps)).toBe('stand-in')
-  })
+describe('connections opened before setupKubeServer()', () => {
+  it.each(['fetch', 'undici'])(
+    'do not let %s bypass the mock server, and requests reach the network again after close()',
+    async (client) => {
+      expectWarning("after the mock server's close()")
+      const dispatcher = new Agent()
+      const send = async (url: string, init = {}) =>
+        (await (client === 'fetch' ? fetch(url, init) : undiciFetch(url, { ...init, dispatcher }))).text()
+      await Promise.all([send(real.url), send(real.url)])
+      const kube = closing(await setupKubeServer())
+      for (const name of 'abcd') expect(await send(real.maps, post(name))).toContain('"uid"')
+      expect(real.received).toHaveLength(2)
+      expect(await send(real.url)).toBe('stand-in')
+      await kube.close()
+      expect(await send(real.maps)).toBe('stand-in')
+    },
+  )
 
   it.each([
     ['HTTP/1.1', false, '404'],
     ['HTTP/2', true, 'Blocked DELETE'],
-  ])('do not escape over TLS with %s', async (_, allowH2, outcome) => {
+  ])('do not carry Kubernetes requests to the real server over TLS with %s', async (_, allowH2, outcome) => {
     const methods: string[] = []
     const certificate = await makeCertificate(['127.0.0.1'])
     const server = createSecureServer({ ...certificate, allowHTTP1: true }, ({ method }, response) => {
@@ -127,38 +130,44 @@ it('blockRealClusters() blocks only Kubernetes paths', async () => {
   expect(real.received).toEqual(['GET /api/v1/orders'])
 })
 
-it.each(['before', 'after'])('shares requests with a setupServer() that starts %s it', async (order) => {
-  const orders = http.get(`${real.url}/orders`, () => HttpResponse.text('mine'))
-  if (order === 'before') listen(orders)
-  const kube = closing(await setupKubeServer({ onUnhandledRequest: 'error' }))
-  if (order === 'after') listen(orders)
-  expect((await fetch(real.maps, post('a'))).status).toBe(201)
-  expect((await axios.get(`${real.maps}/a`)).data.kind).toBe('ConfigMap')
-  expect(await (await fetch(`${real.url}/orders`)).text()).toBe('mine')
-  await kube.close()
-  expect(await (await fetch(`${real.url}/orders`)).text()).toBe('mine')
-})
+it.each(['before', 'after'])(
+  'works together with an msw setupServer() that starts %s setupKubeServer()',
+  async (order) => {
+    const orders = http.get(`${real.url}/orders`, () => HttpResponse.text('mine'))
+    if (order === 'before') listen(orders)
+    const kube = closing(await setupKubeServer({ onUnhandledRequest: 'error' }))
+    if (order === 'after') listen(orders)
+    expect((await fetch(real.maps, post('a'))).status).toBe(201)
+    expect((await axios.get(`${real.maps}/a`)).data.kind).toBe('ConfigMap')
+    expect(await (await fetch(`${real.url}/orders`)).text()).toBe('mine')
+    await kube.close()
+    expect(await (await fetch(`${real.url}/orders`)).text()).toBe('mine')
+  },
+)
 
 describe.each([
   ['vitest', () => vi.useFakeTimers(), (ms: number) => vi.advanceTimersByTime(ms), () => vi.useRealTimers()],
   ['node:test', () => mock.timers.enable(), (ms: number) => mock.timers.tick(ms), () => mock.timers.reset()],
 ])('with the fake timers of %s', (_, install, advance, restore) => {
-  it.each(Object.keys(hosts))('%s responds, streams and follows the fake time', async (name) => {
-    const { kube, url, fetch = globalThis.fetch } = await start(name)
-    await (await fetch(url + MAPS)).text()
-    await yieldMacrotask()
-    install()
-    onTestFinished(() => void restore())
-    const watch = (await fetch(`${url}${MAPS}?watch=1`)).body!.getReader()
-    kube.control.lag(60_000)
-    for (const name of 'abc') expect(await (await fetch(url + MAPS, post(name))).text()).toContain('"uid"')
-    expect((await (await fetch(`${url}${MAPS}?resourceVersion=0`)).json()).items).toEqual([])
-    advance(60_000)
-    expect((await (await fetch(url + MAPS)).json()).items).toHaveLength(3)
-    while ((await watch.read()).value!.length === 0);
-    await watch.cancel()
-    kube.control.dropWatches()
-  })
+  it.each(Object.keys(hosts))(
+    '%s serves requests and watches, and cache lag ends when the fake time advances',
+    async (name) => {
+      const { kube, url, fetch = globalThis.fetch } = await start(name)
+      await (await fetch(url + MAPS)).text()
+      await yieldMacrotask()
+      install()
+      onTestFinished(() => void restore())
+      const watch = (await fetch(`${url}${MAPS}?watch=1`)).body!.getReader()
+      kube.control.lag(60_000)
+      for (const name of 'abc') expect(await (await fetch(url + MAPS, post(name))).text()).toContain('"uid"')
+      expect((await (await fetch(`${url}${MAPS}?resourceVersion=0`)).json()).items).toEqual([])
+      advance(60_000)
+      expect((await (await fetch(url + MAPS)).json()).items).toHaveLength(3)
+      while ((await watch.read()).value!.length === 0);
+      await watch.cancel()
+      kube.control.dropWatches()
+    },
+  )
 })
 
 it('replaces an idle socket under fake timers even if it closes synchronously, as those of a stopped MSW do', async () => {
@@ -235,7 +244,7 @@ it.each(['createKubeServer', 'setupKubeServer'])('%s ends only the watch that is
 
 describe.each(['createKubeServer', 'setupKubeServer'])('with %s and writes that never yield the event loop', (name) => {
   const maps = Array.from({ length: 24 }, (_, i) => map(`m${i}`, ''.padEnd(256 * 1024)))
-  it.each(['load', 'fetch'])('an unread watch stops at 4 MiB (%s)', async (method) => {
+  it.each(['load', 'fetch'])('an unread watch buffers only about 4 MiB (writes through %s)', async (method) => {
     const { kube, url, fetch = globalThis.fetch } = await start(name)
     const unread = await fetch(`${url}${MAPS}?watch=1`)
     const read = (await fetch(`${url}${MAPS}?watch=1`)).text()

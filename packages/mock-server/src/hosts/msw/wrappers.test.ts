@@ -28,7 +28,7 @@ it('a wrapper can read the arguments of use() as request handlers', () => {
   expectTypeOf((...given: Parameters<InterceptedKubeServer['use']>): RequestHandler[] => given).toBeFunction()
 })
 
-it('a quiet watch opens through a handler that passes its request to server.fetch', async () => {
+it('a watch without events returns 200 through an msw handler that calls server.fetch', async () => {
   const server = await start()
   server.use(http.all(`${baseUrl}/*`, ({ request }) => server.fetch(request)))
   expect(await fetch(`${baseUrl}/api/v1/pods?watch=true`)).toHaveProperty('status', 200)

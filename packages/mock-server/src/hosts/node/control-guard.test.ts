@@ -29,11 +29,11 @@ describe('control over HTTP', () => {
     ['a name that only begins like loopback', '127.0.0.1', { host: '127.0.0.1.evil.example' }, false],
     ['another machine', '10.0.0.7', { host: '127.0.0.1:8001' }, false],
     ['a request without Host', '127.0.0.1', {}, false],
-  ])('decides whether to allow %s', (_, address, headers, allowed) => {
+  ])('allows only local callers in loopback mode: %s', (_, address, headers, allowed) => {
     expect(isControlAllowed('loopback', address, headers)).toBe(allowed)
   })
 
-  it('allows every request if open to anyone, and none if disabled', () => {
+  it('allows every request in the mode "anyone", and none in the mode "off"', () => {
     expect(isControlAllowed('anyone', '10.0.0.7', { host: 'x', origin: 'https://evil.example' })).toBe(true)
     expect(isControlAllowed('off', '127.0.0.1', { host: '127.0.0.1' })).toBe(false)
   })

@@ -192,7 +192,7 @@ describe('a burst of requests', () => {
     return { port, most: () => most }
   }
 
-  it('over HTTP/1.1 yields after each request', async () => {
+  it('over HTTP/1.1 yields to the event loop after each request', async () => {
     const { port, most } = await counting({})
     const answers = await talk(port, [`GET /a HTTP/1.1\r\n${HOST}\r\n`.repeat(50)], 50)
     expect([answers.length, most()]).toEqual([50, 1])
@@ -211,7 +211,7 @@ describe('a burst of requests', () => {
 describe('socket writes', () => {
   afterEach(() => void vi.restoreAllMocks())
 
-  it('combine a response with its headers, and batch the events of one tick with a chunk for each', async () => {
+  it('send headers and body together, and send all events of one tick together as separate HTTP chunks', async () => {
     const large = 'x'.repeat(300_000)
     const turns = [['a', 'bc', 'd'], [large], ['e', 'f']]
     let [sent, next] = [0, 0]

@@ -110,7 +110,7 @@ describe('a watch over a WebSocket', () => {
     await expect.poll(async () => (await served!.server.control.state()).watches).toBe(0)
   })
 
-  it('leaves other upgrades alone', async () => {
+  it('does not affect an h2c upgrade request, which is served as plain HTTP', async () => {
     const { url } = await start()
     const status = await new Promise<number | undefined>((resolve, reject) => {
       const headers = {

@@ -118,7 +118,7 @@ describe('decodeObject', () => {
     expect(decode({ metadata: { name: 'a' }, spec }).empty).toEqual(['spec.containers[0].args', 'spec.nodeSelector'])
   })
 
-  it('copies parts shared with an already decoded object without checking them again', () => {
+  it('skips the unknown-field check for parts that are shared with the already decoded `known` object', () => {
     const managedFields = [{ manager: 'm' }]
     const known = { metadata: { name: 'a', managedFields }, spec: { nodeName: 'n', foo: 1 } }
     const patched = { ...known, metadata: { ...known.metadata, bar: 1 } }

@@ -23,7 +23,7 @@ describe('internalValue', () => {
     })
   })
 
-  it('puts metadata where the internal type embeds it', () => {
+  it('inlines the metadata fields if the internal Go type embeds ObjectMeta', () => {
     const template = internalValue('core.PodTemplateSpec', {
       metadata: { labels: { a: 'b' } },
       spec: { serviceAccountName: 's' },

@@ -61,7 +61,7 @@ describe('duplicate fields', () => {
     ])
   })
 
-  test('are not confused with fields that only look alike', () => {
+  test("are not reported if a key's name recurs only in a string value or in another object", () => {
     expect(duplicateFields('{"a":"a","b":["a","a"],"c":{"a":1},"d":{"a":"\\"a\\":1"}}')).toEqual([])
   })
 
@@ -113,7 +113,7 @@ describe('numbers', () => {
     }
   })
 
-  test('without a type are an int64 or a float64', () => {
+  test('are decoded as int64 or float64 if there is no target Go type', () => {
     expect(parseGoJson('[9007199254740993, 1e3, 18446744073709551616, 10000000000000000.0]')).toEqual([
       9007199254740993n,
       1000,

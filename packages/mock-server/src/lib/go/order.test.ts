@@ -10,8 +10,8 @@ const shuffled = <T>(entries: Readonly<Record<string, T>>): fc.Arbitrary<Record<
     .shuffledSubarray(Object.entries(entries), { minLength: Object.keys(entries).length })
     .map((some) => Object.fromEntries(some))
 
-describe('the order of keys', () => {
-  it("follows a struct's field order, regardless of insertion order", () => {
+describe('inGoOrder', () => {
+  it("orders a struct's keys as Go declares its fields, regardless of insertion order", () => {
     const metadata = { name: 'a', uid: 'u', labels: {}, ownerReferences: [], managedFields: [] }
     const container = { name: 'c', image: 'i', args: [], env: [] }
     const pod = fc.tuple(shuffled(metadata), shuffled(container)).chain(([meta, one]) =>
@@ -31,7 +31,7 @@ describe('the order of keys', () => {
     )
   })
 
-  it('follows byte order in a map, even for numeric keys', () => {
+  it("sorts a map's keys by their bytes, even numeric keys", () => {
     const names = ['', '10', '9', '__proto__', 'a', 'constructor', '\uffee', '\u{10000}']
     fc.assert(
       fc.property(shuffled(Object.fromEntries(names.map((name) => [name, 1]))), (map) => {
@@ -42,19 +42,19 @@ describe('the order of keys', () => {
     )
   })
 
-  it('is preserved in raw JSON, except in maps with numeric keys', () => {
+  it('keeps the key order of raw JSON, except in maps with numeric keys', () => {
     const data = { spec: { template: { metadata: { labels: { 9: 'b', 10: 'a', $: 'c' } }, $patch: 'replace', a: 1 } } }
     expect(goJSON(inGoOrder({ data }, goType('api.apps.v1.ControllerRevision')))).toBe(
       '{"data":{"spec":{"template":{"metadata":{"labels":{"$":"c","10":"a","9":"b"}},"$patch":"replace","a":1}}}}',
     )
   })
 
-  it('needs no copy of a value that is already ordered', () => {
+  it('returns the same object if its keys are already in order', () => {
     const value = { apiVersion: 'v1', data: { a: 'b', c: ['d', { e: 1 }] }, kind: 'X' }
     expect(inGoOrder(value, undefined)).toBe(value)
   })
 
-  it('is applied without changing the value', () => {
+  it('does not mutate its input', () => {
     const value = { b: { 2: 'x', 10: 'y' }, a: 1 }
     const before = JSON.stringify(value)
     expect((inGoOrder(value, undefined) as Record<string, unknown>)['b']).toBeInstanceOf(OrderedObject)

@@ -66,7 +66,7 @@ describe('Quantity', () => {
     expect([quantity.value, quantity.milliValue]).toEqual([value, milliValue])
   })
 
-  it('formats its own output unchanged', () => {
+  it('keeps its value and string form when its string form is parsed again', () => {
     fc.assert(
       fc.property(quantities, (text) => {
         const once = Quantity.parse(text)

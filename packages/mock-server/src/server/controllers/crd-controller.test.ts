@@ -93,7 +93,7 @@ describe('a CRD', () => {
     expect((await call(server, 'GET', things)).body['items']).toHaveLength(1)
   })
 
-  it('is not served until the caches have it, except to load()', async () => {
+  it('is not served while the caches are frozen, although load() can create custom resources', async () => {
     const server = newServer()
     await server.ready()
     server.control.freeze()

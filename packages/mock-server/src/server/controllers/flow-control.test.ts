@@ -90,7 +90,7 @@ test('a FlowSchema applies and stops being Dangling once its priority level exis
   expect(await classified('/api/v1/secrets', as('joe'))).toEqual(['global-default', 'global-default'])
 })
 
-test('a restart writes nothing if the priority levels are listed last', async () => {
+test('a restart writes nothing to storage, even if listing the priority levels is slow', async () => {
   const storage = new MemoryKV()
   const restarted = createKubeServer({ storage })
   onTestFinished(() => restarted.close().then(() => storage.close()))

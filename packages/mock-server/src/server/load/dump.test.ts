@@ -83,7 +83,7 @@ const dumpedSpec = async (server: KubeServer) => (await server.dump('things'))[0
 
 describe('a dump of a custom resource to which a webhook added an unknown field', () => {
   it.each(['/zzz', '/spec/zzz', '/spec/list/0/zzz', '/metadata/zzz'])(
-    'loads strictly after adding %s',
+    'loads in strict mode if the webhook added %s',
     async (path) => {
       const server = await withWebhook(path)
       const created = await create(server)
@@ -101,13 +101,13 @@ describe('a dump of a custom resource to which a webhook added an unknown field'
     ['a deletion has begun', (server) => create(server).then(() => ask(server, 'DELETE', `${THINGS}/x`))],
     ['a restart', (server) => create(server).then(() => server.control.restart())],
     ['a change to the CRD', (server) => create(server).then(() => server.load(crd('a', 'b')))],
-  ])('omits the field after %s', async (_, act) => {
+  ])('omits the unknown field after %s', async (_, act) => {
     const server = await withWebhook('/spec/zzz')
     await act(server)
     expect(await dumpedSpec(server)).toEqual(spec)
   })
 
-  it('omits the field, but keeps one that the CRD has dropped since', async () => {
+  it('omits the unknown field, but keeps a field that was removed from the CRD after the write', async () => {
     const server = await withWebhook('/spec/zzz')
     await create(server)
     await server.load(crd())
@@ -121,14 +121,14 @@ describe('a dump of a custom resource to which a webhook added an unknown field'
     expect(await dumpedSpec(server)).toEqual({ list: spec.list })
   })
 
-  it('has the field once the CRD has it, as a read does', async () => {
+  it("includes the added field once the CRD's schema declares that field", async () => {
     const server = await withWebhook('/spec/zzz')
     await create(server)
     await server.load(crd('a', 'zzz'))
     expect(await dumpedSpec(server)).toEqual({ ...spec, zzz: 'added' })
   })
 
-  it("keeps a field of the request's version that a conversion webhook passed on", async () => {
+  it("keeps a field that only the request's API version declares, if a conversion webhook preserved the field", async () => {
     const server = await withWebhook('/spec/zzz')
     const clientConfig = { service: { namespace: 'default', name: 'convert' } }
     await server.load(twoVersions({ strategy: 'Webhook', webhook: { clientConfig, conversionReviewVersions: ['v1'] } }))
@@ -146,7 +146,7 @@ describe('a dump of a custom resource to which a webhook added an unknown field'
     expect(await dumpedSpec(server)).toEqual({ ...spec, b: 'added' })
   })
 
-  it('keeps a dropped field of an object that a snapshot has brought back', async () => {
+  it('keeps a field that was removed from the CRD, if the object was restored from a snapshot', async () => {
     const server = await withWebhook('/spec/zzz')
     await create(server)
     const snapshot = await server.control.snapshot()

@@ -72,7 +72,7 @@ describe('files', () => {
     expect(await namesOf(new File([configMap('b'), '---\n', configMap('c')], 'objects.yaml'))).toEqual(['b', 'c'])
   })
 
-  test('a file that is missing is named, and nothing is loaded', async () => {
+  test('the error names a missing file, and nothing is loaded', async () => {
     const missing = pathToFileURL(join(folder, 'missing.yaml'))
     await expect(kube.load([configMap('a'), missing])).rejects.toThrow(
       `load: cannot read ${missing.href}: ENOENT: no such file`,
@@ -80,7 +80,7 @@ describe('files', () => {
     expect((await kube.dump('configmaps')).map(({ metadata }) => metadata.name)).not.toContain('a')
   })
 
-  test('a file that holds no objects is named', async () => {
+  test('the error names a file that contains no valid Kubernetes objects', async () => {
     const broken = await write('broken.yaml', 'secret: [1')
     const telling = (error: Error): boolean => error.message.includes('secret')
     await expect(kube.load(broken)).rejects.toThrow(`load: ${broken.href}: yaml: line 1: did not find expected`)
@@ -114,7 +114,7 @@ describe('files', () => {
     ['a.yaml', 'apiVersion: kustomize.config.k8s.io/v1beta1\nkind: Kustomization', 'kubectl kustomize'],
     ['a.yaml', 'metadata:\n\tname: a', 'not tabs'],
     ['notes.txt', '', 'found no YAML or JSON files'],
-  ])('explains a directory with %s of %j', async (name, text, remedy) => {
+  ])('rejects a directory whose file %s contains %j, and suggests a fix', async (name, text, remedy) => {
     await expect(kube.load(new URL('.', await write(name, text)))).rejects.toThrow(remedy)
   })
 
@@ -275,7 +275,7 @@ describe('manifests', () => {
     expect(last!.metadata).toMatchObject({ uid: first!.metadata.uid, generation: 1 })
   })
 
-  test('immutable fields are replaced', async () => {
+  test('loading an object again replaces even its immutable fields', async () => {
     await kube.load(pod({ name: 'a' }))
     const replaced = await kube.load(pod({ name: 'a' }, { restartPolicy: 'Never' }))
     expect(replaced).toMatchObject([{ metadata: { generation: 2 }, spec: { restartPolicy: 'Never' } }])
@@ -305,7 +305,7 @@ describe('problems', () => {
     expect(await kube.dump()).toEqual(before)
   })
 
-  test('strict mode accepts a key that overrides a merged one', async () => {
+  test('strict mode accepts a YAML key that overrides a key merged with <<', async () => {
     const text = `${configMap('b')}data:\n  <<: &base { k: base, other: base }\n  k: own`
     expect(await kube.load(text, { strict: true })).toMatchObject([{ data: { k: 'own', other: 'base' } }])
   })

@@ -30,7 +30,7 @@ describe.each([
   ['kubernetes.io/basic-auth', { username: PLACEHOLDER, password: PLACEHOLDER }],
   ['kubernetes.io/dockercfg', { '.dockercfg': btoa('{}') }],
   [DOCKER, { '.dockerconfigjson': btoa('{"auths":{}}') }],
-])('a dump of type %s', (type, placeholders) => {
+])('a dumped Secret of type %s', (type, placeholders) => {
   const keys = Object.keys(placeholders)
   const each = (value: unknown) => Object.fromEntries(keys.map((key) => [key, value]))
   const values = [
@@ -49,7 +49,7 @@ describe.each([
   ]
 
   it.each([undefined, null, {}, '', 'REDACTED', 'removed for security', [], ...values.map(each)])(
-    'with the data %j gets placeholders',
+    'with the missing or redacted data %j loads with placeholder values',
     async (data) => {
       const { load, warnings } = start()
       await expect(load(secret(type, { data }), true)).rejects.toMatchObject({ loaded: [] })
@@ -60,16 +60,19 @@ describe.each([
     },
   )
 
-  it.each(['', null, 'REDACTED', btoa('REDACTED'), '++++++++'])('with the values %j loads', async (value) => {
-    const { load, warnings } = start()
-    expect(Object.keys((await load(secret(type, { data: each(value) }))) as object).sort()).toEqual(keys.toSorted())
-    // A user name or password may be empty.
-    expect(warnings).toHaveLength(type.endsWith('basic-auth') && !value ? 0 : keys.length)
-  })
+  it.each(['', null, 'REDACTED', btoa('REDACTED'), '++++++++'])(
+    'loads with all of its keys if every value is %j',
+    async (value) => {
+      const { load, warnings } = start()
+      expect(Object.keys((await load(secret(type, { data: each(value) }))) as object).sort()).toEqual(keys.toSorted())
+      // A user name or password may be empty.
+      expect(warnings).toHaveLength(type.endsWith('basic-auth') && !value ? 0 : keys.length)
+    },
+  )
 })
 
 it.each(['{"auths": REDACTED}', '{REDACTED}', '{"auths":{"a":{"auth":"dXN...'])(
-  'replaces the Docker configuration %s',
+  'replaces the redacted Docker configuration %s with an empty configuration',
   async (text) => {
     const data = await start().load(secret(DOCKER, { data: { '.dockerconfigjson': btoa(text) } }))
     expect(data).toEqual({ '.dockerconfigjson': btoa('{"auths":{}}') })
@@ -94,14 +97,14 @@ describe('a complete dump, which loads even if it fails validation', () => {
     expect(warnings[0]).toContain('a placeholder is used')
   })
 
-  it('gets placeholders if it cannot be decoded', async () => {
+  it('gets placeholder values if its data is not valid base64', async () => {
     const data = await start().load(secret(TLS, { data: { 'tls.key': '***' } }, WHOLE))
     expect(data).toEqual({ 'tls.crt': PLACEHOLDER, 'tls.key': PLACEHOLDER })
   })
 })
 
 it.each([{ uid: 'u' }, { resourceVersion: '7' }, { creationTimestamp: WHOLE.creationTimestamp }])(
-  'replaces only the removed key of a Secret with %j',
+  'adds a placeholder only for the missing key of a Secret with the metadata %j',
   async (metadata) => {
     const data = { 'tls.crt': btoa('certificate'), 'ca.crt': '' }
     expect(await start().load(secret(TLS, { data }, metadata))).toEqual({ ...data, 'tls.key': PLACEHOLDER })
@@ -127,17 +130,17 @@ it.each([
 })
 
 it.each([{ type: 5 }, { type: 'kubernetes.io/service-account-token', metadata: { name: 's', annotations: 5 } }])(
-  'leaves %j to decoding',
+  'rejects a Secret with the wrongly typed fields %j with the usual decoding error',
   async (fields) => {
     await expect(start().load(secret(TLS, fields))).rejects.toThrow('cannot unmarshal number')
   },
 )
 
-it('leaves a name of the wrong type to decoding', async () => {
+it('rejects a Secret with a numeric name with the usual decoding error', async () => {
   await expect(start().load(secret(TLS, {}, { name: 5 }))).rejects.toThrow('cannot unmarshal number')
 })
 
-it('counts stringData as data', async () => {
+it('adds no placeholder for a key that stringData provides', async () => {
   const { load } = start()
   expect(await load(secret(TLS, { stringData: { 'tls.key': 'key' } }))).toEqual({
     'tls.crt': PLACEHOLDER,
@@ -145,7 +148,7 @@ it('counts stringData as data', async () => {
   })
 })
 
-it('keeps the values that the server already has', async () => {
+it("keeps a stored Secret's values when a redacted copy is loaded", async () => {
   const { load, warnings } = start()
   const data = { 'tls.crt': btoa('certificate'), 'tls.key': btoa('key') }
   await load(secret(TLS, { data }))
@@ -164,7 +167,7 @@ it.each([
   await expect(start().load(secret(type, { data }))).rejects.toMatchObject({ loaded: [] })
 })
 
-it('accepts only a marker as the redaction of a manifest', async () => {
+it('in a manifest, replaces a marker such as *** with a placeholder, but rejects missing or invalid data', async () => {
   const { load } = start()
   await expect(load(secret(TLS, {}, {}))).rejects.toThrow('data[tls.crt]: Required value')
   await expect(load(secret('Opaque', { data: { key: 'hunter2!' } }, {}))).rejects.toThrow('illegal base64')

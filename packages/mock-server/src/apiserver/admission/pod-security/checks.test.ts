@@ -26,7 +26,7 @@ describe("Kubernetes' own fixtures of the Pod Security Standards", () => {
       }),
     )
 
-  it.each(['pass', 'fail'])('that %s', (verdict) => {
+  it.each(['pass', 'fail'])('that should %s get that result from the checks', (verdict) => {
     const wrong = verdictsOf(verdict).flatMap(([text, given, level, minors]) => {
       const pod = checkedPod(defaulted(pods, decodeAs(pods, given, { mode: 'Ignore' }).object, undefined))
       return minors

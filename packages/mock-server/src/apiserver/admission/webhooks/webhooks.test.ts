@@ -218,7 +218,7 @@ describe('a mutating webhook', () => {
   })
 })
 
-it('calls no webhook without the option', async () => {
+it('warns and calls no webhook if the webhooks option is not set', async () => {
   expectWarning('webhooks are disabled')
   await withHooks('Validating', {}, { a: {} })
   expect((await create('a')).code).toBe(201)
@@ -249,7 +249,7 @@ describe('a fetch-style handler', () => {
     expect((await create('a')).message).toContain('POST https://svc.ns.svc/a?timeout=7s application/json')
   })
 
-  it('is chosen from an array by its path', async () => {
+  it("is selected from an array of handlers by the webhook's path", async () => {
     const handlers = ['/a', '/b'].map((path) => ({ path, ...denying(`from ${path}`) }))
     await withHooks('Validating', at(handlers), { b: {} })
     expect((await create('a')).message).toContain('denied the request: from /b')
@@ -262,7 +262,7 @@ describe('a fetch-style handler', () => {
     )
   })
 
-  it('is aborted at the timeout', async () => {
+  it("sees the request's signal abort when timeoutSeconds expires", async () => {
     const clock = new FakeClock()
     let received: (request: Request) => void
     const receiving = new Promise<Request>((resolve) => (received = resolve))
@@ -283,7 +283,7 @@ describe('a fetch-style handler', () => {
     expect(fetch.mock.calls[0]![1].clock).toBe(clock)
   })
 
-  it('has the errors that it passes to onError logged, with their stacks', async () => {
+  it('can call onError to log an error with its stack', async () => {
     expectWarning(/the webhook at \/a failed: Error: a bug\n +at .*webhooks\.test\.ts/)
     const handler: WebhookHandler = {
       fetch(request, options) {
@@ -304,7 +304,7 @@ describe('a fetch-style handler', () => {
     expect((await create('a')).message).toContain(message)
   })
 
-  it('has its response cancelled as soon as that exceeds the limit', async () => {
+  it('fails the call if its response exceeds 3 MiB, and the rest of the body is not read', async () => {
     let mebibytes = 0
     const body = new ReadableStream({
       pull: (stream) => (++mebibytes < 50 ? stream.enqueue(new Uint8Array(2 ** 20)) : stream.close()),
@@ -321,16 +321,16 @@ describe('a fetch-style handler', () => {
     [{ 'ns/svc': [routed, undefined] }, "webhookHandlers['ns/svc'][1] must be a handler {path, fetch}"],
     [{ 'ns/svc': [denying('')] }, "webhookHandlers['ns/svc'][0] must be a handler {path, fetch}"],
     [{ 'ns/svc': [routed, routed] }, "webhookHandlers['ns/svc'][1] must be the only handler with the path /a"],
-  ])('is refused in an invalid option: %#', (webhookHandlers, message) => {
+  ])('makes createKubeServer throw if webhookHandlers is malformed: %#', (webhookHandlers, message) => {
     expect(() => createKubeServer({ webhookHandlers } as KubeServerOptions)).toThrow(message)
   })
 
-  it('is refused in the option webhooks, with the remedy', () => {
+  it('is rejected in the webhooks option, with an error that suggests webhookHandlers', () => {
     const options = { webhooks: { 'ns/svc': [routed] } } as unknown as KubeServerOptions
     expect(() => createKubeServer(options)).toThrow('pass fetch handlers as webhookHandlers')
   })
 
-  it('is refused for a service that the option webhooks also has', () => {
+  it('is rejected if the same service is in both webhooks and webhookHandlers', () => {
     expect(() => createKubeServer({ ...at(routed), ...at('https://127.0.0.1:9443') })).toThrow('both have ns/svc')
   })
 })

@@ -46,7 +46,7 @@ describe.skipIf(!usesWebSockets)('kubectl 1.31 or later', () => {
     expect(await Promise.all([0, 1, 2].map((skip) => echo(DATA.subarray(skip))))).toEqual([true, true, true])
   })
 
-  it('shows usage', async () => {
+  it("shows a pod's CPU and memory usage in kubectl top", async () => {
     const { kube, kubectl } = await start()
     await kube.cluster.setPodUsage('a', { cpu: '250m', memory: '64Mi' })
     expect((await kubectl('top pod')).stdout).toMatch(/\na +250m +64Mi/)

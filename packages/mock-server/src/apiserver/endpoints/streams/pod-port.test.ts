@@ -18,7 +18,7 @@ const app: ContainerFunction = ({ serve, listen }) => {
 }
 
 describe('port-forward', () => {
-  it('forwards each port on its own channels, and reports a closed one', async () => {
+  it('forwards each port on its own channels, and reports "connection refused" for a closed port', async () => {
     const { open, kube } = await startPod(app)
     const session = await open('portforward?ports=7,258', 'v5.channel.k8s.io', V4)
     session.send(0, 'ping\xff')
@@ -76,7 +76,7 @@ describe('proxy', () => {
     expect(await (await fetch(`${served.url}${POD}/proxy/old`)).text()).toBe('GET /new?a=1 ')
   })
 
-  it('speaks HTTP to a raw port, and reports ports that fail', async () => {
+  it('sends HTTP to a raw TCP port, and returns an error status for a closed, invalid or failing port', async () => {
     const { kube } = await startPod(app)
     const get = (path: string) => kube.fetch(POD + path).then(async (reply) => `${reply.status} ${await reply.text()}`)
     expect(await get(':81/proxy/')).toBe('201 raw')

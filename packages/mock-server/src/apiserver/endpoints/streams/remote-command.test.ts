@@ -58,7 +58,7 @@ describe('exec', () => {
     await expect(open('exec?command=ls&stdout=1', V5)).rejects.toThrow('500 container not found ("main")')
   })
 
-  it('needs the create verb from Kubernetes 1.35', async () => {
+  it('requires permission for the create verb in Kubernetes 1.35, but not in 1.34', async () => {
     const authorize = ({ verb, subresource }: { verb: string; subresource: string }) =>
       subresource !== 'exec' || verb === 'get'
     const tokens = { t: { username: 'reader', groups: [] } }
@@ -87,7 +87,7 @@ describe('exec', () => {
     expect(await stopped.promise).toBe(true)
   })
 
-  it('outlives dropWatches(), and does not report success after reset()', async () => {
+  it('stays connected after dropWatches(), and closes without a success Status after reset()', async () => {
     const { open, kube } = await startPod()
     const session = await open('exec?command=cat&stdin=1&stdout=1', V5)
     await kube.control.dropWatches()

@@ -11,7 +11,7 @@ async function start() {
 }
 
 describe('metrics.k8s.io', () => {
-  it('reports requests until a test sets the usage, and sums pods for their node', async () => {
+  it("reports a pod's resource requests as its usage until setPodUsage(), and sums pod usage per node", async () => {
     const { kube, get, podUsage } = await start()
     expect(await podUsage()).toEqual({ cpu: '100m', memory: '1Mi' })
     await kube.cluster.setPodUsage('a', { cpu: 0.25 })
@@ -36,7 +36,7 @@ describe('metrics.k8s.io', () => {
     expect((await get('/pods?watch=true')).code).toBe(405)
   })
 
-  it('names an invalid value', async () => {
+  it('rejects an invalid usage value, and names the value in the error', async () => {
     const { kube, api } = await start()
     await expect(kube.cluster.setPodUsage('a', { cpu: '-1' })).rejects.toThrow('Invalid usage "cpu=-1"')
     await expect(kube.cluster.setPodUsage('a', undefined as never)).rejects.toThrow('expected an object')

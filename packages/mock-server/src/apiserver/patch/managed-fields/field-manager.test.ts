@@ -140,7 +140,7 @@ describe('updateManagedFields', () => {
     expect(again.metadata.managedFields).toEqual(live.metadata.managedFields)
   })
 
-  it("keeps managedFields if a request omits them, and otherwise uses the request's", () => {
+  it('keeps the stored managedFields unless the request provides its own', () => {
     const live = create('a', { replicas: 1 })
     const { managedFields: _, ...metadata } = live.metadata
     expect(owners(updateManagedFields({ ...base, manager: 'b', live, object: { ...live, metadata } }))).toEqual(
@@ -180,7 +180,7 @@ describe('updateManagedFields', () => {
     expect(owners(updateManagedFields({ ...base, manager: 'b', live, object }))).toEqual(owners(live))
   })
 
-  it("ignores a subresource request's managedFields, and fields that it cannot set", () => {
+  it('ignores managedFields in a subresource request, and tracks only fields that the subresource can set', () => {
     const live = create('a', { replicas: 1 })
     const object: KubeObject = {
       ...live,
@@ -412,7 +412,7 @@ describe('applyServerSide', () => {
     expect(owners(next)).toEqual({ 'a/Update': ['.spec.replicas'], 'old/Update': ['.spec.paused'] })
   })
 
-  it("refuses a configuration with fields that another owner's version of a custom resource does not know", () => {
+  it("rejects an applied field that is missing from the schema of another manager's CRD version", () => {
     const older: ManagedResource = {
       ...resource,
       version: 'v0',

@@ -118,7 +118,7 @@ describe('FieldSet', () => {
     )
   })
 
-  it('shares the parts that are equal', () => {
+  it("reusing() returns the other set's instance of an equal subtree", () => {
     const [x, y, z] = ['x', 'y', 'z'].map(fieldElement) as [string, string, string]
     const before = FieldSet.of([x, y], [x, z], [z])
     const after = FieldSet.of([x, z], [x, y], [y]).reusing(before)
@@ -180,7 +180,7 @@ describe('fieldsV1', () => {
     )
   })
 
-  it('is the same exactly for equal sets, however they were built', () => {
+  it('is one shared object for equal field sets, and differs for different sets', () => {
     const make = (...names: string[]): FieldSet =>
       FieldSet.of(...names.map((name) => name.split('/').map((part) => fieldElement(part))))
     const shared = serializeFieldsV1(make('a/b', 'c'))

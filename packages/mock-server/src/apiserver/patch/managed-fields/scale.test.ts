@@ -45,7 +45,7 @@ describe('toScaleManagers', () => {
 })
 
 describe('fromScaleManagers', () => {
-  it('leaves the parent as it was when its appliers still own the replicas', () => {
+  it("leaves the parent's managedFields unchanged if the owners of replicas have not changed", () => {
     const parent = [entry('a', 'apps/v1', both), entry('b', 'apps/v1', other)]
     expect(fromScaleManagers(parent, toScaleManagers(parent, paths), 'apps/v1', paths)).toEqual(parent)
   })

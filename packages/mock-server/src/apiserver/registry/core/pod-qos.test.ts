@@ -8,7 +8,7 @@ describe('qosClass', () => {
     ['Burstable', { requests: { cpu: '1' } }],
     ['Burstable', { requests: { cpu: '1', memory: '1' }, limits: { cpu: '2', memory: '1' } }],
     ['Guaranteed', { requests: { cpu: '1', memory: '1Gi' }, limits: { cpu: '1000m', memory: '1024Mi' } }],
-  ])('is %s with %j', (expected, resources) => {
+  ])('is %s for a container with the resources %j', (expected, resources) => {
     expect(qosClass({ containers: [{ name: 'a', resources }] })).toBe(expected)
   })
 })

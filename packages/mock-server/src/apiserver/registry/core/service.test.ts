@@ -47,7 +47,7 @@ describe('Service allocation', () => {
     expect(rivals.map(({ code }) => code).toSorted((a, b) => a - b)).toEqual([201, 422])
   })
 
-  it('releases values after a dry run, a failed write, a type change and a finalized deletion', async () => {
+  it('releases IPs and ports after a dry run, a failed write, a type change and a finalized deletion', async () => {
     const { create, send } = start()
     expect((await send('POST', '?dryRun=All', { metadata: { name: 'a' }, spec: fixed })).code).toBe(201)
     expect((await create('Invalid', fixed)).code).toBe(422)
@@ -60,7 +60,7 @@ describe('Service allocation', () => {
     expect((await create('c', fixed)).code).toBe(201)
   })
 
-  it('respects a Service that an earlier release stored without claims', async () => {
+  it('does not reallocate the IP or port of a Service that an earlier release stored without allocation records', async () => {
     const shared = sharedStorage()
     const spec = { ...fixed, clusterIPs: [fixed.clusterIP] }
     const put = StoredValue.fromObject({
@@ -77,7 +77,7 @@ describe('Service allocation', () => {
     expect((await create('a', fixed)).code).toBe(201)
   })
 
-  it('reuses leaked claims after a minute', async () => {
+  it('reuses the leaked IP and port of a removed Service after a minute', async () => {
     const { clock, storage } = sharedStorage()
     const { create } = start({ clock, storage })
     await create('a', fixed)
@@ -87,7 +87,7 @@ describe('Service allocation', () => {
     expect((await create('b', fixed)).code).toBe(201)
   })
 
-  it('reserves the values of loaded Services, even outside its ranges', async () => {
+  it('reserves the IPs and ports of loaded Services, even outside the configured ranges', async () => {
     const source = start({ serviceClusterIPRange: '10.96.0.0/12,fd00::/108' })
     await source.create('a', { ...samePort, ipFamilyPolicy: 'RequireDualStack' })
     const [dumped] = await source.kube.dump('services')

@@ -13,7 +13,7 @@ function defaulted(group: string, kind: string, object: object): KubeObject {
 }
 
 describe('applyDefaults', () => {
-  it('fills in a pod', () => {
+  it('sets the default fields of a Pod and its containers', () => {
     const { spec } = defaulted('', 'Pod', {
       spec: { containers: [{ name: 'a', image: 'nginx', ports: [{ containerPort: 80 }] }] },
     }) as unknown as { spec: object }

@@ -27,7 +27,7 @@ describe('protobuf', () => {
     expect(withItems(decodeProtobuf(encodeProtobuf(json)))).toEqual(withoutNulls(json))
   })
 
-  it('encodes a field by its type if its tag disagrees', () => {
+  it('encodes a field by its Go type if its protobuf struct tag names another wire type', () => {
     const pod = {
       apiVersion: 'v1',
       kind: 'Pod',
@@ -50,7 +50,7 @@ describe('protobuf', () => {
     expect(new TextDecoder().decode(encodeProtobuf(revision))).toContain('{"labels":{"10":"b","9":"a"}}')
   })
 
-  it('keeps seconds apart from fractions in times before the epoch', () => {
+  it('round-trips a time before 1970 with fractional seconds', () => {
     const lease = (renewTime: string): object => ({
       apiVersion: 'coordination.k8s.io/v1',
       kind: 'Lease',

@@ -48,7 +48,7 @@ it('a workload that alone exceeds maxPods stops at 500 pods, until it is scaled 
 it.each([
   [10, ['may run out of memory']],
   [26, ['may run out of memory', 'limit of 25 pods']],
-])('without maxPods, %i replicas in a heap for 25 minimal pods warn of %j', async (replicas, expected) => {
+])('without maxPods, %i replicas cause the warnings %j if the heap fits only 25 pods', async (replicas, expected) => {
   const statistics = { ...v8.getHeapStatistics(), heap_size_limit: 250_000 }
   const spy = vi.spyOn(v8, 'getHeapStatistics').mockReturnValue(statistics)
   onTestFinished(() => spy.mockRestore())

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest'
 import { startCluster } from '../../../../test/cluster.ts'
 import { podTemplate, runTasks, workload } from '../../../../test/workloads.ts'
 
-it('a change that keeps the generation waits for the batch of changing pods', async () => {
+it("status writes stay batched while pods change, even if the ReplicaSet's annotations change too", async () => {
   const { kube, api, list, step } = await startCluster()
   const template = podTemplate('web')
   Object.assign(template.spec, { schedulerName: 'none' })

@@ -17,7 +17,7 @@ it.each([
   [{ since: 2000 }, 'd'],
   [{ limitBytes: 3, follow: true }, 'a\nb'],
   [{ tailLines: 2, timestamps: true }, '1970-01-01T00:00:00.000000000Z bc\n1970-01-01T00:00:02.000000000Z d'],
-])('reads with %j', async (options, expected) => {
+])('returns the part of the log that the options %j select', async (options, expected) => {
   const log = new LogBuffer()
   for (const [second, text] of ['a\nb', 'c\n', 'd'].entries()) log.append(toBytes(text), second * 1000)
   expect(await read(log, options)).toBe(expected)

@@ -3,7 +3,7 @@ import { captureWarnings, plainPod, startCluster } from '../../../../test/cluste
 import { createContainer } from '../../../../test/container.ts'
 
 describe('the result of an image function', () => {
-  it('causes one warning with the remedy if it is an object, and succeeds even in strict mode', async () => {
+  it('counts as success if it is an object, even in strict mode, with one warning to return a number', async () => {
     const warnings = captureWarnings()
     const images = { app: () => ({ exitCode: 1 }) as never }
     const { kube, api, settled } = await startCluster({ images, mode: 'strict' })
@@ -22,7 +22,7 @@ describe('the result of an image function', () => {
     [0, 0],
     [undefined, 0],
     [null, 0],
-  ])('%o is exit code 0, with %i warnings', async (result, count) => {
+  ])('%o counts as exit code 0, and causes %i warnings', async (result, count) => {
     const { exec, warnings } = createContainer({ commands: { check: async () => result as never } })
     expect(await exec('check').exitCode).toBe(0)
     expect(warnings).toHaveLength(count)

@@ -57,7 +57,7 @@ const SCRIPTS: [script: string, stdout: string, exitCode?: number][] = [
 ]
 
 it.each(SCRIPTS.map(([script, stdout, exitCode = 0]) => [script, stdout, exitCode] as const))(
-  'runs %j',
+  'runs %j with the expected output and exit code',
   async (script, stdout, exitCode) => {
     const process = createContainer().exec(script)
     expect([await process.exitCode, process.stdout()]).toEqual([exitCode, stdout])
@@ -91,7 +91,7 @@ it("sees neither the host's files, programs nor environment", async () => {
   expect([await exitCode, stdout()]).toEqual([127, 'HOME=/root\n'])
 })
 
-it('pipes through registered commands', async () => {
+it("connects a registered command's stdin and stdout in a pipeline", async () => {
   const { exec } = createContainer({
     commands: {
       shout: async ({ stdin, stdout, command }) => stdout.write((await stdin.text()).toUpperCase() + command[1]),
@@ -102,7 +102,7 @@ it('pipes through registered commands', async () => {
 })
 
 describe('time', () => {
-  it('streams output on the clock, and leaves no timer after a disconnect', async () => {
+  it("streams a script's output as the fake clock advances, and leaves no timer after a disconnect", async () => {
     const { clock, exec } = createContainer()
     const process = exec('touch f; tail -f f & timeout 1 sleep 9; echo $?; while true; do date >> f; sleep 5; done')
     await clock.step(8000)
@@ -125,7 +125,7 @@ describe('time', () => {
     ['trap "echo bye; sleep 1; exit 0" SIGTERM; while true; do sleep 9; done', 0, 'bye\n'],
     ['trap : TERM INT; sleep infinity & wait', 143, ''],
     ['trap "" TERM; sleep 99', undefined, ''],
-  ])('handles SIGTERM in %j', async (script, exitCode, log) => {
+  ])('after SIGTERM, the script %j has the exit code %s', async (script, exitCode, log) => {
     const { clock, instance } = createContainer()
     instance.start(runCommand, ['sh', '-c', script], async () => 127)
     await clock.step(0)

@@ -230,7 +230,7 @@ it.each([
   "trap 'SCRIPT' EXIT",
   "if eval 'SCRIPT'; then :; fi",
   "sh -c 'SCRIPT'; true",
-])('warns although %j hides the failure', async (context) => {
+])('warns about unsupported syntax even if the wrapper %j hides the failure', async (context) => {
   for (const script of ['a=(1)', 'echo $((2#1))']) {
     const { exec, warnings } = createContainer()
     await exec(context.replace('SCRIPT', () => script)).exitCode
@@ -243,7 +243,7 @@ it('leaves BASH_VERSION unset in sh, without a warning', async () => {
   expect([await exec('[ -z "$BASH_VERSION" ]').exitCode, warnings]).toEqual([0, []])
 })
 
-it('assumes that a job with an unknown command is running', async () => {
+it('treats a background job with an unsimulated command as still running', async () => {
   const { clock, exec } = createContainer()
   const { exitCode } = exec('server & sleep 1; kill -0 $!')
   await clock.step(1000)

@@ -46,32 +46,32 @@ it('warns of an HTTP/2 request after close()', async () => {
 })
 
 // An undeclared warning fails these tests.
-it("is silent about an application's paths", async () => {
+it("does not warn after close() about requests for an application's own paths", async () => {
   await setUpAndClose()
   for (const path of ['/version', '/api/v1/users']) expect((await remove(real.url + path)).status).toBe(200)
 })
 
-it('is silent about an allowed server', async () => {
+it('does not warn after close() about requests to a server in FRESHREAD_ALLOW_CLUSTERS', async () => {
   await setUpAndClose()
   vi.stubEnv('FRESHREAD_ALLOW_CLUSTERS', real.url)
   expect((await remove()).status).toBe(200)
 })
 
-it('is silent about serve()', async () => {
+it('does not warn after close() about requests to a server from serve()', async () => {
   await setUpAndClose()
   const served = await serve()
   onTestFinished(() => served.close())
   expect((await remove(`${served.url}/api/v1/nodes/a`)).status).toBe(404)
 })
 
-it('is silent about a request that another mock server receives', async () => {
+it('does not warn after close() about a request that another mock server receives', async () => {
   const server = await setupKubeServer()
   onTestFinished(() => server.close())
   await setUpAndClose()
   expect((await remove()).status).toBe(404)
 })
 
-it('is silent about a request that the guard blocks', async () => {
+it('does not warn after close() about a request that blockRealClusters() blocks', async () => {
   onTestFinished(await blockRealClusters())
   await setUpAndClose()
   await expect(remove()).rejects.toThrow()

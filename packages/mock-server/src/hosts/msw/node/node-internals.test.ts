@@ -4,7 +4,7 @@ import { connect } from 'node:tls'
 import { expect, onTestFinished, test } from 'vitest'
 import { connectOptionsOf, resourcesOf } from './node-internals.ts'
 
-test("Node keeps a socket's TLS options, handle and idle timer where they are read", async () => {
+test("connectOptionsOf and resourcesOf find a socket's TLS options, handle and idle timer in Node's internals", async () => {
   const server = createServer((peer) => peer.destroy())
   await once(server.listen(0, '127.0.0.1'), 'listening')
   const socket = connect({ host: '127.0.0.1', port: (server.address() as AddressInfo).port, servername: 'cluster' })
