@@ -9,8 +9,8 @@ import type { Pod } from '../api/types/objects.generated.ts'
 const ANNOTATION = 'kubectl.kubernetes.io/default-container'
 
 /**
- * Calls `open` with the caller's container. If the server asks for a name, calls it again with the one that kubectl
- * would choose. A pod with one container therefore needs no further request or permission.
+ * Calls `open` with the caller's container. If the server requires a container name, calls `open` again with the
+ * container that kubectl would choose. A pod with one container therefore needs no further request or permission.
  */
 export async function withDefaultContainer<T>(
   pods: PodResource,
@@ -24,7 +24,7 @@ export async function withDefaultContainer<T>(
     if (container || !(error instanceof KubeError && error.message.includes('a container name must be specified')))
       throw error
     const chosen = await defaultContainer(pods, name, { signal, timeoutMs }).catch((failure: unknown) => {
-      // The first error lists the names to choose from.
+      // If the pod cannot be read, throw the original error, which lists the container names.
       throw failure instanceof KubeError ? error : failure
     })
     return open(chosen)

@@ -28,9 +28,9 @@ export function readPod(pods: PodResource, name: string, options: CallOptions): 
   return pods.client.request<Pod>({ method: 'GET', path }, { ...options, consistent: true })
 }
 
-/** Throws `error`, unless it is a 404 whose real cause is that the namespace does not exist. */
+/** Rethrows the error of a pod request. Explains a missing permission, or a 404 caused by a missing namespace. */
 export async function rethrowPodError(error: unknown, pods: PodResource, limits: CallLimits): Promise<never> {
-  // The server gives no reason when it denies a WebSocket's second permission.
+  // A WebSocket needs both "get" and "create". If only "create" is denied, the server gives no reason.
   if (error instanceof KubeError && /is forbidden: ?$/.test(error.status?.message ?? '')) {
     throw withRemedy(error, 'Allow "create" as well as "get" on pods/exec, pods/attach or pods/portforward')
   }

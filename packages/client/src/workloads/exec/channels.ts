@@ -21,7 +21,7 @@ export async function openChannels(
   waitForServerMs?: number,
 ): Promise<WebSocketConnection> {
   const request = { method: 'GET', path }
-  // The method has no options, and a subclass may have overridden it.
+  // `client.upgrade()` accepts no options. Prefer it when none are needed, because a subclass may override it.
   if (waitForServerMs !== undefined) return upgrade(client, { request, protocols, signal }, { waitForServerMs })
   if (!client.upgrade) throw new TypeError('The client cannot open WebSockets; use a KubeClient')
   return client.upgrade(request, protocols, signal)
@@ -35,7 +35,7 @@ export async function writeChannel(
   signal: AbortSignal,
 ): Promise<void> {
   for (let offset = 0; offset < bytes.length; offset += FRAME_BYTES) {
-    // WebSocket has no drain event, and the network does not follow an injected clock.
+    // Poll, because WebSocket has no drain event. Use real time, because the network ignores an injected clock.
     while (socket.bufferedAmount > MAX_UNSENT_BYTES) await delay(systemClock, DRAIN_POLL_MS, signal)
     signal.throwIfAborted()
     const payload = bytes.subarray(offset, offset + FRAME_BYTES)

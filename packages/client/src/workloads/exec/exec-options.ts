@@ -7,9 +7,9 @@ import type { ByteStream } from '../../protocol/json-lines.ts'
 /**
  * Options of {@link execInPod} and {@link attachToPod}. `timeoutMs` covers the whole command.
  *
- * Behind a gateway that refuses exec protocol v4, a node before 1.36 can report exit code 0 for a failed command even
- * without `stdin`. With a standard WebSocket, as in browsers, a server that starts a command although it does not select v4
- * runs it twice.
+ * Two limits apply if a gateway or server does not accept exec protocol v4:
+ * - On a node before 1.36, a failed command can be reported with exit code 0, even without `stdin`.
+ * - With a standard WebSocket, as in browsers, the command runs twice if the server starts it without selecting v4.
  */
 export interface ExecOptions extends CallLimits {
   /**
@@ -43,13 +43,13 @@ export interface ExecOptions extends CallLimits {
    */
   readonly tty?: boolean
   /**
-   * The terminal's sizes in characters, beginning with the initial one. Each is sent as it arrives. It needs `tty`. A
-   * stream is cancelled when the command exits, and an invalid size or an error in the stream ends the session.
+   * The terminal's sizes in characters, beginning with the initial size. Requires `tty`. Each size is sent as it
+   * arrives. A stream is cancelled when the command exits. An invalid size or a stream error ends the session.
    */
   readonly resize?: Iterable<TerminalSize> | AsyncIterable<TerminalSize> | ReadableStream<TerminalSize>
-  /** Receives stdout as it arrives, instead of the result. The connection is not read while a returned promise is pending. */
+  /** Receives stdout as it arrives, which leaves the result's `stdout` empty. Return a promise to pause reading. */
   readonly onStdout?: (chunk: Uint8Array) => unknown
-  /** Like `onStdout`. */
+  /** Receives stderr as it arrives, which leaves the result's `stderr` empty. Return a promise to pause reading. */
   readonly onStderr?: (chunk: Uint8Array) => unknown
 }
 

@@ -42,7 +42,7 @@ export async function writeSizes(
   else await forEachInput(sizes, signal, write)
 }
 
-/** The server ignores all later sizes after one that it cannot decode as two uint16. */
+/** Validates and encodes a terminal size. If a size does not fit in two uint16, the server ignores all later sizes. */
 function encodeSize(owner: string, size: TerminalSize): Uint8Array {
   const { width, height } = size ?? {}
   if (![width, height].every((count) => Number.isInteger(count) && count >= 0 && count <= MAX_TERMINAL_SIZE)) {
@@ -61,10 +61,10 @@ async function forEachInput<T>(
   signal: AbortSignal,
   write: (value: T) => Promise<void>,
 ): Promise<void> {
-  // Reading ahead would let a source that reuses its buffer overwrite an unsent chunk.
+  // Disable read-ahead, or a source that reuses its buffer could overwrite an unsent chunk.
   const stream = isWebStream(source) ? source : toWebStream(source as AsyncIterable<Uint8Array>, { highWaterMark: 0 })
   const reader = (stream as ReadableStream<T>).getReader()
-  // A pending read of process.stdin would keep the process alive.
+  // Cancel the reader, because a pending read of process.stdin would keep the process alive.
   onAbort(signal, () => void reader.cancel().catch(() => {}))
   for (let next = await reader.read(); !next.done; next = await reader.read()) await write(next.value)
 }

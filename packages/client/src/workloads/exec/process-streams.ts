@@ -28,7 +28,7 @@ interface RemoteProcess {
 }
 
 interface ProcessOutput {
-  /** `undefined` if the connection closed without one. */
+  /** The final Status, or `undefined` if the connection closed before it arrived. */
   readonly status: Status | undefined
   readonly stdout: string
   readonly stderr: string

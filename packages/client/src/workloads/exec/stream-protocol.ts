@@ -14,7 +14,10 @@ import { PROTOCOL_V4, PROTOCOL_V5 } from '../../api/transport/subprotocols.ts'
 
 /** The statuses with which WebSocket servers reject a subprotocol. */
 const REFUSALS = [400, 403, 406, 426]
-/** These concern credentials or load, or are a gateway's timeout, after which the command may have started. */
+/**
+ * Statuses that never mean a refused subprotocol. They report an authentication failure, throttling or a gateway's
+ * timeout. After a timeout, the command may have started.
+ */
 const UNRELATED = [401, 407, 408, 429, 499]
 
 type Open = (query: URLSearchParams, protocols: readonly string[]) => Promise<WebSocketConnection>
@@ -31,23 +34,26 @@ export async function openWithBestProtocol(query: URLSearchParams, open: Open): 
   return open(query, [PROTOCOL_V5, PROTOCOL_V4])
 }
 
-/** A command must never run twice, so a handshake whose response may have been lost is not a refusal. */
+/** Whether the server refused protocol v4. A lost response does not count, or the command could run twice. */
 async function refusesV4(error: unknown, query: URLSearchParams, open: Open): Promise<boolean> {
   const failure = handshakeFailureOf(error)
   if (failure?.refusal) return refusesProtocol(failure.refusal)
   return failure?.hidesResponse ? probe(query, open) : false
 }
 
-/** A Status always gives its reason. WebSocket servers often send only a status code. */
+/**
+ * Whether a handshake response rejects the subprotocol. A Status body must mention the protocol. Otherwise most 4xx
+ * codes count, because WebSocket servers often give no reason.
+ */
 function refusesProtocol({ status, text }: HandshakeResponse): boolean {
-  // After any other 5xx, the server behind a gateway may have started the command.
+  // Exclude statuses above 500, because the server behind a gateway may have started the command.
   if (status <= 500 && /subprotocol|requested protocol/i.test(text)) return true
   if (asStatus(jsonOf(text))) return REFUSALS.includes(status) && /protocols?(?![\w-])|channel\.k8s\.io/i.test(text)
-  // The kubelet's own 404 is plain text too.
+  // Exclude the kubelet's 404 for a missing pod, which is plain text instead of a Status.
   return status >= 400 && status < 500 && !UNRELATED.includes(status) && !text.includes('pod does not exist')
 }
 
-/** A standard WebSocket does not show why it failed, so a harmless command compares the protocols. */
+/** Tests with a harmless command whether v5 opens and v4 is refused. A standard WebSocket hides why it failed. */
 async function probe(query: URLSearchParams, open: Open): Promise<boolean> {
   const harmless = new URLSearchParams(query)
   if (query.has('command')) harmless.set('command', 'true')
@@ -59,7 +65,7 @@ async function probe(query: URLSearchParams, open: Open): Promise<boolean> {
   return (await test(PROTOCOL_V5)) === 'opens' && (await test(PROTOCOL_V4)) === 'refused'
 }
 
-/** Returns `undefined` if the network failed, or if the API server rejects the request in any protocol. */
+/** Finds the HandshakeError in `error`. Ignores network failures, timeouts and rejections unrelated to the protocol. */
 function handshakeFailureOf(error: unknown): HandshakeError | undefined {
   const failure = [error, fieldsOf(error).cause].find((each) => each instanceof HandshakeError)
   return failure && !failure.hasTimedOut && !isNetworkFailure(failure.cause) ? failure : undefined

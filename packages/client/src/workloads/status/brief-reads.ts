@@ -11,7 +11,7 @@ import { startRealTimer } from '../../lib/real-timer.ts'
 import type { KubeList } from '../../protocol/kube-types.ts'
 import { SINGLE_ATTEMPT } from '../../session/options.ts'
 
-/** For all reads together. It is well within the five seconds that test runners allow by default. */
+/** The total time for all reads of one diagnosis. It is well below the 5 s default timeout of test runners. */
 export const TIME_LIMIT_MS = 2000
 /** Only one page is read, so a list of this length may be incomplete. */
 export const MAX_ITEMS = 500
@@ -19,8 +19,8 @@ export const MAX_ITEMS = 500
 export interface BriefReadsOptions {
   readonly isProbe?: boolean
   /**
-   * The lists of this resource decide a result, so they are retried: for `forMs` if the wait has a timeout, or else like any
-   * read. Their delays do not count against the time limit.
+   * A resource whose lists affect the wait's result, and are therefore retried. Retries last for `forMs` if it is set,
+   * and otherwise follow the usual read limits. Retry delays do not count against `TIME_LIMIT_MS`.
    */
   readonly result?: { readonly resource: string; readonly forMs: number | undefined } | undefined
 }
@@ -83,7 +83,7 @@ export class BriefReads {
 
   #startTimers(): () => void {
     const cancelTimer = startTimer(this.#client.session.options.clock, this.#call.end, TIME_LIMIT_MS)
-    // A test may step its fake clock only up to the wait's timeout, and have a stub that never responds.
+    // Also set a real timer. A test may stop advancing its fake clock, and its stub may never respond.
     const cancelRealTimer = startRealTimer(this.#call.end, TIME_LIMIT_MS)
     return () => {
       cancelTimer()

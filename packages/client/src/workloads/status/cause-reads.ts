@@ -7,13 +7,13 @@ export type SharedLists = Map<string, Promise<unknown[] | undefined>>
 
 interface Search<T> {
   readonly selectors: Selectors
-  /** Selects a superset that also serves other objects. */
+  /** Broader selectors, for a list that the diagnoses of several objects can share. */
   readonly sharedSelectors: Selectors | undefined
   readonly matches: (item: T) => boolean
   readonly isProbe?: boolean | undefined
 }
 
-/** Finds the pods, ReplicaSets and Events of one object, in shared lists if many objects need a cause. */
+/** Finds the pods, ReplicaSets and Events of one object. If `shared` is set, several diagnoses reuse the same lists. */
 export class CauseReads extends BriefReads {
   shared: SharedLists | undefined
 
@@ -26,7 +26,8 @@ export class CauseReads extends BriefReads {
       const page = (await this.shared.get(key)) as T[] | undefined
       if (!page) return undefined
       const found = page.filter(matches)
-      // Lists are sorted by name, and the items of one object have its name as a prefix.
+      // A truncated page has all matches if it continues past the last match. Lists are sorted by name, and the matches
+      // are adjacent because they share the object's name as a prefix.
       if (page.length < MAX_ITEMS || (found.length > 0 && found.at(-1) !== page.at(-1))) return found
     }
     return (await this.list<T>(apiVersion, name, selectors, search))?.filter(matches)

@@ -6,12 +6,12 @@ export function containerStatusOf({ status = {} }: Pod, container: string | unde
     .find((candidate) => candidate?.name === container)
 }
 
-/** Whether the container has a log. In CrashLoopBackOff, the kubelet serves that of the last run. */
+/** Whether the container has a log. In CrashLoopBackOff, the kubelet serves the log of the last run. */
 export function hasStarted({ state, lastState }: ContainerStatus): boolean {
   return Boolean(state?.running) || isRealExit(state?.terminated) || isRealExit(lastState?.terminated)
 }
 
-/** The kubelet invents an exit for a container that it cannot find, also if the pod ended before it was created. */
+/** Whether the container really ran and exited. The kubelet also reports an exit for one that was never created. */
 export function isRealExit(exit: ContainerStateTerminated | undefined): boolean {
   return !!exit && (exit.reason !== 'ContainerStatusUnknown' || !!exit.containerID)
 }

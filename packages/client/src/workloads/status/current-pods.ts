@@ -1,4 +1,4 @@
-// Finds the pods that a workload is waiting for. During a rollout, its selector also matches those of earlier revisions.
+// Finds the pods of a workload's current revision. During a rollout, the selector also matches older pods.
 import { matchSelector } from '../../api/resource/selectors.ts'
 import type {
   DaemonSet,
@@ -15,7 +15,7 @@ import type { CauseReads } from './cause-reads.ts'
 
 export type Workload = Deployment | StatefulSet | DaemonSet | Job
 
-/** The object that creates the pods, and that gets the Event if it cannot. */
+/** The object that creates a workload's pods. Events about a failed pod creation refer to this object. */
 export interface PodOwner {
   readonly kind: string
   readonly object: Workload | ReplicaSet
@@ -23,7 +23,7 @@ export interface PodOwner {
   readonly isCurrent: (pod: Pod) => boolean
 }
 
-/** Returns `undefined` if the current revision is unknown, or has no owner yet. */
+/** Finds the owner of the current revision's pods, or `undefined` if that revision is unknown or has no owner yet. */
 export async function findPodOwner(
   reads: CauseReads,
   resource: string,
@@ -44,7 +44,8 @@ export async function findPodOwner(
       return { kind: 'StatefulSet', object: workload, isCurrent }
     }
     case 'daemonsets': {
-      // The controller accepts this label in place of the revision's hash, which would cost a read and a permission.
+      // Match by template generation, as the controller also does. The revision hash would need a read and a
+      // permission.
       const generation = workload.metadata?.annotations?.['deprecated.daemonset.template.generation']
       return { kind: 'DaemonSet', object: workload, isCurrent: hasLabel('pod-template-generation', generation) }
     }
@@ -82,7 +83,10 @@ export async function replicaSetsOf(reads: CauseReads, deployment: Deployment): 
   })
 }
 
-/** Compares the templates, as the Deployment controller does. The highest revision may still be the previous one. */
+/**
+ * Whether the ReplicaSet has the Deployment's current template. Like the controller, this compares templates, because
+ * the ReplicaSet with the highest revision number may belong to the previous rollout.
+ */
 export function hasCurrentTemplate(set: ReplicaSet, deployment: Deployment): boolean {
   return isEqualJson(withoutHash(set.spec?.template), withoutHash(deployment.spec?.template))
 }

@@ -1,4 +1,4 @@
-// These signs miss many unready objects and match some healthy ones, so they cause a warning and never change a verdict.
+// Heuristics for objects that count as ready but look unhealthy. They are unreliable, so they only cause a warning.
 import { groupKindOf } from '../../api/apply/identity.ts'
 import { isBuiltInGroup } from '../../api/explain/unknown-resource.ts'
 import { Discovery } from '../../api/resource/discovery.ts'
@@ -12,7 +12,7 @@ const GOOD_CONDITIONS = ['Available', 'Synced', 'Healthy', 'Reconciled', 'Succee
 const BAD_CONDITIONS = ['NotReady', 'Degraded', 'Failed', 'Error']
 const BAD_PHASE = /^(NotReady|Degraded|Failed|Error|Unhealthy|Pending|Progressing|Creating|Provisioning|Initializing)$/i
 
-/** Returns the evidence that an object is not working, although the built-in verdict has accepted it. */
+/** Describes why an object looks unhealthy although the built-in rules count it as ready, or returns `undefined`. */
 export function findDoubt(
   { client, apiVersion, name }: ResourceClient,
   object: KubeObject & { readonly status?: { readonly phase?: string } | null },

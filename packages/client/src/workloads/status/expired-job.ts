@@ -2,10 +2,15 @@ import type { Job } from '../../api/types/objects.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { hasJobFinished } from './final-state.ts'
 
-/** The controller records a Job's end, and the API server its deletion. */
+/**
+ * The tolerance between the controller's clock, which dates a Job's end, and the API server's, which dates its
+ * deletion.
+ */
 const CLOCK_SKEW_MS = 10_000
 
-/** Whether a Job is being deleted as planned. With `ttlSecondsAfterFinished: 0`, that can precede any read of its result. */
+/**
+ * Whether a Job is being deleted because its TTL has expired. With a TTL of 0, that can happen before the first read.
+ */
 export function isExpiredJob(object: KubeObject): boolean {
   const { metadata, spec, status } = object as Job
   const ttlSeconds = spec?.ttlSecondsAfterFinished

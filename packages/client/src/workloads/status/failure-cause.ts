@@ -22,7 +22,7 @@ interface Explanation {
   readonly failure?: Failure | undefined
 }
 
-/** The Events with which the kubelet, the scheduler and the node controller remove a pod. */
+/** The reasons of Events that report a pod's removal by the kubelet, the scheduler or the node controller. */
 const REMOVALS: readonly unknown[] = ['Evicted', 'Preempted', 'Preempting', 'TaintManagerEviction']
 
 const WORKLOADS = ['apps/v1/deployments', 'apps/v1/statefulsets', 'apps/v1/daemonsets', 'batch/v1/jobs']
@@ -35,7 +35,7 @@ export function isWorkloads({ apiVersion, name }: Pick<ResourceClient, 'apiVersi
   return WORKLOADS.includes(`${apiVersion}/${name}`)
 }
 
-/** Returns sentences to append to the error's message, which may be empty, and a Job's failure. Never rejects. */
+/** Returns text to append to a wait's error (possibly empty), and the details of a failed Job. Never rejects. */
 export async function findCause(
   resource: Pick<ResourceClient, 'client' | 'apiVersion' | 'name'>,
   object: KubeObject,
@@ -49,7 +49,7 @@ export async function findCause(
   const path = `${resource.apiVersion}/${resource.name}`
   const isWorkload = (isWorkloads(resource) || path === 'apps/v1/replicasets') && (object as Workload).spec?.selector
   const explainOther = isPods(resource) ? explainPod : path === 'v1/persistentvolumeclaims' ? explainClaim : undefined
-  // A server always sets these fields. A test's stub that omits them does not expect further requests.
+  // Skip an object without a uid or namespace. It comes from a test stub, which expects no further requests.
   if (!uid || !namespace || !(isWorkload || explainOther)) return { text: '' }
   const reads = new CauseReads(resource.client, namespace, signal, options)
   reads.shared = options.shared
@@ -68,7 +68,9 @@ export async function findCause(
   }
 }
 
-/** The wait's own message already has the pod's phase and conditions. */
+/**
+ * Describes a pod's problem and warning Events. Omits the phase and conditions, which the wait's message already has.
+ */
 async function explainPod(reads: CauseReads, pod: Pod): Promise<Sentence> {
   const { severity, text } = (pod.status?.reason ? podProblem(pod) : containerProblem(pod)) ?? {}
   const events = await eventsOf(reads, { uid: pod.metadata!.uid! }, { among: 'type=Warning' })
@@ -112,16 +114,20 @@ async function explainWorkload(
   }
 }
 
-/** A quota or an admission policy rejects pods before they exist. A pod that was created later shows that it has stopped. */
+/**
+ * Quotes the owner's warnings, such as a quota's rejection of pods. Warnings older than the newest pod are obsolete.
+ */
 function explainOwner({ kind, object }: PodOwner, pods: readonly Pod[], events: readonly Event[]): Sentence {
   const lastCreation = Math.max(0, ...pods.map(creationTimeOf))
-  // A failed Job's message already has its condition, which an Event repeats.
+  // Skip the Event that repeats a Job's Failed condition, because the error message already has that condition.
   const failure = conditionsOf(object).find(({ type }) => type === 'Failed')
   const relevant = events.filter((event) => timeOf(event) >= lastCreation && event.reason !== failure?.reason)
   return sentence(kind, object, [describeWarnings(relevant)])
 }
 
-/** A Deployment also reports rejected pods and ReplicaSets in its status, which needs no further permission. */
+/**
+ * Quotes a Deployment's condition about rejected pods or ReplicaSets. Unlike Events, this needs no further permission.
+ */
 function failedCondition(workload: Workload): Sentence {
   const failed = conditionsOf(workload).find(
     ({ type, status, reason }) =>
@@ -134,12 +140,12 @@ async function explainWorstPod(reads: CauseReads, owner: PodOwner, pods: readonl
   const ranked = pods
     .map((pod) => {
       const { severity, text } = podProblem(pod)
-      // A deletion kills the containers, so their states say little about the cause.
+      // Rank a terminating pod low: deletion kills its containers, so their states say little about the cause.
       return pod.metadata?.deletionTimestamp
         ? { pod, severity: Severity.minor, text: `terminating; ${text}` }
         : { pod, severity, text }
     })
-    // A Job also waits for its healthy pods.
+    // Keep healthy pods only for a Job, which waits for them to finish.
     .filter(({ severity }) => severity > Severity.none || owner.kind === 'Job')
     .sort((a, b) => b.severity - a.severity || creationTimeOf(b.pod) - creationTimeOf(a.pod))
   if (!ranked[0]) return undefined
@@ -148,7 +154,7 @@ async function explainWorstPod(reads: CauseReads, owner: PodOwner, pods: readonl
   return sentence('Pod', pod, [text, describeWarnings(events)])
 }
 
-/** The Events of a deleted pod remain, and the Job's own Events have its name. */
+/** Explains a Job's deleted pod from the pod's Events, which outlive it. The Job's Events supply the pod's name. */
 async function explainDeletedPod(
   reads: CauseReads,
   job: Workload,
@@ -170,7 +176,7 @@ async function explainDeletedPod(
   }
 }
 
-/** With ordered pods, a StatefulSet replaces none until all are ready, even if the update would fix them. */
+/** Reports an old, unready pod of a StatefulSet. An ordered update replaces no pod until all pods are ready. */
 function explainBlockingPod({ kind, isCurrent }: PodOwner, pods: readonly Pod[]): Sentence {
   const blocking =
     kind === 'StatefulSet' && pods.find((pod) => !isCurrent(pod) && podProblem(pod).severity > Severity.minor)

@@ -6,14 +6,14 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { findCause, isPods } from './failure-cause.ts'
 import { describeState, hasCondition } from './object-state.ts'
 
-/** Kubernetes itself sets these. Another controller may still add its own condition to a finished object. */
+/** The conditions that Kubernetes itself sets. Custom conditions can still change after an object has finished. */
 const POD_CONDITIONS = /^(Ready|ContainersReady|Initialized|PodReadyToStartContainers|PodScheduled)$/i
 const JOB_CONDITIONS = /^(Complete|SuccessCriteriaMet|Failed|FailureTarget)$/i
 
 /** Whether the condition can no longer change, unless someone replaces the object. */
 export function isFinal(resource: ResourceClient, object: KubeObject, type: string): boolean {
   const { deletionTimestamp, ownerReferences } = object.metadata ?? {}
-  // A replacement of the same name is likely.
+  // A terminating object or a StatefulSet's pod is likely to be recreated under the same name.
   if (deletionTimestamp || ownerReferences?.some(({ kind }) => kind === 'StatefulSet')) return false
   if (isPods(resource)) return POD_CONDITIONS.test(type) && hasFinished(object as Pod)
   const isJob = resource.apiVersion === 'batch/v1' && resource.name === 'jobs'

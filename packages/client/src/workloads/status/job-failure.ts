@@ -20,12 +20,13 @@ export interface PodFailure {
   readonly text: string
 }
 
-/** A Job deletes its other pods when it fails, so the cause can be in the count before the last. */
+/** How many batches of failed pods to remember. The last batch may hold only pods that the Job deleted as it failed. */
 const KEPT_COUNTS = 2
 
 /**
- * Remembers when a Job's controller was counting failed pods. An evicted or deleted pod is gone by the time that its Job
- * fails, but a finalizer keeps it until it has been counted, so a list at that version still has it.
+ * Records the resourceVersions at which a Job listed failed pods in `uncountedTerminatedPods`. An evicted or deleted
+ * pod is gone by the time its Job fails. A finalizer keeps the pod until it is counted, so a list at a recorded version
+ * still returns it.
  */
 export class FailureHistory {
   #counts: { readonly resourceVersion: string; readonly uids: readonly string[] }[] = []
@@ -37,7 +38,9 @@ export class FailureHistory {
       this.#counts = [...this.#counts, { resourceVersion, uids }].slice(-KEPT_COUNTS)
   }
 
-  /** Returns none if that version has been compacted, or if pods and Jobs are stored apart. */
+  /**
+   * Reads the last state of removed failed pods. Finds none after compaction, or if pods and Jobs use different etcds.
+   */
   async removedPods(reads: CauseReads, job: Job, existing: readonly Pod[]): Promise<Pod[]> {
     const lists = this.#counts.map(async ({ resourceVersion, uids }) => {
       const removed = uids.filter((uid) => !existing.some(({ metadata }) => metadata?.uid === uid))
@@ -55,12 +58,12 @@ export function findFailure(job: Job, pods: readonly Pod[]): PodFailure | undefi
   if (!condition) return undefined
   const createdAt = ({ metadata }: Pod): string => metadata?.creationTimestamp ?? ''
   const newestFirst = pods.toReversed().sort((a, b) => createdAt(b).localeCompare(createdAt(a)))
-  // Earlier failures of its pods did not end such a Job.
+  // The deadline ended this Job, so do not report an earlier pod failure as the cause.
   if (condition.reason === 'DeadlineExceeded') {
     const pod = newestFirst[0]?.metadata?.name
     return { failure: { ...(pod && { pod }), reason: condition.reason }, text: '' }
   }
-  // A pod failure policy names its match.
+  // If a pod failure policy ended the Job, the condition's message names the container, pod and exit code.
   const [, container, pod, exitCode] =
     /^Container (\S+) for pod \S+\/(\S+) failed with exit code (-?\d+)/.exec(condition.message ?? '') ?? []
   if (!container || !pod) return newestFirst.map((each) => failureOf(each)).find(Boolean)
@@ -92,7 +95,7 @@ function failureOf(pod: Pod, container?: string): PodFailure | undefined {
   }
 }
 
-/** The containers that failed by themselves, beginning with the one that did so most often. */
+/** Returns the failed containers, most restarts first. Omits sidecars and exits caused by the pod's deletion. */
 function failedExitsOf(pod: Pod): { readonly name: string; readonly exit: ContainerStateTerminated }[] {
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {}
   // A deletion stops the containers with SIGTERM or SIGKILL.

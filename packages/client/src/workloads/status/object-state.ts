@@ -17,7 +17,7 @@ interface ObjectWithStatus extends KubeObject {
   } | null
 }
 
-/** A custom resource may use a conventional field name for something that is not a list. */
+/** Returns the list's entries, or none if it is not an array. A custom resource may give the field another type. */
 function entriesOf<T>(list: readonly T[] | undefined): T[] {
   return Array.isArray(list) ? list.filter(Boolean) : []
 }
@@ -45,7 +45,7 @@ export function describeState(object: ObjectWithStatus): string {
   return stateParts(object).join('; ') || 'it exists, with no phase or conditions'
 }
 
-/** A Job has no phase, and usually no condition until it ends. */
+/** Summarizes a Job with its pod counts, because it has no phase, and usually no condition until it ends. */
 export function describeJob(job: ObjectWithStatus): string {
   const { active = 0, succeeded = 0, failed = 0 } = (job.status ?? {}) as JobStatus
   return [`pods: ${active} active, ${succeeded} succeeded, ${failed} failed`, ...stateParts(job)].join('; ')

@@ -1,4 +1,4 @@
-// Finds the reason that a pod is not ready in its status, as the kubelet and the scheduler write it.
+// Explains why a pod is not ready, from the status that the kubelet and the scheduler write.
 import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../api/types/objects.generated.ts'
 import { hasFinished, isSidecar } from './container-status.ts'
 
@@ -13,7 +13,7 @@ export interface Problem {
 const STARTING_REASONS = ['ContainerCreating', 'PodInitializing']
 const MAX_QUOTE_LENGTH = 500
 
-/** Joins a reason and a message on one line. A container or its probe can write kilobytes, with escape sequences. */
+/** Joins a reason and a message on one short line. Container output can be long and contain control characters. */
 export function quote(...parts: readonly (string | undefined)[]): string {
   const text = parts
     .filter(Boolean)
@@ -25,14 +25,14 @@ export function quote(...parts: readonly (string | undefined)[]): string {
 
 export function podProblem(pod: Pod): Problem {
   const { phase = 'Pending', reason, message, conditions = [] } = pod.status ?? {}
-  // An eviction or a deadline also kills the containers, whose exit codes would mislead.
+  // Prefer the pod's own reason. An eviction or a deadline kills the containers, so their exit codes would mislead.
   if (phase === 'Failed' && reason) return { severity: Severity.broken, text: quote(reason, message) }
   const unmet = conditions.filter(({ status }) => status === 'False')
   const scheduling = unmet.find(({ type }) => type === 'PodScheduled')
   if (scheduling) return { severity: Severity.broken, text: quote(scheduling.reason, scheduling.message) }
   const container = containerProblem(pod)
   if (container && container.severity > Severity.minor) return container
-  // For example, a readiness gate is closed or the node is unreachable.
+  // A pod can be unready with healthy containers, for example because of a readiness gate or an unreachable node.
   const readiness = unmet.find(({ type }) => type === 'Ready')
   if (readiness) return { severity: Severity.unready, text: quote('not ready', readiness.reason, readiness.message) }
   return container ?? { severity: phase === 'Running' ? Severity.none : Severity.starting, text: phase }
@@ -42,7 +42,7 @@ export function podProblem(pod: Pod): Problem {
 export function containerProblem(pod: Pod): Problem | undefined {
   const { status } = pod
   const initProblems = (status?.initContainerStatuses ?? [])
-    // The kubelet kills sidecars when the pod ends, so only their earlier states matter.
+    // Ignore the sidecars of a finished pod, because the kubelet kills them when the pod ends.
     .filter(({ name }) => !(isSidecar(pod, name) && hasFinished(pod)))
     .filter(({ state }) => state?.terminated?.exitCode !== 0)
     .map((each) => problemOf('init container', each))
@@ -62,13 +62,13 @@ function problemOf(role: string, { name, ready, restartCount, state, lastState }
     return problem(hasFailed ? Severity.broken : Severity.starting, describeExit(state.terminated))
   }
   if (state?.running) {
-    // Without a readiness probe, a container in a crash loop is ready whenever it runs.
+    // Restarts count as a problem, because a crash-looping container without a readiness probe is ready while it runs.
     if (ready) return problem(restartCount ? Severity.minor : Severity.none, 'is running')
     return problem(Severity.unready, role === 'container' ? 'is running but not ready' : 'is still running')
   }
   const { reason, message } = state?.waiting ?? {}
   const isStarting = !reason || STARTING_REASONS.includes(reason)
-  // The message of a crash loop only repeats the names of the container and the pod.
+  // Omit the CrashLoopBackOff message, which only repeats the names of the container and the pod.
   const text = quote('is waiting', reason, reason === 'CrashLoopBackOff' ? undefined : message)
   return problem(isStarting ? Severity.starting : Severity.broken, text)
 }

@@ -26,20 +26,23 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
   ['StatefulSet.apps', statefulSetStatus],
 ])
 
-/** Returns the function that judges the objects of a manifest's kind. */
+/** Returns the readiness check for the manifest's kind. */
 export function readinessOf(manifest: KubeObject): Rule {
   const rule = RULES.get(groupKindOf(manifest)) ?? conventionalStatus
   return (object) => (isObserved(object) ? rule(object) : unobservedStatus(object))
 }
 
-/** Some controllers report why they cannot start before they record the generation. */
+/**
+ * The readiness of an object whose `observedGeneration` is outdated. It quotes any unready condition, because some
+ * controllers report why they cannot start before they record the generation.
+ */
 function unobservedStatus(object: KubeObject): Readiness {
   const { phase, detail } = conventionalStatus(object)
   const reason = phase === 'complete' ? '' : `; ${detail}`
   return { ...progressing(NOT_OBSERVED.detail + reason), isOutdated: true }
 }
 
-/** Many kinds have no `observedGeneration`, so its absence means nothing. */
+/** Whether the status describes the current generation. True without `observedGeneration`, which many kinds lack. */
 function isObserved(object: KubeObject): boolean {
   const observed = observedGenerationOf(object)
   return observed === undefined || observed === (object.metadata?.generation ?? observed)
@@ -64,7 +67,7 @@ function conventionalStatus(object: KubeObject): Readiness {
   const type = ['Stalled', 'Reconciling'].find(isTrue) ?? 'Ready'
   const condition = conditionOf(object, type)
   if (!condition) return COMPLETE
-  // kstatus reads only the generation of the status. Without that, the condition's own is the only evidence.
+  // Use the condition's `observedGeneration` only if the status has none. kstatus reads only the status's field.
   if (observedGenerationOf(object) === undefined && isOutdated(object, condition)) {
     const generations = `${condition.observedGeneration}, not ${object.metadata?.generation}`
     return { ...progressing(`its condition ${type} describes generation ${generations}`), isOutdated: true }
@@ -82,7 +85,7 @@ function statefulSetStatus(set: KubeObject): RolloutStatus {
   return afterScaleDown(set, rolloutStatusOf('statefulsets')(set))
 }
 
-/** Its pods must be up to date even with the strategy `OnDelete`, which is in the spec. */
+/** Requires up-to-date pods even with the `OnDelete` strategy. The spec is cleared to hide that strategy. */
 function daemonSetStatus(set: KubeObject): RolloutStatus {
   return rolloutStatusOf('daemonsets')({ ...set, spec: {} })
 }
@@ -97,7 +100,7 @@ function replicaSetStatus(set: KubeObject): RolloutStatus {
   return afterScaleDown(set, COMPLETE)
 }
 
-/** Unlike `kubectl rollout status`, kstatus also waits for surplus pods to be removed. */
+/** Keeps a complete rollout pending until surplus pods are gone, like kstatus and unlike `kubectl rollout status`. */
 function afterScaleDown(workload: KubeObject, rollout: RolloutStatus): RolloutStatus {
   const { spec: { replicas: desired = 1 } = {}, status: { replicas = 0 } = {} } = workload as ReplicaSet
   const isScaling = rollout.phase === 'complete' && replicas > desired

@@ -5,8 +5,8 @@ import type { CauseReads } from './cause-reads.ts'
 import { quote } from './pod-problem.ts'
 
 /**
- * Returns an object's Events, the latest first. Only the uid tells a StatefulSet's pod from the one that it replaced.
- * `among` is the field selector of a shared list that has all Events that the caller needs.
+ * Returns an object's Events, the latest first. Prefer selecting by uid, because a StatefulSet reuses pod names.
+ * `among` is a broader field selector for a shared list, and must match every Event that the caller needs.
  */
 export async function eventsOf(
   reads: CauseReads,
@@ -39,7 +39,9 @@ export function quotesWarning(diagnosis: string): boolean {
   return diagnosis.includes(LATEST_WARNING)
 }
 
-/** Quotes the latest warning. If that only reports a backoff, it adds the warning that caused it. */
+/**
+ * Quotes the latest warning Event. If that Event only reports a backoff, also quotes the warning behind the backoff.
+ */
 export function describeWarnings(events: readonly Event[]): string | undefined {
   const warnings = events.filter(({ type }) => type === 'Warning')
   const [latest] = warnings

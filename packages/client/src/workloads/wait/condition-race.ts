@@ -1,4 +1,4 @@
-// A program may race waits for a Job's `Complete` and `Failed`. One of them never ends, and that is no mistake.
+// Detects waits that race for a Job's `Complete` and `Failed` conditions. The loser never ends, and must not warn.
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { onAbort } from '../../lib/signal.ts'
 
@@ -11,7 +11,7 @@ interface Racer {
 
 const racersBySession = new WeakMap<object, Set<Racer>>()
 
-/** Records a wait for a condition until `ended` aborts. Returns its rivals, which grow as other waits start. */
+/** Registers a wait until `ended` aborts. Returns a live set of the condition types of other waits for the object. */
 export function joinRace(
   { client, apiVersion, name: plural, namespace }: ResourceClient,
   name: string,

@@ -18,7 +18,7 @@ export function warnIfDeleting({ client }: Pick<ResourceClient, 'client'>, subje
   )
 }
 
-/** Whether a program may wait for this condition in order to follow the object's deletion. */
+/** Whether the condition may be part of the object's deletion, so that a wait for it needs no deletion warning. */
 export function belongsToDeletion(object: KubeObject, type: string, status: string): boolean {
   if (status.toLowerCase() !== 'true' || REMOVAL.test(type)) return true
   const { lastTransitionTime = '' } = Object(conditionOf(object, type)) as { lastTransitionTime?: string }

@@ -2,8 +2,8 @@ import { type Informer, internalsOf } from '../../cache/informer.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 
 /**
- * Starts the informer, and calls `onChange` whenever its complete store has changed: with the changed object, or without
- * one after a load. The caller stops it.
+ * Starts the informer, and calls `onChange` whenever the synced store changes. `onChange` receives the changed object,
+ * or no argument after a full load. The caller must stop the informer.
  */
 export function followStore<T extends KubeObject>(
   informer: Informer<T>,
@@ -19,7 +19,7 @@ export function followStore<T extends KubeObject>(
   }
   informer.on('synced', () => listener())
   for (const event of ['add', 'update', 'delete'] as const) informer.on(event, listener)
-  // Only a closed client stops it before the wait has ended.
+  // If the informer stops during the wait, the client has been closed.
   informer.on('connection', (state) => state === 'stopped' && onError(informer.lastError as Error))
   internalsOf(informer).servesWait = true
   informer.start()

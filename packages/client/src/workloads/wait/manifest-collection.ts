@@ -22,7 +22,7 @@ interface SharedWait {
 /** One object of `waitForManifests`. Its states come from GETs and from a watch, and either can be behind the other. */
 export class ManifestObject extends TrackedObject<KubeObject> {
   readonly goal: ReadyGoal
-  /** The result of the last GET, if that was ready. A watch cannot confirm a state, because it may be behind. */
+  /** The object from the last GET, if it was ready. Only a GET confirms readiness, because a watch may lag. */
   confirmed: KubeObject | undefined
   /** The last state that the watch has delivered. */
   #watched: { readonly object: KubeObject | undefined } | undefined
@@ -61,7 +61,7 @@ export class ManifestObject extends TrackedObject<KubeObject> {
   follow(object: KubeObject | undefined): void {
     if (this.#watched && this.#watched.object === object) return
     this.#watched = { object }
-    // The first GET reports an object that never existed.
+    // Ignore the absence of an object that has never been seen. The first GET reports that error.
     if (object || this.current) this.#update(object)
   }
 
@@ -73,7 +73,7 @@ export class ManifestObject extends TrackedObject<KubeObject> {
       if (!isNotFound(error) || isUnknownPath(error) || this.progress.namespaceError) throw error
       throw withRemedy(error, this.#explainAbsence())
     }
-    // The watch may have overtaken the response, and will not repeat its event.
+    // Reapply a watch event that arrived during the GET. It may be newer than the response, and is not sent again.
     if (this.#watched !== before) this.#update(this.#watched?.object)
   }
 
@@ -97,7 +97,7 @@ export class ManifestObject extends TrackedObject<KubeObject> {
   }
 }
 
-/** The objects of one kind and namespace, which share a watch if their role allows it. */
+/** The objects of one kind and namespace. They share one watch if RBAC allows it. */
 export class ManifestCollection {
   readonly objects: ReadonlyMap<string, ManifestObject>
   readonly #informer: Informer
@@ -127,14 +127,14 @@ export class ManifestCollection {
     this.#watch(informer, objects, onChange)
   }
 
-  /** A role with `resourceNames` allows only a watch that selects one of those names. */
+  /** Falls back to one watch per object. A role with `resourceNames` allows only watches that select a single name. */
   #watchByName(onChange: () => void): void {
     this.#informer.removeAllListeners().stop()
     let firstForbidden: string | undefined
     for (const [name, object] of this.objects) {
       const informer = informerOf(object.resource, name)
       const { connection } = internalsOf(informer)
-      // If these are forbidden too, one warning is enough.
+      // If the watches by name are also forbidden, warn only for the first of them.
       connection.expectations.add((error) => isForbidden(error) && (firstForbidden ??= name) !== name)
       object.progress.watch = connection
       this.#watch(informer, new Map([[name, object]]), onChange)

@@ -4,7 +4,7 @@ import { namespaceRequired } from '../../api/resource/missing-namespace.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 
-/** Finds a wait's object in a list. On a client for all namespaces, it keeps to the namespace that it chose first. */
+/** Finds a wait's object in a list. On a client for all namespaces, it picks a namespace once and keeps using it. */
 export class ObjectFinder<T extends KubeObject> {
   readonly #resource: ResourceClient<T>
   readonly #name: string
@@ -16,7 +16,7 @@ export class ObjectFinder<T extends KubeObject> {
   }
 
   find(objects: readonly T[]): T | undefined {
-    // Some aggregated APIs ignore field selectors.
+    // Filter by name here too, because some aggregated APIs ignore field selectors.
     const named = objects.filter(({ metadata }) => metadata?.name === this.#name)
     const namespaces = named.flatMap(({ metadata }) => metadata?.namespace || [])
     if (this.#resource.namespace || namespaces.length === 0) return named[0]
@@ -24,7 +24,9 @@ export class ObjectFinder<T extends KubeObject> {
     return named.find(({ metadata }) => metadata?.namespace === this.#namespace)
   }
 
-  /** Without a namespace, a wait continues with a warning if the name leaves no doubt. */
+  /**
+   * Picks the only namespace that has the object, or else the client's default, and warns. Throws if neither applies.
+   */
   #assumeNamespace(found: readonly string[]): string {
     const { client, name: plural } = this.#resource
     const namespace = found.length === 1 ? found[0] : found.find((each) => each === client.namespace)

@@ -93,8 +93,9 @@ export class ObjectWait<T extends KubeObject> {
   }
 
   /**
-   * If the server's cache has stalled, an informer waits for it twice: in its first watch, and in the list that follows.
-   * A deadline or `pinTimeoutMs` may not allow for both, so this lists meanwhile. The informer reports any error that lasts.
+   * Sends a consistent list if the informer is slow to sync. An informer waits twice for a stalled watch cache: in its
+   * first watch, and in the list that follows. That can exceed the deadline or `pinTimeoutMs`. Errors of this extra
+   * list are ignored, because the informer reports persistent failures.
    */
   #listIfStalled(onObjects: (objects: readonly T[]) => void, timeoutMs: number, signal: AbortSignal): void {
     const informer = this.#informer

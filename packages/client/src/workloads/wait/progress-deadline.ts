@@ -13,16 +13,16 @@ import { CauseReads } from '../status/cause-reads.ts'
 import { hasCurrentTemplate, replicaSetsOf } from '../status/current-pods.ts'
 
 const DEFAULT_DEADLINE_SECONDS = 600
-/** The controller gets at least this long to replace a condition that may be left over. */
+/** The minimum time that the controller gets to replace a condition left over from an earlier rollout. */
 const MIN_WAIT_MS = 2000
 
 /** Decides whether an exceeded progress deadline belongs to a Deployment's current rollout. */
 export class ProgressDeadline {
   readonly #client: KubeSender
-  /** If a list keeps failing, the rollout's failure must still precede the wait's timeout. */
+  /** When to stop retrying the ReplicaSet list, so that a failed rollout is reported before the wait times out. */
   readonly #retriesEndAt: number | undefined
   #check: { readonly key: string; readonly call: BoundCall } | undefined
-  /** The latest generation that the controller has reported without the condition. */
+  /** The latest generation that the controller has reported without `ProgressDeadlineExceeded`. */
   #cleanGeneration: number | undefined
 
   constructor(client: KubeSender, timeoutMs: number | undefined) {
@@ -38,7 +38,7 @@ export class ProgressDeadline {
     if (status?.observedGeneration === metadata?.generation) this.#cleanGeneration = metadata?.generation
   }
 
-  /** Receives each state with the condition, and calls `fail` once the current rollout has failed. */
+  /** Handles a state with `ProgressDeadlineExceeded`. Calls `fail` once the current rollout is known to have failed. */
   onExceeded(deployment: Deployment, signal: AbortSignal, fail: () => void): void {
     const { generation = 1 } = deployment.metadata ?? {}
     const { message = '' } = deployment.status?.conditions?.find(({ type }) => type === 'Progressing') ?? {}
@@ -54,7 +54,10 @@ export class ProgressDeadline {
     this.#waitIfLeftOver(deployment, replicaSet, call.signal).then(failUnlessEnded, failUnlessEnded)
   }
 
-  /** If the new rollout makes no progress either, the condition never changes, so the wait keeps the deadline itself. */
+  /**
+   * If the failed condition belongs to an earlier rollout, waits out the current rollout's progress deadline. The
+   * client must time that deadline itself, because the condition never changes if the new rollout also stalls.
+   */
   async #waitIfLeftOver(deployment: Deployment, name: string, signal: AbortSignal): Promise<void> {
     const { clock } = this.#client.session.options
     const forMs = this.#retriesEndAt === undefined ? undefined : Math.max(0, this.#retriesEndAt - monotonicNow(clock))

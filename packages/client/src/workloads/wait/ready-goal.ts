@@ -22,15 +22,15 @@ export interface ReadyOptions {
 
 export interface ReadyGoal extends WaitGoal<KubeObject> {
   describeProgress(object: KubeObject): string
-  /** Receives the object with which the wait resolves. */
+  /** Warns if the object that the wait returns looks unhealthy, although it counts as ready. */
   warnIfDoubtful(object: KubeObject): void
   /** Once ready, the object stays ready, even if it is then deleted. */
   readonly isFinal: boolean
-  /** A controller may well make the object unready again, so it is watched while others are pending. */
+  /** Whether the object can become unready again. If so, it is watched while other objects are pending. */
   readonly isVolatile: boolean
 }
 
-/** The goal of one object of `waitForManifests`. Jobs and rollouts have the goal of their own wait, with its errors. */
+/** Creates the goal for one object of `waitForManifests`. Reuses the goals of `waitForJob` and `waitForRollout`. */
 export function readyGoal(
   resource: ResourceClient,
   manifest: KubeObject,
@@ -45,7 +45,7 @@ export function readyGoal(
     return verdict ? COMPLETE : progressing(`isReady returned false; ${(isJob ? describeJob : describeState)(object)}`)
   }
   const describe = (object: KubeObject): string => statusOf(object).detail
-  // A pod's errors get its problem from the diagnosis.
+  // Describe only a pod's general state here, because the diagnosis appends its problem to the error.
   const goal = isJob
     ? jobGoal()
     : isWorkloads(resource)
@@ -66,7 +66,7 @@ export function readyGoal(
       }
       const canAsk = isReady && object && !object.metadata?.deletionTimestamp && !builtInStatusOf(object).isOutdated
       verdict = canAsk ? checkVerdict(isReady(object), object) : undefined
-      // The other goals get the verdict from `statusOf`.
+      // Apply the result of `isReady` directly for a Job. The goals of other kinds receive it through `statusOf`.
       return isJob && verdict !== undefined ? verdict : goal.isMet(object, wait)
     },
     warnIfDoubtful(object) {

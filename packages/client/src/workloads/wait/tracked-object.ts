@@ -24,7 +24,7 @@ export class TrackedObject<T extends KubeObject> {
   readonly #goal: WaitGoal<T>
   readonly #ended: AbortController
 
-  /** @param ended the objects of one wait share it, so the failure of any of them ends that wait */
+  /** @param ended shared by all objects of one wait, so that any object's failure ends the wait */
   constructor(informer: Informer<T>, name: string, goal: WaitGoal<T>, ended: AbortController) {
     this.resource = informer.resource as ResourceClient<T>
     this.name = name

@@ -36,7 +36,7 @@ export class WaitDiagnosis<T extends KubeObject> {
     this.#options = options
   }
 
-  /** `Pod default/a`. */
+  /** The object's name in messages, such as `Pod default/a`. */
   get subject(): string {
     const { name: plural, namespace } = this.#resource
     return `${this.#progress.kind ?? plural} ${namespace ? `${namespace}/` : ''}${this.#name}`
@@ -77,18 +77,18 @@ export class WaitDiagnosis<T extends KubeObject> {
     shared?: SharedLists,
   ): Promise<Error> {
     const object = this.#progress.lastSeen?.object
-    // Shared lists that have arrived remain useful after the time limit.
+    // After an abort, continue only with shared lists, which may already hold the cause.
     if (!object || (signal?.aborted && !shared)) return error
     const history = error === this.#failure ? this.#options.history : undefined
     const limitMs = Math.max(EXIT_CODE_MS, settingsOf(this.#resource.client).waitForServerMs)
     const { text: cause, failure } = await findCause(this.#resource, object, signal, {
       history,
       shared,
-      // A failed Job's exit code is a result.
+      // Retry the pod lists of a failed Job, because callers rely on its exit code.
       result: history && { resource: 'pods', forMs: leftMs && Math.min(leftMs, limitMs) },
     })
     if (failure && 'failure' in error) error.failure = failure
-    // An abort ends the reads at once, but the wait has failed before it.
+    // Keep the wait's error even if the signal aborted the reads, because the wait failed first.
     if (cause) setMessage(error, `${error.message}. ${cause}`)
     return error
   }

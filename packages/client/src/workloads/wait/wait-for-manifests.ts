@@ -27,11 +27,11 @@ export interface WaitForManifestsOptions extends CallLimits {
   /** For objects without a namespace. Default: the client's, or `default`. */
   readonly namespace?: string | undefined
   /**
-   * Decides synchronously whether an object is ready, or returns `undefined` for the built-in verdict. With `false`, even
-   * a failed object stays pending, so throw to fail the wait. A Job stays ready once it has been accepted.
+   * Decides synchronously whether an object is ready. Return `undefined` to use the built-in rules. `false` keeps even
+   * a failed object pending, so throw to fail the wait. A Job stays ready once it has been accepted.
    *
-   * It is not called for an object that is missing or is being deleted, or while the `observedGeneration` of its status
-   * is outdated. If the status has none, that of its condition `Ready`, `Reconciling` or `Stalled` counts.
+   * The function is not called for a missing or terminating object, or while `status.observedGeneration` is outdated.
+   * Without that field, the `observedGeneration` of the `Ready`, `Reconciling` or `Stalled` condition is used.
    */
   readonly isReady?:
     | ((
@@ -45,13 +45,13 @@ export interface WaitForManifestsOptions extends CallLimits {
       ) => boolean | undefined)
     | undefined
   /**
-   * Called when the pending objects or their messages change, and so with an empty list when the last one becomes ready.
-   * It is not called if all are ready from the start. If it throws or rejects, the wait rejects with that error.
-   * The wait therefore resolves only after the promises that it returns.
+   * Called when the pending objects or their messages change. The list is empty once all objects are ready. It is not
+   * called if all are ready from the start. The wait awaits any promise that the callback returns, and rejects if the
+   * callback throws or rejects.
    */
   readonly onProgress?:
     | ((progress: {
-        /** In the order of the input. A message is for people, such as "1 of 3 replicas available". */
+        /** The unready objects, in input order. Each message is for display, such as "1 of 3 replicas available". */
         readonly pending: readonly { readonly object: KubeObject; readonly message: string }[]
       }) => unknown)
     | undefined
@@ -96,7 +96,7 @@ export async function waitForManifests<T extends KubeObject>(
   return showingCaller(new ManifestWait(kube, manifests, checked).run(), checked.signal)
 }
 
-/** Each instance runs once. */
+/** The state of one `waitForManifests` call. Each instance runs once. */
 class ManifestWait {
   readonly #client: ManifestClient
   readonly #manifests: readonly KubeObject[]
@@ -150,7 +150,7 @@ class ManifestWait {
 
   async #wait(signal: AbortSignal): Promise<KubeObject[]> {
     const collections = await this.#discover(signal)
-    // As in the other waits, only the first GET gives up without a timeout.
+    // As in the other waits, only the first GET has a retry limit. Later GETs are retried until the wait ends.
     let forMs = timeOfWait(this.#client, this.#options.timeoutMs)
     let onReady: (() => void) | undefined
     const onChange = (): void => void (this.#report() && onReady?.())
@@ -217,12 +217,12 @@ class ManifestWait {
     return resource
   }
 
-  /** An input may repeat an object. */
+  /** The unready objects, deduplicated because the input may repeat an object. */
   get #pending(): ManifestObject[] {
     return [...new Set(this.#objects)].filter(({ isReady }) => !isReady)
   }
 
-  /** Calls `onProgress` if there is news, and returns whether all objects are ready. */
+  /** Calls `onProgress` if the progress has changed, and returns whether all objects are ready. */
   #report(): boolean {
     if (!this.#options.onProgress) return this.#unready.size === 0
     const waits = this.#pending
@@ -274,7 +274,10 @@ async function readEach<T>(items: readonly T[], read: (item: T) => Promise<unkno
   await Promise.all(Array.from({ length: MAX_CONCURRENT_READS }, readQueue))
 }
 
-/** By namespace. Shared lists also have unrelated objects, so they are used only where the reads would otherwise queue. */
+/**
+ * Creates a list cache for each namespace with more objects than can be diagnosed concurrently. Other namespaces use
+ * separate reads, because a shared list also fetches unrelated objects.
+ */
 function sharedListsFor(objects: Iterable<ManifestObject>): Map<string, SharedLists> {
   const counts = new Map<string, number>()
   for (const { resource } of objects) counts.set(resource.namespace, (counts.get(resource.namespace) ?? 0) + 1)

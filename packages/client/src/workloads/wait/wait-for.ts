@@ -198,7 +198,7 @@ export async function waitForDeletion(
  * ```
  * @remarks
  * After a rollback, a Deployment still has the failed condition of its earlier rollout. The wait lists the ReplicaSets to
- * recognize that. Without that permission, it gives the controller two seconds to replace the condition.
+ * recognize that. If it may not list them, it gives the controller two seconds to replace the condition.
  *
  * After a timeout or the progress deadline, the message gives the cause. It names the pod of the current revision that
  * is in the worst state, its container's state and its latest warning Event. It also quotes the rejection of new pods,
@@ -247,7 +247,7 @@ export function rolloutGoal<T extends KubeObject>(
         return phase === 'complete'
       }
       const error = codedError('ERR_ROLLOUT_FAILED', `The rollout of ${diagnosis.subject} failed: ${detail}`)
-      // The other kinds fail only because of their strategy.
+      // Only Deployments have a progress deadline. Other kinds fail only because of the `OnDelete` strategy.
       if (resource.name !== 'deployments') throw error
       deadline.onExceeded(deployment, wait.ended, () => wait.fail(diagnosis.explained(error)))
       return false
@@ -300,7 +300,7 @@ export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
  * @remarks
  * After a failure or a timeout, the message gives the cause, as described for {@link waitForRollout}. If a failed pod
  * is removed during the wait, up to two further lists read its last state. The lists of a failed Job's pods supply its
- * exit code, so they are retried for the rest of `timeoutMs`, or else like any read. That takes at most
+ * exit code, so they are retried for the rest of `timeoutMs`, or like any read without a timeout. That takes at most
  * 30 s, or a longer `waitForServerMs`.
  */
 export async function waitForJob<T extends KubeObject>(

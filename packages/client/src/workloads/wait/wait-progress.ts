@@ -10,7 +10,7 @@ export class WaitProgress<T extends KubeObject> {
   /** `undefined` until a read has returned the object, or has shown that it does not exist. */
   lastSeen: { readonly object: T | undefined } | undefined
   kind: string | undefined
-  /** Set if the object is missing because its namespace is. */
+  /** Set if the object's namespace does not exist. */
   namespaceError: KubeError | undefined
   /** The failure of the first GET, while it is being retried. */
   readError: unknown
