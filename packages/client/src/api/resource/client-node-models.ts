@@ -18,12 +18,12 @@ import { groupOf } from './object-type.ts'
 type Container = Record<string, unknown>
 type Field = Exclude<Fields[string], () => Fields> | undefined
 
-/** Receives the two names of a field that has a different value under each. */
+/** Called if an object has different values under client-node's name and the API's name for the same field. */
 type OnConflict = (modelName: string, apiName: string) => void
 
 /** Returns the request with the API's field names in its body, which may be an object or a patch of any type. */
 export function withApiFields(request: KubeRequest, client: KubeSender): KubeRequest {
-  // A request may be an instance of a class with getters.
+  // Read each field explicitly, because a spread would miss the getters of a class instance.
   const { method, path, query, body, contentType, accept } = request
   if (!isPlainData(body)) return request
   const { group, resource = '' } = requestInfo(request) ?? {}
@@ -40,7 +40,7 @@ export function withApiFields(request: KubeRequest, client: KubeSender): KubeReq
   return { ...request, method, path, query, contentType, accept, body: converted } as KubeRequest
 }
 
-/** Returns an edited object with the API's field names. A stored object has none of client-node's, so those are the edits. */
+/** Restores the API's field names in an edited object. A value under client-node's name is an edit, so it wins. */
 export function editWithApiFields<T>(resource: { apiVersion: string; name: string }, edited: T): T {
   const fields = CLIENT_NODE_FIELDS[`${groupOf(resource) ?? ''}/${resource.name}`]
   return convert(edited, fields, undefined) as T
@@ -56,7 +56,7 @@ function convertOperation(operation: unknown, root: Fields, onConflict: OnConfli
   return Object.assign(copy, { path: pointer, value: convert(value, field, onConflict) })
 }
 
-/** Returns a JSON Pointer with the API's names, and the table's entry for its target. */
+/** Rewrites a JSON Pointer with the API's field names, and returns the conversion rule for its target. */
 function resolvePointer(pointer: string, root: Fields): { readonly pointer: string; readonly field: Field } {
   const segments = pointer.split('/')
   let field: Field = root
@@ -67,10 +67,10 @@ function resolvePointer(pointer: string, root: Fields): { readonly pointer: stri
   return { pointer: segments.join('/'), field }
 }
 
-/** Without `onConflict`, client-node's name wins every conflict. */
+/** Copies a value with the API's field names. Without `onConflict`, client-node's value wins every conflict. */
 function convert(root: unknown, rootField: Field, onConflict: OnConflict | undefined): unknown {
   const pending: { copy: Container; fields: Fields }[] = []
-  // A part can occur many times, through YAML aliases or a cycle.
+  // Copy each object only once, because YAML aliases or a cycle can refer to it many times.
   const copies = new Map<Fields, Map<object, Container>>()
 
   const visit = (value: unknown, field: Field): unknown => {
@@ -103,16 +103,19 @@ function fieldOf(fields: Fields, key: string): Field {
   return typeof field === 'function' ? field() : field
 }
 
-/** An empty value under the API's name is probably a template's default, and an empty `from` would admit every source. */
+/**
+ * Whether a field's two names have conflicting values. An empty value under the API's name is no conflict. It is
+ * probably a template's default, and keeping an empty `from` would make a NetworkPolicy admit every source.
+ */
 function hasConflict(ofModel: unknown, ofApi: unknown): boolean {
   const isEmpty = ofApi === undefined || ofApi === null || isEqualJson(ofApi, [])
   return ofModel !== undefined && !isEmpty && !isEqualJson(ofModel, ofApi)
 }
 
-/** Keeps the order of the keys, because `createOrUpdate` compares objects as JSON text. */
+/** Renames a key in place. It keeps the key order, because `createOrUpdate` compares objects as JSON text. */
 function rename(object: Container, modelName: string, apiName: string): void {
   const renamed = object[modelName]
-  // Assigning `__proto__` would set the prototype.
+  // Skip `__proto__`, because assigning it would set the prototype.
   const entries = Object.entries(object).filter(([key]) => key !== '__proto__')
   for (const [key] of entries) delete object[key]
   for (const [key, value] of entries) {
@@ -125,7 +128,7 @@ function isPlainData(value: unknown): value is object {
   return (Array.isArray(value) || isRecord(value)) && typeof (value as Container)['toJSON'] !== 'function'
 }
 
-/** A Date from another realm, as under Jest, fails `instanceof`. */
+/** Avoids `instanceof`, which fails for a Date from another realm, as under Jest. */
 function isValidDate(value: unknown): value is Date {
   return Object.prototype.toString.call(value) === '[object Date]' && !Number.isNaN(Number(value))
 }

@@ -13,7 +13,7 @@ import { DEFAULT_TRIES, retryOnConflict } from './retry-on-conflict.ts'
 import { objectRemedy } from '../explain/arguments.ts'
 import { withRemedy } from '../explain/remedy.ts'
 
-/** The part of a `ResourceClient` that is used. */
+/** The members of `ResourceClient` that `createOrUpdate` needs. */
 interface ReadWrite<T> {
   readonly client: KubeSender
   readonly apiVersion: string
@@ -32,7 +32,7 @@ export function createOrUpdate<T extends KubeObject>(
   mutate: (object: T) => T | void | Promise<T | void>,
   given: CallOptions & { readonly tries?: number | undefined } = {},
 ): Promise<T> {
-  // A rest element would omit an inherited signal.
+  // Extract `signal` explicitly, because `...others` would omit an inherited property.
   const { tries = DEFAULT_TRIES, signal, ...others } = given
   const options = { ...others, ...(signal && { signal }) }
   checkOption('createOrUpdate', 'tries', tries, wholeNumber(1, Number.MAX_SAFE_INTEGER))
@@ -48,10 +48,10 @@ export function createOrUpdate<T extends KubeObject>(
     }
     return result
   }
-  // A cached read could show the wanted state after someone changed it, and the write would be skipped.
+  // Read consistently. A stale object could already match the desired state, and the write would be wrongly skipped.
   const read = (): Promise<T> => resource.get(name, { ...options, consistent: true })
 
-  // `object` may be a template from another namespace or of another kind, so the result of `mutate` decides.
+  // Validate the result of `mutate`, because `object` may be a template from another namespace or of another kind.
   const isFromElsewhere = isInOtherNamespace(object, resource)
   const checkNamespace = (wanted: T): void => {
     const namespace = wanted.metadata?.namespace || (source === 'default' ? object.metadata?.namespace : '')
@@ -61,7 +61,7 @@ export function createOrUpdate<T extends KubeObject>(
   const attempt = async (): Promise<T> => {
     let fromTemplate: Promise<T> | undefined
     const newObject = (): Promise<T> => (fromTemplate ??= mutated(cloneValue(object)))
-    // The server cannot refuse an update of the wrong object, because it would receive the stored one instead of `object`.
+    // Check the namespace here. An update sends the stored object, so the server would never see the mismatch.
     if (isFromElsewhere && source !== 'in') checkNamespace(await newObject())
     let stored = await read().catch((error: unknown) => (isNotFound(error) ? undefined : Promise.reject(error)))
     if (!stored) {
@@ -82,7 +82,7 @@ export function createOrUpdate<T extends KubeObject>(
     const argument = cloneValue(stored)
     const wanted = editWithApiFields(resource, await mutated(argument))
     if (stringifyJson(wanted, stored).text === stringifyJson(stored).text) return stored
-    // If mutate built a new object without the resourceVersion, the update would overwrite concurrent changes.
+    // Always send the stored resourceVersion. If `mutate` omitted it, the update would overwrite concurrent changes.
     const metadata = { ...wanted.metadata, resourceVersion: stored.metadata?.resourceVersion }
     const updated = await resource.update({ ...wanted, metadata }, options)
     warnOfIgnoredStatus(resource, stored, wanted, updated)
@@ -92,7 +92,7 @@ export function createOrUpdate<T extends KubeObject>(
   const { clock, random } = resource.client.session.options
   const written = retryOnConflict(attempt, { tries, clock, random, ...(signal && { signal }) })
   return written.catch((error: unknown) => {
-    // The read reports an unknown option, and lists only its own.
+    // The GET's error about an unknown option lists only the options of a GET, so also mention "tries".
     if (messageOf(error).startsWith('KubeClient: unknown option')) {
       throw withRemedy(error, 'createOrUpdate also accepts "tries", the maximum number of attempts')
     }
@@ -101,7 +101,7 @@ export function createOrUpdate<T extends KubeObject>(
   })
 }
 
-/** A field that `mutate` sets in its result, or deletes from its argument, is changed on purpose. */
+/** Warns if `mutate` returned a new object without the finalizers or owners that its argument still has. */
 function warnOfDroppedMetadata<T extends KubeObject>(resource: ReadWrite<T>, argument: T, result: T): void {
   const dropped = (['finalizers', 'ownerReferences'] as const).filter(
     (field) => argument.metadata?.[field]?.length && result.metadata?.[field] === undefined,

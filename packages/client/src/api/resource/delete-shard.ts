@@ -7,7 +7,7 @@ import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import type { Listing, Page } from './pager.ts'
 import { matchFields } from './selectors.ts'
 
-/** The options that are read here. The others are passed on. */
+/** The options that `deleteShard` reads. Any other options are passed to `deleteCollection`. */
 interface Options extends CallOptions {
   readonly labelSelector?: string
   readonly fieldSelector?: string
@@ -17,7 +17,7 @@ interface Options extends CallOptions {
   readonly preconditions?: { readonly uid?: string }
 }
 
-/** The part of a `ResourceClient` that is used. */
+/** The members of `ResourceClient` that `deleteShard` needs. */
 interface ListAndDelete<T> {
   readonly client: KubeSender
   readonly name: string
@@ -27,7 +27,8 @@ interface ListAndDelete<T> {
 
 /**
  * Lists a shard and deletes its objects one by one, because a server that ignored the selector would delete every
- * shard. Each request is a collection delete of one name, so the server allows and refuses the same as for the whole.
+ * shard. Each request is a `deleteCollection` for one name, so the same permissions and checks apply as without a
+ * shard.
  */
 export function deleteShard<T extends KubeObject>(
   resource: ListAndDelete<T>,
@@ -57,7 +58,7 @@ export function deleteShard<T extends KubeObject>(
         })
         items.push(...(deleted.items ?? []))
       } catch (error) {
-        // The name now belongs to another object, which may be in another shard.
+        // Ignore a uid conflict: the object was recreated, and the new object may be in another shard.
         const isReplaced = !preconditions?.uid && isConflict(error) && String(error).includes(uid)
         if (!isReplaced) throw error
       }

@@ -6,7 +6,7 @@ import { apiVersionPath } from '../transport/paths.ts'
 
 /** A resource that the server serves, as in a row of `kubectl api-resources`. */
 export interface ApiResource {
-  /** `v1`, `apps/v1`. */
+  /** Such as `v1` or `apps/v1`. */
   readonly apiVersion: string
   /** `''` for the core group. */
   readonly group: string
@@ -27,7 +27,7 @@ export interface ApiResource {
 
 /** The result of `KubeClient.discover`. */
 export interface DiscoveryResult {
-  /** In the server's order of priority, so the first match of an ambiguous name is the one that kubectl would use. */
+  /** The resources in the server's priority order. For an ambiguous name, kubectl would use the first match. */
   readonly resources: ApiResource[]
   /** The API versions whose resources are unknown, usually because the server behind an APIService is down. */
   readonly failures: { readonly apiVersion: string; readonly error: Error }[]
@@ -46,7 +46,7 @@ export interface ServerVersion {
   readonly goVersion: string
   readonly compiler: string
   readonly platform: string
-  /** The version whose behaviour the server emulates. Older servers omit these four. */
+  /** The version that the server emulates. Older servers omit the `emulation…` and `minCompatibility…` fields. */
   readonly emulationMajor?: string
   readonly emulationMinor?: string
   readonly minCompatibilityMajor?: string
@@ -94,12 +94,12 @@ interface Root {
   readonly groups?: List<{ readonly name: string; readonly versions?: List<Version>; preferredVersion?: Version }>
 }
 
-/** Kubernetes 1.27 to 1.29 serve only v2beta1, which has the same form. Older servers respond with plain JSON. */
+/** Requests aggregated discovery. Kubernetes 1.27 to 1.29 serve it only as v2beta1, and older servers ignore it. */
 const ACCEPT =
   'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,' +
   'application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json'
 
-/** A broken APIService responds with 503 for as long as it is down, and must not delay the other groups for long. */
+/** How long to retry one group's discovery. It is short, so that a broken APIService barely delays the other groups. */
 const GROUP_RETRY_MS = 1000
 
 /** See `KubeClient.discover`. */
@@ -110,7 +110,7 @@ export async function discover(
 ): Promise<DiscoveryResult> {
   const getRoot = (path: string): Promise<Root> => getNonResource(client, path, options, ACCEPT)
   const roots = await Promise.all([
-    // An extension API server has no core group.
+    // Tolerate a 404, because an extension API server has no core group.
     getRoot('/api').catch((error: unknown): Root | Promise<never> => (isNotFound(error) ? {} : Promise.reject(error))),
     getRoot('/apis'),
   ])
@@ -142,7 +142,7 @@ function isAggregated({ kind }: Root): boolean {
   return kind === 'APIGroupDiscoveryList'
 }
 
-/** Each group's preferred version comes first. */
+/** Returns the API groups and their versions, with each group's preferred version first. */
 function groupsOf({ items, versions, groups }: Root): { name: string; versions: readonly Version[] }[] {
   if (items) return items.map((item) => ({ name: item.metadata?.name ?? '', versions: item.versions ?? [] }))
   if (versions) return [{ name: '', versions: versions.map((version) => ({ version })) }]
@@ -196,7 +196,7 @@ function toResources(
     }))
 }
 
-/** Keeps a resource that its group's preferred version lacks, as client-go's `ServerPreferredResources` does. */
+/** Keeps each resource in the most preferred version that serves it, like client-go's `ServerPreferredResources`. */
 function firstVersions(resources: readonly ApiResource[]): ApiResource[] {
   const first = new Map<string, ApiResource>()
   for (const resource of resources) {

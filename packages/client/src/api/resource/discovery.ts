@@ -28,7 +28,7 @@ export class Discovery {
   readonly #client: KubeSender
   readonly #known: Map<string, readonly DiscoveredResource[]>
 
-  /** Sends requests as `client`. All clients that `with()` derives from one original share the cache. */
+  /** Returns a `Discovery` that uses `client`. A client and its `with()` copies share one cache. */
   static of(client: KubeSender): Discovery {
     return new Discovery(client)
   }
@@ -49,19 +49,19 @@ export class Discovery {
     return this.#find(apiVersion, 'kind', kind, options)
   }
 
-  /** The resource with a plural, as {@link byKind}. */
+  /** Like {@link byKind}, but finds the resource by its plural name. */
   byName(apiVersion: string, name: string, options: CallOptions = {}): Promise<DiscoveredResource> {
     return this.#find(apiVersion, 'name', name, options)
   }
 
-  /** The resource with a plural, if it is in the cache. */
+  /** Finds a resource by its plural name in the cache, without a request. */
   cached(apiVersion: string, name: string): DiscoveredResource | undefined {
     return this.#known.get(apiVersion)?.find((resource) => resource.name === name)
   }
 
   /**
-   * The resources of a version, or `undefined` if they are unknown. The cache is used if it has `name`, or if discovery
-   * fails. The lookup is retried for up to `maxMs`.
+   * Returns the resources of an API version in `served`, which is `undefined` if they are unknown. Uses the cache if it
+   * contains `name`, or if discovery fails. Discovery is retried for up to `maxMs`.
    */
   async tryResources(
     apiVersion: string,
@@ -80,8 +80,8 @@ export class Discovery {
   }
 
   /**
-   * Whether the server lists a resource without this subresource, for explaining an error. It is false if discovery
-   * fails. An absence is never read from the cache, because the CRD may have changed.
+   * Whether discovery lists the resource without this subresource. Returns false if discovery fails. A missing
+   * subresource is always confirmed with the server, because the CRD may have changed since it was cached.
    */
   async lacksSubresource(apiVersion: string, name: string, subresource: string, limits: CallOptions): Promise<boolean> {
     if (this.cached(apiVersion, name)?.subresources?.includes(subresource)) return false
@@ -128,7 +128,7 @@ export class Discovery {
     accept?: string,
   ): Promise<readonly DiscoveredResource[] | undefined> {
     const resources = await this.#fetch(apiVersion, options, accept)
-    // A caller may pass on any version that its users request, so only those that exist are kept.
+    // Cache only versions that exist. `apiVersion` may be user input, which must not grow the cache without limit.
     if (resources?.length) this.#known.set(apiVersion, resources)
     else this.#known.delete(apiVersion)
     return resources

@@ -3,7 +3,7 @@
  * `minLength`, a pattern or a rule, or because it lacks the field and the write is strict or a server-side apply. Only
  * the server knows the schema, and a rejected write has no effect, so the write is repeated without those messages.
  *
- * Copying or serializing a condition hides who wrote its message, so every empty one is treated alike.
+ * This applies to every empty message, because a copied condition does not show whether `nextCondition` created it.
  */
 import { warnOnce } from '../../lib/warnings.ts'
 import { clusterKey } from '../../protocol/cluster.ts'
@@ -21,7 +21,7 @@ interface EmptyMessage {
   readonly isInList: boolean
 }
 
-/** Sends a request. If the server rejects a condition's empty message, sends it again without, and warns. */
+/** Sends a request. If the server rejects a condition's empty `message`, resends it without that field, and warns. */
 export async function sendWithoutRejectedMessages<R>(
   request: KubeRequest,
   send: (request: KubeRequest) => Promise<R>,
@@ -33,7 +33,7 @@ export async function sendWithoutRejectedMessages<R>(
     const body = error instanceof KubeError && withoutEmptyMessages(request, error)
     if (!body) throw error
     const result = await sendWithoutRejectedMessages({ ...request, body }, send, client).catch((later: unknown) => {
-      // The messages were required, so the first error was about something else.
+      // If the schema requires `message`, the first error had another cause, so throw that error.
       throw later instanceof KubeError && later.message.includes('.message: Required value') ? error : later
     })
     warnOfRemovedMessages(client, request)
@@ -55,27 +55,28 @@ function withoutEmptyMessages({ body, contentType = '' }: KubeRequest, error: Ku
   if (fields.length === 0) return undefined
   const copy = typeof body === 'string' ? tryParse(body) : copyJson(body)
   const messages = findEmptyMessages(copy)
-  // Another list of conditions in the same object may require its messages, so the closest match goes first.
+  // Prefer the conditions that the error names exactly, because other conditions may require their messages.
   const named = messages.filter(({ field }) =>
     fields.some((each) => each === field || each.includes(`${field}.message`)),
   )
   const below = messages.filter(({ field }) => fields.some((each) => !each || field.startsWith(`${each}.`)))
   for (const { condition, isInList } of named.length > 0 ? named : below) {
-    // A merge patch replaces a list, but would keep the previous message of any other condition.
+    // Outside a list, a merge patch needs `null` to remove the message. Omitting the field would keep the old value.
     if (!isInList && contentType.includes('merge-patch')) condition['message'] = null
     else delete condition['message']
   }
   return named.length + below.length > 0 ? copy : undefined
 }
 
-/** The paths, without list indexes, or the text that an error blames. `''` stands for the whole object. */
+/** Returns the rejected field paths without list indexes, and the error's text. `''` stands for the whole object. */
 function rejectedFields({ code, status }: KubeError): string[] {
   const text = status?.message ?? ''
   const withoutIndexes = (path: string): string => path.replaceAll(/\[[^[\]]*]/g, '')
   const causes = status?.details?.causes ?? []
-  // A rule may be on a condition, the status or the whole object, and has its author's wording.
+  // Use the causes' paths, because a CEL rule can have any message. It may apply to a condition or any of its parents.
   const fields = causes.map(({ field = '' }) => field.replace('<nil>', ''))
-  // The cause of a strict patch is `patch`, and only the text names the unknown field.
+  // Include the text. If strict validation rejects a patch, the cause is just `patch`, and only the text names the
+  // field.
   if (code === 422 && fields.length > 0) return [...fields, text].map(withoutIndexes)
   // Server-side apply reports an undeclared field as an internal error.
   const isBlamed =
@@ -109,7 +110,7 @@ function findEmptyMessages(body: unknown): EmptyMessage[] {
   return found
 }
 
-/** Other objects can have a `message` too, such as a ConfigMap's data. */
+/** Distinguishes a condition from other objects that have a `message`, such as a ConfigMap's data. */
 function isCondition({ type, status, lastTransitionTime }: Container, path: string): boolean {
   return path.endsWith('.status.conditions') || Boolean(type && status && lastTransitionTime)
 }
@@ -124,7 +125,7 @@ function tryParse(text: string): unknown {
   try {
     return parseJson(text)
   } catch {
-    // YAML, which has no condition from `nextCondition`.
+    // The body is YAML, so its conditions do not come from `nextCondition`.
     return undefined
   }
 }

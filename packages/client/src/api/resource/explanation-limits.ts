@@ -9,7 +9,7 @@ const MAX_EXPLANATION_MS = 5000
 /** When the first request to explain each error was sent. */
 const startTimes = new WeakMap<object, number>()
 
-/** The time that is left to explain `error`. Several requests may try in turn, and they share one limit. */
+/** Returns the time left for requests that explain `error`. All such requests for one error share a time limit. */
 export function explanationMs(client: KubeSender, error: object): number {
   const now = monotonicNow(client.session.options.clock)
   if (!startTimes.has(error)) startTimes.set(error, now)

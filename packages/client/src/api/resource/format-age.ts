@@ -2,7 +2,7 @@ const SECONDS = { s: 1, m: 60, h: 3600, d: 86_400, y: 31_536_000 }
 
 type Unit = keyof typeof SECONDS
 
-/** Up to a number of some unit, an age has these units. */
+/** Each row means: an age below `limit` (in the unit `of`) is shown in the units `major` and `minor`. */
 const RANGES: readonly (readonly [limit: number, of: Unit, major: Unit, minor?: Unit])[] = [
   [2, 'm', 's'],
   [10, 'm', 'm', 's'],
@@ -17,7 +17,7 @@ const RANGES: readonly (readonly [limit: number, of: Unit, major: Unit, minor?: 
 /** Formats an age as kubectl does, such as `90s`, `5m30s` or `12d`. */
 export function formatAge(ms: number): string {
   if (Number.isNaN(ms)) return '<unknown>'
-  // The clocks of the client and the server may differ a little.
+  // Tolerate a slightly negative age, because the clocks of the client and the server may differ.
   if (ms <= -2000) return '<invalid>'
   const seconds = Math.max(0, Math.floor(ms / 1000))
   const [, , major = 'y', minor] = RANGES.find(([limit, unit]) => seconds < limit * SECONDS[unit]) ?? []

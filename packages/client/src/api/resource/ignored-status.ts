@@ -4,7 +4,7 @@ import { isEqualJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { Collection } from './observe-listing.ts'
 
-/** A resource with a status subresource ignores `status` in other writes. A CRD without one stores it. */
+/** Warns if the server ignored a write's `status`, as it does for a resource that has a status subresource. */
 export function warnOfIgnoredStatus(
   resource: Collection,
   before: KubeObject,
@@ -14,9 +14,9 @@ export function warnOfIgnoredStatus(
   const [previous, stored] = [statusOf(before), statusOf(after)]
   const isIgnored = ([key, value]: [string, unknown]): boolean => {
     if (value === undefined || value === null || isEqualJson(value, previous[key])) return false
-    // Generated manifests have placeholders such as `conditions: []`, which the server omits.
+    // Do not warn about an empty placeholder such as `conditions: []`, which the server omits.
     if (isEmpty(value) && isEmpty(stored[key])) return false
-    // The server may add defaults to an object that it stores.
+    // The server may add defaults to an object, so it counts as ignored only if the stored value is empty or unchanged.
     return typeof value === 'object'
       ? isEmpty(stored[key]) || isEqualJson(stored[key], previous[key])
       : value !== stored[key]
@@ -27,7 +27,7 @@ export function warnOfIgnoredStatus(
   warnOnce(client.session, 'ignored status', message, `${clusterKey(client)} ${apiVersion} ${name}`)
 }
 
-/** The status that an object or a patch sets. Of a JSON patch, it has the operations on the status and its own fields. */
+/** Returns the status that an object or patch sets. In a JSON patch, only `/status` and its direct children count. */
 export function statusIn(body: unknown): unknown {
   if (!Array.isArray(body)) return (body as { status?: unknown } | undefined)?.status
   let status: unknown

@@ -11,7 +11,8 @@ import { ShardFilter } from './shard-filter.ts'
 /** Options of {@link listTable}. */
 export interface ListTableOptions extends Omit<ListOptions, 'metadataOnly'> {
   /**
-   * How much of its object each row has. A Secret's metadata can have its values, in kubectl's last-applied annotation.
+   * Whether each row includes the whole object or only its metadata. Even a Secret's metadata can contain its values,
+   * in kubectl's last-applied annotation.
    *
    * @default 'Metadata'
    */
@@ -59,10 +60,10 @@ interface RowItem {
   readonly row: Row
 }
 
-/** The pager passes the columns on, as it does any other field of a list. */
+/** A table in the form of a list. The pager preserves `columnDefinitions`, like any other extra field. */
 type RowList = KubeList<RowItem> & Partial<Pick<Table, 'columnDefinitions'>>
 
-/** An aggregated API may offer only the beta version, or no Table at all. */
+/** Requests a Table, with fallbacks for aggregated APIs that offer only the beta version, or no Table at all. */
 const ACCEPT =
   'application/json;as=Table;v=v1;g=meta.k8s.io,application/json;as=Table;v=v1beta1;g=meta.k8s.io,application/json'
 
@@ -91,7 +92,7 @@ export function listTable(resource: ResourceClient, options: ListTableOptions = 
     throw new TypeError("listTable: expected a resource client, such as kube.resource('v1', 'pods')")
   const { labelSelector, fieldSelector, shardSelector, continue: start, ...others } = options
   const { limit, resourceVersion, resourceVersionMatch, includeObject, ...call } = others
-  // `URLSearchParams.get` returns null for the first page.
+  // Accept null, which callers get from `URLSearchParams.get` for the first page.
   checkOption('listTable', 'continue', start ?? undefined, ofType('string'))
   checkOption('listTable', 'includeObject', includeObject, oneOf('Metadata', 'Object'))
   const { client } = resource
@@ -130,9 +131,9 @@ function toItem({ cells, object }: Row): RowItem {
   return { metadata: object?.metadata ?? {}, row: { cells, object: object ?? {} } }
 }
 
-/** Go encodes an empty array as null. */
+/** Converts a Table to a list of rows. `rows` may be null, which is how Go encodes an empty array. */
 function fromTable({ metadata, columnDefinitions, rows }: Table): RowList {
-  // The server sends a cell without a column for IPAddresses, which kubectl omits too.
+  // Drop cells that have no column, as kubectl does. The server sends such a cell for IPAddresses.
   const items = (rows ?? []).map((row) => toItem({ ...row, cells: row.cells.slice(0, columnDefinitions?.length) }))
   return { metadata, columnDefinitions, items }
 }
@@ -142,7 +143,7 @@ function fromList(list: KubeList<KubeObject>, isWhole: boolean, now: number): Pa
     { name: 'Name', type: 'string', format: 'name', description: 'The name of the object.', priority: 0 },
     { name: 'Age', type: 'string', format: '', description: 'The time since the object was created.', priority: 0 },
   ]
-  // The pager accepts an empty list without items, and rejects a response that is no list.
+  // Leave a response without items to the pager, which accepts an empty list and rejects anything else.
   if (!Array.isArray(list.items)) return { ...(list as KubeList<never>), columnDefinitions }
   const items = withItemTypes({ ...list, items: list.items.filter(Boolean) }).items.map((object) => {
     const { metadata = {} } = object

@@ -5,7 +5,7 @@ import { OPTIONAL_ACCEPT } from '../transport/optional-read.ts'
 import { pathSegment } from '../transport/paths.ts'
 import { explanationLimits } from './explanation-limits.ts'
 
-/** The namespace of a resource that is known to be namespaced, or else the client's default. */
+/** Returns the resource client's namespace, or else the `KubeClient`'s default. Throws if there is neither. */
 export function requireNamespace(resource: { client: KubeSender; name: string; namespace: string }): string {
   const namespace = resource.namespace || resource.client.namespace
   if (!namespace) throw new TypeError(namespaceRequired(resource.name))

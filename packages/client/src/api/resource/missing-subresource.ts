@@ -11,8 +11,9 @@ import { isNoSuchRoute } from './wrong-address.ts'
 export type Subresource = 'status' | 'scale'
 
 /**
- * For a subresource that a CRD does not enable, the server reports that the object is missing. Only discovery shows the
- * difference. The error stays a 404, because programs fall back on it. They may also ignore it, hence the warning.
+ * Explains a 404 that is caused by a subresource that the CRD does not enable. The server reports the object as
+ * missing, so this checks discovery. The error stays a 404, because programs rely on that status. It also logs a
+ * warning, because programs may ignore a 404.
  */
 export async function explainMissingSubresource(
   error: unknown,
@@ -23,7 +24,7 @@ export async function explainMissingSubresource(
   if (!(error instanceof KubeError && isNotFound(error))) return error
   const { details } = error.status ?? {}
   const mayBeCustom = groupOf({ apiVersion })?.includes('.')
-  // A test's stub may return a bare 404 for a missing object, and does not expect a further request.
+  // Skip discovery after a bare 404. It may come from a test stub, which expects no further request.
   const isAmbiguous = details?.name ? mayBeCustom && details.kind !== 'namespaces' : isNoSuchRoute(error)
   if (!isAmbiguous) return error
   const limits = explanationLimits(client, options, error)

@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../protocol/kube-types.ts'
 
-/** Whether an object declares another kind or API group than `expected`. Its version may differ, and metadata fits any kind. */
+/** Whether an object declares another kind or API group than `expected`. `PartialObjectMetadata` matches any kind. */
 export function isOfAnotherKind(object: KubeObject, expected: KubeObject): boolean {
   if (object.kind === 'PartialObjectMetadata') return false
   const differ = (a: string | undefined, b: string | undefined): boolean =>

@@ -5,17 +5,19 @@ import type { CallOptions } from '../transport/kube-request.ts'
 import { namespaceSourceOf } from '../../registries/namespace-source.ts'
 import type { Collection } from './observe-listing.ts'
 
-/** The clients whose namespace was passed to `with()`. That of a kubeconfig or a pod does not suggest a tenant. */
+/** The clients whose namespace came from `with()`, and not from a kubeconfig or pod. They probably serve one tenant. */
 export const tenantClients: WeakSet<object> = new WeakSet()
 
-/** Returns a function that warns of a page with another namespace's object, unless the caller has asked for those. */
+/**
+ * Returns a check that warns if a page has objects from other namespaces, or `undefined` if the caller expects them.
+ */
 export function otherNamespacesCheck(
   resource: Collection,
   { fieldSelector, background }: CallOptions & { readonly fieldSelector?: string },
 ): ((page: KubeList<KubeObject>) => void) | undefined {
   const { client, name } = resource
   if (!client.namespace || !tenantClients.has(client) || namespaceSourceOf(resource) !== 'omitted') return undefined
-  // A cache may hold all namespaces for readers that each select one.
+  // Do not warn for a namespace selector, or for a cache, which may hold all namespaces for different readers.
   if (background || String(fieldSelector).includes('metadata.namespace')) return undefined
   return ({ items }) => {
     if (!items.some(({ metadata }) => metadata?.namespace && metadata.namespace !== client.namespace)) return

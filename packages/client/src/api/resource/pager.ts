@@ -28,9 +28,9 @@ interface PagerOptions<T> {
   readonly start?: string | undefined
   readonly signal?: AbortSignal | undefined
   readonly observe?: PageObserver<T> | undefined
-  /** Runs before `observe`. */
+  /** Filters each page before `observe` sees it. */
   readonly filter?: { page(page: KubeList<T>): KubeList<T> } | undefined
-  /** Receives each page that the caller does. */
+  /** Called with each page just before it is yielded. */
   readonly check?: ((page: KubeList<T>) => void) | undefined
 }
 
@@ -42,7 +42,7 @@ export function paginate<T extends KubeObject>(
   fetchPage: FetchPage<T>,
   options: PagerOptions<T> = {},
 ): Listing<T> {
-  // The link lasts for one request, because a caller may drop the iterator after any page.
+  // Link the signals per request, because a caller may abandon the iterator after any page.
   const fetchUntil = async (token: string | undefined, left: AbortSignal): ReturnType<FetchPage<T>> => {
     const { signal, release } = linkSignals(options.signal, left)
     try {
@@ -105,7 +105,7 @@ async function* pages<T extends KubeObject>(
   }
 }
 
-/** Aggregated APIs may omit `items` or `metadata`, or send null. */
+/** Validates a list and fills in `items` and `metadata`, which aggregated APIs may omit or send as null. */
 function normalize<T extends KubeObject>(path: string, list: Partial<KubeList<T>>): KubeList<T> {
   const isEmpty = list.items === null || (list.items === undefined && list.kind?.endsWith('List'))
   const items = isEmpty ? [] : list.items
@@ -117,7 +117,7 @@ function normalize<T extends KubeObject>(path: string, list: Partial<KubeList<T>
   return withItemTypes({ ...list, metadata: list.metadata ?? {}, items: items.filter(Boolean) })
 }
 
-/** The server omits the `apiVersion` and `kind` of built-in list items. Anything but a list is returned as it is. */
+/** Adds the `apiVersion` and `kind` that the server omits from built-in list items. Returns a non-list unchanged. */
 export function withItemTypes<T extends KubeObject>(list: KubeList<T>): KubeList<T> {
   const { apiVersion, items } = list
   const kind = list.kind?.endsWith('List') && list.kind.slice(0, -'List'.length)

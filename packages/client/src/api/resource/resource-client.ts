@@ -36,7 +36,10 @@ export type { Listing, Page } from './pager.ts'
 
 /** Options for reading one object. */
 export interface GetOptions extends CallOptions {
-  /** `''` for the most recent state, `'0'` for any, or a minimum version. The session pins only the first two. */
+  /**
+   * `''` for the most recent state, `'0'` for any state, or a minimum version. The session may replace `''` and `'0'`
+   * with the version that it has seen, but never changes an explicit version.
+   */
   readonly resourceVersion?: string
   /** Asks the server for `PartialObjectMetadata`: objects without their spec, status or data. */
   readonly metadataOnly?: boolean
@@ -70,12 +73,16 @@ export interface ListOptions extends GetOptions, Selection {
 /** Options of a watch. */
 export interface WatchOptions extends GetOptions, Selection {
   readonly resourceVersionMatch?: 'NotOlderThan'
-  /** Not for browsers: they read only the first part of what kube-apiserver 1.37 compresses. */
+  /**
+   * Starts the watch with an event for each existing object. Avoid it in browsers, which decode only the first part of
+   * the compressed stream that kube-apiserver 1.37 sends.
+   */
   readonly sendInitialEvents?: boolean
   readonly allowWatchBookmarks?: boolean
   /**
-   * The server ends the watch after this time. If a stuck proxy hides that, the client ends it after five more seconds
-   * without an event on the session's clock, and warns. It allows 30 more seconds for a response that never begins.
+   * The server ends the watch after this time. If a stuck proxy keeps the watch open, the client ends it and warns
+   * after five more seconds without an event. If the response never begins, the client waits 30 more seconds. Both
+   * limits use the session's clock.
    */
   readonly timeoutSeconds?: number
   /** Called once the server has accepted the watch. */
@@ -106,7 +113,7 @@ export interface WatchOptions extends GetOptions, Selection {
  * API's names.
  *
  * - Your own keys, custom resources and string bodies are sent as written.
- * - As in client-node, so are the schemas below a CRD's `items`, `additionalItems`, `additionalProperties` and
+ * - As in client-node, nothing is renamed below a CRD's `items`, `additionalItems`, `additionalProperties` and
  *   `dependencies`. Use the API's names there.
  * - If a field has different values under both names, the client warns and sends both, and the server reads only the
  *   API's name. client-node's name wins over `null` or an empty list, and over the stored value in `createOrUpdate`.
@@ -174,8 +181,8 @@ export interface SubresourceClient<T, Input = never> {
 /** The `status` subresource. */
 export interface StatusClient<T, Input = never> extends SubresourceClient<T, Input> {
   /**
-   * Applies the object's `status` server-side. Of the rest, only the name, namespace, uid and resourceVersion are sent;
-   * the last two are preconditions. The options are those of `ResourceClient.apply`.
+   * Applies the object's `status` server-side. Besides the status, it sends only the name and namespace, with the uid
+   * and resourceVersion as preconditions. It accepts the same options as `ResourceClient.apply`.
    *
    * @example
    * ```ts
@@ -263,7 +270,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       this.#kind,
       this.#namespaced,
     )
-    // In JavaScript, a missing variable selects all namespaces too.
+    // A JavaScript caller may pass `undefined` by mistake, so only a string counts as an explicit choice.
     return withNamespaceSource(resource, typeof namespace === 'string' ? 'in' : 'omitted')
   }
 
@@ -279,31 +286,32 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   list(options: ListOptions = {}): Listing<T> {
     const { labelSelector, fieldSelector, shardSelector, continue: start, ...others } = options
     if (typeof options === 'function') this.#warn(listCallbackWarning(this.name))
-    // `URLSearchParams.get` returns null for the first page.
+    // Accept null, which callers get from `URLSearchParams.get` for the first page.
     checkOption('list', 'continue', start ?? undefined, ofType('string'))
     const { limit, resourceVersion, resourceVersionMatch, metadataOnly, ...call } = others
     const selectors = { labelSelector, fieldSelector, shardSelector }
     const filter = ShardFilter.of(this, shardSelector)
     const path = this.#path()
     const accept = metadataOnly ? acceptAs('PartialObjectMetadataList') : undefined
-    // `observe` must know where a page begins, which a caller's token does not reveal.
+    // Do not record the items of a resumed list, because the caller's token does not reveal where the page begins.
     const observe = call.background || start ? undefined : observeListing<T>(this, selectors)
     const fetchPage = (token: string | undefined, overrides?: CallOptions): Promise<KubeList<T>> => {
       const position = token ? { continue: token } : { resourceVersion, resourceVersionMatch }
       const query = { ...selectors, limit, ...position }
       const request = { method: 'GET', path, query, accept }
-      // A loop that repeats the list would discard the earlier pages, so a later page has its own retries.
+      // Retry later pages here, even if the caller has its own retry loop. That loop would discard the earlier pages.
       const pageCall = { ...call, ...overrides, ...(token && isStep(call) && { maxWaitMs: Infinity }) }
       if (!observe) return this.client.request(request, pageCall)
-      // The session would record only the list's version. `observe` records its items instead.
+      // Send it as a background request, so that `observe` records the items. The session would record only the
+      // version.
       const sent = this.client.request<KubeList<T>>(request, { ...pageCall, background: true })
       return Promise.resolve(sent).catch(async (error: unknown) => {
-        // The client does not explain the errors of background lists.
+        // Explain the error here, because the client skips that for background lists.
         throw await explainAddress(error, request, this.client, pageCall)
       })
     }
     const check = otherNamespacesCheck(this, options)
-    // A getter would break programs that recognize a list with `'items' in result`.
+    // Warn if the listing is used like a list. A Proxy, unlike a getter, keeps `'items' in result` false.
     return new Proxy(paginate<T>(path, fetchPage, { start, signal: call.signal, observe, filter, check }), {
       get: (listing, key): unknown => {
         const warning = key in listing ? undefined : listMemberWarning(this.name, key)
@@ -319,7 +327,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
    */
   watch(options?: WatchOptions): AsyncGenerator<WatchEvent<T>, void, undefined>
   watch(...args: [options?: WatchOptions | undefined]): AsyncGenerator<WatchEvent<T>, void, undefined> {
-    // The body of a generator would not run until the caller iterates.
+    // Warn outside the generator, whose body does not run until the caller iterates.
     if (args.some((each) => typeof each === 'function')) this.#warn(watchCallbackWarning(this.name))
     return interruptible(undefined, (left) => eventsOf(this, left, args[0]), args[0]?.signal)
   }
@@ -360,7 +368,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       onOpen?.()
       return watchEvents<WatchEvent<T>>(body)
     }
-    // An informer has its own limits, and another sender may have no session.
+    // Set no deadline for an informer, which has its own limits, or for a custom sender, which may have no session.
     const isLimited = Number(timeoutSeconds) > 0 && !call.background && findTransport(this.client) !== undefined
     const limit = isLimited ? new WatchDeadline(this.client.session, Number(timeoutSeconds)).limit : undefined
     const request = { method: 'GET', path: this.#path(), query, accept }
@@ -435,9 +443,9 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   /**
    * Patches an object. Pass a partial object for `merge` (the default) and `strategic`, or operations for `json`.
    *
-   * A merge patch replaces whole arrays, so it warns if a patch without a `type` sets a built-in kind's containers.
-   * It does not warn if the patch has a `resourceVersion` and each container is a whole one that was read from the
-   * server. It cannot tell if you have left some of those out.
+   * A merge patch replaces whole arrays, so the client warns if a patch without a `type` sets a built-in kind's
+   * containers. There is no warning if the patch has a `resourceVersion` and only complete containers that were read
+   * from the server. The client cannot detect that such a patch omits a container.
    */
   patch<Patch>(
     name: string,
@@ -451,14 +459,15 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   }
 
   /**
-   * Server-side apply. It removes the fields that the same `fieldManager` applied before and `object` omits, so give each
-   * program its own; the default is `freshread`. `force` takes over fields that others manage.
+   * Applies an object server-side. The server removes fields that the same `fieldManager` applied before and that
+   * `object` now omits. Give each program its own `fieldManager`; the default is `freshread`. `force` takes over fields
+   * that other managers own.
    */
   apply(
     object: Applicable<T, Input>,
     { fieldManager = FIELD_MANAGER, ...options }: WriteOptions & { readonly force?: boolean } = {},
   ): Promise<T> {
-    // JSON is YAML.
+    // The apply content type is YAML, but a JSON body is valid YAML.
     const applied = this.#atPathOf<T>(object, (path) =>
       this.#writeObject('PATCH', path, object, { ...options, fieldManager }, PATCH_TYPES.apply),
     )
@@ -492,18 +501,18 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
         readonly continue?: string | undefined
       } = {},
   ): Promise<KubeList<T>> {
-    // A predicate, for example, has no selector and would delete everything.
+    // Reject an argument such as a predicate function, which has no selector and would delete everything.
     if (!isRecord(options) && Object.keys(options).length === 0) {
       throw new TypeError(
         `deleteCollection: options must be an object such as { labelSelector }, got ${describeValue(options)}`,
       )
     }
     const { labelSelector, fieldSelector, shardSelector, limit, continue: start, ...rest } = options
-    // An empty array, for example, would become an empty selector and delete everything.
+    // Validate the selectors. A value such as `[]` would become an empty selector and delete everything.
     checkOption('deleteCollection', 'labelSelector', labelSelector, labelSelectorRule)
     checkOption('deleteCollection', 'fieldSelector', fieldSelector, fieldSelectorRule)
     checkOption('deleteCollection', 'shardSelector', shardSelector, ofType('string'))
-    // The server reads 0 as no limit.
+    // Reject a limit of 0, which the server treats as unlimited.
     checkOption('deleteCollection', 'limit', limit, wholeNumber(1, Number.MAX_SAFE_INTEGER))
     checkOption('deleteCollection', 'continue', start, ofType('string'))
     this.#warn(emptySelectionWarning(this.name, options))
@@ -518,9 +527,9 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     { fieldManager = FIELD_MANAGER, ...options }: WriteOptions = {},
   ): Promise<T> {
     const { name, namespace, uid, resourceVersion } = object.metadata ?? {}
-    // A whole object would be rejected for its managedFields, and a metadata-only one for its kind.
+    // Build a minimal body, because the server rejects `managedFields` and the kind `PartialObjectMetadata`.
     const kind = object.apiVersion === this.apiVersion ? object.kind : undefined
-    // The server refuses an object of another kind only if it receives the type.
+    // If the object is of another kind, send its apiVersion and kind, so that the server rejects it.
     const isForeign = isOfAnotherKind(object, { apiVersion: this.apiVersion, ...(this.#kind && { kind: this.#kind }) })
     const type: object = isForeign ? { apiVersion: object.apiVersion, kind: object.kind } : { kind }
     const body = { ...type, metadata: { name, namespace, uid, resourceVersion }, status: object.status } as KubeObject
@@ -611,7 +620,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     const status = statusIn(sent)
     if (!status) return written
     return Promise.resolve(written).then((stored) => {
-      // A review, such as a TokenReview, has no name. Its status is the server's result.
+      // Skip nameless objects such as a TokenReview, whose status the server computes.
       if (stored?.metadata?.name) warnOfIgnoredStatus(this, {}, { status } as KubeObject, stored)
       return stored
     })
@@ -628,12 +637,15 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     return this.#inNamespaceOf(object, (namespace) => write(this.#item(name, namespace)))
   }
 
-  /** A client for all namespaces writes to the object's own, which a cluster-scoped resource ignores. */
+  /**
+   * Calls `write` with the client's namespace, or else the object's. A cluster-scoped resource ignores the object's.
+   */
   #inNamespaceOf<R>(object: KubeObject, write: (namespace: string) => Promise<R>): Promise<R> {
     if (object === undefined || object === null) throw new TypeError(`Expected an object to write, got ${object}`)
     const own = object.metadata?.namespace
     if (this.namespace || !own || this.#namespaced === false) return write(this.namespace)
-    // `kube.resource()` does not know the scope, and looking it up first would cost every caller a request.
+    // Try the object's namespace, and repeat without it if the resource is cluster-scoped. `kube.resource()` does not
+    // know the scope, and looking it up first would cost every caller a request.
     return seekScope(this.client, this.#path(own), Promise.resolve(write(own))).catch((error: unknown) => {
       if (misaddressedResource(error) !== this.name) throw error
       return write('')
@@ -655,7 +667,9 @@ export function splitDeleteOptions(options: DeleteOptions): { readonly body: obj
   return { body, call }
 }
 
-/** Falls back to whole objects, for aggregated APIs that cannot convert. */
+/**
+ * Returns an Accept header that requests `kind`. It also accepts plain JSON, for aggregated APIs that cannot convert.
+ */
 export function acceptAs(kind: string): string {
   return `application/json;as=${kind};g=meta.k8s.io;v=v1,application/json`
 }

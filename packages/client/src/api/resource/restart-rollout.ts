@@ -9,7 +9,7 @@ interface Restartable extends KubeObject {
 
 const ANNOTATION = 'kubectl.kubernetes.io/restartedAt'
 const RESOURCES = ['deployments', 'statefulsets', 'daemonsets']
-/** A previous restart that is further in the future has a wrong time, which is not worth continuing from. */
+/** A previous restart time that is further than this in the future is considered wrong, and is ignored. */
 const MAX_CLOCK_SKEW_MS = 60_000
 
 /**
@@ -63,7 +63,7 @@ export async function restartRollout(
   return resource.patch(name, patch, 'strategic', { ...options, fieldManager })
 }
 
-/** A repeated value would restart nothing: it leaves the template unchanged, or returns to an earlier revision. */
+/** Returns a `restartedAt` value later than `previous`. Repeating an earlier value would not start a new revision. */
 function restartTime(now: number, previous = ''): string {
   const wholeSeconds = timestamp(now)
   const previousMs = Date.parse(previous)

@@ -17,27 +17,28 @@ export interface RetryOnConflictOptions {
 
 export const DEFAULT_TRIES = 5
 
-/** The rules of one read, modify and write. */
+/** The retry settings of a read-modify-write loop. */
 interface ConflictRules {
   readonly tries: number
   readonly signal: AbortSignal | undefined
   /** Whether an error shows that another client has written since the read. */
   isOutdated(error: unknown): boolean
-  /** Without one, each attempt follows at once. */
+  /** The delays between attempts. Default: no delay. */
   readonly backoff?: Backoff
 }
 
-/** The delays between two writers, which the jitter separates. */
+/** Creates the backoff for conflicts. Its jitter keeps two writers from colliding again. */
 export function conflictBackoff(environment: Environment): Backoff {
   return new Backoff({ initialMs: 10 }, environment)
 }
 
-/** Carries a thrown value through p-retry, which would replace one that is not an Error of this realm. */
+/** Wraps a thrown value, because p-retry replaces any value that is not an Error of this realm. */
 class FailedAttempt extends Error {}
 
 /**
  * Retries a read-modify-write function while it fails with a conflict. After a conflict, a session reads that object
- * consistently, because a cached read could return the same stale object forever. Without a session, `fn` must do so.
+ * consistently, because a cached read could return the same stale object forever. Without a session, `fn` must request
+ * a consistent read itself.
  *
  * @example
  * await retryOnConflict(async () => maps.update({ ...(await maps.get('settings')), data: { theme: 'dark' } }))
@@ -54,7 +55,7 @@ export function retryOnConflict<T>(
   return retryWhileOutdated(fn, { tries, signal, isOutdated: isConflict, backoff: conflictBackoff({ clock, random }) })
 }
 
-/** The loop of {@link retryOnConflict}, for callers that recognize a conflict by other signs. */
+/** Like {@link retryOnConflict}, but `isOutdated` decides which errors count as conflicts. */
 export function retryWhileOutdated<T>(
   fn: (attempt: number) => Promise<T>,
   { tries, signal, isOutdated, backoff }: ConflictRules,
@@ -69,9 +70,9 @@ export function retryWhileOutdated<T>(
   }
   return pRetry(attempt, {
     retries: tries - 1,
-    // p-retry's own delays would ignore the injected clock.
+    // Disable p-retry's own delays, which would ignore the injected clock.
     minTimeout: 0,
-    // It does not get the signal, because it would discard a success that races with an abort.
+    // Do not pass the signal to p-retry, which would discard a success that races with an abort.
     async onFailedAttempt({ error, retriesLeft }) {
       if (!isOutdated(error.cause) || !retriesLeft) throw error.cause
       await backoff?.wait(error.cause, signal)

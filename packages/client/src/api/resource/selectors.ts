@@ -90,14 +90,14 @@ function expressionTerm(expression: unknown, index: number): string {
   if (operator !== 'In' && operator !== 'NotIn') {
     throw invalid(`the operator must be In, NotIn, Exists or DoesNotExist, got ${describeValue(operator)}`)
   }
-  // The server would read `key in ()` as a match for the empty value.
+  // Reject an empty list, because the server would read `key in ()` as a match for the empty string.
   if (values.length === 0) throw invalid(`${operator} needs at least one value`)
   for (const value of values) {
     if (typeof value !== 'string' || !LABEL_VALUE.test(value)) {
       throw invalid(`expected a label value, got ${describeValue(value)}`)
     }
   }
-  // The server's parser rejects some sequences of empty values, but accepts one at the start.
+  // Deduplicate and sort, so that an empty value comes first. The server's parser may reject it in other positions.
   return `${key} ${operator.toLowerCase()} (${[...new Set<string>(values)].sort().join(',')})`
 }
 

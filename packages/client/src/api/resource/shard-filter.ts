@@ -22,7 +22,7 @@ export class ShardFilter {
   }
 
   page<T extends KubeObject>(page: KubeList<T>): KubeList<T> {
-    // Only a server that ignores the selector counts the remaining items, and it counts those of every shard.
+    // Drop `remainingItemCount`. Only a server that ignores the selector sends it, so it counts all shards.
     const { remainingItemCount: _, ...metadata } = page.metadata
     return { ...page, metadata, items: page.items.filter((item) => this.#admits(item)) }
   }
@@ -52,7 +52,9 @@ export class ShardFilter {
   }
 }
 
-/** Malformed events pass, so that their consumer reports them. */
+/**
+ * Whether an event reports a changed object. Malformed events do not count, so the filter passes them to the consumer.
+ */
 function isChange<T>(
   event: WatchEvent<T>,
 ): event is Extract<WatchEvent<T>, { type: 'ADDED' | 'MODIFIED' | 'DELETED' }> {

@@ -2,17 +2,17 @@ import { monotonicNow, nextTask, startWatchdog } from '../../lib/clock.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { RequestEvent } from '../../session/session-events.ts'
 
-/** The server may queue a request before it starts to count the watch's time. */
+/** Extra time for the response to begin, because the server may queue a watch before its timeout starts. */
 const OPENING_GRACE_MS = 30_000
-/** An open watch that has outlasted its timeout is kept for as long as its events are closer together than this. */
+/** After its timeout has passed, a watch is ended once it has had no event for this long. */
 const GRACE_MS = 5000
 
 const ATTEMPT_EVENTS = ['try', 'retry', 'wait'] as const
 
-/** The server should have ended the watch, so something in between has stopped forwarding it. */
+/** Thrown if a watch stays open and silent past its `timeoutSeconds`, which suggests a stuck proxy. */
 export class WatchOverdue extends Error {}
 
-/** Limits the waits of one watch. It does not count the consumer's time against events that have already arrived. */
+/** Enforces a watch's `timeoutSeconds` in the client. A slow consumer still receives the events that have arrived. */
 export class WatchDeadline {
   readonly #session: FreshReadSession
   readonly #timeoutSeconds: number
@@ -31,20 +31,21 @@ export class WatchDeadline {
     let cancelTimer: (() => void) | undefined
     let expireAfter!: (ms: number) => void
     const overdue = new Promise<never>((_, reject) => {
-      // After a blocked event loop or a step of a fake clock, the server's last events may still be unread.
+      // Yield twice before failing. After a blocked event loop or a fake clock's jump, events may still be unread.
       const expire = (): void => nextTask(() => nextTask(() => reject(new WatchOverdue())))
       expireAfter = (ms): void => {
         cancelTimer?.()
         cancelTimer = startWatchdog(clock, expire, ms)
       }
     })
-    // Each attempt has the whole time, from when it is sent. Other watches with this timeout cannot be told apart.
+    // Restart the timer for each attempt. Attempts are matched by `timeoutSeconds`, so other watches can restart it
+    // too.
     const inFlight = new Set<object>()
     const onAttempt = ({ request, delayMs }: RequestEvent & { readonly delayMs?: number }): void => {
       if (this.#endsAt !== undefined || Number(request.query.get('timeoutSeconds')) !== this.#timeoutSeconds) return
       if (delayMs === undefined) inFlight.add(request)
       else inFlight.delete(request)
-      // A retry may stay in a queue for much longer than its delay.
+      // Stop the timer between attempts, because a retry may be queued for much longer than its delay.
       if (inFlight.size === 0) cancelTimer?.()
       else expireAfter((delayMs ?? 0) + timeoutMs + OPENING_GRACE_MS)
     }

@@ -11,22 +11,22 @@ import { type DiscoveredResource, Discovery } from './discovery.ts'
 import { explanationMs } from './explanation-limits.ts'
 import { namespaceRequired } from './missing-namespace.ts'
 
-/** The text of a 404 from a server's router, which says nothing about any object. */
+/** Matches the 404 for an unknown URL, as opposed to the 404 for a missing object. */
 const NO_SUCH_ROUTE = /could not find the requested resource|404 page not found/
 
-/** kube-apiserver ends a request after a minute. */
+/** The time limit for discovery that a write depends on. It equals kube-apiserver's request timeout. */
 const MAX_LOOKUP_MS = 60_000
 
-/** By client, the collections of the writes that are repeated without a namespace if the resource has none. */
+/** For each client, the collection paths of pending writes that will be repeated if the resource is cluster-scoped. */
 const scopeSeekers = new WeakMap<object, Set<{ readonly path: string }>>()
 
-/** Makes the lookups for a write to the collection at `path` wait longer, because its success depends on them. */
+/** Gives discovery more time while `write` to `path` is pending, because the write may need the resource's scope. */
 export function seekScope<R>(client: KubeSender, path: string, write: Promise<R>): Promise<R> {
   const seeker = { path }
   const seekers = scopeSeekers.get(client) ?? new Set()
   scopeSeekers.set(client, seekers.add(seeker))
   const forget = (): void => void seekers.delete(seeker)
-  // V8 cannot trace the caller through a promise that has two handlers.
+  // Return the chained promise, because V8 loses the async stack trace at a promise that has two handlers.
   return write.finally(forget)
 }
 
@@ -48,7 +48,7 @@ export async function explainAddress(
   if (!request) return error
   const { resource, namespace } = request
   const apiVersion = apiVersionOf(request)
-  // An informer polls for a CRD that is not installed yet, and must not double its requests.
+  // Skip discovery for an informer, or polling for a CRD that is not installed yet would double its requests.
   if (!mayHaveWrongScope(request, error) || (namespace && background)) return explainUnknown(error, request, client)
   const isNeeded = [...(scopeSeekers.get(client) ?? [])].some(({ path }) => sent.path.startsWith(path))
   const lookup = isNeeded ? { maxMs: MAX_LOOKUP_MS } : { maxMs: explanationMs(client, error), accept: OPTIONAL_ACCEPT }
@@ -77,7 +77,9 @@ export async function explainAddress(
   return ownError(new KubeError(error.code, { ...error.status, message }, error.response, error.request))
 }
 
-/** A clean-up usually ignores a 404 and would silently delete nothing, so a delete also warns. */
+/**
+ * Adds a remedy to the 404 for an unknown resource. A delete also warns, because clean-up code usually ignores a 404.
+ */
 function explainUnknown(
   error: KubeError,
   request: RequestInfo,
@@ -105,9 +107,9 @@ function apiVersionOf({ group, version }: RequestInfo): string {
 }
 
 function mayHaveWrongScope({ namespace, verb }: RequestInfo, error: KubeError): boolean {
-  // A test's stub may return a bare 404 for a missing object, and does not expect a further request.
+  // Ignore a bare 404. It may come from a test stub, which expects no discovery request.
   if (namespace) return isNoSuchRoute(error)
-  // Every resource can be listed without a namespace. The path of a watch is that of a list.
+  // A list never needs a namespace. This also covers watches, which have the same path.
   return verb !== 'list' && [400, 404, 405].includes(error.code)
 }
 
