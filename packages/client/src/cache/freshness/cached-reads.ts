@@ -28,7 +28,7 @@ export interface ReadContext {
   readonly trace: ReadTrace
   /** Additional facts that the read must reflect, beyond those that the sessions have recorded. */
   readonly facts?: readonly Fact[] | undefined
-  /** Receives the read's facts instead of the reader's session. Used if the reader may see only part of the view. */
+  /** If set, the read reports its result here and not to the reader's session. For readers with limited permissions. */
   readonly onShown?: ShownListener | undefined
 }
 
@@ -142,7 +142,7 @@ export class CachedReads<T extends KubeObject> {
     if (repair.isStalled) return 'stalled'
     if (read.waitedMs < read.limitMs && !(await this.#timesOut(read))) return undefined
     if (!goals.isLoaded) return 'loading'
-    // Ignore hashed facts, which come from tokens. A forged token must not mark the watch as stalled.
+    // Leave out facts from session tokens (`isHashed`), because a forged token must not mark the watch as stalled.
     const trusted = goal.facts.filter((fact) => !fact.isHashed)
     if (goals.isDue(trusted, goal.scope)) {
       repair.expectEvent(policy.waitMs, read.waitedMs)
@@ -174,7 +174,10 @@ export class CachedReads<T extends KubeObject> {
     return true
   }
 
-  /** Checks facts that the watch may never confirm. Returns a reason if the server should serve the whole read. */
+  /**
+   * Checks with the server whether the store is fresh, when no watch event is certain to show that. Returns a fallback
+   * reason if the server should serve the read instead.
+   */
   async #decide({ goal, signal, trace }: Read, findings: readonly Finding[]): Promise<FallbackReason | undefined> {
     const { lookups, repair, connection } = this.#parts
     try {
@@ -184,8 +187,8 @@ export class CachedReads<T extends KubeObject> {
       if (isDecided) return undefined
       const plan = lookups.plan(goal)
       if (!goal.scope.name && (repair.isStalled || connection.state === 'reconnecting')) return 'lookup'
-      // Let the server serve a read of part of the view, or a read for another session. Looking up only the metadata
-      // could be followed by a wait and a second request.
+      // Fall back at once if the read covers only part of the view, or is for another session. That takes one request,
+      // whereas a metadata check could be followed by a wait and a second request.
       if ((goal.scope.name || plan.needsListOfItsOwn()) && !plan.isWorthListing()) {
         plan.countFallback()
         return 'lookup'

@@ -39,7 +39,7 @@ interface Read {
   readonly tracker: VersionTracker
 }
 
-/** Finds the objects that have left another selection, and so may have entered this informer's. */
+/** Finds objects that have stopped matching another list's or view's selector, and may now match this informer's. */
 export class Departures<T extends KubeObject> {
   readonly #feed: SessionFeed<T>
   readonly #apiVersion: string
@@ -49,9 +49,11 @@ export class Departures<T extends KubeObject> {
     this.#apiVersion = apiVersion
   }
 
-  /** Returns a fact for each object that the reader saw leave a selection, unless `facts` shows where it went. */
+  /**
+   * Returns extra facts for a read: one per object that the reader saw leave a selection, with an unknown new state.
+   */
   factsFor(read: Read): Fact[] {
-    // No object can move into a store without selectors: it already holds or awaits every object that was seen.
+    // An informer without selectors already watches every object, so no object can start to match it.
     if (this.#feed.judge.selector.isEmpty) return []
     return [...this.#ofKnownObjects(read), ...this.#ofDroppedItems(read)]
   }
@@ -109,7 +111,7 @@ export class Departures<T extends KubeObject> {
       const sources = this.#judges().filter(({ selectorId }) => selectorId === state.selectorId)
       return sources.flatMap(({ history }) => history.departuresBetween(position, state.version, fact))
     }
-    // Skip a list whose items were not kept. It makes the read query the server anyway.
+    // Skip a list whose items were not kept, because the read must then query the server anyway.
     if (!state.items) return []
     if (scope.name) return this.#missingFrom(scope, state, tracker)
     const missing = group.missingFrom.get(state) ?? this.#missingFrom(fact, state, tracker)
@@ -129,7 +131,7 @@ export class Departures<T extends KubeObject> {
       if (isNewest && isUnlisted(subject)) newest.set(keyOf(subject), { subject, seen, departure })
     }
     const judges = this.#judges()
-    // Consider the departures that watches have reported first, so that they are reused instead of created again.
+    // Start with the departures that watches have reported, to reuse their records and avoid duplicates.
     for (const departure of judges.flatMap(({ history }) => history.departuresBetween('', state.version, within))) {
       consider(departure.fact, departure.seen, departure)
     }
@@ -151,7 +153,7 @@ export class Departures<T extends KubeObject> {
       .filter(({ seen }) => !deletedUids.has(seen.uid ?? ''))
       .filter(({ subject, seen }) => selector.matches(subject, seen.attributes, seen.uid) !== false)
       .map(({ subject, seen, departure }) => {
-        // Identify the departure by the last seen version, so that later lists that lack the object need no new GET.
+        // Key the record by the object's last seen version. All later lists that lack the object then share one GET.
         const cause = `${seen.version} ${state.selectorId}`
         return departure ?? this.#feed.departure(cause, subject, state.version, { seen, selector })
       })
@@ -167,8 +169,8 @@ export class Departures<T extends KubeObject> {
   }
 
   /**
-   * Looks for a departed object in the running informers. Returns its new state if a store has it, or `undefined` if it
-   * cannot match this informer's selector. Otherwise returns the departure's own `changed` fact.
+   * Searches the running informers for an object that left a selection. Returns its new state if a store has it, or
+   * `undefined` if it cannot match this informer's selector. Otherwise returns a fact that only says that it changed.
    */
   #byWatches(departure: Departure, judges: readonly Judge[]): Fact | undefined {
     const { fact, seen } = departure
@@ -182,15 +184,15 @@ export class Departures<T extends KubeObject> {
     return fact
   }
 
-  /** Whether an object that is missing from a selection must be missing from this informer's too. */
+  /** Whether an object that fails `selector` must also fail this informer's selector. */
   #excludes(selector: Selector, subject: Subject, { uid }: ObjectState): boolean {
     // Pass no attributes, so that only terms on immutable fields, such as the name or uid, are evaluated.
     return selector.without(this.#feed.judge.selector).matches(subject, undefined, uid) === true
   }
 
   /**
-   * Returns the judges of this cluster's loaded informers. It includes those of other namespaces, because all informers
-   * share the results that are cached in `missingFrom`.
+   * Returns the `Judge` of each loaded informer for this resource and cluster. Other namespaces are included, because
+   * the results are cached in `missingFrom`, which all informers share.
    */
   #judges(): Judge[] {
     const { group, address } = this.#feed
@@ -203,7 +205,7 @@ export class Departures<T extends KubeObject> {
 function explains(known: Fact, { fact, seen, selector }: Departure): boolean {
   const { state } = known
   if (state.kind === 'gone') {
-    // A deletion at a later version also counts. It may concern a recreated object, but then both are gone.
+    // A deletion at a later version also proves that the object is gone, even if it deleted a recreated object.
     return (
       Boolean(state.uid && uidHash(known, state.uid) === digest(seen.uid ?? '')) ||
       isNewer(state.lastVersion, seen.version)

@@ -72,7 +72,7 @@ export class Fallbacks<T extends KubeObject> {
     }
   }
 
-  /** Counts consecutive fallbacks for the warning. Concurrent ones count once, because one delay causes many. */
+  /** Counts consecutive fallbacks, and warns at the limit. Concurrent fallbacks count once, as they share a cause. */
   #count(reason: FallbackReason): (() => void) | undefined {
     if (reason === 'lookup' || this.#isCounting) return undefined
     this.#isCounting = true

@@ -102,7 +102,7 @@ export class Freshness<T extends KubeObject> {
     return this.#parts.reporter.observe()
   }
 
-  /** Reports each object that the session saw, and that disappeared without entering the store. Returns a disposer. */
+  /** Calls `listener` for each object that the session saw but the watch never delivered. Returns a disposer. */
   onMissed(listener: (object: KubeObject) => void): () => void {
     const { listeners } = this.#parts.missed
     listeners.add(listener)
@@ -110,7 +110,7 @@ export class Freshness<T extends KubeObject> {
   }
 }
 
-/** Returns a function that gives the attributes of a stored object, unless a transform may have changed them. */
+/** Returns a function that reads a stored object's labels and selectable fields, except any that may be transformed. */
 function attributeReader<T extends KubeObject>({
   resource,
   listWatch,

@@ -12,25 +12,28 @@ export interface Goal {
   readonly facts: readonly Fact[]
   /** The tracker of the session in which the result is recorded. */
   readonly tracker: VersionTracker
-  /** True for a wait. Its caller reads the store at any later time, so a late event must not undo the result. */
+  /** True for `waitFor…` calls. Their callers read the store later, so a late event must not make it stale again. */
   readonly isLasting: boolean
   /** The sequence number at which the read or wait started. */
   readonly startedAt: number
   /** A consistent request that is sent after this sequence number reflects all of the goal's facts. */
   readonly sentAfter: number
-  /** Set if the reader may have fewer permissions than the informer. The `hidden` facts must not reach its session. */
+  /**
+   * Set if the reader may have fewer permissions than the informer. The read then reports its result to `onShown`, and
+   * omits the `hidden` facts, which belong to the informer's session.
+   */
   readonly guest?: { readonly onShown: ShownListener; readonly hidden: ReadonlySet<Fact> } | undefined
 }
 
 /** Receives a fact that describes a read's result, and the objects if the server sent them. */
 export type ShownListener = (fact: Fact, objects?: readonly unknown[]) => void
 
-/** The verdict for one fact. `basis` is the lookup result that decided it, or else the fact itself. */
+/** Whether the store reflects one fact. `basis` is the server response that decided this, or else the fact itself. */
 export interface Finding {
   readonly fact: Fact
   readonly verdict: Verdict
   readonly basis: Fact
-  /** An earlier lookup returned a 404, which has no version and left the fact undecided. The next must be a list. */
+  /** Set if the next lookup must be a list. An earlier GET returned a 404, which has no resourceVersion to compare. */
   readonly needsVersion?: boolean
 }
 
@@ -42,7 +45,10 @@ export interface Judgement {
 
 export const DUE: Judgement = { verdict: 'due', findings: [] }
 
-/** Each read rechecks every recorded 404, as no watch event confirms one. Above this count, one list replaces them. */
+/**
+ * The most 404 responses that each read may recheck against the store. No watch event confirms a 404, so they
+ * accumulate. Above this limit, one list request replaces them all.
+ */
 export const MAX_RECHECKED = 1000
 
 type Access = Pick<Goal, 'scope' | 'isLasting'>
@@ -51,7 +57,7 @@ type Access = Pick<Goal, 'scope' | 'isLasting'>
 export class GoalJudge {
   /** The sequence number at which the store was last known to match the server, or 0 before the first load. */
   currentAt = 0
-  /** Facts that stay met, because the store now ignores the late events that could undo them. */
+  /** Facts that need no further check, because the store ignores the late events that could contradict them. */
   readonly #excluded = new WeakSet<Fact>()
   readonly #judge: Judge
   readonly #results: () => LookupResults
@@ -72,7 +78,9 @@ export class GoalJudge {
       .filter(({ sentAt }) => sentAt! > this.currentAt)
   }
 
-  /** Judges all of a goal's facts. After a fresh verdict, a cached read must read the store before any `await`. */
+  /**
+   * Checks whether the store is fresh enough for a goal. If so, a cached read must read the store before any `await`.
+   */
   judge(goal: Goal): Judgement {
     // If the store is hiding an outdated object, wait until the watch removes it. Do not wait if the session learned of
     // that change only after this read began.
@@ -123,7 +131,9 @@ export class GoalJudge {
     return stored && subjectOf(stored)
   }
 
-  /** Turns `met-for-now` into `met` by keeping late events of the object out of the store. Returns whether it could. */
+  /**
+   * Makes the store ignore late events of an object, so that it keeps reflecting `fact`. Returns false if it cannot.
+   */
   exclude(fact: Fact, basis: Fact): boolean {
     const { state } = basis
     const { store } = this.#judge
@@ -137,15 +147,15 @@ export class GoalJudge {
     return true
   }
 
-  /** @param cause the goal's original fact, which differs from `fact` if that is a lookup result */
+  /** @param cause the fact that the read must reflect. `fact` is either `cause` or a response that stands in for it */
   #verdict(fact: Fact, scope: Subject, { isLasting }: Access, cause: Fact): Verdict {
     const verdict = this.#judge.judge(fact, scope)
     if (verdict !== 'met-for-now' || !isLasting) return verdict
     const { state } = fact
     if (state.kind === 'listing') {
       if (fact.name) return this.#judge.isWithin(state) ? verdict : 'undecided'
-      // A wait needs the store to reach the list's version. If the list came from a lookup, the store adopts that
-      // version once their objects match, so just wait. For any other list, send a lookup first.
+      // A wait needs the store to reach the list's version. The store can skip ahead only to a list from a lookup, once
+      // their objects match. So wait if this list came from a lookup, and otherwise send a lookup first.
       return fact === cause ? 'undecided' : 'due'
     }
     if (state.kind !== 'gone') return verdict

@@ -65,11 +65,11 @@ interface JudgeOptions {
   readonly namespace: string
   readonly selectors: Selectors
   readonly store: Store<KubeObject>
-  /** The attributes of a stored object, unless a transform may have changed them. */
+  /** Returns a stored object's labels and selectable fields, or `undefined` if a transform may have changed them. */
   describe(object: KubeObject): Attributes | undefined
 }
 
-/** A listing's selector and the store's, each without the terms that both have. */
+/** The selector terms that only the store has (`ours`), and that only a list has (`theirs`). */
 interface SelectorDifference {
   readonly ours: Selector
   /** The terms that only the listing has, or `undefined` if only a hash of its selector is known. */
@@ -89,7 +89,7 @@ export class Judge {
   history: ViewHistory
   readonly #options: JudgeOptions
   readonly #differences = new WeakMap<ListingState, SelectorDifference>()
-  /** The scopes of recent list reads, keyed by the hashes with which a token identifies them. */
+  /** The namespaces and selectors of recent cached lists, keyed by hash, because session tokens carry only hashes. */
   readonly #readScopes = new LruMap<ReadScope>(MAX_READ_SCOPES)
   /** Caches the results of store scans until the store changes. */
   #scanned = { revision: -1, listings: new WeakMap<ListingState, Verdict>(), histories: new WeakMap<object, string>() }
@@ -110,7 +110,7 @@ export class Judge {
     this.history = new ViewHistory(this.subject, this.#options.selectors)
   }
 
-  /** Remembers a list's scope, so that a token that names it only by hash can be checked without a request. */
+  /** Remembers a list's namespace and selector, so that their hashes in a session token can be resolved locally. */
   rememberScope(scope: ReadScope): void {
     this.#readScopes.set(selectionKey(scope, selectorIdOf(selectorsOf(scope, this.#options.selectors))), scope)
   }
@@ -139,7 +139,7 @@ export class Judge {
 
   readonly stateOf = (stored: KubeObject): ObjectState => objectState(stored, this.describe(stored))
 
-  /** A version that a deleted object had, from the response or from the watch. */
+  /** Returns a known resourceVersion of a deleted object, from either the response or the watch. */
   lastVersionOf(fact: Subject, state: GoneState): string | undefined {
     return state.lastVersion ?? (state.uid && this.store.removedVersion(uidHash(fact, state.uid)))
   }
@@ -170,8 +170,8 @@ export class Judge {
 
   #judgeChange(fact: Fact, { isAddition }: ChangedState, scope: Subject): Verdict {
     if (!mayApply(fact, scope)) return 'met'
-    // With `isAddition`, the store only has to contain the object. The verdict is not final, because the stored object
-    // may be an older one of the same name, whose deletion has not arrived yet.
+    // For an addition, it is enough that the store has the object. Later reads check again, because the store may hold
+    // an older object of the same name, whose deletion has not arrived yet.
     return isAddition && this.store.find(fact.name ? fact : scope) ? 'met-for-now' : 'undecided'
   }
 
@@ -188,7 +188,7 @@ export class Judge {
       : this.#scan(fact, state, scope)
   }
 
-  /** Compares the store with each item of a listing, and then the listing with the store's other objects. */
+  /** Compares the store with a list. Checks each listed item first, and then each stored object that the list lacks. */
   #scan(listed: Subject, state: ListingState, scope: Subject): Verdict {
     const { ours } = this.#differenceFrom(state)
     let verdict: Verdict = 'met-for-now'
@@ -212,7 +212,7 @@ export class Judge {
     const stored = this.store.find(subject)
     const item = state.items?.get(keyOf(stored ? subjectOf(stored) : subject))
     if (item) return this.#judgeObject(subject, item, this.#differenceFrom(state).ours)
-    // This fact comes from another watch's DELETED event. The object changed, so our watch will report it too.
+    // An empty listing with `newest` records another watch's DELETED event. Our watch must report that change too.
     if (stored && state.items?.size === 0 && state.newest) return 'due'
     return stored ? this.#judgeUnlisted(stored, state) : 'met-for-now'
   }
@@ -243,7 +243,7 @@ export class Judge {
     return size === undefined ? 'undecided' : this.#judgeByCount(state, size)
   }
 
-  /** The number of stored objects in a scope, unless a transform has changed their labels. */
+  /** Counts the stored objects in a scope. Returns `undefined` if a transform may have changed their labels. */
   #countIn({ namespace, labelSelector = '' }: ReadScope): number | undefined {
     if (!this.describe({})) return undefined
     const requirements = labelRequirements(labelSelector)
@@ -252,7 +252,10 @@ export class Judge {
       .filter(({ metadata }) => requirements.every((each) => meetsRequirement(metadata?.labels, each))).length
   }
 
-  /** Compares object counts. A store that has reached the newest item's version can only be missing removals. */
+  /**
+   * Checks the store against a list's item count. Once the store has reached the version of the list's newest item, it
+   * can only lack deletions, so it is stale if it has more objects.
+   */
   #judgeByCount({ newest, count }: ListingState, size: number): Verdict {
     if (!this.store.hasReached(newest)) return 'due'
     if (count === undefined) return 'undecided'
@@ -312,21 +315,21 @@ export function uidHash({ isHashed }: Subject, uid: string): string {
   return isHashed ? uid : digest(uid)
 }
 
-/** Whether two subjects have an object in common. Only the first may be hashed. */
+/** Whether two scopes (namespace and name) can contain the same object. Only the first may have hashed names. */
 export function overlaps({ namespace, name, isHashed }: Subject, scope: Subject): boolean {
   const isSame = (given: string, plain: string): boolean => given === (isHashed ? digest(plain) : plain)
   if (name && scope.name) return isSame(name, scope.name) && isSame(namespace, scope.namespace)
   return !scope.namespace || (!namespace && !name) || isSame(namespace, scope.namespace)
 }
 
-/** Like {@link overlaps}, but if the fact summarizes several objects, `scope` must also match their fingerprints. */
+/** Like {@link overlaps}. If the fact summarizes several objects by their hashes, `scope` must also match one hash. */
 export function mayApply(fact: Fact, scope: Subject): boolean {
   const { fingerprints } = fact.state as ChangedState
   const fingerprint = fingerprints && fingerprintOf(scope, fact)
   return overlaps(fact, scope) && (!fingerprint || fingerprints.includes(fingerprint))
 }
 
-/** Converts a selector match to a verdict, in cases where a match means that the store is stale. */
+/** Returns `due` (the store is stale) for a match, `met-for-now` for a mismatch, and `undecided` if it is unknown. */
 function dueIf(match: Match): Verdict {
   if (match === undefined) return 'undecided'
   return match ? 'due' : 'met-for-now'

@@ -32,7 +32,7 @@ interface Lookup {
   readonly needsVersion: boolean
 }
 
-/** Chooses the requests for facts that the watch cannot confirm. A store change or lookup result outdates the plan. */
+/** Chooses the requests that check whether the store is fresh. A plan is valid until the next event or response. */
 export class LookupPlan<T extends KubeObject> {
   readonly goal: Goal
   readonly #undecided: readonly Finding[]
@@ -44,7 +44,7 @@ export class LookupPlan<T extends KubeObject> {
     this.#sources = sources
   }
 
-  /** Whether to list the whole view, because narrow requests for one fact have already cost as much as that list. */
+  /** Whether to list the whole view now, because smaller requests for the same fact have already cost as much. */
   isWorthListing(): boolean {
     const { feed, server } = this.#sources
     const { store, subject } = feed.judge
@@ -64,8 +64,9 @@ export class LookupPlan<T extends KubeObject> {
   }
 
   /**
-   * Whether a cached list should be sent to the server as it is. That applies if GETs of single objects cannot decide
-   * its facts, and it covers only part of the view or is made for another session.
+   * Whether the server should serve this list directly. That is the case if both of these hold:
+   * - The list covers only part of the view, or is for another session.
+   * - A few GETs cannot show whether the store is fresh.
    */
   needsListOfItsOwn(): boolean {
     const isOwnWhole = this.goal.tracker === this.#sources.feed.tracker && this.#isWhole
@@ -88,9 +89,7 @@ export class LookupPlan<T extends KubeObject> {
     )
   }
 
-  /**
-   * Sends one lookup, or joins the same GET of another informer on this client, as a GET is independent of selectors.
-   */
+  /** Sends one request. Informers on the same client share a GET in flight, because a GET has no selectors. */
   #request(scope: ReadScope, needs: RequestNeeds, signal: AbortSignal | undefined): Promise<unknown> {
     const { feed, server } = this.#sources
     const siblings = scope.name && !needs.needsVersion ? feed.siblings().map((sibling) => sibling.server) : []
@@ -109,8 +108,8 @@ export class LookupPlan<T extends KubeObject> {
       lookups.set(keyOf(scope), { scope, needsVersion })
     }
     const { size } = feed.judge.store
-    // If the GETs fit in one concurrent batch, use them whenever a list would return more objects. Further batches add
-    // latency, so allow those only for up to a tenth of the store's objects.
+    // Prefer GETs if they fit in one concurrent batch and a list would return more objects. More batches add latency,
+    // so beyond one batch, use GETs for at most a tenth of the store's objects.
     const limit = Math.max(FEW_LOOKUPS, Math.min(MAX_CONCURRENT_LOOKUPS, size - 1), Math.min(MAX_LOOKUPS, size / 10))
     return lookups.size > limit ? undefined : [...lookups.values()]
   }

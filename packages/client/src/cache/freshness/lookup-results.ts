@@ -15,8 +15,9 @@ const MAX_AHEAD_OF_STORE = 3 * MAX_LISTED_SCOPES
 type KeptListing = Fact<ListingState> & { state: ListingState }
 
 /**
- * Caches the results of an informer's consistent requests. A result can decide any fact that was known before its
- * request was sent, so that no fact costs a second request. Reads without such a fact do not have to reflect it.
+ * Caches the results of an informer's consistent requests, so that no fact is checked with the server twice. A result
+ * can stand in for any fact that was known before its request was sent. Only reads that depend on such a fact have to
+ * reflect the result.
  */
 export class LookupResults {
   readonly #judge: Judge
@@ -47,7 +48,7 @@ export class LookupResults {
     // Copy the result, so that freeing its items later does not change the fact that sessions hold.
     const kept = { ...result }
     if (state.kind === 'listing') this.#aheadOfStore.set(kept as KeptListing, key)
-    // Keep two older results: the newest that the store already reflects, and the next, which it will reach soonest.
+    // Keep two earlier results: the newest that the store reflects, and its successor, which the store reaches next.
     const earlier = results.get(key) ?? []
     const start = Math.max(
       0,

@@ -10,7 +10,7 @@ const GRACE_MS = 100
 
 type Sources<T extends KubeObject> = LookupSources<T> & { readonly waiters: Waiters }
 
-/** Decides the facts that the watch may never confirm: with a short grace period, and then with requests. */
+/** Checks freshness when no watch event is certain to arrive. It waits briefly, and then queries the server. */
 export class Lookups<T extends KubeObject> {
   readonly #sources: Sources<T>
 
@@ -18,7 +18,7 @@ export class Lookups<T extends KubeObject> {
     this.#sources = sources
   }
 
-  /** Waits up to `GRACE_MS` if a watch event is likely to make a lookup unnecessary. Returns whether one did. */
+  /** Waits up to `GRACE_MS` if a watch event is likely to arrive. Returns true if a request is no longer needed. */
   async waitBriefly(goal: Goal, findings: readonly Finding[], signal: AbortSignal | undefined): Promise<boolean> {
     const { goals, waiters } = this.#sources
     if (!findings.every((finding) => this.#isLikelyToBeDecided(finding))) return false

@@ -2,7 +2,7 @@ import { type Fact, type Subject, foldFacts, keyOf, mergeFact, slotOf } from '..
 import { SweepSchedule, itemBytes, overBudget } from '../../session/tracker/item-budget.ts'
 
 export const MAX_PENDING_OBJECTS = 10_000
-/** The limit on facts about collections and hashed names. It is lower because every read checks all of them. */
+/** The most facts to keep about collections or hashed names. The limit is low because every read checks all of them. */
 const MAX_PENDING_OTHERS = 1000
 
 /** The part of a store that decides which listings to keep. */
@@ -66,7 +66,7 @@ export class PendingFacts {
     return found
   }
 
-  /** Frees memory even if nobody reads: drops the lists that the store reflects, and summarizes those over budget. */
+  /** Drops recorded lists that the store has caught up with, and summarizes lists that exceed the memory budget. */
   #sweepListings(): void {
     // Check the version before `isMet`, which scans the whole store for a list that is newer than the store.
     this.#removeOthers((fact) => itemBytes(fact) > 0 && this.#store.hasReached(fact.state.version) && this.#isMet(fact))

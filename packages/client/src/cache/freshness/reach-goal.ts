@@ -1,7 +1,7 @@
 import type { Finding, Judgement } from './goal.ts'
 import { isFresh } from './verdict.ts'
 
-/** A step returns a result if the server has served the read. Otherwise the loop checks the store again. */
+/** The result of a step: the read's value if the server served it, or nothing to check the store again. */
 export type Outcome<R> = { readonly result: R } | undefined | void
 
 /** How a read or a wait acts on each verdict. */
@@ -13,7 +13,7 @@ export interface Steps<R> {
   onUndecided(findings: readonly Finding[]): Promise<Outcome<R>>
 }
 
-/** Judges a goal, and waits for the watch or asks the server until the goal is reached. */
+/** Loops until the store is fresh enough or the server has served the read. Each round waits or sends a request. */
 export async function reachGoal<R>(steps: Steps<R>): Promise<R> {
   for (;;) {
     const { verdict, findings } = steps.judge()

@@ -10,7 +10,7 @@ export function scopeKey(scope: ReadScope): string {
   return `${keyOf(scope)}?${scope.labelSelector ?? ''}`
 }
 
-/** The selectors of the live list that returns the same objects as a read of the view. */
+/** Combines the view's selectors with a read's own label selector, for the equivalent list request. */
 export function selectorsOf(scope: ReadScope, { labelSelector, fieldSelector, shardSelector }: Selectors): Selectors {
   return { labelSelector: [labelSelector, scope.labelSelector].filter(Boolean).join(), fieldSelector, shardSelector }
 }

@@ -4,7 +4,7 @@ import { type Fact, type Selectors, createFact } from '../../session/tracker/fac
 import type { Finding, Goal } from './goal.ts'
 import type { SessionFeed } from './session-feed.ts'
 
-/** Records in sessions what callers have seen of a store, so that their later reads are not older. */
+/** Records in a caller's session which state of the store it has seen, so that its later reads are never older. */
 export class Reporter<T extends KubeObject> {
   readonly #feed: SessionFeed<T>
   readonly #selectors: Selectors

@@ -43,7 +43,7 @@ export class Selector {
     return this.#terms.size === 0
   }
 
-  /** The terms that remain to be tested for an object that is known to match `other`. */
+  /** Returns this selector without the terms that `other` also has. */
   without(other: Selector): Selector {
     return new Selector([...this.#terms].filter(([text]) => !other.#terms.has(text)))
   }
@@ -59,7 +59,7 @@ export class Selector {
   }
 }
 
-/** The paths that {@link Selector.matches} needs among an object's attributes. */
+/** Returns the field paths whose values {@link Selector.matches} needs to evaluate the field selector. */
 export function selectedFields({ fieldSelector = '' }: Selectors): string[] {
   const paths = fieldTerms(fieldSelector).flatMap((text) => FIELD_TERM.exec(text)?.[1] ?? [])
   return paths.filter((path) => !path.startsWith('metadata.') && !DERIVED_FIELDS.has(path))

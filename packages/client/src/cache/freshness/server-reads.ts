@@ -64,8 +64,8 @@ export class ServerReads<T extends KubeObject> {
   }
 
   /**
-   * Sends a request, or joins the one in flight. If that one does not meet `needs`, this waits for it and returns
-   * `undefined`, because its result may make another request unnecessary.
+   * Sends a request, or joins the request in flight for this scope. If the request in flight does not meet `needs`,
+   * waits for it and returns `undefined`, because its result may make another request unnecessary.
    */
   async read(
     scope: ReadScope,
@@ -94,7 +94,7 @@ export class ServerReads<T extends KubeObject> {
     return { fact, objects }
   }
 
-  /** Returns `undefined` if a GET is forbidden, or does not show whether the object is selected. */
+  /** Reads one object. Returns `undefined` if GET is not allowed, or if only the server can evaluate the selector. */
   async #get(subject: Subject, isMetadataEnough: boolean, signal: AbortSignal): Promise<[State, T[]] | undefined> {
     const { resource, selection, judge } = this.#options
     const metadataOnly = isMetadataEnough && !selection.fieldSelector

@@ -39,7 +39,7 @@ export interface Sibling extends Follower {
   readonly server: Pick<ServerReads<KubeObject>, 'client' | 'canJoin' | 'read'>
 }
 
-/** Links an informer to sessions. It receives their facts, and records in them the results that the cache returns. */
+/** Connects an informer to sessions. It collects the facts that reads must reflect, and records each read's result. */
 export class SessionFeed<T extends KubeObject> implements Sibling {
   /** The tracker of the informer's own client. */
   readonly tracker: VersionTracker
@@ -114,7 +114,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
     return { ...details, fact }
   }
 
-  /** Makes the next read or wait list the collection. That list replaces the pending facts and exclusions. */
+  /** Forces the next read or wait to list the collection. The pending facts and exclusions can then be discarded. */
   requireList(): void {
     this.pending.add(createFact({}, CHANGED, { isWrite: true }))
   }
@@ -122,7 +122,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
   /** Records a cached read's result in a session, so that the session's later reads are not older. */
   report(tracker: VersionTracker, fact: Fact, objects?: readonly T[]): void {
     const address = { ...this.address, namespace: fact.namespace, name: fact.name }
-    // Raise the pins only in another session. The informer's requests have already raised those of its own.
+    // Raise the minimum resourceVersion of another session. The informer's requests already do that for its own.
     if (tracker !== this.tracker) tracker.recordCachedRead(address, fact.state)
     tracker.recordFact(address, fact, objects)
   }

@@ -20,7 +20,7 @@ import { isFresh } from './verdict.ts'
 /** Handles a store's loads, events and lookup results. It records the store's history, and wakes waiting callers. */
 export class StoreProgress<T extends KubeObject> {
   readonly #parts: Parts<T>
-  /** During a load, the sequence number up to which the loaded state will be current. */
+  /** Set during a load. The loaded state will reflect every fact with a lower sequence number. */
   #loadingAt: number | undefined
 
   constructor(parts: Parts<T>) {
@@ -37,8 +37,8 @@ export class StoreProgress<T extends KubeObject> {
   onList({ metadata: { resourceVersion }, items }: KubeList<T>): void {
     if (!isComparable(resourceVersion)) return
     const { feed, judge, goals, store, selection, reporter } = this.#parts
-    // Record the list's items only if they will be used. Another informer may compare its store with them, and a view
-    // of a single object records the whole list in the session.
+    // Keep the list's items only if they are needed: for another informer to compare its store with, or for a view of a
+    // single object, which records the item in the session.
     const needsItems = feed.siblings().length > 0 || judge.subject.name
     const listing = {
       ...stateOfListing(resourceVersion, selection, needsItems ? items : [], judge.describe),
@@ -103,7 +103,7 @@ export class StoreProgress<T extends KubeObject> {
   /** Requests the server's current version. The session emits `rewind` if that is older than the store's. */
   currentVersion(signal: AbortSignal): Promise<string | undefined> {
     const { feed, store, listWatch } = this.#parts
-    // Record the store's version again for that comparison, in case the session has been cleared.
+    // Record the store's version first. If the session was cleared, it would otherwise miss a storage restore.
     if (isComparable(store.resourceVersion)) feed.tracker.recordPosition(feed.address, store.resourceVersion)
     return listWatch.currentVersion(signal)
   }
@@ -131,7 +131,7 @@ export class StoreProgress<T extends KubeObject> {
     if (this.#parts.goals.isLoaded) this.#parts.missed.check()
   }
 
-  /** Advances the store to the version of each full list that it matches. The watch may never report that version. */
+  /** If the store's contents match a newer full list, adopts that list's version, which the watch may never report. */
   #passCheckpoints(): void {
     const { goals, judge, store } = this.#parts
     // Do not advance during a load, whose result could be older and take the store back again.

@@ -4,7 +4,7 @@ import type { Fact, ListingState } from '../../session/tracker/facts.ts'
 import type { Follower, VersionTracker } from '../../session/tracker/version-tracker.ts'
 import type { Departure } from './departure.ts'
 
-/** When this process first saw a fact, and what it has cost. All tokens that carry the fact share this record. */
+/** When this process first saw a fact, and the requests that it has caused. Tokens with the same fact share this. */
 export interface Sighting {
   /** The fact was true before this sequence number, so any later consistent request covers it. */
   readonly seenAt: number
@@ -19,11 +19,9 @@ export class ViewGroup<Member extends Follower> {
   readonly members: Set<Member> = new Set()
   /** When each fact was first seen, by cluster and fact id. */
   readonly sightings: LruMap<Sighting> = new LruMap(MAX_REMEMBERED)
-  /**
-   * GET results, which are valid for any selector. They are keyed by cluster and hashed name, as tokens have hashes.
-   */
+  /** GET results, which all informers share. Keyed by cluster and hashed name, as session tokens carry only hashes. */
   objects: LruMap<readonly Fact[]> = new LruMap(MAX_REMEMBERED)
-  /** Facts about objects that left a selection, by cluster, key and cause. Views share them, so one GET serves all. */
+  /** Objects that stopped matching a selector, by cluster, key and cause. Views share these, so each needs one GET. */
   departures: LruMap<Departure['fact']> = new LruMap(MAX_REMEMBERED)
   readonly missingFrom: WeakMap<ListingState, readonly Departure[]> = new WeakMap()
 

@@ -27,13 +27,13 @@ const MAX_ENTRIES = 10_000
 const MAX_FORMER_OBJECTS = 1000
 
 /**
- * The recent events and lists of one store, ordered by version. A read records only the summary `latest` in its
- * session. Another view of the resource then checks its own store against the entries that its watch has not reached.
+ * The recent events and lists of one store, ordered by version. Other views of the resource use them to check that they
+ * are at least as fresh as this store. A read then has to record only the summary `latest` in its session.
  */
 export class ViewHistory {
   /** A summary of the store's current contents, or `undefined` before the first load. */
   latest: Fact | undefined
-  /** The objects that most recently left the selection, each at its last matching version. `trim` keeps these. */
+  /** Objects that recently stopped matching, each with its last matching version. `trim` does not remove them. */
   readonly formerObjects: LruMap<ShownObject> = new LruMap(MAX_FORMER_OBJECTS)
   readonly #subject: Subject
   readonly #selectors: Selectors
@@ -63,7 +63,7 @@ export class ViewHistory {
     this.#lists.push(fact)
     // Drop the history if the list has no items, because other views cannot check their stores against it.
     if (!listing.items) this.trim(() => true)
-    // Drop lists over the memory budget, or another informer that never catches up would retain every reload.
+    // Drop lists that exceed the memory budget. Otherwise one lagging informer would keep every list in memory.
     for (const { state } of overBudget(this.#lists, count)) this.trim((each) => !isNewer(each, state.version))
     this.#summarize(fact, { version, newest, count })
   }
