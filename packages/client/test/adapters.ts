@@ -20,7 +20,7 @@ import {
 } from './http-clients.ts'
 import { listen } from './http-front.ts'
 
-/** A request as the suite makes it, whatever the client. */
+/** A request in a form that does not depend on the HTTP client. */
 export interface Call {
   readonly method?: string
   readonly path: string
@@ -30,11 +30,11 @@ export interface Call {
   readonly isRaw?: boolean
 }
 
-/** What came of it. */
+/** The outcome of a {@link Call}. */
 export interface Result {
   readonly status: number
   readonly text: string
-  /** The client's own answer or error, for `triesOf`. */
+  /** The client's native response or error, to pass to `triesOf`. */
   readonly holder: unknown
 }
 
@@ -46,14 +46,14 @@ export interface Subject {
   close(): Promise<void>
 }
 
-/** How to make each. `realMs`: it uses sockets, which take that long of real time. */
+/** Creates a client under test. `realMs` is the real time that its sockets need for each step of the fake clock. */
 export interface Adapter {
   readonly name: string
   readonly realMs: number
   make(cluster: Cluster): Promise<Subject>
 }
 
-/** These run only in Node, so the suite does not repeat them in DOM environments. */
+/** The adapters that need Node. The suite skips them in DOM environments. */
 const nodeAdapters: readonly Adapter[] = [
   { name: 'connect() over HTTP/1.1', realMs: 2, make: (cluster) => connectSubject(cluster, { http2: false }) },
   { name: 'connect() over HTTP/2', realMs: 2, make: (cluster) => connectSubject(cluster, { http2: true }) },
@@ -92,7 +92,7 @@ const nodeAdapters: readonly Adapter[] = [
         (session) => clientNodeSender(url, freshReadHttpLibrary(session, inner), k8s.RequestContext as never),
         close,
       )
-      // client-node 1 cannot stream.
+      // Read the whole response, because client-node 1 cannot stream.
       return {
         ...subject,
         firstEvent: async (session, path) => parseFirstLine((await subject.call(session, { path })).text),
@@ -173,7 +173,7 @@ function kubeClientSubject(
   makeClient: (session: FreshReadSession) => KubeClient,
   close: () => Promise<void> = async () => {},
 ): Subject {
-  // A KubeClient does not return the status of a success.
+  // Get the HTTP status from the session's events, because a KubeClient returns only the body of a success.
   let lastStatus = 0
   const clientOf = perSession((session) => makeClient(session.on('response', ({ status }) => (lastStatus = status))))
   return {
@@ -199,7 +199,7 @@ function parseFirstLine(text: string): unknown {
   return JSON.parse(text.split('\n')[0]!)
 }
 
-/** A page and its session: each has a client of its own. */
+/** Memoizes `make`, so that each session has its own client. */
 function perSession<T>(make: (session: FreshReadSession) => T): (session: FreshReadSession) => T {
   const made = new Map<FreshReadSession, T>()
   return (session) => {
@@ -217,7 +217,7 @@ function axiosSubject(
   return subjectOf((session) => {
     const instance = create({ ...config, baseURL, transformResponse: (text: string) => text } as AxiosRequestConfig)
     attachFreshRead(instance, session)
-    // Between them, watches and other calls cover both places of the query.
+    // Watches put the query in the URL and other calls put it in `params`, so that the suite covers both forms.
     return (request) => axiosSender(instance, { queryIn: request.streamed ? 'path' : 'option' })(request)
   }, close)
 }

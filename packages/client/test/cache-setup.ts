@@ -32,7 +32,7 @@ interface CacheSetup {
   readonly others: ResourceClient<ConfigMap>
   /** The reads that `kube` has sent: `get`, `list`, `watch`, `metadata get` or `metadata list`. */
   readonly reads: string[]
-  /** Replaces the responses to the reads of one kind. */
+  /** Replacement responses by type of read, such as `get` or `metadata list`. */
   readonly overrides: Map<string, () => Response>
   run<T>(promise: Promise<T>): Promise<T>
   /** Starts an informer that logs its events. */

@@ -3,22 +3,22 @@ import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '@freshread/mock-server'
 import { RealTimeClock, connectRealServer, usesRealServer } from './real-cluster.ts'
 
-/** Replicas of one control plane behind one URL, and a proxy before them that can misbehave. */
+/** API server replicas behind a simulated proxy, which can inject failures. */
 export interface Cluster {
   readonly clock: FakeClock
   readonly servers: readonly KubeServer[]
-  /** The first, for tests with one. */
+  /** The first replica, for tests that use only one. */
   readonly kube: KubeServer
-  /** What is behind the URL: replicas take turns. Rejects where a connection breaks. */
+  /** Sends a request to the replicas in round-robin order. Rejects on a simulated connection failure. */
   readonly fetch: (request: Request) => Promise<Response>
-  /** Answers of the proxy in the place of the next requests' own. */
+  /** A queue of handlers. Each one responds to one upcoming request in place of the server. */
   readonly instead: ((request: Request) => Response | Promise<Response>)[]
-  /** What was sent: method where it is no GET, then path and query. */
+  /** The path and query of each request sent, prefixed with the method unless it is GET. */
   readonly sent: string[]
   close(): Promise<void>
 }
 
-/** Where tests find it. */
+/** The base URL of the test cluster. */
 export const BASE = 'http://kube.test'
 export const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps'
 
@@ -60,14 +60,14 @@ export async function startCluster(options: KubeServerOptions & { readonly repli
   return cluster
 }
 
-/** Moves time on, in small steps, until a promise is settled. */
+/** Advances the fake clock in small steps until the promise settles. */
 export async function settle<T>(clock: FakeClock, promise: Promise<T>, realMs = 0): Promise<T> {
   const state = { settled: false }
   const end = (): void => void (state.settled = true)
   promise.then(end, end)
   for (let i = 0; !state.settled; i++) {
     if (i === 5000) throw new Error('it never settled')
-    // Sockets take their time, which is not the clock's.
+    // Wait in real time too, because sockets do not follow the fake clock.
     if (realMs) await new Promise((resolve) => setTimeout(resolve, realMs))
     else await new Promise((resolve) => setImmediate(resolve))
     if (!state.settled) await clock.step(100)
@@ -75,7 +75,7 @@ export async function settle<T>(clock: FakeClock, promise: Promise<T>, realMs = 
   return promise
 }
 
-/** A connection that breaks. */
+/** Throws the error that `fetch` throws when a connection is reset. */
 export function breakConnection(): never {
   throw new TypeError('fetch failed', { cause: new Error('ECONNRESET') })
 }

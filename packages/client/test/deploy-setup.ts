@@ -35,7 +35,7 @@ export interface DeploymentSetup {
   readonly failure: (promise: Promise<unknown>) => Promise<Error & { errors: KubeError[] }>
   /** Runs `action` before the next matching requests of `kube`. A response that it returns replaces the server's. */
   readonly before: (pattern: RegExp, action: Interceptor, times?: number) => void
-  /** The requests that can change something. */
+  /** Returns the requests that were neither GETs nor dry runs. */
   readonly writes: () => string[]
   readonly stored: (resource: string, name: string) => Promise<Stored>
   /** The names of a resource's objects that have an ApplySet's label. */
@@ -114,7 +114,7 @@ export function setUpDeployment(): DeploymentSetup {
   }
 }
 
-/** Holds callers until `count` have arrived. Hashing takes real time, so concurrent calls would otherwise run in turn. */
+/** Blocks callers until `count` have arrived. This makes calls overlap, although their hashing takes real time. */
 export function barrier(count: number): () => Promise<void> {
   let open: () => void
   const opened = new Promise<void>((resolve) => (open = resolve))

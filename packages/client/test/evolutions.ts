@@ -6,7 +6,7 @@ import { type Release, type Spec, keyed } from './two-versions.ts'
 type Edit = readonly [version: 'v1' | 'v2', patch: Spec, effect: Spec, verb?: 'patch']
 
 export interface Evolution extends Release {
-  /** The first one creates the object. */
+  /** The edits to apply in order. The first edit creates the object. */
   readonly edits: readonly Edit[]
 }
 
@@ -61,7 +61,7 @@ const autoscaler: Evolution = {
     ['v2', { max: 5, metrics: [memory], window: 60 }, { max: 5 }],
     ['v1', { cpu: 80 }, { metrics: [memory, metric('cpu', 80)] }],
     ['v1', { cpu: 50, max: 9 }, { metrics: [memory, metric('cpu', 50)], max: 9 }],
-    // An apply cannot remove a part of what is one atomic list in another manager's version.
+    // Use a patch. In v2 this field is part of another manager's atomic list, so an apply cannot remove it.
     ['v1', { cpu: null }, { metrics: [memory] }, 'patch'],
     ['v2', { metrics: [queue, memory, metric('cpu', 10)] }, { cpu: 10 }],
     ['v1', { cpu: 20 }, { metrics: [queue, memory, metric('cpu', 20)] }],

@@ -1,4 +1,4 @@
-/** As much of XMLHttpRequest as axios' xhr adapter needs, over a fetch. */
+/** A minimal XMLHttpRequest for axios's xhr adapter, implemented with `fetch`. */
 export function fakeXhr(fetch: (request: Request) => Promise<Response>): new () => unknown {
   return class FakeXhr {
     readyState = 0

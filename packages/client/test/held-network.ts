@@ -23,12 +23,12 @@ export class HeldNetwork {
     return new Response(body, response)
   }
 
-  /** Responses can overtake each other. */
+  /** Delivers the held response at `index`, so that a test can reorder responses. */
   deliverResponse(index: number): void {
     this.#responses.splice(index % this.#responses.length, 1)[0]?.()
   }
 
-  /** Events keep their order. */
+  /** Delivers the oldest held watch event. Events are never reordered. */
   deliverEvent(): void {
     this.#events.shift()?.()
   }

@@ -14,7 +14,7 @@ import { type ByteStream, textOf } from '../src/protocol/json-lines.ts'
 
 export interface HttpRequest {
   readonly method: string
-  /** With the query. */
+  /** The path, including the query string. */
   readonly path: string
   readonly headers?: Readonly<Record<string, string>>
   /** A string is sent unchanged, and any other value as JSON. */
@@ -22,7 +22,7 @@ export interface HttpRequest {
   readonly signal?: AbortSignal | undefined
   /** The client's own timeout option. fetch and client-node have none. */
   readonly timeoutMs?: number
-  /** undici and client-node have no such option. */
+  /** Marks the request as safe to retry. undici and client-node have no such option. */
   readonly idempotent?: boolean
   /** The caller reads the body as it arrives, so the client must not buffer or parse it. */
   readonly streamed?: boolean
@@ -39,10 +39,10 @@ export interface HttpResponse {
   chunks(): AsyncIterable<Uint8Array>
 }
 
-/** Rejects only if there is no response. */
+/** Sends a request. Resolves for any HTTP status, and rejects only if there is no response. */
 export type Send = (request: HttpRequest) => Promise<HttpResponse>
 
-/** axios and `KubeClient` accept a query in the path or as an option of its own, and a session must read both. */
+/** Whether to pass the query in the path or as a separate option. axios and `KubeClient` accept both forms. */
 interface QueryPlacement {
   readonly queryIn?: 'path' | 'option'
 }
@@ -91,7 +91,7 @@ function fromAxios(response: AxiosResponse<unknown>): HttpResponse {
   return { status, ok: true, native: response, header: (name) => headers[name] as string | undefined, ...bodyOf(data) }
 }
 
-/** The part of an undici `Dispatcher` that is used, which is the same in each version. */
+/** The part of an undici `Dispatcher` that the tests use. It is the same in every undici version. */
 export interface UndiciDispatcher {
   request(options: { origin: string; method: string; path: string }): Promise<{
     readonly statusCode: number
@@ -110,7 +110,7 @@ export function undiciSender(origin: string, dispatcher: UndiciDispatcher): Send
       ok: response.statusCode < 300,
       native: response,
       header: (name) => response.headers[name] as string | undefined,
-      // An unread body would keep its connection busy.
+      // Read the body at once unless it is streamed, because an unread body keeps its connection busy.
       ...bodyOf(streamed ? response.body : await response.body.text()),
     }
   }
@@ -176,7 +176,7 @@ export function kubeClientSender(kube: KubeClient, { queryIn = 'path' }: QueryPl
   }
 }
 
-/** For the clients that do not encode JSON themselves. */
+/** Encodes the body as JSON, for clients that do not do so themselves. */
 function encode({ headers = {}, body }: HttpRequest): { headers: Record<string, string>; body: string | null } {
   if (body === undefined || typeof body === 'string') return { headers, body: body ?? null }
   return { headers: { 'Content-Type': 'application/json', ...headers }, body: JSON.stringify(body) }

@@ -18,7 +18,7 @@ export interface ConfigMap {
   data?: Record<string, string>
 }
 
-/** A KubeClient of a cluster, on its clock, with a session of its own. */
+/** Creates a KubeClient for the cluster, with a new session that uses the cluster's clock. */
 export function clientOf(cluster: Cluster, options: SessionOptions = {}): KubeClient {
   const session = new FreshReadSession({ clock: cluster.clock, random: () => 0.5, ...options })
   return new KubeClient({ baseURL: BASE, session, fetch: (url, init) => cluster.fetch(new Request(url, init)) })

@@ -22,7 +22,7 @@ export interface LanguageServer {
 }
 
 const TSC = join(dirname(createRequire(import.meta.url).resolve('typescript/package.json')), 'bin/tsc')
-/** An existing file, so that the package's tsconfig.json applies. Only the server's copy of it changes. */
+/** The document to edit in memory. It is an existing file, so that the package's tsconfig.json applies. */
 const uri = pathToFileURL(import.meta.filename).href
 
 export async function startLanguageServer(): Promise<LanguageServer> {

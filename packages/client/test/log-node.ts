@@ -13,7 +13,7 @@ interface Run {
   finishedAt?: string
 }
 
-/** Ends a response after `bytes`: normally, with a lost connection, with the kubelet's message, or never. */
+/** Interrupts a response after `bytes`: with a normal end, a connection reset, a kubelet error message, or a hang. */
 export interface Cut {
   bytes: number
   how: 'end' | 'reset' | 'message' | 'hang'
@@ -22,13 +22,13 @@ export interface Cut {
 export interface LogNode {
   clock: FakeClock
   server: KubeServer
-  /** Reaches the node's logs. The only pod is "p", with the container "c". */
+  /** A client whose log requests this node serves. The only pod is "p", with the container "c". */
   pods: ResourceClient
-  /** Reaches the API server without latency. */
+  /** A client that calls the API server directly, without the simulated latency. */
   admin: ResourceClient
   warnings: string[]
   streams: ReadonlySet<unknown>
-  /** One for each of the next responses. */
+  /** A queue of interruptions. Each upcoming log response uses one. */
   cuts: Cut[]
   /** Responds to log requests in place of the node. */
   refuse: ((query: URLSearchParams) => Response | undefined) | undefined

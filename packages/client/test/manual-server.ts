@@ -32,7 +32,7 @@ export function track(promise: Promise<unknown>): { state: string } {
 
 interface ManualServer extends ReturnType<typeof stubClient> {
   readonly maps: ResourceClient<KubeObject>
-  /** What lists and GETs return. */
+  /** The objects and resourceVersion that lists and GETs return. */
   readonly storage: { items: KubeObject[]; version: number }
   /** Replaces the responses to one kind of request, such as `watch-list`, `probe`, `metadata get` or `write`. */
   readonly overrides: Map<string, Respond>
@@ -43,11 +43,11 @@ interface ManualServer extends ReturnType<typeof stubClient> {
   /** Sends an event to every open watch. */
   send(type: string, object: object): Promise<void>
   endWatch(): Promise<void>
-  /** Sends a write through the session, with this response. It changes neither `storage` nor a watch. */
+  /** Sends a patch whose response is `object`. It does not change `storage` or produce a watch event. */
   write(object: KubeObject): Promise<void>
-  /** Like `write`, for a delete. */
+  /** Sends a successful delete. It does not change `storage` or produce a watch event. */
   remove(name: string): Promise<void>
-  /** Starts an informer, by default with a list, and forgets its first requests. */
+  /** Starts an informer, by default with `watchList: false`, and clears the request log. */
   follow(options?: InformerOptions<KubeObject>): Promise<{ informer: Informer; errors: string[] }>
 }
 

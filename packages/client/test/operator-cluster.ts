@@ -38,7 +38,7 @@ export const secretsOf = (kube: KubeClient): ResourceClient => kube.resource('v1
 export const widgetsOf = (kube: KubeClient): ResourceClient =>
   kube.resource('example.com/v1', 'widgets', { namespace: 'default' })
 
-/** Refuses one verb on one resource, in the words of RBAC. */
+/** Returns an interceptor that denies one verb on one resource with an RBAC-style 403. */
 export function forbid(verb: 'list' | 'watch' | 'create' | 'update', resource: string): Interceptor {
   return ({ url, method }) => {
     const { pathname, searchParams } = new URL(url)

@@ -12,7 +12,7 @@ export type Options = Partial<ObjectControllerOptions<KubeObject>>
 export const controllerOf = ({ kube, cache }: Context, options: Options = {}): Controller =>
   new Controller({ for: cache.of(mapsOf(kube)), reconcile: async () => {}, ...options })
 
-/** The `controllers` option for one such controller. */
+/** Returns the `controllers` option of `runOperator`, with one ConfigMap controller. */
 export const withOptions = (options: Options = {}): Pick<OperatorOptions, 'controllers'> => ({
   controllers: (context) => [controllerOf(context, options)],
 })

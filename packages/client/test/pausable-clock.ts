@@ -1,6 +1,6 @@
 import type { Clock } from '../src/lib/clock.ts'
 
-/** A freeze, such as SIGSTOP, advances both clocks. During a sleep, the monotonic clock stands still. */
+/** A freeze, such as SIGSTOP, advances both wall and monotonic time. A system sleep advances only wall time. */
 type Pause = 'freeze' | 'sleep'
 
 export const PAUSES: readonly Pause[] = ['freeze', 'sleep']

@@ -19,7 +19,7 @@ const mostly = (usual: fc.Arbitrary<unknown>, rare: fc.Arbitrary<unknown>): fc.A
   fc.oneof({ arbitrary: usual, weight: 12 }, rare)
 
 const NUMBERS = [-3, -2, -1.5, -1, -0.5, 0, 0.25, 0.5, 1, 1.5, 2, 3, 4, 6]
-/** Both are multiples of every factor, because zod allows a rounding error at this size. */
+/** Integers on each side of 2^53. They are multiples of 2 and 3, because zod's `multipleOf` is inexact at this size. */
 const AROUND_SAFE_LIMIT = [2 ** 53 - 2, 2 ** 53 + 4]
 const WORDS = ['', 'a', 'b', 'ab', 'AB', 'a.b', 'a-b', 'abc', 'é', 'a/b', 'a b', '[a]', '12', '5%', 'a\nb', 'abcdef']
 const PATTERNS = [
@@ -150,7 +150,7 @@ function nullable({ zod, valibot, values }: RandomSchema): RandomSchema {
   return { zod: zod.nullable(), valibot: v.nullable(valibot), values: fc.oneof(values, values, fc.constant(null)) }
 }
 
-/** The library then writes the schema as a `$ref`. */
+/** Wraps a schema so that zod and valibot emit it as a `$ref` in JSON Schema. */
 function referenced({ zod, valibot, values }: RandomSchema): RandomSchema {
   return { zod: zod.meta({ id: `schema/${++ids}`, description: 'A part.' }), valibot: v.lazy(() => valibot), values }
 }
@@ -164,7 +164,7 @@ function optional(schema: RandomSchema): RandomSchema {
   return { ...schema, zod: schema.zod.optional(), valibot: v.optional(schema.valibot) }
 }
 
-/** `{}` is the usual default of an object, and receives the defaults of its fields. */
+/** Gives a schema a default: `{}` if that is valid, so that its fields' defaults apply, or else a valid sample. */
 function withDefault([schema, seed]: readonly [RandomSchema, number]): RandomSchema {
   const { zod, valibot } = schema
   if (zod.safeParse({}).success) return { ...schema, zod: zod.prefault({}), valibot: v.optional(valibot, {}) }
@@ -200,7 +200,7 @@ function tagged(variants: readonly Fields[]): RandomSchema {
   }
 }
 
-/** Exactly one of two fields. */
+/** An object schema that requires exactly one of two fields. */
 function either([a, b]: readonly [RandomSchema, RandomSchema]): RandomSchema {
   return {
     ...union([object({ a }, 'strict'), object({ b }, 'strict')]),

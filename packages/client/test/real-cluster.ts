@@ -26,9 +26,9 @@ export class RealTimeClock extends FakeClock {
   }
 }
 
-/** The oracle, behind the part of `KubeServer` that the behaviour suite uses. Closing it empties `collection`. */
+/** Wraps the real kube-apiserver as a partial `KubeServer` for the behaviour suite. Closing it empties `collection`. */
 export function connectRealServer(collection: string): KubeServer {
-  // The mock's controls are synchronous, so requests wait for the commands before them.
+  // Tests do not await control commands, which are synchronous in the mock. Each request therefore waits for them.
   let commands = Promise.resolve()
   const command = (path: string): void => void (commands = commands.then(() => send('POST', `${lagProxy}/${path}`)))
   const control = {
@@ -53,7 +53,8 @@ export function connectRealServer(collection: string): KubeServer {
       control.lag(0)
       control.thaw()
       await commands
-      // A marker's version is one that even an idle cache reaches, unlike a list's.
+      // Empty the collection, and wait until the watch cache has caught up. Wait for the version of a new marker
+      // object, because an idle cache may never reach a list's version.
       await send('DELETE', api + collection)
       const markers = `${api}/api/v1/namespaces/kube-public/configmaps`
       const body = JSON.stringify({ metadata: { generateName: 'marker-' } })

@@ -11,7 +11,10 @@ import type { Pod } from '../src/types.ts'
 
 const PROTOCOL_HEADER = /^sec-websocket-protocol: .*\r\n/im
 
-/** A gateway responds itself, or forwards v5 and selects no protocol. By default, it forwards the handshake. */
+/**
+ * How the gateway treats a handshake that offers only v4. With `{ status, body }`, it rejects the handshake. With
+ * `only v5`, it forwards it as v5 and hides the selected protocol. By default, it forwards it unchanged.
+ */
 export type V4Handling = { readonly status: number; readonly body: string } | 'only v5' | undefined
 
 function certificateOf(node: StandInNode): string {
@@ -19,7 +22,7 @@ function certificateOf(node: StandInNode): string {
   return readFileSync(clusters[0].cluster['certificate-authority'], 'utf8')
 }
 
-/** A client behind a gateway, and the program of each exec handshake that the gateway has received. */
+/** Starts a gateway. Returns a client that uses it, and the program name of each exec handshake that it receives. */
 export async function startGateway(
   node: StandInNode,
   handling?: V4Handling,

@@ -28,7 +28,7 @@ export const specOf = (
   containers: [shell('c', script, fields)],
 })
 
-/** Defines the same tests for both kinds of node. */
+/** Defines the tests twice: for a node before Kubernetes 1.36, and for a newer node that supports WebSockets. */
 export function describeRealNode(defineTests: (cluster: RealCluster) => void): void {
   describe.runIf(process.env['FRESHREAD_REAL_NODE']).each([
     ['before 1.36', false],

@@ -77,7 +77,9 @@ export async function pinnedSession(server: RecordingServer): Promise<FreshReadS
   return session
 }
 
-/** Runs a call, and returns its outcome and the requests it sent, without their pins. */
+/**
+ * Runs a call, and returns its outcome and requests. The resourceVersion that the session adds is removed from URLs.
+ */
 export async function record(
   server: RecordingServer,
   replies: readonly Reply[],

@@ -9,12 +9,12 @@ export const BASE = 'https://h:6443'
 export const LIST: string = `${BASE}/api/v1/namespaces/default/configmaps`
 export const OBJECT: string = `${LIST}/a`
 
-/** A session before a server that answers by a script, on a clock of their own. */
+/** A session, a server with scripted responses, and the fake clock that they share. */
 export interface Setup {
   readonly clock: FakeClock
   readonly session: FreshReadSession
   readonly fetch: Fetch
-  /** The query of each request sent, in order; the method before it where it is no GET. */
+  /** Returns the query of each request sent, prefixed with the method unless it is GET. */
   readonly queries: () => string[]
   readonly times: () => number[]
   readonly events: string[]
@@ -35,7 +35,7 @@ export function setup(script: readonly (Scripted | ((url: URL) => Scripted))[], 
     events,
     async fetch(input, init) {
       const response = await through(input, init)
-      // A list's version is read as its body passes.
+      // Consume the body, because the session records a list's version only when the body is read.
       await response.clone().text()
       return response
     },
@@ -51,7 +51,7 @@ export const write = { method: 'POST', body: '{}' }
 export const PINNED_GET = '?resourceVersion=7'
 export const PINNED_LIST = '?resourceVersion=7&resourceVersionMatch=NotOlderThan'
 
-/** Lets everything run that needs no time, then `ms` of it. */
+/** Advances the clock by `ms`, asserts that no timer is left, and returns the promise's result. */
 export async function after<T>(clock: FakeClock, ms: number, promise: Promise<T>): Promise<T> {
   promise.catch(() => {})
   await clock.step(ms)

@@ -1,6 +1,6 @@
 import type { Clock } from '../src/lib/clock.ts'
 
-/** One scripted answer: `after` milliseconds of the clock it is given, or the connection breaks. */
+/** A scripted response, which is delayed by `after` milliseconds. With `broken`, the connection fails instead. */
 export interface Scripted {
   readonly status?: number
   readonly body?: unknown
@@ -9,14 +9,14 @@ export interface Scripted {
   readonly broken?: boolean
 }
 
-/** What was sent, and when. */
+/** A recorded request, with the time at which it was sent. */
 export interface SentRequest {
   readonly method: string
   readonly url: string
   readonly at: number
 }
 
-/** A `fetch` that answers from a script, in order; past its end the last answer is given again. */
+/** A `fetch` that returns the scripted responses in order, and then repeats the last one. */
 export function scriptedFetch(
   clock: Clock,
   script: readonly (Scripted | ((url: URL) => Scripted))[],
@@ -48,7 +48,7 @@ export function scriptedFetch(
   }
 }
 
-/** The server's "not yet" to a pinned read, three seconds late. */
+/** The 504 ResourceVersionTooLarge that a lagging watch cache returns after three seconds. */
 export const NOT_YET: Scripted = {
   status: 504,
   after: 3000,
@@ -68,7 +68,7 @@ export const NOT_YET: Scripted = {
   },
 }
 
-/** The same, from the storage itself: at once and without a hint. */
+/** The 504 ResourceVersionTooLarge for a version that etcd has not reached. It is immediate, without Retry-After. */
 export const STORAGE_BEHIND: Scripted = {
   status: 504,
   body: {
@@ -81,7 +81,7 @@ export const STORAGE_BEHIND: Scripted = {
   },
 }
 
-/** The consistent LIST of a server that does not fall back to etcd. */
+/** The 429 for a consistent LIST, from a server whose cache lags and that does not fall back to etcd. */
 export const LIST_NOT_YET: Scripted = {
   status: 429,
   after: 3000,
@@ -96,7 +96,7 @@ export const LIST_NOT_YET: Scripted = {
   },
 }
 
-/** A ConfigMap as a server answers it. */
+/** A response that contains a ConfigMap. */
 export function configMap(name: string, resourceVersion: string, more: object = {}): Scripted {
   return {
     body: {
@@ -112,7 +112,7 @@ export function configMapList(resourceVersion: string, more: object = {}): Scrip
   return { body: { apiVersion: 'v1', kind: 'ConfigMapList', metadata: { resourceVersion, ...more }, items: [] } }
 }
 
-/** A successful delete, as most kinds answer it. */
+/** The Status that most kinds return for a successful delete. */
 export const DELETED: Scripted = {
   body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', details: { name: 'a', uid: 'uid-a' } },
 }

@@ -6,7 +6,7 @@ export interface ServerVersion {
   readonly skipFallback: boolean
 }
 
-/** Every emulated version, with both settings of the 429 gate in the versions that have it. */
+/** Every emulated version. From 1.37, each version appears both with and without `skipFallback`. */
 export const serverVersions: readonly ServerVersion[] = emulatedVersions.flatMap((emulatedVersion) => {
   const settings = new FeatureGates({ emulatedVersion }).isAtLeast('1.37') ? [false, true] : [false]
   return settings.map((skipFallback) => ({ emulatedVersion, skipFallback }))

@@ -4,11 +4,11 @@ import { FreshReadSession } from '../src/session/fresh-read-session.ts'
 import type { SessionOptions } from '../src/session/options.ts'
 import { BASE } from './cluster.ts'
 
-/** The server of a table test. */
+/** The server for a table-driven test. */
 export interface TableServer {
   /** The method and path of each request so far. */
   readonly sent: string[]
-  /** For a client with other options. */
+  /** The connection options, for a test that creates its own KubeClient. */
   readonly connection: Pick<KubeClientOptions, 'baseURL' | 'fetch'>
   client(options?: SessionOptions): KubeClient
   close(): Promise<void>

@@ -64,7 +64,7 @@ export const transports: readonly TransportCase[] = [
 export interface ScriptedServer {
   readonly url: string
   readonly requests: RecordedRequest[]
-  /** After these, a GET of the collection returns a PodList, and any other request a Pod. */
+  /** Queued replies. Once they are used up, a list request returns a PodList, and any other request returns a Pod. */
   readonly replies: Reply[]
 }
 
@@ -110,7 +110,7 @@ interface OpenReply {
   readonly closed: Promise<void>
 }
 
-/** A response that stays open after `start`. `closed` resolves when the client has released it. */
+/** A response that sends `start` and stays open. `closed` resolves when the client has released it. */
 export function openReply(start: string, headers: object = {}, status = 200): OpenReply {
   const [opened, closed] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()]
   const send: Reply = (response) => {

@@ -24,10 +24,10 @@ type Client = ResourceClient<KubeObject & { metadata: Spec; spec: Spec; status?:
 export interface Release {
   v1: z.ZodRawShape
   v2: z.ZodRawShape
-  /** From v2 to v1, whichever is stored. */
+  /** Converts a spec from v2 to v1, regardless of which is the storage version. */
   to: (spec: Spec, kept: Kept) => Spec
   from: (spec: Spec, kept: Kept) => Spec
-  /** Whether the functions go into `convert`. Only then do they receive `kept`. */
+  /** Whether to pass `to` and `from` in the `convert` option. Only then do they receive `kept`. */
   isExplicit?: boolean
   mutate?: (object: { spec: Spec; metadata: Spec }) => void
   group?: string

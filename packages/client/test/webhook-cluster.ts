@@ -13,7 +13,7 @@ import type { MutatingWebhook } from '../src/types.ts'
 
 export interface WebhookCluster {
   readonly kube: KubeClient
-  /** Applies the CRD, and registers the webhooks. A second call for the same CRD is a new release. */
+  /** Applies the CRD, and registers the webhooks. A second call for the same CRD simulates an upgrade. */
   install(crd: DefinedResource['crd'] | undefined, webhooks: readonly (Webhook | undefined)[]): Promise<void>
   /** Deletes everything that `install` has created. */
   reset(): Promise<void>
@@ -50,7 +50,9 @@ export async function startWebhookCluster(): Promise<WebhookCluster> {
     cleanups.set(`${object.kind}/${name}`, () => objects.delete(name!))
   }
 
-  /** The real server takes a moment to load a configuration, so each one has a webhook that shows when it has. */
+  /**
+   * Registers webhooks, and waits until a canary webhook is called. The real server loads a configuration with a delay.
+   */
   async function register(type: 'mutating' | 'validating', webhooks: readonly Webhook[]): Promise<void> {
     const name = uniqueName()
     const called = vi.fn()
@@ -80,7 +82,7 @@ export async function startWebhookCluster(): Promise<WebhookCluster> {
   async function applyCrd(original: DefinedResource['crd'], conversion: Webhook | undefined): Promise<void> {
     const crd = structuredClone(original)
     if (conversion) crd.spec.conversion!.webhook!.clientConfig = serve(conversion)
-    // A column shows when the server has loaded this release.
+    // Add a unique printer column, to detect when the server has loaded this revision of the CRD.
     const column = { name: uniqueName(), type: 'string', jsonPath: '.metadata.name' }
     const version = crd.spec.versions.find(({ storage }) => storage)!
     version.additionalPrinterColumns = [column]
@@ -121,7 +123,7 @@ async function listen(
   handle: (request: Request) => Promise<Response>,
 ): Promise<{ url: string; caBundle: string; close(): void }> {
   const { cert, key } = await makeCertificate(['127.0.0.1'])
-  // The API server does not retry a review whose idle connection is closed just as it is used.
+  // Never close idle connections. The API server does not retry a review that races with such a close.
   const server = createServer({ cert, key, keepAliveTimeout: 0 }, (incoming, outgoing) => {
     const headers = { 'content-type': 'application/json' }
     void text(incoming)

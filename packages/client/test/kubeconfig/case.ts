@@ -1,7 +1,10 @@
 import type { Certificates } from './certificates.ts'
 import type { Servers } from './servers.ts'
 
-/** What the server received, with `proxy`, `execInfo`, `stderr` and `kubeconfig`; or an `error`. */
+/**
+ * The outcome of a run: the request as the server saw it, plus `proxy`, `execInfo`, `stderr` and `kubeconfig`. A failed
+ * run has `error` instead.
+ */
 export type Observation = Readonly<Record<string, unknown>>
 
 /** Fields that replace those of a working kubeconfig with the token `t`. `user` replaces the whole user. */
@@ -13,17 +16,17 @@ export interface Overrides {
 }
 
 export interface Case extends Overrides {
-  /** Files beside the kubeconfig, whose name is `config`. Commands run in its parent directory, which is HOME. */
+  /** Files to create in `$HOME/.kube`, where `config` is the kubeconfig. Commands run in HOME. */
   readonly files?: Readonly<Record<string, string | Buffer>>
   readonly env?: Readonly<Record<string, string>>
   readonly options?: { readonly kubeconfig?: string; readonly context?: string }
-  /** Another action of probe.mjs than a request. kubectl does not run these cases. */
+  /** The action that probe.mjs runs instead of a plain request. kubectl does not run these cases. */
   readonly action?: 'webSocket' | 'streams' | 'writes' | 'watches' | 'blocked' | 'timeout'
-  /** Part of our result. A RegExp matches a string. */
+  /** The fields that our client's result must have. A RegExp is matched against the field's text. */
   readonly expected: Observation
-  /** Part of kubectl's result, where it differs on purpose. Otherwise the two must be equal. */
+  /** The fields that kubectl's result must have, if it differs on purpose. By default, it must equal our result. */
   readonly kubectl?: Observation
-  /** Part of the result on a runtime that behaves differently. */
+  /** Replaces `expected` on runtimes that behave differently, keyed by runtime name. */
   readonly limits?: Readonly<Record<string, Observation>>
 }
 

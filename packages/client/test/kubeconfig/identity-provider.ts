@@ -7,7 +7,10 @@ export function idToken(expiry: string): string {
 
 export const REFRESHED_TOKEN: string = idToken('2200-01-01')
 
-/** An OIDC provider that redeems the refresh token `first`. A client's id says where it must send the secret `secret`. */
+/**
+ * An OIDC provider that accepts the refresh token `first`. The client id selects where the client secret must be sent:
+ * `header`, `body`, or nowhere for `public`.
+ */
 export const identityProvider: RequestListener = async (request, response) => {
   const send = (status: number, body: object): void =>
     void response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(body))

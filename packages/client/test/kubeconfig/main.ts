@@ -66,7 +66,7 @@ async function observe(run: Promise<Observation>): Promise<Observation> {
   return { ...(await run), proxy: servers.takeProxyUse() }
 }
 
-/** Leaves out the wording of messages and the layout of the saved file. */
+/** Prepares a result for comparison with kubectl's, by dropping message text and the saved kubeconfig. */
 function comparable({ stderr: _stderr, kubeconfig: _kubeconfig, ...observation }: Observation): unknown {
   return observation['error'] ? 'rejected' : observation
 }

@@ -15,7 +15,7 @@ const actions = {
     const controller = new AbortController()
     const quiet = (await kube.stream({ method: 'GET', path: '/quiet' }, { signal: controller.signal })).getReader()
     await quiet.read()
-    // Longer than the timeout of an idle HTTP/1.1 connection.
+    // Wait longer than the idle timeout of an HTTP/1.1 connection.
     await setTimeout(5000)
     controller.abort()
     await assert.rejects(quiet.read(), { name: 'AbortError' })
@@ -40,7 +40,7 @@ const actions = {
   },
   async blocked(kube) {
     await kube.request({ method: 'POST', path: '/close' })
-    // The server closes the connection meanwhile.
+    // Block the event loop while the server closes the connection.
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1000)
     await kube.request({ method: 'POST', path: '/whoami', body: {} })
     return { passed: true }

@@ -28,7 +28,7 @@ export function httpProxy(server: HttpServer, onUse: OnUse): Server {
   })
 }
 
-/** RFC 1928 and RFC 1929. */
+/** A SOCKS5 proxy (RFC 1928) with optional password authentication (RFC 1929). */
 export function socksProxy(onUse: OnUse): Server {
   const [VERSION, NO_AUTH, PASSWORD] = [5, 0, 2]
   const serve = async (socket: Socket): Promise<void> => {

@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers'
 import { stringify } from 'yaml'
 import { type Case, type Observation, type Setup, kubeconfigOf } from './case.ts'
 
-/** A process that has printed its result must exit sooner than any idle timeout would let it. */
+/** How soon a process must exit after it prints its result. It is below all idle timeouts, to detect leaked sockets. */
 const EXIT_TIMEOUT_MS = 3500
 const RUN_TIMEOUT_MS = 60_000
 
@@ -21,7 +21,7 @@ export function runClient(runtime: string, setup: Setup, testCase: Case): Promis
 
 export function runKubectl(kubectl: string, setup: Setup, testCase: Case): Promise<Observation> {
   const flags = Object.entries(testCase.options ?? {}).map(([name, value]) => `--${name}=${value}`)
-  // Unlike `get --raw`, this uses the namespace and the server's path prefix. It needs no discovery.
+  // Use `create configmap`, which needs no discovery. Unlike `get --raw`, it uses the namespace and the path prefix.
   return run(setup, testCase, kubectl, [...flags, 'create', 'configmap', 'a', '--output=jsonpath={.data.request}'])
 }
 

@@ -7,7 +7,7 @@ const V1 = 'client.authentication.k8s.io/v1'
 
 const bearer = (token: string) => ({ authorization: `Bearer ${token}` })
 
-/** A SEC 1 key under the label of PKCS #8. */
+/** Encodes a key as SEC 1, but gives it the PEM label of PKCS #8. */
 const mislabelled = (key: string) =>
   createPrivateKey(key).export({ type: 'sec1', format: 'pem' }).toString().replaceAll('EC PRIVATE', 'PRIVATE')
 
