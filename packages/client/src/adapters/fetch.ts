@@ -55,11 +55,12 @@ export const globalFetch: Fetch = (input, init) => {
  * Returns a `fetch` that sends Kubernetes requests through a session. Other requests pass through unchanged. Lists,
  * watches and logs are streamed instead of buffered.
  *
- * A `Request` always goes through its own dispatcher. In Node, one without a `resourceVersion` is therefore sent
- * unchanged, as a consistent read. Pinning `resourceVersion=0` needs a copy, and from undici 7 (Node 24) only an
- * in-process inspector session can read the dispatcher for it. Where Node forbids that, the request is sent unpinned
- * with a warning, and a lagging cache's 429 is retried unchanged.
- * Passing the URL and `dispatcher` as fetch's arguments avoids this.
+ * In Node, a `Request` object is always sent through its own undici dispatcher, which limits pinning. To avoid these
+ * limits, pass the URL and `dispatcher` as fetch's arguments instead.
+ * - A `Request` without a `resourceVersion` is sent unchanged, as a consistent read.
+ * - A `Request` with `resourceVersion=0` is pinned by copying it, with its dispatcher, to a new URL. Since undici 7
+ *   (Node 24), reading the dispatcher needs an in-process inspector session. If Node forbids the inspector, the request
+ *   is sent unpinned with a warning, and a lagging cache's 429 is retried unchanged.
  *
  * If a request passes through several adapters, only the outermost pins and retries it, even if the inner adapters have
  * other sessions. If a transport sends a request of its own, for example to fetch a token, the inner adapter handles

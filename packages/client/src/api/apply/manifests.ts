@@ -63,7 +63,8 @@ export function readManifestText(
     if (/^(metadata|items)$/.test(key) || (key === 'kind' && !repeatedKeys.has(map))) repeatedKeys.set(map, key)
   }
   const documents = parse(text, caller, onDuplicate)
-  // Hide values in errors if the text has a Secret. An invalid document may be part of a value that `---` has split.
+  // If the text has a Secret, hide values in the errors of every document. A `---` inside a Secret's value can turn the
+  // rest of that value into a separate, invalid document.
   const describe = mentionsSecret(text) ? describeSecret : describeValue
   let lostObject: string | undefined
   let mergedSecret: string | undefined

@@ -244,8 +244,8 @@ async function previewRemovals(
   const kept = [...all.filter((entry) => !dropped.includes(entry)), ...unownedAnnotations(applied, object)]
   const preview: Record<string, unknown> = { ...copyJson(applied) }
   removeFields(preview, fieldsOf(dropped), fieldsOf(kept))
-  // Send `stringData` again. Our manager does not own the `data` keys that it became, so they may have been removed
-  // above.
+  // Send a Secret's `stringData` again. The server stores it as `data` keys that our field manager does not own, so
+  // `removeFields` may have removed them.
   if ('stringData' in object) preview['stringData'] = object.stringData
   const result = await dryRunReplacement(context, resource, applied, preview)
   // Discard the manager entry that the second dry run has added, because a real takeover would not have it.

@@ -9,8 +9,8 @@ const PLAIN_VALUE = /^[\w=, -]{1,100}$/
 
 const KEEP_VALUES: Readonly<Record<string, RegExp>> = {
   'helm.sh/resource-policy': /^keep$/,
-  // Protect hooks, as Helm does by default in an upgrade. `helm template --no-hooks` omits even hooks that a chart
-  // needs.
+  // Do not prune Helm hooks, which a Helm upgrade also keeps by default. A hook that is missing from the manifests may
+  // still be needed, because `helm template --no-hooks` omits all hooks.
   [HOOK]: /./,
   [`${FLUX}/prune`]: /^disabled$/,
   [`${FLUX}/reconcile`]: /^disabled$/,

@@ -28,7 +28,10 @@ export interface ReadContext {
   readonly trace: ReadTrace
   /** Additional facts that the read must reflect, beyond those that the sessions have recorded. */
   readonly facts?: readonly Fact[] | undefined
-  /** If set, the read reports its result here and not to the reader's session. For readers with limited permissions. */
+  /**
+   * A callback that receives the read's result instead of the reader's session. It is set if the reader may have fewer
+   * permissions than the informer.
+   */
   readonly onShown?: ShownListener | undefined
 }
 
@@ -175,8 +178,8 @@ export class CachedReads<T extends KubeObject> {
   }
 
   /**
-   * Checks with the server whether the store is fresh, when no watch event is certain to show that. Returns a fallback
-   * reason if the server should serve the read instead.
+   * Asks the server whether the store is fresh. This is needed for changes that may never produce a watch event.
+   * Returns a fallback reason if the server should serve the read instead.
    */
   async #decide({ goal, signal, trace }: Read, findings: readonly Finding[]): Promise<FallbackReason | undefined> {
     const { lookups, repair, connection } = this.#parts

@@ -103,7 +103,8 @@ export class StoreProgress<T extends KubeObject> {
   /** Requests the server's current version. The session emits `rewind` if that is older than the store's. */
   currentVersion(signal: AbortSignal): Promise<string | undefined> {
     const { feed, store, listWatch } = this.#parts
-    // Record the store's version first. If the session was cleared, it would otherwise miss a storage restore.
+    // Give the session the store's version first. After `session.clear()`, the session has no version to compare the
+    // response with, and could not detect that storage was restored from a backup.
     if (isComparable(store.resourceVersion)) feed.tracker.recordPosition(feed.address, store.resourceVersion)
     return listWatch.currentVersion(signal)
   }

@@ -19,9 +19,10 @@ import type { Webhook } from '../webhooks/webhook.ts'
  * there is no Service, Issuer or Certificate. The Deployment has two replicas, which meet the `restricted` Pod Security
  * Standard.
  *
- * Some parts exist only so that the next release can be applied over this one. The configurations have entries without
- * rules for the default names of each resource's webhooks. A CRD with one version may name a conversion webhook, which is
- * never called. The operator may `get` its own CRDs and webhook configurations.
+ * Three things are included only so that your operator's next release can be applied over this one:
+ * - The webhook configurations have placeholder entries, without rules, for each resource's default webhook names.
+ * - A CRD with one version may name a conversion webhook, which is never called.
+ * - The operator has permission to `get` its own CRDs and webhook configurations.
  */
 export interface OperatorManifestsOptions {
   /** The name of the Deployment, the ServiceAccount and the Service. */

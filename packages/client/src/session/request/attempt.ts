@@ -10,7 +10,9 @@ import type { Plan, PlanInput } from '../pin/read-planner.ts'
 import type { Baseline } from '../tracker/version-tracker.ts'
 import { type Outgoing, trackOutgoing } from './nested-requests.ts'
 
-/** A sent attempt, with the tracker's state at that time, against which the response is interpreted. */
+/**
+ * An attempt that has been sent. Its response is compared with `baseline`, the version tracker's state at send time.
+ */
 export interface SentAs extends Sent {
   readonly baseline: Baseline
 }

@@ -21,8 +21,8 @@ import { readStream } from '../../api/transport/read-stream.ts'
 import { LOG_ARGUMENTS } from '../../api/explain/arguments.ts'
 
 /**
- * Matches only the kubelet's format, with nine fractional digits. If a test stub ignores `timestamps`, a line's own
- * timestamp is then left intact.
+ * Matches the timestamp that the kubelet puts before a log line. It requires nine fractional digits, so that the
+ * application's own timestamp is not stripped when a test stub ignores the `timestamps` parameter.
  */
 const NODE_TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:]{8}\.\d{9}(Z|[+-]\d\d:\d\d) /
 

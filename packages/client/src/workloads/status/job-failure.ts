@@ -20,7 +20,10 @@ export interface PodFailure {
   readonly text: string
 }
 
-/** How many batches of failed pods to remember. The last batch may hold only pods that the Job deleted as it failed. */
+/**
+ * How many batches of failed pods to remember. One is not enough: a failing Job deletes its remaining pods, so the last
+ * batch may lack the pod that caused the failure.
+ */
 const KEPT_COUNTS = 2
 
 /**
@@ -52,7 +55,10 @@ export class FailureHistory {
   }
 }
 
-/** Returns `undefined` unless the Job has failed, and its condition or one of the pods shows why. */
+/**
+ * Finds why a Job failed, from its condition or its pods. Returns `undefined` if it has not failed, or the cause is
+ * unknown.
+ */
 export function findFailure(job: Job, pods: readonly Pod[]): PodFailure | undefined {
   const condition = job.status?.conditions?.find(({ type, status }) => type === 'Failed' && status === 'True')
   if (!condition) return undefined

@@ -57,7 +57,7 @@ export class ManifestObject extends TrackedObject<KubeObject> {
     return this.isReady
   }
 
-  /** Receives the state in the watch's store. */
+  /** Updates the object's state from the watch. `object` is `undefined` if the watch's store does not have it. */
   follow(object: KubeObject | undefined): void {
     if (this.#watched && this.#watched.object === object) return
     this.#watched = { object }
