@@ -122,7 +122,7 @@ describe('Cacher.watch', () => {
     expect(brief(byKeyAlone)).toEqual(['DELETED b 8'])
   })
 
-  it('watches a single Namespace although the request also has its name as the namespace', async () => {
+  it('watches the cluster-scoped Namespace "x" when the request has both name=x and namespace=x', async () => {
     at = await setup({
       groupResource: { group: '', resource: 'namespaces' },
       resourcePrefix: '/namespaces',

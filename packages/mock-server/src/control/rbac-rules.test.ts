@@ -153,7 +153,7 @@ describe('rbacRules', () => {
     expect(brief(rules())).toBe('configmaps: list')
   })
 
-  it('counts an impersonating request that an injected fault failed, without authenticating it', async () => {
+  it('records an impersonated request even if an injected fault rejects it before authentication', async () => {
     const user = vi.fn(() => ({ username: 'admin', groups: ['system:masters'] }))
     const { server, asJane, rules } = await start({ user })
     server.control.failNext({ status: 500 })

@@ -7,7 +7,7 @@ it('escapes C0 and C1 controls, line separators and bidirectional controls', () 
   )
 })
 
-it('keeps tabs, backslashes and text in any script', () => {
+it('does not escape tabs, backslashes, non-ASCII letters or emoji', () => {
   const text = 'a\tb\\c é שלום 👩‍💻'
   expect(escapeControls(text)).toBe(text)
 })

@@ -98,7 +98,7 @@ describe('the default site', () => {
     expect(response.headers.get('content-type')).toBe(type)
   })
 
-  it('redirects to a directory under the proxy path', async () => {
+  it('redirects a directory URL to add a trailing slash, and keeps the proxy prefix', async () => {
     const { exec, request } = await start()
     await exec('mkdir', `${ROOT}/sub`)
     expect((await request('/sub?a=1')).headers.get('location')).toBe(`${PROXY}/sub/?a=1`)
