@@ -2,7 +2,10 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node'
 
 const SLOWEST = /\/(sessions|kubectl|conformance|stress|versions|page|behaviours|readme)\.test\.ts$/
 
-/** Starts the slowest files first. vitest orders by file size, so these short files would end the run on one core. */
+/**
+ * Starts the slowest test files first. They are small, and vitest starts large files first, so they would otherwise run
+ * last while the other cores are idle.
+ */
 export class SlowestFirstSequencer extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const rank = ({ moduleId }: TestSpecification): number => (SLOWEST.test(moduleId) ? 0 : 1)

@@ -48,7 +48,7 @@ async function phase(events: number, start: () => unknown) {
   await sleep(20)
   const before = process.cpuUsage()
   await afterEvents(events, start)
-  // The monitor records a pause only after it has ended.
+  // Wait briefly, because the monitor records an event loop pause only after the pause has ended.
   await sleep(20)
   const { user, system } = process.cpuUsage(before)
   pauses.disable()

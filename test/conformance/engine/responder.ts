@@ -47,7 +47,7 @@ const ADMISSION: Readonly<Record<string, (request: Fields, ...args: readonly str
     allowed: false,
     status: { message: JSON.stringify(sorted({ ...request, object: outline(object), oldObject: outline(oldObject) })) },
   }),
-  /** Sets a field of the spec, to a number if the value is one. */
+  /** Sets a field of the spec. A numeric string other than zero is converted to a number. */
   set: (_request, field, value) => patched([{ op: 'add', path: `/spec/${field}`, value: Number(value) || value }]),
   /** Allows the write, and reports its versions and its objects in warnings. */
   show: ({ kind, requestKind, resource, requestResource, subResource, object, oldObject }, name) => ({

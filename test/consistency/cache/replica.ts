@@ -17,7 +17,7 @@ import { type Subset, type Subject, describeSubset, keyOf, keysIn } from './obje
 import { userSender } from './pins.ts'
 import type { CacheScript, Forgery } from './script.ts'
 
-/** A session token, and the calls that reads with this token must reflect. */
+/** A session token. A read that uses the token must reflect every call in `known`. */
 export interface Ticket {
   readonly token: string
   readonly known: readonly Operation[]
