@@ -32,7 +32,7 @@ function serve(object: KubeObject, subresources = ['/status']) {
   onTestFinished(() => kube.close())
   const wait = (isReady?: WaitForManifestsOptions['isReady']) =>
     settle(clock, waitForManifests(kube, object, { timeoutMs: 100, isReady }))
-  return { wait, urls, warnings }
+  return { kube, fetch, wait, urls, warnings }
 }
 
 const custom = (status?: object, fields: object = {}) => ({
@@ -72,6 +72,19 @@ describe('isReady', () => {
     await expect(serve(custom()).wait(() => verdict as never)).rejects.toEqual(
       new TypeError(`waitForManifests: isReady must return true, false or undefined for App a, got ${text}`),
     )
+  })
+
+  it('causes no unhandled rejection if it is asynchronous and throws', async () => {
+    const isReady = () => Promise.reject(new Error('No status'))
+    await expect(serve(custom()).wait(isReady as never)).rejects.toThrow('Remove "async"')
+  })
+
+  it('can read the spec and other fields', async () => {
+    const object = { ...onDelete(3), data: 'a' }
+    const { wait } = serve(object)
+    expect(
+      await wait(({ spec, status, data }) => status?.['readyReplicas'] === spec?.['replicas'] && data === 'a'),
+    ).toEqual([object])
   })
 
   it.each([
@@ -128,6 +141,14 @@ describe('the warning about a doubtful object', () => {
       expect.stringContaining(`${object.kind} a as ready, but ${evidence}. Pass the option "isReady"`),
     ])
     expect(urls, 'discovery, and one GET for each wait').toHaveLength(4)
+  })
+
+  it('is repeated for another client, but not for a derived one', async () => {
+    const { kube, fetch, warnings } = serve(custom())
+    for (const client of [kube, kube.with({ namespace: 'b' })]) await waitForManifests(client, custom())
+    expect(warnings).toHaveLength(1)
+    await waitForManifests(new KubeClient({ baseURL: BASE, fetch, session: kube.session }), custom())
+    expect(warnings).toHaveLength(2)
   })
 
   it.each<[string, KubeObject, string[]?]>([

@@ -1,11 +1,11 @@
 import { describeObject, groupKindOf } from '../../api/apply/identity.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { findTransport } from '../../api/transport/transport.ts'
 import { ownError } from '../../lib/caller-stack.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { describeValue } from '../../lib/validate.ts'
-import { warnOnce } from '../../lib/warnings.ts'
-import { clusterKey } from '../../protocol/cluster.ts'
-import type { KubeObject } from '../../protocol/kube-types.ts'
+import { isNewWarning, logWarning } from '../../lib/warnings.ts'
+import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
 import { findDoubt } from '../status/doubt.ts'
 import { isExpiredJob } from '../status/expired-job.ts'
 import { isPods, isWorkloads } from '../status/failure-cause.ts'
@@ -15,9 +15,16 @@ import { COMPLETE, type RolloutStatus, progressing } from '../status/rollout-sta
 import type { WaitGoal } from './tracked-object.ts'
 import { jobGoal, rolloutGoal } from './wait-for.ts'
 
+/** An object of any kind, with the conventional fields of a status. */
+export interface ObjectWithStatus extends KubeObject {
+  readonly spec?: Readonly<Record<string, unknown>>
+  readonly status?: { readonly phase?: string; readonly conditions?: Condition[]; readonly [field: string]: unknown }
+  readonly [field: string]: unknown
+}
+
 export interface ReadyOptions {
   readonly timeoutMs?: number | undefined
-  readonly isReady?: ((object: KubeObject) => unknown) | undefined
+  readonly isReady?: ((object: ObjectWithStatus) => unknown) | undefined
 }
 
 export interface ReadyGoal extends WaitGoal<KubeObject> {
@@ -65,7 +72,7 @@ export function readyGoal(
         throw codedError('ERR_OBJECT_DELETED', `${problem}. Apply it again when it is gone`)
       }
       const canAsk = isReady && object && !object.metadata?.deletionTimestamp && !builtInStatusOf(object).isOutdated
-      verdict = canAsk ? checkVerdict(isReady(object), object) : undefined
+      verdict = canAsk ? checkVerdict(isReady(object as ObjectWithStatus), object) : undefined
       // Apply the result of `isReady` directly for a Job. The goals of other kinds receive it through `statusOf`.
       return isJob && verdict !== undefined ? verdict : goal.isMet(object, wait)
     },
@@ -73,14 +80,18 @@ export function readyGoal(
       const doubt = verdict === undefined && findDoubt(resource, object)
       if (!doubt) return
       const { client } = resource
-      const message = `FreshRead: waitForManifests counted ${describeObject(object)} as ready, but ${doubt}. Pass the option "isReady" to decide when this kind is ready`
-      warnOnce(client.session, 'doubtful object', message, `${clusterKey(client)} ${groupKindOf(manifest)}`)
+      const message = `FreshRead: waitForManifests counted ${describeObject(object)} as ready, but ${doubt}. Pass the option "isReady", and return true or false for this kind`
+      // Derived clients share the link, so a client for each request does not repeat the warning.
+      if (isNewWarning(findTransport(client)?.link ?? client, 'doubtful object', groupKindOf(manifest)))
+        logWarning(client.session, 'doubtful object', message)
     },
   }
 }
 
 function checkVerdict(verdict: unknown, object: KubeObject): boolean | undefined {
   if (verdict === undefined || typeof verdict === 'boolean') return verdict
+  // The TypeError reports the mistake. A rejected promise must not also end the process.
+  Promise.resolve(verdict).catch(() => {})
   const given = 'then' in Object(verdict) ? 'a promise. Remove "async" from it' : describeValue(verdict)
   const problem = `isReady must return true, false or undefined for ${describeObject(object)}, got ${given}`
   throw ownError(new TypeError(`waitForManifests: ${problem}`))

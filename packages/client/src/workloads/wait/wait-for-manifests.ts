@@ -16,10 +16,11 @@ import { type CallLimits, abortable, inheritDeadline, withDeadline } from '../..
 import { standardSignal } from '../../lib/signal.ts'
 import { setMessage } from '../../lib/timeout-error.ts'
 import { ofType } from '../../lib/validate.ts'
-import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
 import { TIME_LIMIT_MS } from '../status/brief-reads.ts'
 import type { SharedLists } from '../status/cause-reads.ts'
 import { ManifestCollection, type ManifestObject } from './manifest-collection.ts'
+import type { ObjectWithStatus } from './ready-goal.ts'
 import { LIMIT_RULES, validateLimits } from './wait-for.ts'
 
 /** Options of {@link waitForManifests}. `timeoutMs` applies to the whole wait, and has no default. */
@@ -28,22 +29,13 @@ export interface WaitForManifestsOptions extends CallLimits {
   readonly namespace?: string | undefined
   /**
    * Decides synchronously whether an object is ready. Return `undefined` to use the built-in rules. `false` keeps even
-   * a failed object pending, so throw to fail the wait. A Job stays ready once it has been accepted.
+   * a failed object pending, so throw to fail the wait. A Job stays ready once it has been accepted. To read
+   * nested fields, check the object's `kind`, and then cast it to its type.
    *
    * The function is not called for a missing or terminating object, or while `status.observedGeneration` is outdated.
    * Without that field, the `observedGeneration` of the `Ready`, `Reconciling` or `Stalled` condition is used.
    */
-  readonly isReady?:
-    | ((
-        object: KubeObject & {
-          readonly status?: {
-            readonly phase?: string
-            readonly conditions?: Condition[]
-            readonly [field: string]: unknown
-          }
-        },
-      ) => boolean | undefined)
-    | undefined
+  readonly isReady?: ((object: ObjectWithStatus) => boolean | undefined) | undefined
   /**
    * Called when the pending objects or their messages change. The list is empty once all objects are ready. It is not
    * called if all are ready from the start. The wait awaits any promise that the callback returns, and rejects if the
