@@ -9,7 +9,7 @@ export interface Schedule {
   readonly maxMs?: number
 }
 
-/** Returns the exponential backoff after `earlier` previous delays. */
+/** Returns `initialMs`, doubled once for each `earlier` delay, up to `maxMs`. */
 export function doubled({ initialMs, maxMs = 8000 }: Schedule, earlier: number): number {
   return initialMs === 0 ? 0 : Math.min(maxMs, initialMs * 2 ** earlier)
 }
@@ -28,8 +28,8 @@ export interface Environment {
 }
 
 /**
- * The longest delay during an outage. Resuming a watch can take two delays, because a restarted server returns 410.
- * Even with jitter, both fit in three seconds.
+ * The longest delay during an outage. It lets a watch resume within three seconds of a recovery, even with jitter. That
+ * can take two delays, because a restarted server first returns 410.
  */
 const OUTAGE_MAX_MS = 800
 
@@ -47,7 +47,8 @@ export class Backoff {
   }
 
   /**
-   * Returns the delay after a failure. A Retry-After replaces the backoff, because the server increases it by itself.
+   * Returns the delay after a failure. A Retry-After replaces the backoff, because the server already asks for longer
+   * delays as failures continue.
    */
   next(error?: unknown): number {
     const { clock, random, isOutage } = this.#environment
@@ -78,8 +79,8 @@ const BRIEF_OUTAGE_MS = 1750
  */
 export class BriefFailures {
   /**
-   * The duration of the quick retries that were skipped because the retry budget is empty. The loop adds it to its own
-   * delay, and so sends only the last attempt of each series.
+   * How long the skipped quick retries would have taken. They are skipped when the retry budget is empty. The caller's
+   * loop adds this time to its own delay, so it sends only the last attempt of each series of retries.
    */
   skippedMs = 0
   readonly #settings: Environment & { readonly maxWaitMs: number }
@@ -103,7 +104,7 @@ export class BriefFailures {
     const isRetryRequested = kind === 'throttled' || hintMs !== undefined
     const limitMs = Math.min(maxWaitMs, isRetryRequested ? Infinity : kind === 'unavailable' ? BRIEF_OUTAGE_MS : 0)
     const leftMs = (this.#since ??= now) + limitMs - now
-    // With `isOutage`, quick retries cost no token, because the loop's own retries would be just as frequent.
+    // Quick retries cost no budget token if `isOutage` is set, because the caller's loop would retry just as often.
     const isFree = isRetryRequested || kind !== 'unavailable' || isOutage
     if (isFree) this.skippedMs = 0
     if ((hintMs ?? 0) < leftMs && !this.skippedMs) {

@@ -17,8 +17,8 @@ export interface RetryBudgetOptions {
 const MAX_ENTRIES = 1000
 
 /**
- * Returns the key of a separate bucket for informers and for calls that wait for the server. Tokens only make these
- * retry sooner, so they must not drain the main bucket, without which other calls fail.
+ * Returns the key of a second token bucket, for informers and for calls that wait for the server. Without a token, they
+ * merely retry later, whereas an ordinary call fails. They must therefore not drain the main bucket.
  */
 export function waitersBucket(cluster: string): string {
   return `waiters ${cluster}`

@@ -9,8 +9,8 @@ import type { Outcome } from './classify.ts'
  */
 const MAX_EXTRA_DELAY_MS = 60_000
 /**
- * A 429 extends a call only during this initial period, so that a slowly growing Retry-After cannot hold the call.
- * kube-apiserver reaches its longest Retry-After sooner.
+ * A 429 extends a call's time limit only within this period from the call's start. Otherwise, a slowly growing
+ * Retry-After could keep extending the limit. kube-apiserver reaches its longest Retry-After within this period.
  */
 const EXTENSION_PERIOD_MS = 120_000
 
@@ -18,7 +18,7 @@ const EXTENSION_PERIOD_MS = 120_000
 export interface CallBudget {
   /** The caller's deadline, if the session can see it. */
   readonly timeoutMs: number
-  /** Every delay ends by this time. */
+  /** No retry delay may last beyond this time. */
   readonly maxWaitMs: number
   /** A 429 extends `maxWaitMs` if its Retry-After is longer than this. */
   readonly extendsAboveMs: number
@@ -56,7 +56,7 @@ export class CallTime {
   }
 
   /**
-   * Whether the `waitForServerMs` option is set. `budget` does not show that, because `forMs` also raises its value.
+   * Whether the `waitForServerMs` option is set. `budget.waitForServerMs` can be positive without it, due to `forMs`.
    */
   get hasWaitOption(): boolean {
     return !!this.#options.waitForServerMs
@@ -66,7 +66,7 @@ export class CallTime {
     return monotonicNow(this.#options.clock) - this.start.monotonic
   }
 
-  /** The name of the option that limits retries during an outage, and of the one that limits other retries. */
+  /** The names of the options that limit this call's retries, during an outage and otherwise. */
   get limits(): Record<'outage' | 'other', TimeLimit> {
     const { timeoutMs, maxWaitMs, waitForServerMs } = this.initial
     const other = timeoutMs <= maxWaitMs ? 'timeoutMs' : 'maxWaitMs'
@@ -83,14 +83,17 @@ export class CallTime {
     return { budget: this.#budget, elapsedMs }
   }
 
-  /** Restarts a default `maxWaitMs` after a wait for the server, whose caches may then need time to initialize. */
+  /**
+   * Restarts the `maxWaitMs` countdown after an outage, because the server's caches may need time to initialize. An
+   * explicitly set `maxWaitMs` is not restarted.
+   */
   restartAfterOutage(): void {
     const { initial } = this
     this.#budget =
       initial.extendsAboveMs === Infinity ? initial : { ...initial, maxWaitMs: this.elapsedMs + initial.maxWaitMs }
   }
 
-  /** Ends the wait for the server before the caller's timeout, so that the caller gets the last response instead. */
+  /** Stops waiting for the server at 90% of the timeout, so the caller gets the last response, not a timeout error. */
   endBeforeTimeout(): void {
     const { waitForServerMs, timeoutMs } = this.#budget
     this.#budget = { ...this.#budget, waitForServerMs: Math.min(waitForServerMs, 0.9 * timeoutMs) }
@@ -108,7 +111,7 @@ export function budgetOf(options: TimeOptions, signal: AbortSignal | undefined, 
     extendsAboveMs: hasDefaultMaxWait ? 0 : Infinity,
     pinTimeoutMs,
     resilient: options.resilient,
-    // If the wait would last until the caller's timeout, let that timeout end it, so that the caller gets its error.
+    // If the caller's timeout comes first, do not limit the wait. The call then fails with the timeout error.
     waitForServerMs: serverMs > 0 && serverMs >= timeoutMs ? Infinity : Math.max(serverMs, forMs ?? 0),
   }
 }

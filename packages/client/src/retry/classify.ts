@@ -57,7 +57,7 @@ export interface Outcome {
 export interface AttemptResult extends Failure {
   readonly outcome: Outcome
   readonly error?: unknown
-  /** The write was held back and never sent. This result comes from its probe, and has already been recorded. */
+  /** The write was held back and never sent. This is the result of its probe request, which is already recorded. */
   readonly isUnsent?: boolean
 }
 
@@ -95,7 +95,8 @@ export function classify(status: number, headers: HeaderLookup, body: unknown, n
     return { kind: pinned && isBehind && hasRetryAfter ? 'behind' : 'throttled', hintMs }
   }
   if (status >= 500 && isBehind) return { kind: hasRetryAfter ? 'behind' : 'storage-behind', hintMs }
-  // Without a readable Status (protobuf), Retry-After on a pinned read distinguishes the API server from a gateway.
+  // A 504 without a readable Status may be a gateway's, or the API server's in protobuf. Assume a lagging cache only if
+  // the read was pinned and the response has a Retry-After.
   if (status === 504 && !failure) return { kind: pinned && hasRetryAfter ? 'behind' : 'unavailable', hintMs }
   if (status === 502 || status === 503) return { kind: 'unavailable', hintMs }
   if (status >= 500 && (hasRetryAfter || isStorageFailure(failure))) return { kind: 'unavailable', hintMs }
@@ -116,8 +117,8 @@ export function forIdempotentWrite(outcome: Outcome, status: number): Outcome {
 }
 
 /**
- * Whether a status is transient by the broader rule that `resilient` and long-running loops use. That includes 500,
- * with which the API server reports an unreachable kubelet or webhook.
+ * Whether a status is transient for `resilient` calls and long-running loops, which retry more than other calls. 500 is
+ * included, because the API server returns it when a kubelet or webhook is unreachable.
  */
 export function isWidelyTransient(status: number): boolean {
   return status === 408 || (status >= 500 && status !== 501)
@@ -140,8 +141,8 @@ export function isPermanent(error: unknown): boolean {
 }
 
 /**
- * Whether a failure is a network error or a gateway's error. An aggregated API's 503 is neither: although it is plain
- * text, it has the API server's Audit-Id.
+ * Whether a failure is a network error or a gateway's error. The plain-text 503 for an aggregated API does not count,
+ * because its Audit-Id header shows that it came from the API server.
  */
 export function isUnreachable(failure: Failure, { kind }: Outcome): boolean {
   const isFromGateway = [502, 503, 504].includes(failure.status) && !isFromApiServer(failure)
@@ -177,7 +178,8 @@ export function failureOf(error: unknown): Failure {
   const body = tryRead(() => (JSON.stringify(status) ? asStatus(status) : undefined))
   const headers = fieldsOf(response).headers as HeaderLookup
   const hasLookup = tryRead(() => headerValue(headers, 'retry-after')) !== undefined
-  // Ignore a 4xx without a Kubernetes reason or Status. Another service's error must not end a watch or an operator.
+  // Ignore a 4xx without a Kubernetes reason or Status. It may come from another service, so it must not stop a watch
+  // or an operator.
   if (PERMANENT.has(code) && typeof reason !== 'string' && !body) return { status: 0 }
   return { status: code, headers: hasLookup ? headers : undefined, body }
 }
@@ -188,7 +190,7 @@ export function retryAfterOf(error: unknown, now: number): number {
   return Math.max(0, classify(status, headers, body, now).hintMs ?? 0)
 }
 
-/** The error response that undici's `responseError()` or `RetryAgent` has thrown. fetch passes it on as a `cause`. */
+/** Extracts the response from an error of undici's `responseError()` or `RetryAgent`, even if fetch wrapped it. */
 export function responseIn(error: unknown): (AnswerView & { readonly body: unknown }) | undefined {
   const { statusCode: status, headers, body } = fieldsOf(fieldsOf(error).statusCode ? error : causeOf(error))
   if (typeof status !== 'number' || status < 400 || !headers) return undefined
@@ -214,8 +216,8 @@ export function isVersionTooLarge(body: unknown): boolean {
 }
 
 /**
- * Whether a 429 may mean that the watch cache is initializing. A YAML, protobuf or CBOR body counts without being
- * parsed, because ordinary throttling sends plain text.
+ * Whether a 429 may mean that the watch cache is initializing. Any YAML, protobuf or CBOR body is assumed to say so,
+ * because the 429 for ordinary throttling is plain text.
  */
 export function mayBeInitializing(body: unknown, headers: HeaderLookup = new Map()): boolean {
   return (

@@ -14,7 +14,7 @@ import { WriteQueue } from './write-queue.ts'
 const MAX_CLUSTERS = 1000
 const MAX_GROUPS = 1000
 const REPORT_AFTER_MS = 5000
-/** Failures that are further apart belong to different outages. A connection can take 30 seconds to time out. */
+/** The longest gap between two failures of the same outage. It allows for a 30-second connection timeout. */
 const MAX_GAP_MS = 45_000
 
 interface Failures {
@@ -72,7 +72,7 @@ export class ClusterState {
     return isDue
   }
 
-  /** Ends the outage, unless it concerns another resource: an aggregated API can stay down while others respond. */
+  /** Ends the outage, unless the failing resource is a different one. An aggregated API can stay down by itself. */
   recordSuccess(resource: string): void {
     if ((this.#failures?.resource ?? resource) === resource) this.#failures = undefined
   }

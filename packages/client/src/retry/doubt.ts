@@ -27,15 +27,15 @@ export class Doubt {
   /** An error that describes the latest failure. Other callers receive it, so it contains no request data. */
   lastError: unknown
   /**
-   * When the countdown to the next trial write began (see `held-write.ts`). Each failure or trial restarts it, except a
-   * failed probe that only repeats a known failure.
+   * When the countdown to the next trial write began (see `held-write.ts`). Each trial or failed request restarts the
+   * countdown. A failed probe does not, if the outage was already confirmed.
    */
   triedAt: number = -Infinity
   /** When a held write's probe last failed or got no response. */
   probedAt: number = -Infinity
   /**
-   * The sequence number of the latest probe failure. A success of any earlier probe is ignored. Other requests
-   * are not affected.
+   * The sequence number of the latest probe failure. Probes sent before it, unlike other requests, cannot prove a
+   * recovery.
    */
   probeFailure = 0
   #probes: ProbeQueue | undefined
@@ -53,7 +53,8 @@ export class Doubt {
   }
 
   /**
-   * Whether only an overdue or timed-out request suggests an outage, so that any response from storage disproves it.
+   * Whether an outage is suspected only because a request is overdue or has timed out. Any response from storage ends
+   * that suspicion.
    */
   isUnconfirmed(now: number): boolean {
     return this.#failure === 0 && !this.isUp(now)
@@ -69,7 +70,7 @@ export class Doubt {
     return (this.#probes ??= new ProbeQueue(clock, ROUND_MS))
   }
 
-  /** How long probes have been the only sign of the outage. A pending request was a sign when it became overdue. */
+  /** Returns the time since `triedAt`, or since the oldest pending request became overdue if that is more recent. */
   untriedMs(now: number): number {
     const [oldest] = this.#unanswered
     return now - Math.max(this.triedAt, (oldest?.at ?? -Infinity) + SILENCE_MS)

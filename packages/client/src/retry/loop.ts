@@ -3,7 +3,7 @@
 //
 // - `classify.ts` reduces a response to an `Outcome`, such as `throttled`. An attempt returns that with its result.
 // - `policy.ts` chooses a delay for that outcome, or stops. It is a pure function.
-// - `refusals.ts` and `unsent.ts` prove that a write had no effect. Only then, or if it is `idempotent`, is it sent again.
+// - `refusals.ts` and `unsent.ts` prove that a write had no effect. Other writes are resent only if `idempotent`.
 // - `call-time.ts` tracks the time limits of one call.
 // - `traffic-control.ts` has the shared state: the retry budget, the queues that pace retries, and the cluster's state.
 //
@@ -35,7 +35,7 @@ export interface Retryable<T extends AttemptResult> {
   attempt(): Promise<T>
   /** Describes a failure for the policy. `earlier` counts the retries after the same kind of outcome. */
   describeFailure(failed: T, earlier: number): Classification
-  /** May return a step that replaces the one that the retry policy has chosen. */
+  /** Lets the request replace the retry policy's `step`. Returns `undefined` to keep that step. */
   overrideStep?(failed: T, step: Step, timing: Timing): NextStep | undefined
   /** Called after each failed attempt, before the delay. */
   onFailure(failed: T, step: NextStep, isOverridden: boolean): void

@@ -40,8 +40,8 @@ export type Pacing = 'retry-budget' | 'resource' | 'outage'
 /** What follows a failed attempt. */
 export type Step =
   /**
-   * Retry after `ms`. `isDefaultRetry` marks a retry that the call would get even without `waitForServerMs`, so the
-   * outage queue must not withhold it.
+   * Retry after `ms`. `isDefaultRetry` means that the call would get this retry even without `waitForServerMs`. Such a
+   * retry may be sent even if the outage queue does not admit it in time.
    */
   | {
       readonly action: 'wait'
@@ -147,7 +147,11 @@ function retryLater(
   return waitFor(retryAfterMs === 0 && earlier > 0 ? backoffMs : retryAfterMs, timing, 'resource')
 }
 
-/** @param usual the step that would apply without `waitForServerMs`. That option may add retries, but not remove any */
+/**
+ * Returns the next step for a call that waits for an unavailable server.
+ *
+ * @param usual the step that would apply without `waitForServerMs`. The option never removes such a retry
+ */
 function waitForServer(usual: Step, retryAfterMs: number | undefined, earlier: number, timing: Timing): Step {
   const maxWaitMs = timing.budget.waitForServerMs
   const leftMs = maxWaitMs - timing.elapsedMs

@@ -5,21 +5,23 @@ const PROBES_PER_SECOND = 4
 /** Each success releases two more retries, which doubles the rate with each round trip, like TCP slow start. */
 const RELEASES_PER_SUCCESS = 2
 /**
- * How many probes the next round gets for each probe that succeeds after an earlier one in its round has failed.
+ * How many probes the next round gains when a probe succeeds although an earlier probe in its round failed.
  *
- * A server at its limit rejects the last probes of a round, so such a success suggests random rejections instead. If
- * most requests fail at random, `RELEASES_PER_SUCCESS` alone would never raise the rate.
+ * That order suggests that the server rejects requests at random, because a server at its limit would reject the last
+ * probes. If most requests fail at random, `RELEASES_PER_SUCCESS` alone would never raise the rate.
  */
 const PROBES_PER_SUCCESS = 10
 
 /** The queue's permission to send one retry. */
 export interface Turn {
-  /** A `probe` uses the round's allowance. A `release` was allowed by another retry's success. */
+  /** A `probe` is one of the few retries that each round allows. A `release` is earned by another retry's success. */
   readonly kind: 'probe' | 'release'
   readonly order: number
 }
 
-/** Paces retries whose delay has passed: a few probes a second while the server fails, then a ramp-up. */
+/**
+ * Rate-limits retries after their delay. It admits a few per second while the server fails, and more as they succeed.
+ */
 export class ProbeQueue {
   readonly #clock: Clock
   readonly #roundMs: number

@@ -3,8 +3,8 @@ import { type RequestInfo, isUnstoredSubresource } from '../protocol/request-pat
 import { type Failure, asStatus, hasPassedGateway } from './classify.ts'
 
 /**
- * kube-apiserver sends these 503s in place of running a handler (`not_found_handler.go`, `waitgroup.go` and
- * `storageversion.go`). Its other 503s, and a gateway's, can follow a write.
+ * Matches the 503s that kube-apiserver sends without handling the request (`not_found_handler.go`, `waitgroup.go` and
+ * `storageversion.go`). After any other 503, including a gateway's, the write may have been applied.
  */
 const NOT_SERVING =
   /^(the request has been made before all known HTTP paths have been installed|apiserver is shutting down$|wait for storage version registration to complete)/
@@ -18,7 +18,7 @@ export function isNotServing(request: RequestInfo, { status, body }: Failure): b
   return status === 503 && !isUnstoredSubresource(request) && NOT_SERVING.test(asStatus(body)?.message ?? '')
 }
 
-/** Whether this is a 403 that a server also returns while it is still loading its RBAC rules or admission plugins. */
+/** Whether a 403 could be caused by a server that is still loading its RBAC rules or admission plugins. */
 export function mayBeStartUpDenial({ status, body }: Failure): boolean {
   return (
     status === 403 &&

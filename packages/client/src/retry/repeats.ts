@@ -4,7 +4,7 @@
 import { turnsIntoGet } from '../protocol/redirect.ts'
 import { markConnectError, nodeChannels, wasUnsent } from './unsent.ts'
 
-/** How a request can end before the transport sends another, from most to least likely to have applied the write. */
+/** Why a transport may send a second request. The cases in which the first most likely applied the write come first. */
 const REPEATS = ['redirect', 'lost-response', 'server-error'] as const
 export type Repeat = (typeof REPEATS)[number]
 
@@ -29,9 +29,9 @@ interface Traffic {
   watchers: number
   started: number
   readonly numbers: WeakMap<Request, number>
-  /** For each kind of ending, the number of the newest request that ended that way. */
+  /** For each `Repeat` case, such as a redirect, the number of the newest request that ended in that case. */
   readonly ended: Partial<Record<Repeat, number>>
-  /** A snapshot of `ended` from when the latest request started. Another request has followed each of these endings. */
+  /** A copy of `ended`, taken when the latest request started. These requests may therefore have been resent. */
   followed: Partial<Record<Repeat, number>>
 }
 

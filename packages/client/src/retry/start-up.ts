@@ -1,6 +1,4 @@
-/**
- * How long a starting kube-apiserver may return 403s, because it serves requests before it has loaded its RBAC rules.
- */
+/** How long a starting kube-apiserver may wrongly return 403. It serves requests before loading its RBAC rules. */
 export const START_UP_MS = 10_000
 
 /** Limits how long consecutive 403s are blamed on a starting server, because the denial may be real. */
@@ -8,7 +6,7 @@ export class StartUpGrace {
   /** When the grace period ends. It is `undefined` until a 403 starts the period. */
   #endsAt: number | undefined
 
-  /** @param isAvailable false to allow no grace period until `renew` is called, so that an initial 403 is final */
+  /** @param isAvailable if false, there is no grace period until `renew` is called, so an initial 403 is final */
   constructor(isAvailable = true) {
     if (!isAvailable) this.#endsAt = -Infinity
   }

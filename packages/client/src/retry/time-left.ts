@@ -4,14 +4,14 @@ import { deadlineOf } from '../lib/deadline.ts'
 export const SERVER_WAIT_MS = 3000
 /** How long any attempt may take while the cache is stalled, with a second for the network and other work. */
 export const STALLED_ATTEMPT_MS: number = SERVER_WAIT_MS + 1000
-/** A cache that takes this long counts as slow. The value is low enough for a read with only a second to spare. */
+/** A watch cache that takes this long counts as slow. The value must fit into a read with only one second to spare. */
 export const SLOW_MS = 800
 /** A request with no response for this long may be stuck. An abort before then counts as an ordinary cancellation. */
 export const MAYBE_STUCK_MS = 400
 
 /**
- * The time until a signal's deadline, for a read that may have to stop waiting for a watch. It is `Infinity` if the
- * deadline is unknown, or if the timeout is too short for a consistent list.
+ * Returns the time until a signal's deadline, so that a read can stop waiting for a watch and ask the server instead.
+ * Returns `Infinity` if the deadline is unknown, or if the timeout is too short for a consistent list anyway.
  */
 export function timeLeftMs(signal: AbortSignal | undefined): number {
   const deadline = deadlineOf(signal)
@@ -19,13 +19,14 @@ export function timeLeftMs(signal: AbortSignal | undefined): number {
 }
 
 /**
- * How long a read may wait for a cache: half of its timeout, after reserving time for a consistent list if possible.
+ * Returns how long a read may wait for a cache. If the timeout allows, `SERVER_WAIT_MS` is reserved for a consistent
+ * list. The read may wait for half of the rest.
  */
 export function affordableWaitMs(timeoutMs: number): number {
   return (timeoutMs > SERVER_WAIT_MS ? timeoutMs - SERVER_WAIT_MS : timeoutMs) / 2
 }
 
-/** How long a read waits for the server's cache if it cannot afford to wait for the 504. */
+/** How long a read waits for the watch cache if its timeout is too short to wait for the server's 504. */
 export function briefWaitMs(timeoutMs: number): number {
   return Math.min(SLOW_MS, affordableWaitMs(timeoutMs))
 }

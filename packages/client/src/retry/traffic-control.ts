@@ -21,7 +21,7 @@ export interface Destination {
   readonly cluster: string
   /** Selects the queue for retries after a Retry-After. */
   readonly resource: string
-  /** Requests of different flows take turns in a queue, as in fair queuing. */
+  /** Groups requests for fair queuing. A retry queue serves its flows in turn. */
   readonly flow?: string
   /** Asks the server whether it is still starting. */
   readonly isStarting?: (() => Promise<boolean>) | undefined
@@ -77,7 +77,7 @@ export class TrafficControl {
   async #isStarting(denial: AttemptResult, now: number): Promise<boolean> {
     const { isStarting } = this.#destination
     if (!refusesImpersonation(denial)) return this.state.isStarting(now, isStarting)
-    // Do not share this check's result with other calls: even a ready server fails it if impersonation is forbidden.
+    // Do not share this readiness check with other calls. If impersonation is forbidden, even a ready server fails it.
     return (await this.state.isStarting(now, undefined)) || (this.#isUnreadyForCaller ||= !!(await isStarting?.()))
   }
 
@@ -137,19 +137,19 @@ export class TrafficControl {
   ): Promise<boolean> {
     const { maxWaitMs, timeoutMs, waitForServerMs } = this.#time.budget
     if (pacing === 'outage') {
-      // If the API server itself responded, a default retry skips the queue. The queued calls may be waiting for
-      // something unrelated, such as a dead pod.
+      // If the API server itself responded, a retry that does not depend on `waitForServerMs` skips the outage queue.
+      // The queued calls may be waiting for something unrelated, such as a dead pod.
       const skipsQueue =
         isDefaultRetry &&
         this.#time.hasWaitOption &&
         isFromApiServer(failed) &&
         this.#trySpend(waitersBucket(this.#destination.cluster))
-      // Each status has its own flow, so that the writes behind a broken webhook delay no others.
+      // Queue by status code, so that writes that keep failing on a broken webhook do not delay other calls.
       const isAdmitted = skipsQueue || (await this.#enqueue(pacing, waitForServerMs, signal, failed.status))
       this.#time.restartAfterOutage()
       return isAdmitted || (!!isDefaultRetry && this.#trySpend())
     }
-    // Every call gets at least one retry. If the queue does not admit the first in time, it is sent at the last moment.
+    // Every call gets at least one retry. A first retry that is still queued at `endMs` is sent anyway.
     const endMs = isFirstRetry ? Math.min(maxWaitMs, timeoutMs - SLOW_MS) : maxWaitMs
     return pacing !== 'resource' || (await this.#enqueue(pacing, endMs, signal)) || isFirstRetry
   }

@@ -2,7 +2,7 @@
 //
 // An error describes only the transport's last request. After a redirect or the transport's own retry, an earlier
 // request may have applied the write. Our HTTP client for Node knows whether that happened, and marks its errors. For
-// other transports, `repeats.ts` detects it. That requires Node, so in other runtimes their errors prove nothing.
+// other transports, `repeats.ts` detects it. Detection requires Node, so elsewhere their errors prove nothing.
 import { nodeModule } from '../lib/platform.ts'
 import { sharedState } from '../lib/shared-state.ts'
 import { causeOf } from '../lib/timeout-error.ts'
@@ -10,7 +10,7 @@ import { tryRead } from '../lib/thrown.ts'
 
 const CONNECT_CODES =
   /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT|ERR_SOCKET_CONNECTION_TIMEOUT|ERR_TLS_CERT_ALTNAME_INVALID)$|SELF_SIGNED|^UNABLE_TO_|^CERT_/
-/** axios' fetch adapter wraps the error of fetch, which wraps that of the socket. */
+/** How many nested errors to inspect. For example, axios wraps the fetch error, which wraps the socket error. */
 const MAX_CAUSES = 4
 
 interface ErrorLike {
@@ -22,11 +22,12 @@ interface ErrorLike {
 
 const verdicts = /* @__PURE__ */ sharedState('unsentErrors', () => new WeakMap<object, boolean>())
 /**
- * Errors that undici reported while connecting. A reset during the TLS handshake otherwise looks like a later reset.
+ * Errors that undici reported while connecting. The error alone does not show whether a connection was reset during the
+ * TLS handshake or after the request was sent.
  */
 const connectErrors = /* @__PURE__ */ new WeakSet<object>()
 
-/** Marks an error with the transport's definite knowledge of whether the request was unsent. Returns the error. */
+/** Records whether an error's request was never sent, for a transport that knows for certain. Returns the error. */
 export function markUnsent<E>(error: E, isUnsent = true): E {
   verdicts.set(Object(error) as object, isUnsent)
   return error

@@ -18,7 +18,8 @@ export interface QueuedWrite {
   /** Lets the write be sent although the server may still be down. */
   release(): void
   /**
-   * Asks the write to be sent as a test of `scope`, a cluster or group that may be down. Returns whether it accepts.
+   * Offers to send this write as a test of whether `scope`, a cluster or API group, has recovered. Returns whether the
+   * write accepts.
    */
   offerTrial(scope: object): boolean
 }
@@ -31,9 +32,7 @@ export class WriteQueue {
     return this.#flows.size === 0
   }
 
-  /**
-   * Returns a flow's next write to send. A write that was released individually overtakes writes that are still held.
-   */
+  /** Returns a flow's first write that is ready to send. It may overtake earlier writes that are still held. */
   nextOf(flow: string): QueuedWrite | undefined {
     return this.#flows.get(flow)?.find((write) => write.isReady)
   }

@@ -145,8 +145,8 @@ export function triesAtAbort(tries: readonly Try[], isInFlight: boolean, resourc
 }
 
 /**
- * Attaches a call's attempt history to an abort reason, which several calls may share. If any of those calls has no
- * history, the reason gets none, because the other calls' attempts would mislead that caller.
+ * Attaches a call's attempt history to an abort reason. Several calls may share one reason. If any of them has no
+ * history, nothing is attached, because its caller would mistake the other calls' attempts for its own.
  */
 export function rememberAbort(reason: unknown, tries: readonly Try[] | undefined): void {
   if (typeof reason !== 'object' || reason === null) return

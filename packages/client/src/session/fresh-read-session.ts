@@ -125,8 +125,8 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
    * A token is not encrypted. It contains cluster URLs, resource types, versions, and hashes of the names and labels of
    * recent objects.
    *
-   * A cached read with the `as` option adds only versions and the objects that the user may read. It adds nothing about
-   * Namespaces, so a lagging replica may still include a Namespace that has left the view.
+   * A cached read with the `as` option adds only versions, and the objects that the user may read, to the token. It adds
+   * nothing about Namespaces, so a lagging replica may still include a Namespace that has left the view.
    */
   toToken(): string {
     return encodeToken(collectPins(this.#tracker))
@@ -146,13 +146,14 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   }
 
   /**
-   * Makes this session and `other` share their knowledge of the server's watch caches from now on. With many
-   * short-lived sessions, only one then has to wait to discover a lagging cache, and only one logs each server warning.
-   * Pins are not shared.
+   * Makes this session and `other` share their knowledge of the server's watch caches from now on. Use it with many
+   * short-lived sessions, so that only one has to wait to discover a lagging cache. Each server warning is also logged
+   * only once. Pins are not shared.
    *
-   * The sessions share the cache lag that they see after their own writes. They also share which clusters have a cache
-   * that fails to reach the version of a list. A version from a token could be forged, so a failure to reach it is
-   * shared only after storage has confirmed the version.
+   * The sessions share:
+   * - The cache lag that they see after their own writes.
+   * - The clusters in which a cache has failed to reach a list's version. If the version came from a token, it could be
+   *   forged, so the failure is shared only after storage has confirmed the version.
    */
   shareCapabilitiesWith(other: FreshReadSession): this {
     this.#tracker.health.shareWith(trackerOf(other).health)

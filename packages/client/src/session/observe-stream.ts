@@ -16,7 +16,7 @@ export function metadataOf(object: unknown): Metadata | undefined {
   return (object as { metadata?: Metadata | null } | null | undefined)?.metadata ?? undefined
 }
 
-/** `AllowSharedBufferSource` is spelled out, because Node programs compile without the DOM's types. */
+/** A string or an `AllowSharedBufferSource`. That DOM type is not used, because Node programs compile without it. */
 type Chunk = string | ArrayBufferLike | ArrayBufferView
 
 /** Observes a response body as the caller reads it. It can be passed to `new TransformStream()`. */
@@ -27,7 +27,7 @@ export interface Listener {
   flush(): void
 }
 
-/** Observes a watch. A reader that parses the events passes them to `observe`, instead of its chunks to `transform`. */
+/** Observes a watch. A caller that already parses the events can call `observe` instead of `transform`. */
 export interface WatchListener extends Listener {
   readonly observe: (event: unknown) => void
 }

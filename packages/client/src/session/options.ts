@@ -30,14 +30,19 @@ export interface RequestOptions extends DeprecatedRequestOptions {
   readonly retryBudget?: RetryBudget | RetryBudgetOptions | false
   /** Whether this read may share a request with an identical one. */
   readonly share?: boolean
-  /** Marks a response that the application never sees, so later cached reads need not be as fresh. Default false. */
+  /** Declares that the application never sees this response. Later cached reads may then be older. Default false. */
   readonly background?: boolean
 }
 
-/** Marks a call as one step of an operation that outlives its failure. All copies of this package share the symbol. */
+/**
+ * Marks a call as one step of a longer operation, which continues if the call fails. All copies of this package share
+ * the symbol.
+ */
 const IS_STEP: unique symbol = /* @__PURE__ */ Symbol.for('freshread.isStep')
 
-/** Options for a single attempt with no `give-up` event, for a request that is optional or has its own retry loop. */
+/**
+ * Options that disable retries and the `give-up` event. Use them for a request that is optional or has its own loop.
+ */
 export const SINGLE_ATTEMPT: RequestOptions = /* @__PURE__ */ (() => ({
   maxWaitMs: 0,
   waitForServerMs: 0,
@@ -81,7 +86,8 @@ export function isStep(options: object): boolean {
  *
  * When the session replaces `resourceVersion=0` in a LIST, it also removes `limit`. The watch cache ignores `limit` at
  * version 0, so you get the same complete list as without a session. A list of Events keeps its `limit`, because Events
- * have no watch cache. An initializing cache does obey `limit`, so the session restores it after that cache's 429.
+ * have no watch cache. An initializing cache does obey `limit`, so the session restores it if such a cache returns
+ * 429.
  *
  * The session never pins these requests:
  *
@@ -124,8 +130,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * **Held writes**
    *
    * While writes are held back, they test the server with probes, which are GETs of an absent object. Together they send
-   * up to four probes a second. A 404 releases all writes. A 401 or 403 releases only that caller's oldest write to that
-   * collection, which may then overtake the caller's other writes.
+   * up to four probes a second. A 404 releases all writes. A 401 or 403 releases only one write: the same caller's oldest
+   * write to the probed collection. That write may then overtake the caller's other writes.
    *
    * A held write emits one `wait` event, and its probes emit no events. A probe takes three seconds if Kubernetes 1.38
    * serves it from a stalled cache.
@@ -188,8 +194,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * gateway's timeout. Otherwise, the first read that meets a stalled cache waits for over four seconds. Leave three
    * more seconds before the deadline for a consistent LIST, which also waits for the cache.
    *
-   * - A LIST drops its pin earlier by a random time, so that many clients do not reach etcd together. That time is at
-   *   most one second, and at most half of this limit.
+   * - A LIST shortens this limit by a random amount, so that many clients do not reach etcd together. The amount is at
+   *   most one second, and at most half of the limit.
    * - The delay that a 429 asks for is never shortened.
    * - With axios, the time includes downloading the response body.
    * - The option has no effect with `fallback: 'error'`, or if you chose a `resourceVersion` other than 0.
@@ -240,8 +246,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * A read does not join a request that has been in flight for 400 ms, because that request may never end. A read with a
    * timeout or signal does not join a request that is waiting for a retry.
    *
-   * If the first caller aborts an attempt that was sent before the other callers joined, those callers send the request
-   * again within their remaining time.
+   * If callers join an attempt that is already in flight, the first caller can still abort it. The others then send the
+   * request again, within their remaining time.
    */
   readonly share?: boolean
   /**
@@ -250,8 +256,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * untouched. Default: every URL that looks like a Kubernetes API.
    *
    * A cluster may lie behind another API server's proxy, as with Karmada's `…/clusters/m1/proxy`. The session learns such
-   * a URL from the base URL of a `KubeClient`, an axios instance or a `KubeConfig`. With only fetch or undici, or with
-   * axios behind a Service's proxy, list it here.
+   * a URL from the base URL of a `KubeClient`, an axios instance or a `KubeConfig`. List the URL here if you use only
+   * fetch or undici, or if axios reaches the cluster through a Service's proxy.
    *
    * Ids help if two processes reach one cluster at different URLs. Without an id, the recipient of a token cannot match
    * the pins to its cluster, and starts with consistent reads.

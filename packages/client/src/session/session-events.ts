@@ -61,8 +61,8 @@ export interface SessionEvents {
    * An attempt has ended, with or without a response.
    *
    * If the session stops waiting for a slow pinned attempt, it reports the status 0. That attempt's response may still
-   * arrive first and become the result. It is then reported for the attempt in flight or, if there is none, in a second
-   * event for the pinned attempt.
+   * arrive first and become the result. The late response is reported under the attempt that is then in flight. If no
+   * attempt is in flight, the pinned attempt gets a second event.
    */
   response: (event: ResponseEvent) => void
   /** The next attempt follows after at least `delayMs`. For a write that `resilient` holds back, `delayMs` is 0. */

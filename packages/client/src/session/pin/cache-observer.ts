@@ -48,7 +48,7 @@ export class CacheObserver {
   recordMiss(sent: Sent, at: number): void {
     const version = sent.plan.pin!
     this.#failed = { version, waitedMs: at - sent.sentAt }
-    // Do not open the circuit breaker for an idle cache, which can still serve the session's own writes.
+    // If the cache may only be idle, do not open the circuit breaker. It can still serve the session's own writes.
     if (this.report(version).mayBeIdle) this.#tracker.health.recordFailedPin(this.#address, version, at)
     else this.record('missed', sent, at)
   }
@@ -60,7 +60,7 @@ export class CacheObserver {
     if (outcome.kind !== 'behind') return
     this.hasReceived504 ||= status === 504
     this.record('missed', failed, this.#now, outcome.hintMs)
-    // A 429 means that the cache is initializing rather than idle, so it must not suspend pins at list versions.
+    // A failed pin may indicate an idle cache. Ignore a 429, which means that the cache is initializing instead.
     if (status !== 429) this.#tracker.health.recordFailedPin(this.#address, plan.pin, this.#now)
   }
 
@@ -95,8 +95,8 @@ export class CacheObserver {
     if (isUsualTime) this.#tracker.health.recordListTime(this.#address, query, responseMs)
     if (!this.waitsForCache(plan)) return
     const evidence = this.#evidenceOfSuccess(plan, responseMs)
-    // Count a late, slow get as a miss, so that the next get skips its pin instead of being sent twice. Lists are
-    // exempt, because they may be even slower from etcd.
+    // If a slow get succeeded only after the pin's time limit, record a miss. The next get then skips its pin instead
+    // of being sent twice. Lists are exempt, because they may be even slower from etcd.
     this.record(isLate && verb === 'get' && evidence === 'served-slowly' ? 'missed' : evidence, {
       plan,
       sentAt: this.#startedAt,
@@ -137,9 +137,7 @@ export class CacheObserver {
     return ageMs < 2 * latencyMs + SLOW_MS ? 'caught-up' : 'served'
   }
 
-  /**
-   * Whether this is a list at `resourceVersion=0`. Its size may make it slow, which is no reason to send it to etcd.
-   */
+  /** Whether this is a list at `resourceVersion=0`. Such a list can be slow because it is large, even without lag. */
   get #mayBeLarge(): boolean {
     const { verb, query } = this.#input.request
     return verb === 'list' && query.get('resourceVersion') === ANY_VERSION

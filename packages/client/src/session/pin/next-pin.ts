@@ -24,7 +24,7 @@ export type DropReason =
   | 'known-lag'
   /** The read has waited for its pin as long as the call's time limits allow. */
   | 'out-of-time'
-  /** A probe or a hedged attempt got no response within its head start over the consistent read. */
+  /** A pinned probe or hedged attempt did not respond quickly, so a consistent read is sent as well. */
   | 'slow-probe'
   | 'slow-hedge'
   /** The cache has not reached the pin, and the read has no attempts or time left to keep waiting. */
@@ -59,7 +59,7 @@ export const INITIAL_PIN: Pin = { name: 'pinned', failures: 0, misses: 0 }
 export type Observation =
   /** An attempt is about to be sent. */
   | { readonly kind: 'sending' }
-  /** The attempt's response has not begun within the limit from {@link attemptLimits}. */
+  /** No response headers arrived within the limit from {@link attemptLimits}. */
   | { readonly kind: 'no-response' }
   /** The attempt has failed. `retry` is the step that the retry policy proposes. */
   | { readonly kind: 'failure'; readonly outcome: Outcome; readonly retry: Step }
@@ -95,16 +95,16 @@ export function nextPin(pin: Pin, observation: Observation, situation: Situation
 
 function beforeAttempt(pin: KeptPin, situation: Situation): Pin {
   const { verb, mayBypass, hasHiddenTimeout, cache } = situation
-  // If the cache may be idle and the read cannot be hedged, drop the pin rather than risk the server's full wait.
+  // An idle cache may never reach the pin. If the read cannot fall back to a consistent one later, drop the pin now.
   if (cache.isSuspended || (cache.mayBeIdle && !mayBypass)) return dropped('suspended')
   if (!mayBypass) return pin
   if (pinMsLeft(verb, situation) <= 0 || (hasHiddenTimeout && pin.misses > 0)) return dropped('out-of-time')
-  // A read whose own miss opened the circuit breaker still gets its remaining pinned attempts.
+  // Skip the circuit breaker if this read's own failure opened it, so that the read keeps its remaining attempts.
   if (pin.misses > 0) return pin
   if (cache.admission === 'bypass') return dropped('known-lag')
   if (cache.admission === 'probe') return { ...pin, name: 'probing' }
-  // Hedge after a recent miss, because the probe that closed the breaker may have reached a different, healthy replica.
-  // Also hedge a pin from a token: sessions do not share its misses, so each would run into the stall unprepared.
+  // Hedge if the cache recently failed to reach a pin. The probe that then succeeded may have reached another replica.
+  // Also hedge a pin from a token. Sessions do not share such a pin's failures, so a stall may be unknown to this one.
   const mayStall = cache.mayBeIdle || (hasHiddenTimeout && (cache.hasMissedRecently || cache.isImported))
   return { ...pin, name: mayStall ? 'hedged' : 'pinned' }
 }

@@ -11,14 +11,14 @@ export function pinMsLeft(verb: Verb, { budget, elapsedMs, random }: Timing, del
   const { timeoutMs, pinTimeoutMs } = budget
   const startMs = elapsedMs + delayMs
   const canAwait504 = startMs + STALLED_ATTEMPT_MS <= timeoutMs / 2
-  // `briefWaitMs` reserves time for a consistent list to wait for the cache. A get does not need that reserve, but
-  // omits it only with `resilient`.
+  // `briefWaitMs` reserves time for a consistent list, which also waits for the cache. A consistent get does not wait,
+  // so with `resilient`, no time is reserved for it.
   const briefMs = verb === 'get' && budget.resilient ? Math.min(SLOW_MS, timeoutMs / 2) : briefWaitMs(timeoutMs)
   const endMs = Math.min(pinTimeoutMs, canAwait504 ? timeoutMs - STALLED_ATTEMPT_MS : briefMs)
   return endMs - spreadMs(verb, random, endMs / 2) - startMs
 }
 
-/** Returns the delay between a read's last 504 and its consistent read. It ends by half of the caller's timeout. */
+/** Returns the delay before the consistent read that follows a 504. It leaves half of the timeout for that read. */
 export function fallbackDelayMs(verb: Verb, { budget, elapsedMs, random }: Timing): number {
   const availableMs = Math.min(budget.pinTimeoutMs, budget.timeoutMs / 2) - elapsedMs
   return Math.max(0, Math.min(spreadMs(verb, random, availableMs), budget.maxWaitMs - elapsedMs))

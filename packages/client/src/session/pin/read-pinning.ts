@@ -37,7 +37,7 @@ interface PinningInput extends PlanInput {
 
 type Failure = Sent & AttemptResult & { readonly body?: unknown; readonly reply?: Answered }
 
-/** Records how an abandoned attempt ends, unless it supplies the call's result. */
+/** Callbacks for an abandoned attempt that ends without supplying the call's result. */
 export interface AbandonedAttemptListener {
   onLoss(): void
   /** Called if the abandoned attempt responds shortly after the attempt that supplied the result. */
@@ -106,11 +106,11 @@ export class ReadPinning {
     return this.dropReason === 'slow-probe' ? { onLoss, onCloseSecond: () => this.afterSuccess(sent) } : { onLoss }
   }
 
-  /** Records a failed attempt. If that drops the pin, this may return a step that replaces the policy's `retry`. */
+  /** Records a failed attempt. If the failure drops the pin, it may return a step to use instead of `retry`. */
   afterFailure(failed: Failure, retry: Step, timing: Timing): NextStep | undefined {
     const before = this.dropReason
     const observation = this.#observationOf(failed, retry)
-    // Use the initial time budget, because the extra time that a 429 grants must not be spent on the pin.
+    // Use the initial time limits. If a 429 has extended them, the extra time must not be spent waiting for the pin.
     if (observation) this.observe(observation, failed.plan, { ...timing, budget: this.#input.time.initial })
     if (observation?.kind === 'cut-off') this.observer.record('lost', failed)
     this.observer.recordFailure(failed)
@@ -163,16 +163,16 @@ export class ReadPinning {
     if (why === 'rejected' || why === 'needs-limit') return { action: 'fall-back', ms: 0 }
     if (why === 'cut-off') {
       if (status === 504 && hintMs === undefined) return { action: 'fall-back', ms: 0 }
-      // The pin may not be the cause, so keep the backoff. In case it is, do not charge the retry budget.
+      // The pin may or may not have caused this failure. Keep the backoff delay, but do not charge the retry budget.
       return retry.action === 'wait' && retry.pacing === 'retry-budget' ? { action: 'wait', ms: retry.ms } : undefined
     }
     if (settings.fallback === 'error')
       return { action: 'give-up', reason: why === 'cannot-wait' ? 'deadline' : 'policy' }
     if (status !== 429) return { action: 'fall-back', ms: why === 'missed' ? fallbackDelayMs(request.verb, timing) : 0 }
 
-    // Honour a 429's Retry-After before the consistent read: unlike a 504's, it applies to unpinned requests too.
-    // Rather than give up at `maxWaitMs`, wait until the caller's deadline if that is known. `resilient` is exempt,
-    // because it gives every call a deadline.
+    // Wait for a 429's Retry-After before the consistent read, because throttling also applies to unpinned requests. If
+    // the caller has a known deadline, the wait may exceed `maxWaitMs`. With `resilient` it may not, because that
+    // option gives every call a deadline.
     const { budget } = timing
     const maxWaitMs = budget.timeoutMs < Infinity && !settings.resilient ? budget.timeoutMs : budget.maxWaitMs
     const step = waitFor(hintMs ?? 0, { ...timing, budget: { ...budget, maxWaitMs } })

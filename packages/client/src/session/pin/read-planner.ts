@@ -49,8 +49,8 @@ function isLimitIgnoredAtAnyVersion(request: RequestInfo): boolean {
 }
 
 /**
- * Whether the plan has removed the limit of a list without selectors. While a cache initializes, the server reads such a
- * list from etcd only if it has a limit.
+ * Whether the plan has removed `limit` from a list that has no selectors. While the watch cache initializes, the server
+ * rejects such a list. With `limit`, it would serve the list from etcd.
  */
 export function lacksLimit({ url }: Plan, request: RequestInfo): boolean {
   const hasSelector = request.query.get('labelSelector') || request.query.get('fieldSelector')

@@ -77,7 +77,7 @@ export async function receive<A extends Answered>(
     const thrown = responseIn(error)
     if (thrown) return { ...classified(thrown, jsonOf(thrown.body)), error }
     const isNetworkFailure = !exchange.signal?.aborted && exchange.isBroken(error)
-    // Only a network error may get the caller's stack. Any other error may belong to the application's own transport.
+    // Allow the caller's stack trace to be added only to network errors. Other errors may be the application's own.
     if (isNetworkFailure) ownError(error)
     return { status: 0, error, outcome: { kind: isNetworkFailure ? 'unavailable' : 'failed' } }
   }

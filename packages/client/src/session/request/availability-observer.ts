@@ -25,16 +25,17 @@ export class AvailabilityObserver {
     this.#call = call
   }
 
-  /** The cluster's state if the cluster may be down, or else the API group's state if the group may be down. */
+  /** The scope that may be down: the cluster, or else the API group. It is `undefined` if both are up. */
   get scopeInDoubt(): Doubt | undefined {
     const now = this.#now
     return [this.#cluster, this.#group].find((scope) => !scope.isUp(now))
   }
 
   /**
-   * Call this when an attempt is sent. Call the returned function with the attempt's result.
+   * Starts observing an attempt as it is sent. Call the returned function with the attempt's result.
    *
-   * @param needsStorage true for a stored write or a consistent get, but not a list, whose size may make it slow
+   * @param needsStorage whether a slow response suggests that storage is down. Pass true for a stored write or a
+   * consistent get, and false for a list, which may just be large
    */
   observeAttempt(needsStorage: boolean): (result: Attempt<unknown>) => void {
     const { request } = this.#call
@@ -48,7 +49,7 @@ export class AvailabilityObserver {
       let evidence: Evidence = 'none'
       if (isInterruption(result)) evidence = 'failure'
       else if (result.status === 0 && (isLate || this.#cluster.isSilent(sendTime, this.#now))) evidence = 'timeout'
-      // The result may come from an earlier pinned attempt. The cache served that, so it says nothing about storage.
+      // A pinned attempt that won a race was served by the watch cache, so it does not prove that storage is up.
       else if (needsStorage && !result.plan.pin && isFromStorage(result, request.verb !== 'get')) evidence = 'proof'
       for (const scope of this.#record(sendTime, result, evidence, true)) scope.triedAt = this.#now
     }
@@ -58,8 +59,8 @@ export class AvailabilityObserver {
   observeProbe(scope: Doubt): (result: Received<unknown>) => void {
     const sendTime = this.#sendTimeNow()
     return (result) => {
-      // A failed probe counts only if it confirms a suspected outage. On some routes every probe fails, and those
-      // failures must not override the successes of other requests.
+      // Count a failed probe only if an outage is suspected but not yet confirmed. Behind some gateways every probe
+      // fails, and those failures must not override the successes of other requests.
       const hasFailed = isInterruption(result) && scope.isUnconfirmed(this.#now) && !mayBeCorsError(result)
       if (hasFailed) for (const each of [scope, this.#group]) each.triedAt = this.#now
       const evidence = isFromStorage(result, false) ? 'proof' : hasFailed ? 'failure' : 'none'
@@ -100,8 +101,8 @@ export class AvailabilityObserver {
 }
 
 /**
- * Whether a failure suggests an outage, in which the next write would probably fail with an unknown outcome. That
- * includes the 504 with which the API server reports its own timeout.
+ * Whether a failure suggests an outage. The API server's own timeout (504) counts too. During an outage, the next write
+ * would probably fail with an unknown outcome.
  */
 export function isInterruption(result: Received<unknown>): boolean {
   const { status, outcome } = result
@@ -118,8 +119,8 @@ function mayBeCorsError(result: Received<unknown>): boolean {
 }
 
 /**
- * Whether a response proves that the server has reached storage. A read must return a version, which APIs without
- * storage, such as metrics, do not. A 404 must name an object, or it could come from a gateway.
+ * Whether a response proves that the server has reached storage. A read counts only if it returns a version, which
+ * excludes APIs without storage, such as metrics. A 404 counts only if it names an object, which excludes gateways.
  */
 function isFromStorage({ status, body }: Received<unknown>, isWrite: boolean): boolean {
   // A lagging cache's 429 names the revision that the server has just read from storage.

@@ -100,7 +100,7 @@ export class CallLog {
     this.#outputs.events.emit('response', { ...details, ...event })
   }
 
-  /** Listeners expect a `response` for each attempt, so an abandoned one is reported as `behind`, without a status. */
+  /** Reports an abandoned attempt as `behind` with the status 0, because listeners expect a `response` per attempt. */
   abandoned(event: AttemptEvent, plan: Plan, durationMs: number): void {
     const report = {
       status: 0,

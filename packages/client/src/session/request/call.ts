@@ -59,9 +59,7 @@ export abstract class Call<A extends Answered, Context extends CallContext = Cal
   readonly time: CallTime
   readonly traffic: TrafficControl
   readonly availability: AvailabilityObserver | undefined
-  /**
-   * The latest attempt, which is set before any other code sees its response. Its status is 0 while it is in flight.
-   */
+  /** The latest attempt. Its status is 0 while in flight, and is updated before other code sees the response. */
   lastAttempt: Attempt<A> | undefined
   protected readonly context: Context
   protected readonly address: Address
@@ -89,7 +87,7 @@ export abstract class Call<A extends Answered, Context extends CallContext = Cal
       settings.resilient && !settings.isNested ? new AvailabilityObserver(this, this.traffic.state) : undefined
   }
 
-  /** Resolves to the final attempt, successful or not. Rejects if the caller aborts while none is in flight. */
+  /** Resolves to the final attempt, successful or not. Rejects if the caller aborts while no attempt is in flight. */
   abstract execute(): Promise<CallResult<A>>
 
   /** Returns the URL and resource version that an attempt would use now. */

@@ -15,7 +15,8 @@ import type { VersionTracker } from '../tracker/version-tracker.ts'
 import type { Attempt, AttemptInput } from './attempt.ts'
 
 /**
- * Ignore the version in a 429 that arrives sooner. A real server waits three seconds, so a test probably invented it.
+ * The version in a 429 is used only if the response took at least this long. A real server first waits three seconds,
+ * so a faster 429 probably comes from a test stub with an invented version.
  */
 const MIN_WAIT_MS = 1000
 
@@ -26,8 +27,8 @@ export interface NamedVersion<A> {
   readonly receivedAt: Instant
   readonly epoch: number
   /**
-   * Set to `due` if the cache's version has decreased since the 429, which suggests a storage restore. One attempt is
-   * then sent without `version`. Later attempts use it again, because the older cache may just be another replica's.
+   * `due` means that the next attempt omits `version`, to check for a storage restore. It is set if the cache's version
+   * has decreased since the 429. Later attempts use `version` again, as the older cache may be another replica's.
    */
   readonly recheck?: 'due' | 'done'
 }
@@ -55,7 +56,7 @@ export class ConsistentRetry<A extends Answered> {
     return { url: withResourceVersion(plan.url, version, match), resourceVersion: version, isNamed: true }
   }
 
-  /** Updates `named` from an attempt's response. Returns the attempt with the outcome for the retry policy. */
+  /** Updates `named` from an attempt's response. Returns the attempt, reclassified for the retry policy if needed. */
   record(attempt: Attempt<A>): Attempt<A> {
     const { plan, outcome, body } = attempt
     const { named } = this

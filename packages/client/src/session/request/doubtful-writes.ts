@@ -17,8 +17,8 @@ export class DoubtfulWrites {
   /** Records a failed call. Returns whether it, or an identical one shortly before, may have been applied. */
   record({ exchange, settings }: Call<Answered>, isInDoubt: boolean): boolean {
     const { method, url, body, isOutermost } = exchange
-    // A `KubeClient` resends a refused write, as after a 401. Only an idempotent write can have been applied before
-    // such a refusal. The client may edit the body first, so the key omits it.
+    // A `KubeClient` resends a write only after a refusal, such as a 401. An earlier attempt can then have been applied
+    // only if the write is idempotent. The key omits the body, because the client may edit it before resending.
     if (isOutermost && !settings.idempotent) return isInDoubt
     const key = digest(`${method} ${url} ${typeof body === 'string' && !isOutermost ? body : ''}`)
     const now = monotonicNow(settings.clock)

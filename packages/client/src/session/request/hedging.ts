@@ -40,8 +40,8 @@ export class Cancellation {
   attach<A extends Answered>(call: AttemptInput<A>, reply: Promise<A>): AbortController {
     const linked = this.#linked
     const { signal } = this.#controller
-    // Keep the signals linked while the caller can still abort the body. A list's observer keeps `call` alive for that
-    // long, so release the link with `call`. Other streams have no such observer.
+    // Keep the signals linked while the body is read, so that the caller can still abort it. For a list, unlink them
+    // when `call` is garbage-collected, because the list's observer holds `call`. Other streams have no such observer.
     if (linked) reply.then(({ response }) => hasFiniteBody(response) && releaseWith(call, linked)).catch(linked.release)
     onAbort(signal, () => {
       linked?.abort(signal.reason)
@@ -119,7 +119,10 @@ export class AbandonedAttempt<A extends Answered> {
     this.attempt.controller!.abort()
   }
 
-  /** Resolves to the attempt that responds first. This one keeps running after a transient failure of `current`. */
+  /**
+   * Resolves to whichever responds first, this attempt or `current`. If `current` fails with a transient error, this
+   * attempt keeps running.
+   */
   async race(current: InFlight<A>): Promise<InFlight<A>> {
     const isFinal = hasStatus(current, (status) => status < 500 && status !== 429)
     await Promise.race([this.ended, isFinal])
@@ -128,7 +131,8 @@ export class AbandonedAttempt<A extends Answered> {
       return this.attempt
     }
     this.isOutrun = await isFinal
-    // Latency varies, so a probe that lost may still show a healthy cache. Let it run on for the winner's duration.
+    // If this attempt is a probe, give it as much extra time as the winner took. Latency varies, so a probe that
+    // narrowly loses still shows a healthy cache.
     if (this.isOutrun)
       this.#cancelAfter(this.#listener.onCloseSecond ? monotonicNow(this.#clock) - current.sentAs.sentAt : 0)
     return current

@@ -5,7 +5,7 @@
 // credentials. A 404 comes from storage, and so releases all writes. A refusal such as a 403 releases only one write of
 // the same caller.
 //
-// On some routes no probe ever succeeds, so the oldest write is eventually sent as a trial, as in a half-open circuit
+// Behind some gateways no probe succeeds, so the oldest write is eventually sent as a trial, as in a half-open circuit
 // breaker. Released writes are sent in growing batches, and in order within each identity and API group.
 import { withAnySignal } from '../../lib/any-signal.ts'
 import { delay, monotonicNow } from '../../lib/clock.ts'
@@ -26,7 +26,7 @@ import { trackOutgoing } from './nested-requests.ts'
 const PROBE_NAME = 'freshread-probe'
 /** If a probe gets no response for this long, it may be lost, so another is sent. */
 const PROBE_INTERVAL_MS = 2000
-/** When a probe is cancelled. It keeps running beside newer probes until then, because the server may only be slow. */
+/** A probe is cancelled after this long. Until then it runs alongside newer probes, as the server may only be slow. */
 const PROBE_TIMEOUT_MS = 20_000
 const TRIAL_AFTER_MS = 60_000
 /** How often a write that is queued behind others checks whether the server may be down again. */
@@ -59,7 +59,10 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   /** Ends the current step of the wait. */
   #step: AbortController | undefined
 
-  /** Queues a write, which must later call {@link leave}. Returns `undefined` if it need not wait or cannot probe. */
+  /**
+   * Queues a write. The caller must later call {@link leave}. Returns `undefined` if the write need not wait, or cannot
+   * send probes.
+   */
   static of<A extends Answered>(write: Write<A>, observer: AvailabilityObserver): HeldWrite<A> | undefined {
     const queue = write.traffic.state.heldWrites
     const mayWait = write.time.initial.waitForServerMs > 0 && write.exchange.sendGet
@@ -137,7 +140,8 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
 
   #isTrialDue(scope: Doubt): boolean {
     const afterMs = Math.max(TRIAL_AFTER_MS, this.#write.settings.waitForServerMs)
-    // A write that is out of time fails without being sent, unless its probe's error may be hiding a response.
+    // A write whose time has run out is normally not sent as a trial. The exception is a probe error that may hide a
+    // response, such as a CORS error.
     return (this.#leftMs > 0 || mayHideResponse(this.#failure)) && scope.untriedMs(this.#now) >= afterMs
   }
 
@@ -180,7 +184,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
 
   /**
    * Waits for a turn in the probe queue, and sends a probe. Resolves to `undefined` if the write's time runs out first.
-   * A write that has no failure to report by then sends a probe anyway.
+   * If no probe has failed by then, one is sent anyway, because the caller needs an error.
    */
   async #probeInTurn(scope: Doubt, signal: AbortSignal): Promise<Received<A> | undefined> {
     const { request, settings } = this.#write

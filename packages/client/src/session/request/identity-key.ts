@@ -3,7 +3,7 @@ import { sharedState } from '../../lib/shared-state.ts'
 const ids = sharedState('referenceIds', () => new WeakMap<object, number>())
 const counter = sharedState('lastReferenceId', () => ({ lastId: 0 }))
 
-/** Deeper objects are compared by reference, which also ends cycles. */
+/** Objects nested deeper than this are compared by reference. The limit also stops recursion on cyclic objects. */
 const MAX_DEPTH = 6
 
 /**

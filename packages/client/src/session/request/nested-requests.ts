@@ -16,7 +16,10 @@ export interface Outgoing extends Message {
   readonly isBypass?: boolean
 }
 
-/** The outer requests in flight. It is emptied after the response, because sockets and timers retain their context. */
+/**
+ * The requests that outer adapters have in flight. The array is emptied after the response, because sockets and timers
+ * keep their async context for longer.
+ */
 type Context = Outgoing[]
 
 /** The part of Node's `AsyncLocalStorage` that is used. */
@@ -47,8 +50,8 @@ class SynchronousStorage implements ContextStorage {
 const tracking = sharedState<{ storage?: ContextStorage }>('nestedRequests', () => ({}))
 
 /**
- * Starts tracking nested requests. Call it only once a transport could contain an adapter, because `AsyncLocalStorage`
- * slows every promise before Node 24.
+ * Starts tracking nested requests. Do not call this until a transport could contain an adapter, because
+ * `AsyncLocalStorage` slows every promise before Node 24.
  */
 export function expectNestedRequests(): void {
   tracking.storage ??= new (

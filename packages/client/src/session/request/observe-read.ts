@@ -13,7 +13,10 @@ import { listedName, stateAtVersion, stateOfNotFound, stateOfObject } from './re
 import { type Address, addressOf } from '../tracker/scope-tree.ts'
 import { type Baseline, type VersionTracker, addressIn } from '../tracker/version-tracker.ts'
 
-/** Records what a read returned. Returns the caller's response: lists and watches are observed as they are consumed. */
+/**
+ * Records a read's result in the tracker, and returns the response for the caller. A list or watch is recorded later,
+ * as the caller reads its body.
+ */
 export function observeRead<A extends Answered>(
   tracker: VersionTracker,
   call: Read<A>,
@@ -81,7 +84,7 @@ class ReadObserver {
 
   watchListener(): Listener {
     const { request } = this.#call
-    // Only the bookmark that ends the initial events shows which objects are absent.
+    // Record the initial events as a list only at their closing bookmark. Until then, absent objects are unknown.
     let isListing = isTrue(request.query.get('sendInitialEvents'))
     const isRaisable = isListing && request.query.get('resourceVersion') === ANY_VERSION
     const onError = (status: unknown): void => {

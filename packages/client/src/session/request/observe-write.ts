@@ -16,7 +16,8 @@ import { type Address, addressOf } from '../tracker/scope-tree.ts'
 import { addressIn } from '../tracker/version-tracker.ts'
 
 /**
- * Records a write's result in the version tracker: a change, a possible change, or the state that a refusal reveals.
+ * Records a write's result in the version tracker. Even a failed write may have changed the object, or may reveal its
+ * state.
  */
 export function observeWrite({ tracker, events }: CallContext, call: Call<Answered>, attempt: Attempt<unknown>): void {
   const { request, settings } = call
@@ -52,7 +53,7 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
 /** The object's state after a successful write. */
 function stateAfter(request: RequestInfo, { status, body, baseline }: Attempt<unknown>): State {
   const { uid = (Object(body) as Status).details?.uid, resourceVersion, deletionTimestamp } = metadataOf(body) ?? {}
-  // A delete proves that the object is gone only if it returns a uid, which a Table lacks, and is not a 202 Accepted.
+  // A delete does not prove that the object is gone if it returns 202 Accepted, or no uid (as with a Table).
   const isDeleted = request.verb === 'delete' && !deletionTimestamp
   if (isDeleted && (typeof uid !== 'string' || status === 202)) return CHANGED
   if (!isDeleted && !isFinalized(body)) return stateOfObject(body, resourceKey(request))
@@ -61,7 +62,7 @@ function stateAfter(request: RequestInfo, { status, body, baseline }: Attempt<un
   return { kind: 'gone', uid: typeof uid === 'string' ? uid : undefined, lastVersion }
 }
 
-/** Evictions, bindings and collection deletes do not return the version of their effect. */
+/** Whether a write's response has the version of its change. Evictions, bindings and collection deletes do not. */
 function returnsVersion({ verb, group, resource, subresource }: RequestInfo): boolean {
   if (verb === 'deletecollection') return false
   return group !== '' || !['eviction', 'binding', 'bindings'].includes(subresource || resource)
@@ -76,7 +77,7 @@ function isEffective({ request, exchange }: Call<Answered>, status: number, retu
   return isOlder(precondition, returned.resourceVersion)
 }
 
-/** Whether nothing delays the object's deletion any more, in which case the write has removed it. */
+/** Whether a terminating object has no finalizers or grace period left, which means that the server has removed it. */
 function isFinalized(object: unknown): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds, finalizers } = metadataOf(object) ?? {}
   if (!deletionTimestamp || deletionGracePeriodSeconds || finalizers?.length) return false

@@ -121,7 +121,8 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   }
 
   /**
-   * Captures the send time and the tracker's baseline. A retry at the version from a 429 reuses that 429's baseline.
+   * Captures the send time and the tracker's baseline. If the plan's version comes from an earlier 429, the baseline of
+   * that earlier attempt is reused.
    */
   #stamp(plan: Plan): SentAs {
     const sentAs = this.sentNow(plan, isObjectRead(this.request) && plan.resourceVersion === undefined)
@@ -129,7 +130,9 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   }
 
   /**
-   * @param timed the attempt whose duration `event` reports. It differs if an abandoned attempt supplied the response
+   * Reads an attempt's result, and emits the `response` event.
+   *
+   * @param timed the attempt whose duration is reported, even if an abandoned attempt supplied the response
    */
   async #receive({ sentAs, reply }: InFlight<A>, event: AttemptEvent, timed = sentAs): Promise<Attempt<A>> {
     if (sentAs === this.abandoned?.attempt.sentAs || this.abandoned?.isOutrun) this.abandoned = undefined
@@ -179,7 +182,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     return this.abandoned?.won
   }
 
-  /** The time that remains of any Retry-After that an abandoned attempt has received. */
+  /** If an abandoned attempt has received a Retry-After, the time until that delay ends. */
   get minDelayMs(): number {
     return (this.abandoned?.retryAt ?? -Infinity) - monotonicNow(this.settings.clock)
   }

@@ -30,7 +30,7 @@ export function reportTimeout(call: Read<Answered>, reason: unknown): void {
   const isDueToPin = isTimeout(reason)
     ? hasReceived504 || wasSilent || dropReason === 'slow-hedge'
     : hasSeenLag && pinning.hasHiddenTimeout
-  // Do not suggest `pinTimeoutMs` if the read hit a deadline that the session knew and had already allowed for.
+  // Do not suggest `pinTimeoutMs` if the read hit a known deadline. The session already limits the pin's time for it.
   const wasPlanned = (deadlineOf(signal)?.remainingMs() ?? Infinity) < TIMER_SLACK_MS
   if (!isDueToPin || settings.fallback === 'error' || wasPlanned) return
   warnOnce(session, 'pin', TIMED_OUT, 'pinTimeoutMs')

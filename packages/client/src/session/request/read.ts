@@ -6,7 +6,7 @@ import type { Call, CallResult } from './call.ts'
 import type { ConsistentRetry } from './consistent-retry.ts'
 import type { AbandonedAttempt } from './hedging.ts'
 
-/** The interface of `ReadCall` for its helpers, which avoids an import cycle. Only `SharedReads` assigns to it. */
+/** `ReadCall` as its helpers see it, declared here to avoid an import cycle. Only `SharedReads` sets its members. */
 export interface Read<A extends Answered> extends Call<A> {
   readonly pinning: ReadPinning
   readonly consistentRetry: ConsistentRetry<A>

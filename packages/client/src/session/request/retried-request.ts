@@ -1,5 +1,5 @@
-// A wait, an informer or an election repeats a request in a loop of its own, and each attempt reaches the session as a new
-// call. The loop passes a `RetriedRequest` in their options, so that they report one request and have one history.
+// A wait, an informer or an election has its own retry loop, so each attempt reaches the session as a new call. The
+// loop passes one `RetriedRequest` to all those calls. They are then reported as one request, with one history.
 import { elapsedMs, instantNow } from '../../lib/instant.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import type { Outcome } from '../../retry/classify.ts'
@@ -33,16 +33,16 @@ export class RetriedRequest {
     this.#settings = settings
   }
 
-  /** The version from a 429 at which to retry the read. It expires, because restored storage may never reach it. */
+  /**
+   * The version that an earlier 429 named, for the retry to use. It expires, as restored storage may never reach it.
+   */
   get named(): NamedVersion<Answered> | undefined {
     const { clock, maxWaitMs } = this.#settings
     const named = this.#failed?.consistentRetry?.named
     return named && elapsedMs(named.receivedAt, instantNow(clock)) <= maxWaitMs ? named : undefined
   }
 
-  /**
-   * Registers a call. If the call repeats the failed request, returns that request's log so that it can be continued.
-   */
+  /** Registers a call. If it repeats the failed request, returns the existing log for the call to continue. */
   resume(call: SingleAttempt, request: RequestInfo): CallLog | undefined {
     const failed = this.#failed
     this.#latest = call
@@ -55,8 +55,8 @@ export class RetriedRequest {
   }
 
   /**
-   * Returns the outcome to retry by. A failed retry at the version from a 429 throws that original 429, whose
-   * Retry-After is outdated, so the latest attempt's outcome replaces it.
+   * Returns the outcome for the retry policy, which is normally `ofError`. A `ConsistentRetry` that fails again throws
+   * its original 429, whose Retry-After is outdated. In that case, the latest attempt's outcome is returned.
    */
   outcomeOf(ofError: Outcome): Outcome {
     const attempt = this.#latest?.lastAttempt

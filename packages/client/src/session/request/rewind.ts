@@ -9,13 +9,14 @@ import type { VersionTracker } from '../tracker/version-tracker.ts'
 
 export function suggestsRewind({ request, pinning, log }: Read<Answered>, last: Attempt<Answered>): boolean {
   if (!last.reply || request.verb !== 'get' || log.giveUpReason) return false
-  // After a single 504, only a 404 needs the check. If the object exists, its own version reveals a storage restore.
+  // If the read got only one 504, check for a storage restore only if it ended in a 404. An existing object's version
+  // would reveal the restore by itself.
   return pinning.wasMissed || (pinning.observer.hasReceived504 && last.status === 404 && !last.plan.pin)
 }
 
 /**
- * Checks whether a GET's pin timed out because storage was restored from a backup. A list's version reveals that, and a
- * session that only sends GETs would never see one. A failed check is ignored.
+ * Lists one object to check whether a GET's pin timed out because storage was restored from a backup. A list's version
+ * reveals a restore, but the application may never send a list itself. A failed check is ignored.
  */
 export async function checkForRewind(tracker: VersionTracker, get: Read<Answered>): Promise<void> {
   const { request, settings } = get

@@ -14,7 +14,7 @@ import { identityKey } from './identity-key.ts'
 /** A read whose request identical reads may share. */
 interface Leader<A extends Answered> {
   readonly call: Read<A>
-  /** The read's identity key. If possible, it is computed only when another read of the URL overlaps, which is rare. */
+  /** The read's identity key. It is computed lazily if possible, because reads of the same URL rarely overlap. */
   identity: string | undefined
   hasFollowers: boolean
   hasResult: boolean
@@ -84,7 +84,8 @@ export class SharedReads {
       flight.join(leader.signal).catch(flight.leader.reject!)
     }
     const shared = await flight.join(call.signal).catch(() => void call.signal?.throwIfAborted())
-    // Adopt any version from the leader's 429. It is fresh enough, because this call joined before that attempt.
+    // If the leader's 429 named a version, reuse it. It is fresh enough, as this call joined before the attempt was
+    // sent.
     call.consistentRetry.named = leader.consistentRetry.named
     // Start over if the leader was aborted, or gave up while this call still has time or attempts left.
     const wasAborted = leader.exchange.signal?.aborted && !(leader.sharedSignal && shared?.reply)
@@ -98,7 +99,7 @@ function identityOf({ exchange: { method, identity, options }, request }: Read<A
   return identityKey([method.toUpperCase(), request.cluster, identity, options])
 }
 
-/** Whether the leader's response will arrive in time, and be at least as fresh as the one that `call` would get by itself. */
+/** Whether `call` can share the leader's request. The response must arrive in time, and be fresh enough for `call`. */
 function canJoin(leader: Read<Answered>, call: Read<Answered>): boolean {
   const sentAt = leader.inFlight?.baseline.sentAt
   // Do not join a slow request, which may be hanging on a dead connection.
@@ -112,7 +113,7 @@ function canJoin(leader: Read<Answered>, call: Read<Answered>): boolean {
   if (isWaitingToRetry && (call.pinning.hasHiddenTimeout || deadlineOf(call.signal))) return false
   const { resourceVersion: offered, pin } = leader.inFlight?.plan ?? leader.plan()
   if (isComparable(pin) && !leader.pinning.isInTimeFor(call.pinning)) return false
-  // A consistent read that was already sent may miss a write made since.
+  // Join a consistent read only before it is sent. After that, its response may miss a more recent write.
   if (offered === undefined) return !leader.inFlight
   const needed = call.plan().resourceVersion
   return needed !== undefined && (needed === ANY_VERSION || !isNewer(needed, offered))

@@ -12,7 +12,10 @@ import type { Read } from './read.ts'
 
 const WATCH_PARAMETER = /([?&])(watch|sendInitialEvents|allowWatchBookmarks|timeoutSeconds)(=[^&#]*)?(?=[&#]|$)/g
 
-/** Returns the version to test the cache with before a watch, if the session changed the watch and the cache lags. */
+/**
+ * Returns the version at which to test the watch cache before sending a watch, or `undefined` if no test is needed. A
+ * test is needed only if the session has changed the watch's URL and the cache is known to lag.
+ */
 export function versionToCheck(tracker: VersionTracker, watch: Read<Answered>): string | undefined {
   const { request, settings } = watch
   if (request.verb !== 'watch' || settings.fallback === 'error' || settings.consistent) return undefined
@@ -23,9 +26,7 @@ export function versionToCheck(tracker: VersionTracker, watch: Read<Answered>): 
   return isNewer(version, lag.served) ? version : undefined
 }
 
-/**
- * Lists one object at `version`. If the cache does not reach that version, drops the watch's pin, which would fail too.
- */
+/** Tests the cache by listing one object at `version`. If the cache is behind, drops the watch's pin. */
 export async function checkCacheForWatch(watch: Read<Answered>, version: string): Promise<void> {
   const { request, settings, pinning } = watch
   // Keep the other parameters, because RBAC may require the watch's field selector. `freshread=probe` keeps the mock

@@ -27,8 +27,8 @@ export function refusalOf(
 }
 
 /**
- * Whether the write may have had an effect although its response asks for a retry. Weak signs that the transport resent
- * the write are ignored, because overlapping writes cause them whenever a server is starting or overloaded.
+ * Whether the write may have had an effect although its response asks for a retry. Only strong signs that the transport
+ * resent the write count. Overlapping writes produce the weaker signs whenever a server is starting or overloaded.
  */
 export function hidesEffect(request: RequestInfo, failed: Attempt<Answered>): boolean {
   const { status, repeat } = failed

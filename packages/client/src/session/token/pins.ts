@@ -17,7 +17,7 @@ export interface ExportedPins {
    */
   readonly servers: Table<string>
   /**
-   * The time of the write behind each pin that comes from one, in milliseconds since the epoch. If this field is
+   * For each pin that comes from a write, the time of that write in milliseconds since the epoch. If this field is
    * absent, all pins count as written at the time of the import.
    */
   readonly writtenAt?: Table<number>
@@ -48,7 +48,7 @@ export interface Pin {
 /** A wildcard pin that marks every resource as changed. It replaces pins that were dropped for lack of space. */
 export const EVERYTHING_CHANGED: Pin = { cluster: '*', resource: '*', needsConsistentRead: true }
 
-/** `version!mark@time`. A reader that does not understand the mark treats the whole resource as changed. */
+/** Matches `version!mark@time`. A release that cannot parse the mark treats the whole resource as changed. */
 const PIN_SYNTAX = /^(?<version>[1-9]\d*)?(?<mark>![\w.,-]*)?(?:@(?<time>-?\d{1,16}))?$/
 
 export function collectPins({ scopes }: VersionTracker): Pin[] {
@@ -66,12 +66,12 @@ export function collectPins({ scopes }: VersionTracker): Pin[] {
 
 /** Merges pins into a tracker, keeping the newer version of each. */
 export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: Instant, options?: ImportOptions): void {
-  // A session without pins has seen nothing that a cached read could contradict, so record no fact.
+  // Without pins, the exporting session has seen nothing that a cached read could contradict, so record no fact.
   if (pins.length === 0) return tracker.scopes.markClustersChanged(new Set())
   const named = new Set(pins.map((pin) => pin.cluster))
   const isIncomplete = named.has(EVERYTHING_CHANGED.cluster)
   tracker.scopes.isIncomplete ||= isIncomplete
-  // The other session may know a cluster by a different URL, so a cluster that it does not name may have changed too.
+  // Mark every cluster without a pin as changed, because the exporting session may know it by a different URL.
   const anyChange = { ...createFact({}, CHANGED, { isWrite: true }), id: combinedId(pins) }
   tracker.recordClustersChanged(isIncomplete ? new Set() : named, anyChange)
   for (const pin of pins) {
@@ -86,8 +86,8 @@ export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: In
 }
 
 /**
- * Hashes the ids of all the pins' facts. Returns `undefined` if a pin has no facts, because such a pin can look the
- * same after a further delete.
+ * Returns one id for all the pins' facts. Returns `undefined` if any pin has no facts, because the id might then stay
+ * the same after another delete.
  */
 function combinedId(pins: readonly Pin[]): string | undefined {
   const ids = pins.flatMap(({ facts }) => facts?.map((fact) => fact.id) ?? [undefined])

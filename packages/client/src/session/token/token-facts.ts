@@ -40,7 +40,7 @@ const FINGERPRINT = new RegExp(`.{${FINGERPRINT_LENGTH}}`, 'g')
 /** The limit on fingerprints per resource. This many need as much space as the facts of two objects. */
 const MAX_FINGERPRINTS = 64
 
-/** Hashes and merges facts. A full token summarizes the first ones, so facts whose details matter least come first. */
+/** Hashes and merges facts, and sorts the least important first. A token that is too long summarizes those first. */
 export function factsForToken(facts: readonly Fact[]): Fact[] {
   const rank = (fact: Fact): number => (versionOf(fact) && fact.state.kind !== 'listing' ? 0 : 1)
   return mergeFacts(facts.map(hashFact)).sort((a, b) => rank(a) - rank(b) || a.sequence - b.sequence)
@@ -65,10 +65,10 @@ export function encodeFacts(facts: readonly Fact[], kept: number): string {
 }
 
 /**
- * Folds facts into separate summaries for the `count` most recent namespaces, and a common one for the rest.
+ * Summarizes facts by namespace. The `count` most recent namespaces get their own summaries, and the rest share one.
  *
- * An idle watch never reaches a summary's version, so each cached read that the summary covers costs a request. The
- * summary therefore lists fingerprints of the changed objects, which spares most reads of other objects.
+ * An idle watch never reaches a summary's version, so a cached read that the summary covers must ask the server. To
+ * cover fewer reads, a summary lists fingerprints of the objects that have changed.
  */
 function foldByNamespace(facts: readonly Fact[], count: number): Fact[] {
   const separate = [...new Set(facts.map(({ namespace }) => namespace).toReversed())].filter(Boolean).slice(0, count)

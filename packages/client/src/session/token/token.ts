@@ -25,7 +25,10 @@ const MAX_JSON_LENGTH = Math.floor((MAX_WRITTEN_LENGTH - PREFIX.length) / 4) * 3
  */
 const RESERVED_JSON_LENGTH = 240
 
-/** Encodes pins as a header-safe string, with as much detail as fits. Omitted detail costs requests, not freshness. */
+/**
+ * Encodes pins as a header-safe string, with as much detail as fits. Omitting detail can cause extra requests, but
+ * never a stale read.
+ */
 export function encodeToken(pins: readonly Pin[]): string {
   // Sort by last use. The recipient imports the pins in this order, and so learns which resources are the most recent.
   const ordered = pins

@@ -31,8 +31,8 @@ export function keepFields(resource: string, paths: readonly string[]): void {
 }
 
 /**
- * Returns a field's key in `Attributes`. It includes the API version, on which a path's meaning may depend. The space
- * prevents a collision with a label key.
+ * Returns a field's key in `Attributes`. The key includes the API version, because a path's meaning can differ between
+ * versions. It contains a space, so it cannot collide with a label key.
  */
 export function fieldKey(apiVersion: string | undefined, path: string): string {
   return `${apiVersion} ${path}`

@@ -31,7 +31,9 @@ export interface CacheReport {
   readonly hasMissedRecently: boolean
   /** The pin comes from a token. */
   readonly isImported: boolean
-  /** The pin is newer than every object seen. Before Kubernetes 1.31, an idle cache never reaches such a version. */
+  /**
+   * The pin is a list's version, newer than every object seen. Before Kubernetes 1.31, an idle cache never reaches it.
+   */
   readonly isListVersion: boolean
   /** The pin is a list's version, and a watch cache in this cluster has failed to reach such a version before. */
   readonly mayBeIdle: boolean
@@ -43,9 +45,14 @@ export interface CacheReport {
 
 export class CacheHealth {
   readonly #scopes: ScopeTree
-  /** When each cluster's cache last failed to reach a genuine list version. Sessions may share this map. */
+  /**
+   * When each cluster's cache last failed to reach a list version known not to be forged. Sessions may share this map.
+   */
   #idleAt = new LruMap<number>(MAX_ENTRIES)
-  /** The last token version that each cluster's cache failed to reach. It may be forged, so this map is not shared. */
+  /**
+   * For each cluster, the last version from a token that the cache failed to reach. Tokens can be forged, so sessions
+   * do not share this map.
+   */
   readonly #unconfirmed = new LruMap<{ readonly version: string; readonly at: number }>(MAX_ENTRIES)
   /** The duration of the last unpinned list, by scope and selectors. Sessions may share this map. */
   #listMs = new LruMap<number>(MAX_ENTRIES)
@@ -67,7 +74,7 @@ export class CacheHealth {
     const { cluster } = address
     const { resource } = this.#scopes.resolve(address)
     const shared = this.#sharedLags?.get(keyOf(address)) ?? HEALTHY
-    // A read at an untrusted version cannot close the shared breaker, so it must not act as that breaker's probe.
+    // Only a read at a trusted version may probe for the shared circuit breaker, because no other read can close it.
     const usesSharedBreaker = isTrusted(resource, version) || admissionOf(shared, version, now) === 'bypass'
     const lag = usesSharedBreaker && !isOpen(resource.lag) ? shared : resource.lag
     const isList = isListVersion(resource, version)
@@ -107,7 +114,10 @@ export class CacheHealth {
     return true
   }
 
-  /** Checks a token version that the cache failed to reach. If storage has reached it, the cache counts as idle. */
+  /**
+   * Records that storage is at `found`. If the cache failed to reach a token's version that storage has reached, the
+   * version was not forged, and the cache is marked as idle.
+   */
   recordStorageVersion(cluster: string, found: string): void {
     const missed = this.#unconfirmed.get(cluster)
     this.#unconfirmed.delete(cluster)
@@ -128,7 +138,7 @@ function isListVersion(resource: ResourceScope, version: string): boolean {
   return isNewer(version, resource.newestObjectVersion)
 }
 
-/** Whether a version is a fair test of a cache: every healthy cache reaches it, and it cannot come from a token. */
+/** Whether a failure to reach `version` proves lag. List versions and versions that may come from a token do not. */
 function isTrusted(resource: ResourceScope, version: string): boolean {
   return !isListVersion(resource, version) && isNewer(version, resource.importedVersion)
 }

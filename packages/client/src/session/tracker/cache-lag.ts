@@ -14,12 +14,18 @@ interface History {
   readonly missedAt: number
 }
 
-/** The closed breaker: reads use the cache. One slow read only makes it `suspect`, as a short stall may have ended. */
+/**
+ * The circuit breaker is closed, so reads use the cache. After one slow read it is `suspect` but stays closed, because
+ * the stall may already be over.
+ */
 interface Closed extends History {
   readonly name: 'healthy' | 'suspect'
 }
 
-/** The open breaker: only probes use the cache. A slow success closes it if it is `stalled`, but not if `lagging`. */
+/**
+ * The circuit breaker is open, so only probes use the cache. A slow success can close a `stalled` breaker, but not a
+ * `lagging` one.
+ */
 interface Open extends History {
   readonly name: 'stalled' | 'lagging'
   /** The lowest version that the cache has failed to reach. */
@@ -82,7 +88,8 @@ function open(name: Open['name'], lag: Lag, { version, sentAt, retryAfterMs = 0 
   return {
     name,
     missed: isOpen(lag) && isBehind(lag, version) ? lag.missed : version,
-    // Forget `served` if it covers the missed version. It then came from another replica, or from before a restore.
+    // If the cache failed to reach a version that it served before, forget `served`. That value must have come from
+    // another replica, or from before a storage restore.
     served: isNewer(version, lag.served) ? lag.served : undefined,
     missedAt: now,
     since,

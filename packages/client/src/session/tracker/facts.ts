@@ -34,7 +34,7 @@ export interface GoneState {
   readonly uid?: string | undefined
   /** Any version that the deleted object had. */
   readonly lastVersion?: string | undefined
-  /** The uid of an object with this name that existed before the request that returned 404. */
+  /** For a 404: the uid that an object of this name had before the request was sent. */
   readonly staleUid?: string | undefined
 }
 
@@ -83,9 +83,8 @@ export interface Fact<S extends State = State> extends Subject, Provenance {
   /** The sequence number at which the session learned the fact. */
   readonly sequence: number
   /**
-   * An upper bound for a change whose version is unknown, such as a delete. It is the version of the session's next
-   * create or conditional update in the same resource. Without it, each token that summarizes a delete would cost a
-   * request.
+   * An upper bound for a change whose version is unknown, such as a delete. The bound is the version of the session's
+   * next create or conditional update in the same resource. It saves a request whenever a token summarizes a delete.
    */
   precedes?: string | undefined
   /** The fact only repeats an imported pin, so a token can omit it. */
@@ -130,14 +129,14 @@ export function fingerprintOf({ namespace, name, isHashed }: Subject, collection
   return (isHashed ? member : digest(member)).slice(0, FINGERPRINT_LENGTH)
 }
 
-/** Returns the version from which a store is certain to reflect the fact, if that is known. */
+/** Returns the version that a store must reach to be sure to reflect the fact, or `undefined` if it is unknown. */
 export function versionOf(fact: Fact): string | undefined {
   return fact.state.version ?? fact.precedes
 }
 
 /**
- * Returns the fact's id, which is created on first use. A process checks each id with the server only once. Ids are
- * therefore random, or a forged token could get another caller's future id marked as checked.
+ * Returns the fact's id, which is created on first use. Ids must be unpredictable, because a process checks each id
+ * with the server only once. A forged token with a guessed id could otherwise suppress another caller's check.
  */
 export function idOf(fact: Fact): string {
   return (fact.id ??= digest([fact.sequence, crypto.getRandomValues(new Uint32Array(2))].join()))
@@ -186,7 +185,7 @@ export function mergeFacts(facts: readonly Fact[]): Fact[] {
   return [...slots.values()].flat()
 }
 
-/** Summarizes facts as at most two: one covers all facts with a version, and the other covers the rest. */
+/** Reduces facts to at most two summaries: one of the facts that have a version, and one of the rest. */
 export function foldFacts(facts: readonly Fact[], fold: (group: readonly Fact[]) => Fact = foldGroup): Fact[] {
   const groups = [facts.filter((fact) => versionOf(fact)), facts.filter((fact) => !versionOf(fact))]
   return groups.filter((group) => group.length > 0).map(fold)
@@ -210,12 +209,15 @@ export function foldGroup(facts: readonly Fact[]): Fact {
   }
 }
 
-/** Whether `a` makes `b` redundant: any store that reflects `a` reflects `b`, and `a` costs no extra request. */
+/**
+ * Whether `a` makes `b` redundant. A store that reflects `a` must then also reflect `b`, and checking `a` must need no
+ * extra request.
+ */
 function implies(a: Fact, b: Fact): boolean {
   if (a.id !== undefined && a.id === b.id) return true
   if ((a.state as ChangedState).fingerprints) return false
-  // `waitForSession()` skips a read that a watch cannot confirm. A fact that a watch cannot confirm therefore never
-  // replaces one that it can, and replaces a write only if it is a write too.
+  // If a watch cannot confirm `a`, `waitForSession()` may skip it, so it must not replace a stronger fact. Keep `b` if
+  // a watch can confirm it, or if only `b` comes from a write.
   if (!isDecidable(a.state) && (isDecidable(b.state) || (b.isWrite && !a.isWrite))) return false
   if (a.state.kind === 'listing' || b.state.kind === 'listing') {
     return a.state.kind === 'listing' && b.state.kind === 'listing' && includesListing(a.state, b.state)
@@ -230,8 +232,8 @@ function isDecidable(state: State): boolean {
 }
 
 /**
- * Whether listing `a` makes listing `b` redundant. It does not if an object of `b` no longer matches the selectors,
- * because other views must still reflect that object's version.
+ * Whether listing `a` makes listing `b` redundant. `b` is still needed if one of its objects no longer matches the
+ * selectors, because views with other selectors must reflect that object's version.
  */
 function includesListing(a: ListingState, b: ListingState): boolean {
   if (!isLaterListing(a, b) || (b.items && !a.items)) return false

@@ -32,7 +32,9 @@ function estimateBytes(items: Items): number {
   return bytes
 }
 
-/** Returns the oldest listings that exceed the budget. The newest is exempt, because a read may be waiting for it. */
+/**
+ * Returns the older listings that do not fit the budget. The newest is always kept, as a read may be waiting for it.
+ */
 export function overBudget(facts: readonly Fact[], storeSize: number = 0): Set<Fact> {
   const listings = facts.filter((fact) => itemBytes(fact) > 0).sort((a, b) => b.sequence - a.sequence)
   const excess = new Set<Fact>()

@@ -22,7 +22,7 @@ export function addressOf(request: RequestInfo): Address {
 
 const PRIVATE_PREFIX = '#'
 
-/** Returns a parallel address for facts that must not appear in the session's tokens. */
+/** Returns a separate address under which to store facts that must not appear in the session's tokens. */
 export function privateAddress(address: Address): Address {
   return { ...address, resource: PRIVATE_PREFIX + address.resource }
 }
@@ -42,11 +42,11 @@ export class Scope {
   facts: readonly Fact[] = NO_FACTS
   /** The newest version seen of this object, or of a list of this scope without a selector. */
   version: string | undefined
-  /** The newest version of a list with a selector, which may or may not have included a given object. */
+  /** The newest version of a list with a selector. The session does not know which objects that list included. */
   filteredVersion: string | undefined
   uid: unknown
   ownWrite: OwnWrite | undefined
-  /** When the newest version seen of this object or resource was last known to be current. */
+  /** The latest time at which the session's version of this object or resource was known to be current. */
   currentAt: Instant | undefined
   /** The tick of the last change whose version is unknown, such as a delete. */
   changedTick = 0
@@ -59,7 +59,7 @@ export class Scope {
 export class ResourceScope extends Scope {
   /** The newest version seen anywhere in this resource. */
   pin: string | undefined
-  /** The newest version of an object. Unlike a list's version, every healthy cache reaches it. */
+  /** The newest version seen on an object. Every healthy cache reaches it, which is not true of a list's version. */
   newestObjectVersion: string | undefined
   /** The newest version of a list that this session has received. Unlike a token's version, it cannot be forged. */
   listedVersion: string | undefined
@@ -93,7 +93,7 @@ export interface ScopePath {
   readonly all: readonly Scope[]
 }
 
-/** The cluster, group, resource and namespace of the first object do not count towards the limit. */
+/** Extra scopes allowed beyond `maxObjects`, for the first object's cluster, group, resource and namespace. */
 const FREE_SCOPES = 4
 
 /** Everything that a session knows, in bounded memory. When full it replaces details with coarser knowledge. */
@@ -150,7 +150,7 @@ export class ScopeTree {
     return isNew
   }
 
-  /** Sets a write's `version` as the upper bound of each unversioned fact from before the write was sent. */
+  /** Records that unversioned facts from before a write's `sentAt` are no newer than the write's `version`. */
   boundFacts(resource: ResourceScope, version: string, sentAt: number): void {
     if (!resource.hasUnversionedFact) return
     resource.hasUnversionedFact = false
@@ -219,7 +219,8 @@ export class ScopeTree {
       this.#dropChildren(resource)
     }
     if (this.#size > this.#maxObjects / 2 + FREE_SCOPES) return this.#startOver()
-    // Keep `maxObjects / 8` facts. Each needs up to two scopes and the tree may be half full, so a quarter stays free.
+    // Keep the newest `maxObjects / 8` facts. At two scopes each, they fill up to a quarter of the tree. Up to half is
+    // already in use, so a quarter stays free.
     const newest = new Set(
       facts
         .flat()
@@ -241,7 +242,8 @@ export class ScopeTree {
   }
 
   /**
-   * Stores an object's fact in the object's scope. Hashed facts and those of collections go directly below `resource`.
+   * Stores a fact in its object's scope, and returns whether the fact is new. A hashed fact, or a fact about a
+   * collection, gets a scope directly below `resource`.
    */
   #insert(resource: ResourceScope, fact: Fact): boolean {
     const keys = fact.name && !fact.isHashed ? keysBelowResource(fact) : [slotOf(fact)]
@@ -281,7 +283,7 @@ function isSummary({ state }: Fact): boolean {
 
 export const CORE_GROUP = ''
 
-/** The API group whose storage holds a resource. Events are not core here, since they often have their own etcd. */
+/** Returns the API group whose storage holds a resource. Events are not core, as they often have their own etcd. */
 export function storageGroup(resource: string): string {
   if (resource === 'events') return 'events.k8s.io'
   const dot = resource.indexOf('.')

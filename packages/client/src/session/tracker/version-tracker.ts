@@ -50,7 +50,7 @@ export interface Baseline {
   readonly currentAt: Instant | undefined
 }
 
-/** The tracker drops the items of a listing with more than this many. The session's informers still receive them. */
+/** A listing with more items than this is stored without its items. The session's informers still receive them. */
 export const MAX_KEPT_ITEMS = 100
 
 /** The response that a fact comes from. */
@@ -150,7 +150,9 @@ export class VersionTracker {
     return this.scopes.resolve(address).resource.factTick
   }
 
-  /** Records a version that a watch has reached, so that an older consistent list counts as a rewind. */
+  /**
+   * Records a version that a watch has reached. If a consistent list is then older, storage must have been restored.
+   */
   recordPosition(address: Address, version: string): void {
     this.#raisePin(address, this.scopes.resolve(address), version)
   }
@@ -208,8 +210,8 @@ export class VersionTracker {
     recordObject(path, version, metadata.uid, baseline)
     recordOwnWrite(target, version, baseline.sentAt)
 
-    // A no-op write returns an old version. For lists, the pin window therefore starts at the latest time that is known
-    // to precede the returned version.
+    // For lists, start the pin window at the latest time that is known to precede the returned version. That is not
+    // always the send time, because a no-op write returns an old version.
     if (isEffective) resource.currentAt = laterOf(resource.currentAt, baseline.sentAt)
     else if (isNewer(version, baseline.version)) resource.currentAt = laterOf(resource.currentAt, baseline.currentAt)
     if (!isOlder(version, resource.pin)) recordOwnWrite(resource, version, resource.currentAt)
@@ -217,7 +219,7 @@ export class VersionTracker {
     this.#raisePin(address, path, version)
   }
 
-  /** Records a read from the cache of another session's client, so that later reads from the server are no older. */
+  /** Records a cached read that another session's client served, so that later reads from the server are no older. */
   recordCachedRead(address: Address, state: State): void {
     if (!isComparable(state.version)) return this.recordChange(address)
     const path = this.scopes.resolve(address)
@@ -236,14 +238,15 @@ export class VersionTracker {
     resource.importedVersion = newerOf(resource.importedVersion, version)
     if (writtenAt) resource.newestObjectVersion = newerOf(resource.newestObjectVersion, version)
     if (mayBeOutdated) resource.outdatedVersion = newerOf(resource.outdatedVersion, version)
-    // A token without times counts as written at import, so importing it again must not restart the pin window.
+    // Do not restart the pin window if the same version is imported again. For a token without times, `writtenAt` is
+    // the time of each import.
     else if (resource.ownWrite?.version !== version) recordOwnWrite(resource, version, writtenAt)
     this.#raisePin(address, path, version)
   }
 
   /**
-   * Drops pins and returns true if a consistent read `found` an older version than the session had already seen. This
-   * is the only place that decides that storage was restored. Code that suspects a restore sends a consistent list.
+   * Detects a storage restore: a consistent read has `found` an older version than the session had already seen. If so,
+   * drops the pins and returns true. Other code that suspects a restore only sends a consistent list to trigger this.
    */
   detectRewind(request: RequestInfo, { version: expected }: Baseline, found: string): boolean {
     const address = addressOf(request)
@@ -291,7 +294,7 @@ function withFewItems(fact: Fact): Fact {
 function recordObject({ resource, target }: ScopePath, version: string, uid: unknown, baseline?: Baseline): void {
   if (baseline?.isConsistent) target.currentAt = laterOf(target.currentAt, baseline.sentAt)
   resource.newestObjectVersion = newerOf(resource.newestObjectVersion, version)
-  // An unchanged version confirms nothing: a write that timed out may still be applied.
+  // The same version does not rule out a pending change, because a write that timed out may still be applied.
   if (!isNewer(version, target.version)) return
   target.version = version
   target.uid = uid
