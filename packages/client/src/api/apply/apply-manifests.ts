@@ -306,13 +306,16 @@ export async function applyManifests(
   /** The input's established CRDs, by the kind that they define. */
   const established = new Map<string, CustomResourceDefinition>()
   let catchUp: CrdCatchUp | undefined
+  const startCatchUp = (): CrdCatchUp => (catchUp ??= new CrdCatchUp(context, [...established.values()]))
 
   const apply = async (manifest: Manifest): Promise<void> => {
     const { object } = manifest
     const crd = established.get(groupKindOf(object))
     const send = (): Promise<KubeObject> =>
       withResourceOf(context, object, (resource) => applyObject(context, resource, object, fields))
-    applied.set(manifest, await (crd ? retryNotFound(context, () => catchUp!.retry(crd, send)) : send()))
+    // A CRD in its first generation has no previous schema, so its objects only need to retry a 404.
+    const write = crd?.metadata?.generation === 1 ? send : () => startCatchUp().write(send)
+    applied.set(manifest, await (crd ? retryNotFound(context, write) : send()))
   }
   const establish = async (manifest: Manifest): Promise<void> => {
     const crd = applied.get(manifest) as CustomResourceDefinition | undefined
@@ -342,10 +345,9 @@ export async function applyManifests(
   await runPhase((object) => isNamespace(object) && !precedesParent(object), apply)
   await runPhase(isCrd, apply)
   if (!dryRun && !context.outage) await runPhase(isCrd, establish)
-  if (established.size > 0 && !context.outage) catchUp = new CrdCatchUp(context)
   try {
-    await catchUp?.waitUntilServed([...established.values()])
     await runPhase((object) => !isNamespace(object) && !isCrd(object), apply)
+    if (established.size > 0 && !context.outage) await startCatchUp().finish()
   } finally {
     catchUp?.end()
   }

@@ -116,6 +116,14 @@ describe('on the mock server', () => {
     expect(sent).toHaveLength(3)
   })
 
+  it("the reads follow the objects of a new CRD, so that they take none of a stub's queued responses", async () => {
+    const { kube, sent } = await start()
+    await kube.apply(CHANGES.kind)
+    expect(sent.findIndex((request) => request.includes('freshread=probe'))).toBeGreaterThan(
+      sent.findIndex((request) => request.includes('/gadgets/w')),
+    )
+  })
+
   it('an invalid object of a new CRD is sent once', async () => {
     const { kube, sent } = await start()
     const [crd, gadget] = CHANGES.kind
@@ -235,6 +243,19 @@ describe('on a stub', () => {
       clock.setTimeout(() => void kube.close(), 100)
       expect(await apply()).toMatchObject({ ms: 100, error: { errors: [{ code: 'ERR_CLIENT_CLOSED' }] } })
     })
+  })
+
+  it("a signal's timeout does not fail an apply that has written every object", async () => {
+    const { apply, clock } = start({ get: silence })
+    const controller = new AbortController()
+    clock.setTimeout(() => controller.abort(new DOMException('', 'TimeoutError')), 100)
+    expect(await apply([crdOf({ kind: 'Gadget' }), WIDGET], { signal: controller.signal })).toEqual({ ms: 100 })
+  })
+
+  it('polls the served versions concurrently', async () => {
+    const { apply, probes } = start({ discovery: silence })
+    await apply([crdOf({ versions: ['v1', 'v2'] })])
+    expect(probes()).toHaveLength(3)
   })
 
   it('a short timeoutMs ends the wait without an error', async () => {

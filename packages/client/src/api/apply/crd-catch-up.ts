@@ -3,6 +3,7 @@
 import { monotonicNow, startWatchdog } from '../../lib/clock.ts'
 import { deadlineOf } from '../../lib/deadline.ts'
 import { startRealTimer } from '../../lib/real-timer.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isNewer } from '../../protocol/resource-version.ts'
 import { Backoff } from '../../retry/backoff.ts'
@@ -25,8 +26,9 @@ export class CrdCatchUp {
   readonly #context: ManifestContext
   readonly #signal: AbortSignal
   readonly #endsAt: number
+  readonly #served: Promise<void>
 
-  constructor(context: ManifestContext) {
+  constructor(context: ManifestContext, crds: readonly CustomResourceDefinition[]) {
     const { client, call, signal } = context
     const { clock } = client.session.options
     const { timeoutMs = Infinity } = withDefaultTimeout(client, call)
@@ -40,10 +42,33 @@ export class CrdCatchUp {
     this.#context = context
     this.#signal = bound.signal
     this.#endsAt = monotonicNow(clock) + limitMs
+    this.#served = this.#waitUntilServed(crds)
   }
 
-  /** Waits until the watch cache has the CRDs, and discovery lists their served versions. Only an abort rejects. */
-  async waitUntilServed(crds: readonly CustomResourceDefinition[]): Promise<void> {
+  /** Writes an object of an updated CRD. Repeats the write while the server may be using the CRD's previous schema. */
+  async write(send: () => Promise<KubeObject>): Promise<KubeObject> {
+    await this.#served
+    const backoff = this.#backoff()
+    for (;;) {
+      this.#context.signal?.throwIfAborted()
+      try {
+        return await send()
+      } catch (error) {
+        if (!isSchemaError(error) || !(await this.#pause(backoff))) throw error
+      }
+    }
+  }
+
+  /** Waits after the last write, so that the caller's next request can use the CRDs. */
+  async finish(): Promise<void> {
+    await this.#served
+    const { signal } = this.#context
+    // The writes have finished in time, so a timeout only ends this wait. Any other abort is thrown.
+    if (fieldsOf(signal?.reason).name !== 'TimeoutError') signal?.throwIfAborted()
+  }
+
+  /** Waits until the watch cache has the CRDs, and discovery lists their served versions. Never rejects. */
+  async #waitUntilServed(crds: readonly CustomResourceDefinition[]): Promise<void> {
     // The cache receives writes in order, so one read of the newest CRD waits for all of them.
     let newest: KubeObject['metadata']
     for (const { metadata } of crds) if (isNewer(metadata?.resourceVersion, newest?.resourceVersion)) newest = metadata
@@ -57,24 +82,11 @@ export class CrdCatchUp {
         if (served) plurals.set(apiVersion, [...(plurals.get(apiVersion) ?? []), spec.names?.plural])
       }
     }
-    for (const [apiVersion, names] of plurals) {
+    const polls = [...plurals].map(async ([apiVersion, names]) => {
       const backoff = this.#backoff()
       while (await this.#lacksAny(apiVersion, names)) if (!(await this.#pause(backoff))) break
-    }
-    this.#context.signal?.throwIfAborted()
-  }
-
-  /** Repeats the write of a custom object while the server may be validating it with the CRD's previous schema. */
-  async retry(crd: KubeObject, write: () => Promise<KubeObject>): Promise<KubeObject> {
-    const backoff = this.#backoff()
-    for (;;) {
-      try {
-        return await write()
-      } catch (error) {
-        // A CRD in its first generation has no previous schema.
-        if (crd.metadata?.generation === 1 || !isSchemaError(error) || !(await this.#pause(backoff))) throw error
-      }
-    }
+    })
+    await Promise.all(polls)
   }
 
   /** Bypasses the discovery cache. Filling that cache would save a later request, and so renumber stored schedules. */
@@ -101,9 +113,9 @@ export class CrdCatchUp {
 
   /** Waits before another attempt. Returns false at once if the time is up. */
   async #pause(backoff: Backoff): Promise<boolean> {
-    const { client, signal } = this.#context
+    const { client } = this.#context
     if (this.#signal.aborted || monotonicNow(client.session.options.clock) >= this.#endsAt) return false
-    await backoff.wait(undefined, this.#signal).catch(() => signal?.throwIfAborted())
+    await backoff.wait(undefined, this.#signal).catch(() => {})
     return true
   }
 }

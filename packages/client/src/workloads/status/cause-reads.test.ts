@@ -7,7 +7,7 @@ import { delay } from '../../lib/clock.ts'
 const JOBS = 40
 
 /** Lets a wait time out for Jobs that each have one unschedulable pod. */
-async function timeOut({ eventsPerPod = 1, namespaces = 1, podsMs = 100, eventsMs = 100 }) {
+async function timeOut({ eventsPerPod = 1, namespaces = 1, podsMs = 100, eventsMs = 100, stopsClock = false }) {
   const clock = new FakeClock()
   const jobs = Array.from({ length: JOBS }, (_, at) => ({
     apiVersion: 'batch/v1',
@@ -48,7 +48,8 @@ async function timeOut({ eventsPerPod = 1, namespaces = 1, podsMs = 100, eventsM
     return Response.json({ metadata: {}, items: items.slice(0, Number(searchParams.get('limit'))) })
   }
   const kube = new KubeClient({ baseURL: BASE, fetch, session: new FreshReadSession({ clock }) })
-  const error = await settle(clock, waitForManifests(kube, jobs, { timeoutMs: 1000 })).catch((cause: unknown) => cause)
+  const failed = waitForManifests(kube, jobs, { timeoutMs: 1000 }).catch((cause: unknown) => cause)
+  const error = await (stopsClock ? clock.step(1000).then(() => failed) : settle(clock, failed))
   expect(clock.pendingTimers).toBe(0)
   return { lines: (error as Error).message.split('\n'), lists }
 }
@@ -68,6 +69,14 @@ it('describes every pod if the Events do not arrive in time', async () => {
   const { lines, lists } = await timeOut({ eventsMs: 60_000 })
   expect(lines.filter((line) => line.includes('Unschedulable'))).toHaveLength(JOBS)
   expect(lists.total).toBe(2)
+})
+
+it('shares the lists of each namespace if the objects are spread over several', async () => {
+  expect((await timeOut({ namespaces: 4 })).lists.total).toBe(12)
+})
+
+it('starts no further lists after two real seconds if the clock stands still', async () => {
+  expect((await timeOut({ namespaces: JOBS, stopsClock: true })).lists.total).toBe(32)
 })
 
 it('explains 16 objects at once, within two seconds for all namespaces', async () => {

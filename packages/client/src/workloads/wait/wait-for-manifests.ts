@@ -13,6 +13,7 @@ import { anySignal } from '../../lib/any-signal.ts'
 import { showingCaller } from '../../lib/caller-stack.ts'
 import { monotonicNow, startTimer } from '../../lib/clock.ts'
 import { type CallLimits, abortable, inheritDeadline, withDeadline } from '../../lib/deadline.ts'
+import { startRealTimer } from '../../lib/real-timer.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import { setMessage } from '../../lib/timeout-error.ts'
 import { ofType } from '../../lib/validate.ts'
@@ -245,13 +246,17 @@ class ManifestWait {
     if (others.length === 0) return culprit.diagnosis.withCause(error, signal, leftMs)
     const errors = new Map([[culprit, error]])
     for (const each of others) errors.set(each, new Error(`Also waiting for ${each.diagnosis.onTimeout()}`))
-    const shared = sharedListsFor(errors.keys())
+    // A shared list also fetches unrelated objects, so share only if the objects cannot all be diagnosed at once.
+    const sharing = errors.size > MAX_CONCURRENT_READS ? [...errors.keys()] : []
+    const shared = new Map<string, SharedLists>(sharing.map(({ resource }) => [resource.namespace, new Map()]))
     const call = bindToClient(this.#client, signal)
     const cancelTimer = startTimer(this.#client.session.options.clock, call.end, TIME_LIMIT_MS)
+    const cancelRealTimer = startRealTimer(call.end, TIME_LIMIT_MS)
     await readEach([...errors], ([{ diagnosis, resource }, each]) =>
       diagnosis.withCause(each, call.signal, 0, shared.get(resource.namespace)),
     )
     cancelTimer()
+    cancelRealTimer()
     call.end()
     setMessage(error, [...errors.values()].map(({ message }) => message).join('\n'))
     return error
@@ -264,15 +269,4 @@ async function readEach<T>(items: readonly T[], read: (item: T) => Promise<unkno
     for (const item of queue) await read(item)
   }
   await Promise.all(Array.from({ length: MAX_CONCURRENT_READS }, readQueue))
-}
-
-/**
- * Creates a list cache for each namespace with more objects than can be diagnosed concurrently. Other namespaces use
- * separate reads, because a shared list also fetches unrelated objects.
- */
-function sharedListsFor(objects: Iterable<ManifestObject>): Map<string, SharedLists> {
-  const counts = new Map<string, number>()
-  for (const { resource } of objects) counts.set(resource.namespace, (counts.get(resource.namespace) ?? 0) + 1)
-  const crowded = [...counts].filter(([, count]) => count > MAX_CONCURRENT_READS)
-  return new Map(crowded.map(([namespace]) => [namespace, new Map()]))
 }
