@@ -29,7 +29,7 @@ interface AxiosResponse extends ResponseHead {
   readonly data: unknown
 }
 
-/** The defaults that this module reads besides those of `AxiosLike`. */
+/** The axios defaults that this file reads but `AxiosLike` does not declare. */
 interface Defaults {
   readonly timeout?: number
   readonly maxContentLength?: number
@@ -55,8 +55,8 @@ export function axiosTransport(
     let guard: Guard | undefined
     if (isWrite(method) && !request.mayBecomeGet) guard = methodGuard(method)
     else if (resource?.verb === 'list' && method !== 'HEAD') guard = lengthGuard(limit)
-    // Give axios a separate signal, or it would add a listener per request to one that many calls may share. A stream
-    // keeps the caller's signal, because it outlives this function.
+    // Give axios a new signal per request, so that its listeners do not pile up on a signal that many calls share.
+    // Streams use the caller's signal directly, because they must stay abortable after this function returns.
     const own = signal && !isStreamed ? new AbortController() : undefined
     const removeAbortListener = own && onAbort(signal, () => own.abort(signal?.reason))
     const config = {
@@ -90,18 +90,18 @@ export function axiosTransport(
   })
 }
 
-/** Returns the server's last response, even if interceptors unwrap it or replace its error with their own. */
+/** Sends a request and returns the server's last response, even if interceptors have changed the result or error. */
 async function requestRaw(instance: AxiosLike, config: object, limit: number, guard?: Guard): Promise<AxiosResponse> {
   let last: AxiosResponse | undefined
   const transformResponse = (body: unknown, headers: AxiosResponse['headers'], status: number): unknown => {
-    // Drain a streamed error body now. If an interceptor resends the request, it would keep its connection open.
+    // Drain a streamed error body now. If an interceptor resent the request, the unread body would hold a connection.
     const data = status >= 400 && isStream(body) ? textOf(body as ByteStream, limit).catch(() => '') : body
     if (status) last = { status, headers, data }
     return jsonOf(data) ?? data
   }
   try {
     const result = (await instance.request({ ...config, transformResponse })) as AxiosResponse
-    // An interceptor may have recovered from an error with a response from elsewhere.
+    // Prefer `result` if an interceptor has recovered from an error by returning a different response.
     const isReplacement = typeof result?.status === 'number' && result.headers && result.status !== last?.status
     return isReplacement || !last ? result : last
   } catch (error) {
@@ -124,8 +124,8 @@ function urlConfig({ defaults }: AxiosLike, url: string): object {
 }
 
 /**
- * Returns the default params, except those already in the URL, `resourceVersion` and `resourceVersionMatch`.
- * The session chooses the last two.
+ * Returns the instance's default params that the URL does not already have. It always omits `resourceVersion` and
+ * `resourceVersionMatch`, because the session chooses them.
  */
 function remainingParams(params: object, url: string): object {
   const query = new URLSearchParams(/\?.*/.exec(url)?.[0])

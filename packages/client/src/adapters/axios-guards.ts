@@ -1,5 +1,6 @@
-// Checks that must run inside axios, which follows redirects and buffers a body before it returns a response. They are
-// request transforms, because those run after the interceptors and so can keep an interceptor's own hooks and signal.
+// These checks run inside axios, because axios follows redirects and buffers the body before it returns a response.
+// Each check is installed by a request transform. Transforms run after the interceptors, so a check can preserve the
+// hooks and the signal that an interceptor has set.
 import { onAbort } from '../lib/signal.ts'
 import { bodyTooLarge } from '../protocol/body.ts'
 import type { ResponseHead } from './fetch-response.ts'
@@ -43,12 +44,13 @@ export function methodGuard(method: string): Guard {
   return guard
 }
 
-/** Stops a download whose `Content-Length` exceeds the limit. The http adapter would read up to the limit first. */
+/** Stops a download early if its `Content-Length` exceeds `limit`. axios itself would first read `limit` bytes. */
 export function lengthGuard(limit: number): Guard {
   const guard: Guard = {
     transformRequest(data) {
       const { signal, onDownloadProgress } = this
-      // Do not add a signal for a custom adapter, which may set its own only when the config has none.
+      // Skip the guard for a custom adapter if the config has no signal. Adding our signal could stop the adapter from
+      // setting its own.
       if (!signal && typeof this.adapter === 'function') return data
       const controller = new AbortController()
       guard.release?.()

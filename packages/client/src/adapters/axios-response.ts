@@ -7,13 +7,13 @@ import { cloneValue, toJsonText } from '../protocol/json.ts'
 import type { Listener } from '../session/observe-stream.ts'
 import { isNodeStream, observeNodeStream, observeWebStream } from './streams.ts'
 
-/** A response, and the error that holds it if `validateStatus` rejected it. */
+/** An axios response. If `validateStatus` rejected the status, `error` is the error that axios threw. */
 export interface AxiosResult {
   readonly response: AxiosResponse<unknown> & { readonly headers: AxiosHeaders }
   readonly error?: AxiosError | undefined
 }
 
-/** Reads a body of any `responseType`. A stream is replaced by one that the caller can still read. */
+/** Reads a body of any `responseType`. This consumes a streamed body, so the response gets a new, unread stream. */
 export async function readBody({ response }: AxiosResult): Promise<unknown> {
   const { data } = response
   if (isBlob(data)) return data.text()
@@ -46,6 +46,6 @@ export function copyResult({ response, error }: AxiosResult): AxiosResult {
 
 function copyData(data: unknown): unknown {
   if (typeof data !== 'object' || isBlob(data)) return data
-  // Unlike structuredClone, this keeps a Buffer a Buffer.
+  // Copy bytes with `slice`, because `structuredClone` would turn a Buffer into a plain Uint8Array.
   return ArrayBuffer.isView(data) ? Uint8Array.prototype.slice.call(data) : cloneValue(data)
 }

@@ -11,8 +11,8 @@ export interface AxiosRetryState {
 }
 
 /**
- * Counts the session's retries as axios-retry's. A retry counts only if the session has waited as long as axios-retry would
- * have, because the program may rely on those delays to outlast an outage.
+ * Adds the session's retries to axios-retry's `retryCount`. The program may rely on axios-retry's delays to outlast an
+ * outage. A retry therefore counts only if the session's waits have covered axios-retry's delay for that retry.
  */
 export function withSessionRetries(state: AxiosRetryState, tries: readonly Try[], error: unknown): AxiosRetryState {
   if (tries.length < 2) return state
@@ -30,8 +30,8 @@ function delayOf(state: AxiosRetryState, retryCount: number, error: unknown): nu
   try {
     return state.retryDelay?.(retryCount, error) ?? 0
   } catch {
-    // `retryDelay` may throw for an error that `retryCondition` would reject, so leave the retry uncounted. For other
-    // errors, axios-retry calls it again and reports the exception.
+    // Leave the retry uncounted. The application's `retryDelay` may not expect an error that it never retries. If
+    // axios-retry does retry this error, it calls `retryDelay` again and reports the exception.
     return Infinity
   }
 }

@@ -36,7 +36,7 @@ interface BareInstance {
 
 const UNSUPPORTED = 'attachFreshRead: not an axios 1 instance; install axios 1.0 or later and pass axios.create()'
 
-/** Matches a proxy URL. It usually leads to an application, such as Prometheus, with an unrelated `/api/v1`. */
+/** Matches a pod, service or node proxy URL. An `/api/v1` after it is usually another API, such as Prometheus's. */
 const APPLICATION_PROXY = /\/(pods|services|nodes)\/[^/]+\/proxy(\/|$)/
 
 const attached = sharedState('attachedAxios', () => new WeakSet<object>())
@@ -53,7 +53,7 @@ const attached = sharedState('attachedAxios', () => new WeakSet<object>())
  * @remarks
  * - `response.config` and `error.config` do not contain the pin, so an interceptor can safely send them again.
  * - If one of your interceptors replaces `config.adapter`, add it after you call this function.
- * - axios buffers the response, so only its own size limit applies.
+ * - axios buffers the response, so its size limit applies instead of FreshRead's.
  *
  * @returns an idempotent function that detaches the session
  * @throws TypeError if the instance is not from axios 1 or already has a session
@@ -91,7 +91,8 @@ function createBareInstance(instance: AxiosAttachable): BareInstance {
   // Detect axios 1 by its features, because an instance does not expose its version.
   if (!create || !defaults?.env?.Blob) throw new TypeError(UNSUPPORTED)
   const bare = create()
-  // Clear the defaults, which each config already includes. A second merge would restore what an interceptor removed.
+  // Clear the defaults, because each config already includes them. If axios merged them again, it would restore
+  // settings that an interceptor has removed.
   for (const name of Object.keys(bare.defaults)) Reflect.deleteProperty(bare.defaults, name)
   return bare
 }
@@ -128,12 +129,13 @@ function bypassSession(config: Config, bare: BareInstance, session: Requester): 
 }
 
 async function enterSession(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResult> {
-  // Reads with equal `identity` can share a request. It omits per-caller settings, and `params`, which is in the URL.
+  // `identity` is the part of the config that must be equal for two reads to share a request. It omits per-caller
+  // settings. It also omits `params`, which are compared as part of the URL.
   const { signal, cancelToken, params: _, transformResponse: _transform, 'axios-retry': retry, ...identity } = config
   const url = urlOf(config, bare)
   if (config.baseURL && !APPLICATION_PROXY.test(config.baseURL)) rememberServer(session, config.baseURL, url)
   const { pinTimeoutMs = Infinity } = config.freshRead || {}
-  // Skip the timeout check when axios-retry is retrying, because it shortens the timeout each time.
+  // Let the session warn of a short timeout. Skip this during axios-retry's retries, which each shorten the timeout.
   if (!(pinTimeoutMs < config.timeout!) && !retry?.retryCount) session.checkTimeout(config.timeout)
   // Ignore a signal without `addEventListener`. axios accepts an object that only has `aborted`.
   const callerSignal = signal?.addEventListener && (signal as AbortSignal)
@@ -179,20 +181,20 @@ async function enterSession(config: Config, bare: BareInstance, session: Request
 async function callAxios(config: Config, bare: BareInstance): Promise<AxiosResult> {
   // Skip the transforms, which the caller's instance runs. Pass plain headers, as axios before 1.2 requires.
   const attempt = { ...config, headers: { ...config.headers }, transformRequest: [], transformResponse: [] }
-  // Bypass any session that wraps fetch. In a browser, it could not recognize this request as nested, because axios'
-  // fetch adapter awaits before it calls fetch.
+  // If another session wraps fetch, bypass that session explicitly. In a browser, a session cannot detect a nested
+  // request after an `await`, and axios' fetch adapter awaits before it calls fetch.
   if ([config.adapter].flat()[0] === 'fetch') attempt.fetchOptions = { ...config.fetchOptions, freshRead: false }
   try {
     return { response: await bare.request(attempt) }
   } catch (error) {
     const { response } = Object(error) as Partial<AxiosResult>
-    // Rethrow a network failure even if it has a response, as the error for a truncated body does.
+    // Rethrow a network failure even if the error has a response, which happens when the body is truncated.
     if (!response || isNetworkFailure(error)) throw error
     return { response, error: error as AxiosError }
   }
 }
 
-/** `getUri` deep-copies its argument, so it receives only the fields that form the URL. */
+/** Returns a config's full URL. It passes only the URL fields, because `getUri` deep-copies its argument. */
 function urlOf({ baseURL, url, allowAbsoluteUrls, params, paramsSerializer }: Config, bare: BareInstance): string {
   return bare.getUri({ baseURL, url, allowAbsoluteUrls, params, paramsSerializer })
 }

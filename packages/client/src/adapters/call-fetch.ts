@@ -4,9 +4,11 @@ import type { FetchResult } from './fetch-response.ts'
 import { ownIfFromNetwork } from './network-error.ts'
 
 /**
- * Calls `fetch` with a signal that it accepts. The jsdom environment of vitest 3 and older replaces `AbortController`
- * but not `fetch`, which from Node 24 rejects such a signal before it sends anything. The call is then repeated with one
- * of Node's signals. Converting in advance would break an undici that has loaded with jsdom's classes.
+ * Calls `fetch`. If `fetch` rejects the signal's class, which it does before sending, retries with a native Node
+ * signal.
+ *
+ * This happens from Node 24 in the jsdom environment of vitest 3 and older, which replaces `AbortController` but not
+ * `fetch`. The signal is not converted in advance, because an undici that was loaded under jsdom expects jsdom's class.
  */
 export async function callFetch<Input>(
   fetch: (input: Input, init?: RequestInit) => Promise<Response>,

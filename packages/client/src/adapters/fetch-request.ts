@@ -56,15 +56,15 @@ export class FetchRequest {
   }
 
   /**
-   * Two reads of one URL can share a request if their identities are equal. This is `false` (never shared) if there is
-   * a body, or the input is a Request, whose private state cannot be compared.
+   * A value that must be equal for two reads of one URL to share a request. `false` prevents sharing. That applies to
+   * calls with a body, and to Request objects, whose private state cannot be compared.
    */
   get identity(): unknown {
     const { body, signal: _, ...init } = this.init
     return !body && !this.#request && { ...init, headers: [...this.headers] }
   }
 
-  /** Whether the input is a Request that may have its own dispatcher. A copy with another URL would lose it. */
+  /** Whether the input is a Request that may hold an undici dispatcher, which copying it to a new URL would drop. */
   get mayHideDispatcher(): boolean {
     return !!this.#request && !this.init.dispatcher && acceptsDispatcher(this.#request)
   }
@@ -107,7 +107,7 @@ export class FetchRequest {
   }
 }
 
-/** Firefox has no `Request.body`, so only the method can rule out a body there. */
+/** Whether a Request may have a body. Firefox has no `Request.body`, so the HTTP method decides in that case. */
 function mayHaveBody({ body, method }: Request): boolean {
   return body === undefined ? method !== 'GET' && method !== 'HEAD' : !!body
 }

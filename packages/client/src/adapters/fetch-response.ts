@@ -5,7 +5,7 @@ import { inheritHistory } from '../session/write-outcome.ts'
 import type { Listener } from '../session/observe-stream.ts'
 import { isNodeStream, isStream, observeNodeStream, observeWebStream } from './streams.ts'
 
-/** A response, with its body if the session has read it, or a listener if the session needs to observe it. */
+/** A response. `bytes` is set once the session has read the body. `listener` observes the body as the caller reads. */
 export interface FetchResult {
   readonly response: Response
   bytes?: ArrayBuffer | Uint8Array<ArrayBuffer> | undefined

@@ -131,7 +131,10 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
   }
 }
 
-/** Returns options that avoid changing a Request's URL where the copy could lose the Request's dispatcher. */
+/**
+ * Returns options that limit pinning for a Request object. Pinning copies the Request to a new URL, which can lose its
+ * undici dispatcher.
+ */
 function keepDispatcher(request: FetchRequest, session: Requester & Partial<WarningSession>): RequestOptions {
   const version = /[?&]resourceVersion=([^&#]+)/.exec(request.url)?.[1]
   // A read without a resourceVersion is already consistent, so send it unchanged. The Request is copied only if a 429

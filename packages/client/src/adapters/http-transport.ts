@@ -14,7 +14,7 @@ export interface TransportRequest {
   readonly body?: string | Uint8Array<ArrayBuffer>
   readonly signal?: AbortSignal
   readonly redirect?: RequestRedirect
-  /** Allows a redirect to turn this write into a GET. A proxied application may redirect to the write's result. */
+  /** Allows a redirect to turn this write into a GET, as when an application behind a proxy shows a result page. */
   readonly mayBecomeGet?: true
 }
 
@@ -30,7 +30,7 @@ export interface HttpTransport extends TransportTraits {
   readonly fetch: Fetch
 }
 
-/** The members of a fetch `Response` that a `KubeClient` reads, without the cost of creating one. */
+/** A cheaper substitute for a fetch `Response`, with only the members that a `KubeClient` reads. */
 export class RawResponse {
   readonly status: number
   readonly ok: boolean

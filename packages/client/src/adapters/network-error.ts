@@ -34,12 +34,12 @@ const TRANSIENT_CODES: ReadonlySet<string> = new Set([
   'FailedToOpenSocket',
 ])
 
-/** Matches causes of Node's "fetch failed" error for which the request is at fault, rather than the network. */
+/** Matches the `cause` of Node's "fetch failed" error when the request is at fault, rather than the network. */
 const FETCH_POLICY_ERROR = /redirect|integrity|bad port|scheme/
 
 /**
- * How Firefox and Safari report a connection that breaks during the body. `is-network-error` lacks Firefox's messages,
- * and accepts Safari's only without a stack.
+ * Matches Firefox's and Safari's errors for a connection that breaks during the body. The `is-network-error` package
+ * misses Firefox's errors, and also misses Safari's if they have a stack.
  */
 const BROKEN_BODY = /^TypeError: (Error in input stream|Content-Length header of network response|Load failed)/
 
@@ -75,7 +75,10 @@ function showsNetworkFailure(error: unknown): boolean {
   return (code === 'ERR_NETWORK' || isNetworkError(error)) && !FETCH_POLICY_ERROR.test(cause?.message ?? '')
 }
 
-/** Applies {@link ownError} to axios and network errors. Other errors may belong to the application's transport. */
+/**
+ * Marks axios and network errors with {@link ownError}, which allows changes to their stack. Other errors are not
+ * marked, because they may belong to the application.
+ */
 export function ownIfFromNetwork<E>(error: E): E {
   const isFromNetwork = fieldsOf(error).isAxiosError || tryRead(() => isNetworkError(error)) || isNetworkFailure(error)
   return isFromNetwork ? ownError(error) : error

@@ -1,5 +1,5 @@
-// Keeps a redirect from silently dropping a write. fetch follows a 301 or 302 after a POST, and a 303 after any write,
-// with a GET. The write then seems to succeed.
+// Keeps a redirect from silently dropping a write. fetch switches to GET when a POST receives a 301 or 302, or when any
+// write receives a 303. If that GET succeeds, the write seems to have succeeded.
 import { ownError } from '../lib/caller-stack.ts'
 import { isBrowserFetch } from '../lib/platform.ts'
 import type { HeaderLookup } from '../protocol/headers.ts'
@@ -34,8 +34,9 @@ const followed = new WeakMap<Incoming, string>()
  * Sends a request and follows its redirects. A redirect that would turn a write into a GET is returned instead. `send`
  * must support fetch's `redirect` option.
  *
- * @param isPlainFetch whether `send` is the plain global fetch. Otherwise the request is repeated and `send` handles the
- * redirect itself, because it may refuse redirects, rewrite URLs or add credentials
+ * @param isPlainFetch whether `send` is the plain global fetch. A custom `send` may refuse redirects, rewrite URLs or
+ * add credentials. After a safe redirect, it is therefore called again with the original request, to handle the
+ * redirect itself
  */
 export async function sendKeepingMethod<Q extends Outgoing, R extends Incoming>(
   send: (url: string, request: Q) => Promise<R>,
@@ -62,12 +63,12 @@ export async function sendKeepingMethod<Q extends Outgoing, R extends Incoming>(
   }
 }
 
-/** Returns the target of a redirect that the transport followed, if known. It may have changed the method. */
+/** Returns the target of a redirect that the transport followed, if known. The request may have become a GET. */
 export function followedRedirectOf(response: Incoming): string | undefined {
   return response.redirected ? response.url : followed.get(response)
 }
 
-/** Describes a redirect that drops a write. It omits the query, where a sign-in page may have a secret. */
+/** Describes a redirect that drops a write. The target's query is omitted, as a sign-in URL may contain a secret. */
 export function describeLostWrite(method: string, target: string | undefined): string {
   const place = target ? ` to ${withoutUserInfo(target).replace(/[?#].*/s, '')}` : ''
   return `a redirect${place}, which turns a ${method} into a GET; use the API server's final URL, or sign in to the gateway`
@@ -77,7 +78,7 @@ export function lostWriteError(method: string, target: string | undefined): Type
   return ownError(new TypeError(`The write has no result, because it got ${describeLostWrite(method, target)}`))
 }
 
-/** Whether fetch hides a redirect's status and target, as in a browser. Only fetch itself can then follow a 307. */
+/** Whether fetch hides a redirect's status and target, as in a browser. We then cannot follow redirects manually. */
 export function hidesRedirects(): boolean {
   // Checking `location` first spares Node from loading its fetch implementation.
   return Boolean((globalThis as { location?: unknown }).location) && 'Request' in globalThis && isBrowserFetch()

@@ -24,7 +24,10 @@ export function responseText(response: Response): Promise<string> {
   return isStream(response.body) ? textOf(response.body!) : response.text()
 }
 
-/** Cancels the source of a garbage-collected stream. fetch does so for an unread body, unless it has a reader. */
+/**
+ * Cancels the source body when our wrapper stream is garbage-collected. fetch normally cancels an abandoned body
+ * itself, but not once the wrapper has taken the body's reader.
+ */
 let abandoned: FinalizationRegistry<ChunkReader> | undefined
 
 function cancelWhenCollected(stream: ReadableStream, reader: ChunkReader): void {
@@ -80,7 +83,10 @@ function isByteStream(stream: ReadableStream): boolean {
   }
 }
 
-/** Reports chunks to `listener` as the caller reads them. A `data` listener would start the flow too early. */
+/**
+ * Reports chunks to `listener` as the caller reads them. It patches `emit`, because adding a `data` listener would make
+ * the stream flow before the caller is ready.
+ */
 export function observeNodeStream(stream: NodeStream, listener: Listener): void {
   const emit = stream.emit.bind(stream)
   stream.emit = (event, ...args) => {

@@ -1,6 +1,6 @@
-// Provides features for which undici, and so Node's fetch and WebSocket, has no API. This file uses the documented
-// diagnostics channels and these private members: a Request's dispatcher, a dispatched request's `bodyTimeout`, an
-// Agent's options and the global dispatcher's slot. Other runtimes are unaffected.
+// Provides features that have no API in undici, the library behind Node's fetch and WebSocket. This file uses undici's
+// documented diagnostics channels and four private members: a Request's dispatcher, a dispatched request's
+// `bodyTimeout`, an Agent's options and the global dispatcher's slot. Other runtimes are unaffected.
 import { nodeModule } from '../lib/platform.ts'
 import { asksForStream } from '../protocol/request-path.ts'
 
@@ -55,7 +55,7 @@ export interface TcpSocket {
   destroy(): void
 }
 
-/** Resolves to the connection of an undici WebSocket that is still connecting, once `handshake` has succeeded. */
+/** Finds an undici WebSocket's TCP socket. Call it while the WebSocket is connecting. It resolves after `handshake`. */
 export async function findTcpSocket(
   webSocket: { addEventListener(type: 'open', listener: () => void): void },
   handshake: Promise<unknown>,
@@ -163,7 +163,8 @@ export function privateDispatcher(request: Request): unknown {
     const inspector = nodeModule<Inspector>('node:inspector')!
     const session = new inspector.Session()
     session.connect()
-    // Pass the request through the module object, because a test runner's sandbox has its own `globalThis`.
+    // Pass the request to the inspector on the module object. A global would not work, because a test runner's sandbox
+    // has its own `globalThis`.
     inspector.freshRead = slot
     const shared = "process.getBuiltinModule('node:inspector').freshRead"
     session.post('Runtime.evaluate', {

@@ -14,7 +14,7 @@ type HeaderEntry = [name: string, value: string | string[] | undefined]
 export class UndiciRequest {
   readonly options: DispatchOptions
   readonly replayable: boolean
-  /** A small stream is replaced by its bytes once they have arrived. */
+  /** The request body. If it is a small stream, it is replaced by a Buffer once it has been read. */
   body: unknown
   readonly #headers: HeaderEntry[]
   readonly #buffered: Promise<Buffer> | undefined
@@ -34,7 +34,10 @@ export class UndiciRequest {
     this.replayable = !!this.#buffered || (!isStream(body) && !('next' in Object(body)))
   }
 
-  /** Whether the caller may have a timeout. True for fetch (recognized by `Sec-Fetch-Mode`), which hides its signal. */
+  /**
+   * Whether the caller may have a timeout. This is always true for fetch, because an interceptor cannot see fetch's
+   * signal. The `Sec-Fetch-Mode` header identifies a request from fetch.
+   */
   get mayTimeOut(): boolean {
     const { signal, headersTimeout } = this.options
     return hasHiddenDeadline(signal) || !!headersTimeout || !!this.header('sec-fetch-mode')
@@ -65,7 +68,7 @@ function pathOf({ path, query }: DispatchOptions): string {
   return search ? `${path}${path.includes('?') ? '&' : '?'}${search}` : path
 }
 
-/** undici accepts an object, an iterable of pairs, or a flat array of names and values. */
+/** Converts headers to entries. undici accepts an object, an iterable of pairs, or a flat array of names and values. */
 function headerEntries(headers: object): HeaderEntry[] {
   if (Array.isArray(headers) && !Array.isArray(headers[0])) {
     return headers.flatMap((name, index): HeaderEntry[] => (index % 2 ? [] : [[String(name), headers[index + 1]]]))

@@ -6,7 +6,7 @@ import type { Answered } from '../session/exchange.ts'
 import type { Listener } from '../session/observe-stream.ts'
 import type { CallerController, DispatchHandler, UndiciResponse } from './undici-attempt.ts'
 
-/** A response, with its body if the session has read it, or a listener if the session needs to observe it. */
+/** A response. `bytes` is set once the session has read the body. `listener` observes the body as the caller reads. */
 export interface UndiciResult extends Answered, UndiciResponse {
   bytes?: Uint8Array
   readonly listener?: Listener
@@ -14,7 +14,7 @@ export interface UndiciResult extends Answered, UndiciResponse {
 
 type Chunks = AsyncIterable<Buffer> | Iterable<Buffer>
 
-/** Whether the body is compressed. fetch has not decompressed it yet, and kube-apiserver uses only gzip. */
+/** Whether the body is compressed. Interceptors see it before decompression, and kube-apiserver uses only gzip. */
 function isGzip({ headers }: UndiciResult): boolean {
   return headers['content-encoding'] === 'gzip'
 }

@@ -23,16 +23,19 @@ export type UndiciInterceptor = <D extends (options: never, handler: never) => b
 /**
  * Returns an undici interceptor that sends Kubernetes requests through a session. Needs undici 7 or later.
  *
- * - A streamed request body is buffered for resending if its `Content-Length` is at most 3 MiB. Any other is sent once.
- * - Pins belong to the origin that a `Client` or pool connects to. Older undici versions, including 7, do not pass it
- *   to interceptors, so omit a request's `origin` or give the real one. A dispatcher that does not reveal it has its
- *   own pins.
- * - `close()` lets started requests finish, but allows no retry: you receive the last response. With `share: true`, a
- *   read starts one microtask after the call.
- * - `fetch()` does not show its signal to an interceptor, so each of its reads drops its pin after the first 504.
- * - The error of an inner `responseError()` or `RetryAgent` is handled like the response that it reports. Such an agent
- *   first finishes its own retries, which takes 23 seconds under a stalled cache. Remove 504 from its `statusCodes`, or set
- *   `pinTimeoutMs`.
+ * - A streamed request body is buffered for resending if its `Content-Length` is at most 3 MiB. Other streams are sent
+ *   only once.
+ * - Pins are kept per origin. Older undici versions, including 7, do not pass the origin of a `Client` or pool to
+ *   interceptors. With those versions, omit a request's `origin`, or set it to the origin that the dispatcher connects
+ *   to. If the origin cannot be detected, the dispatcher gets its own pins.
+ * - After the dispatcher's `close()`, started requests finish but are not retried, so you receive the last response.
+ *   With `share: true`, a read does not start until one microtask after the call.
+ * - A read through `fetch()` drops its pin after the first 504. It may have a timeout, and an interceptor cannot see
+ *   fetch's signal.
+ * - If an inner `responseError()` or `RetryAgent` turns a response into an error, the session handles the error like
+ *   that response.
+ * - An inner `RetryAgent` finishes its own retries first, which takes 23 seconds under a stalled cache. Remove 504 from
+ *   its `statusCodes`, or set `pinTimeoutMs`.
  * - `triesOf` works on the result of `request()`, but not on the `Response` of `fetch()`.
  *
  * kubernetes-fluent-client uses undici, but its `K8s()` has no option for a dispatcher. Patch its `getHTTPSAgent`
@@ -60,7 +63,7 @@ export function freshReadInterceptor(session: Requester): UndiciInterceptor {
         .then((result) => deliver(result, handler, controller))
         .catch((error: Error) => {
           handler.onResponseError?.(controller, error)
-          // Releases the connection if it was the handler that threw.
+          // Abort to release the connection, which is still open if the error came from the caller's handler.
           controller.abort(error)
         })
       return true
@@ -97,8 +100,9 @@ class SessionDispatcher {
   }
 
   /**
-   * Sends the first request, and observes its origin, which only recent versions of undici 8 pass to an interceptor.
-   * The request is dispatched before the session sees it, and is cancelled if the session then chooses another URL.
+   * Sends the first request, and learns the dispatcher's origin from where it goes. Only recent versions of undici 8
+   * pass the origin to an interceptor. The session needs the origin, so the request is dispatched before the session
+   * sees it. If the session then chooses another URL, the early request is cancelled.
    */
   async #sendAndLearnOrigin(request: UndiciRequest, signal: AbortSignal): Promise<UndiciResult> {
     const { method, path: firstPath } = request.options

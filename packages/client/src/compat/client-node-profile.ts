@@ -3,7 +3,10 @@ import type { ConnectionProfile } from '../node/profile.ts'
 
 const COMMON = { useProxyVariables: false, serviceAccountFallback: 'no-files', usePodNamespaceVariable: false } as const
 
-/** The defaults by client-node's major version. Earlier releases used its transport: node-fetch in 1, undici in 2. */
+/**
+ * Connection defaults for each major version of client-node. They imitate its HTTP library (node-fetch in 1, undici in
+ * 2), because earlier FreshRead releases sent requests through that library.
+ */
 const PROFILES: Readonly<Record<1 | 2, ConnectionProfile>> = {
   1: { ...COMMON, userAgent: undefined, globalDispatcher: 'none' },
   2: { ...COMMON, userAgent: 'undici', globalDispatcher: 'requests' },

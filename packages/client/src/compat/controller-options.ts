@@ -13,13 +13,16 @@ import { validateOptions } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 
 /**
- * Options of a controller whose reconciler receives keys. Unless `independentKeys` is set, a key waits at most 900 ms for
- * the writes of other keys and callers.
+ * Options of a controller whose reconciler receives keys instead of objects. By default, a reconcile waits at most 900
+ * ms for the cache to show writes made for other keys or by other callers. `independentKeys` overrides this.
  *
  * @deprecated Use `ObjectControllerOptions`.
  */
 export interface ControllerOptions<T extends KubeObject, Source = Informer<T>> extends CommonControllerOptions<T> {
-  /** @deprecated Pass the source as `for`. `reconcile` then receives the object, and `reconcileMissing` the key of one that is gone. */
+  /**
+   * @deprecated Pass the source as `for`. `reconcile` then receives the object. If the object is gone,
+   * `reconcileMissing` receives its key.
+   */
   readonly informer: Source
   /** Reconciles the object `namespace/name` (`/name` if cluster-scoped), which may have been deleted. */
   readonly reconcile: Reconciler<string>
@@ -29,7 +32,10 @@ type KeyOptions = ControllerOptions<KubeObject, ControllerSource>
 
 export type AnyControllerOptions = ObjectControllerOptions<KubeObject> | KeyOptions
 
-/** Limits a key's wait for other keys' writes. Programs that use `informer` may expect progress if a watch stalls. */
+/**
+ * How long a reconcile waits for the cache to show other keys' writes. The wait is limited, because programs that use
+ * `informer` may expect reconciles to continue while a watch is stalled.
+ */
 const STALLED_AFTER_MS = 900
 
 /** Validates a controller's options, whether they use `for` or the deprecated `informer`. */

@@ -1,4 +1,4 @@
-// Deprecated members of public interfaces. This file has only types, so a file of any layer may extend them.
+// Deprecated members of public interfaces. This file has only types, so any layer may import it.
 
 export interface DeprecatedRequestOptions {
   /** @deprecated Use `maxWaitMs`. */

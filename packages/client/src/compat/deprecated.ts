@@ -1,4 +1,4 @@
-// `compat/` keeps programs working that were written against earlier releases. It wraps the current API, and new
+// `compat/` supports programs that were written against earlier releases. It wraps the current API, and new
 // features do not belong here. Start with this file, which expresses the old names and signatures through the current
 // ones. Bundlers drop the ones that are unused.
 //
@@ -8,7 +8,7 @@
 //   `override-detection.ts` finds. `legacy-knowledge.ts` and `legacy-exchange.ts` adapt the old `knowledge` member and
 //   the old adapter contract.
 // - `client-node-connect.ts` and `client-node-profile.ts` keep the released defaults of the client-node entry point.
-// - `released-policy.ts` keeps the results of `decide`.
+// - `released-policy.ts` implements `decide` with the retry policy of earlier releases.
 // - `informer-follower.ts` has `followInformer`, which updates TanStack queries from an informer.
 // - `deprecated-members.ts` declares the deprecated members that public interfaces inherit.
 import { attachFreshRead as attachToAxios } from '../adapters/axios.ts'
@@ -29,15 +29,15 @@ export type Session = FreshReadSession
 export const attachFreshRead: typeof attachToAxios = attachToAxios
 
 /**
- * Declares members that only some releases required. Their type is `any`, so that code can both omit and call them.
- * When this type is intersected with the real one, implementations are still checked.
+ * Declares members that were required in some releases but not in others. They are optional and typed `any`, so code
+ * may omit them, or call them without a check. Implementations are still checked against the intersected real type.
  */
 // oxlint-disable-next-line typescript/no-explicit-any
 type UsableIfPresent<Name extends string> = { [Member in Name]?: any }
 
 /**
- * The contract between a custom adapter and a session, for one request. `send` resolves to an object with
- * `response: { status, headers }`. `read`, `heard` and `isBroken` are required unless the deprecated `view` is used.
+ * Describes one request that a custom adapter passes to a session. Its `send` method must resolve to an object with
+ * `response: { status, headers }`. Also implement either `read`, `heard` and `isBroken`, or the deprecated `view`.
  */
 export type Exchange<A> = CompatibleExchange<A> & UsableIfPresent<'read' | 'heard' | 'isBroken' | 'view' | 'share'>
 

@@ -9,17 +9,18 @@ import { correctResponses, isSettling, restartRead } from '../integrations/tanst
 import { checkQueryClient, only, refetch } from '../integrations/tanstack/refetch.ts'
 
 /**
- * Updates the list query that an informer selects, and the queries of its objects, from the informer's events.
+ * Keeps TanStack queries up to date from an informer's events. It updates the list query that matches the informer's
+ * selection, and the queries for single objects in that list.
  *
- * Whichever is newer wins, a query's response or the informer. Each batch of events updates the queries, whereas
- * `liveListQuery` updates at most once per frame. A `metadataOnly` informer is rejected.
+ * A query shows its own response or the informer's data, whichever is newer. Each batch of events updates the queries,
+ * whereas `liveListQuery` updates at most once per frame. A `metadataOnly` informer is rejected.
  *
  * @returns a function that stops the updates. The informer keeps running
  * @deprecated Use `liveListQuery` and `liveObjectQuery`.
  */
 export function followInformer<T extends KubeObject>(queryClient: QueryClient, informer: Informer<T>): () => void
 /**
- * Accepts a union of different kinds, as `KubeObject`.
+ * This overload accepts a union of informers for different kinds, and treats their objects as `KubeObject`.
  *
  * @deprecated Use `liveListQuery` and `liveObjectQuery`.
  */
@@ -43,8 +44,8 @@ interface FollowedQuery {
 }
 
 /**
- * Merges an informer into the queries that it covers. A query has two sources, its responses and the store, and either
- * can be ahead. The store wins once the informer has reached the response's version.
+ * Copies an informer's data into the matching queries. A query's own response can be newer or older than the informer's
+ * store. The store's data is used once the informer has reached the response's resource version.
  */
 class InformerFollower<T extends KubeObject> {
   readonly #queryClient: QueryClient
@@ -77,7 +78,8 @@ class InformerFollower<T extends KubeObject> {
       unsubscribe()
       informer.off('add', this.#onAdd).off('update', this.#onUpdate)
       informer.off('delete', this.#onDelete).off('synced', this.#onSynced)
-      // Restart these fetches. Their responses may be older than the queries' data, and nothing corrects them now.
+      // Restart fetches that began before an informer update. Their responses may be stale, and the follower will no
+      // longer correct them.
       for (const query of this.#changedWhileFetching) restartRead(query)
       for (const query of this.#followed.keys()) this.#unfollow(query)
     }
@@ -99,7 +101,10 @@ class InformerFollower<T extends KubeObject> {
     this.#schedule()
   }
 
-  /** Rechecks each query after a list. No event reports an earlier deletion, or a restore of the server from backup. */
+  /**
+   * Rechecks each query after the informer has listed. Events alone would miss an object that was deleted before the
+   * informer saw it, or a server that was restored from a backup.
+   */
   readonly #onSynced = (): void => {
     for (const [query, { isList, stored }] of this.#followed) {
       const shown = query.state.data as Data
@@ -141,7 +146,7 @@ class InformerFollower<T extends KubeObject> {
     this.#changedWhileFetching.delete(query)
   }
 
-  /** Updates the list, and the given query, once for a batch of events. */
+  /** Schedules an update of the list query and of `query`. A batch of events causes only one update. */
   #schedule(query?: Query): void {
     if (query) this.#changed.add(query)
     if (!this.#isScheduled) queueMicrotask(() => this.#flush())
@@ -159,7 +164,8 @@ class InformerFollower<T extends KubeObject> {
   }
 
   #update(query: Query): void {
-    // Try to follow the query again. With a `headers` function, its key may match now though it did not when added.
+    // Check again whether the query matches the informer. With a `headers` function, the expected query key may have
+    // changed since the query was added.
     if (!this.#followed.has(query)) this.#follow(query)
     const followed = this.#followed.get(query)
     if (!followed) return

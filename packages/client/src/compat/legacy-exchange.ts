@@ -17,8 +17,8 @@ interface LegacyView {
 export type CompatibleView = (AnswerView & Partial<LegacyView>) | (LegacyView & Partial<AnswerView>)
 
 /**
- * The contract between a custom adapter and a session, for one request. `send` resolves to an object with
- * `response: { status, headers }`. `read`, `heard` and `isBroken` are required unless the deprecated `view` is used.
+ * Describes one request that a custom adapter passes to a session. Its `send` method must resolve to an object with
+ * `response: { status, headers }`. Also implement either `read`, `heard` and `isBroken`, or the deprecated `view`.
  */
 export interface CompatibleExchange<A> extends ExchangeRequest<A>, Partial<ResponseAccess<A>> {
   /** @deprecated Implement `read` and `heard`. */

@@ -56,9 +56,7 @@ interface Hooks {
 export class HookedCore extends SessionCore {
   readonly knowledge: LegacyKnowledge
   readonly #session: Hooks
-  /**
-   * Requests that reached `super.run()`. Their writes are already recorded, whatever the override returns or throws.
-   */
+  /** The requests that reached `super.run()`. That method records a write, so `handle` must not record it again. */
   readonly #sent = new WeakSet<RequestInfo>()
   #overridden: readonly string[] | undefined
 
@@ -73,7 +71,7 @@ export class HookedCore extends SessionCore {
     const call = this.createCall(exchange, route)
     const { request, settings } = call
     const calledAt = call.time.start
-    // These fields complete the result if the `run` override builds its own.
+    // An override of `run` may build its own result, which lacks these fields.
     const defaults = {
       plan: call.plan(),
       sentAt: calledAt.monotonic,

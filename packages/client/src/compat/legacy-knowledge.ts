@@ -33,7 +33,7 @@ export interface Lag {
   answered(version: string | undefined): void
 }
 
-/** The deprecated `knowledge` member of a session: the version tracker under its former names. */
+/** Implements the deprecated `session.knowledge`, which exposes the version tracker under its old method names. */
 export class LegacyKnowledge {
   readonly #tracker: VersionTracker
   readonly #clock: Clock
@@ -58,7 +58,7 @@ export class LegacyKnowledge {
     return servers
   }
 
-  /** The scopes along a path of server, resource, namespace and name, innermost first. */
+  /** Returns the state at each level of a `[server, resource, namespace, name]` path, deepest level first. */
   place(path: readonly string[]): Known[] {
     const scopes: Known[] = []
     for (const key of path) scopes.unshift((scopes[0]?.parts ?? this.servers).get(key) ?? { parts: new Map() })

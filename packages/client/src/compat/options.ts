@@ -29,8 +29,8 @@ export function withCurrentNames<T extends SessionOptions | RequestOptions | und
 }
 
 /**
- * Renames a request's deprecated options, and drops those that only a session can honour. Releases accepted and ignored
- * them on a request, so they cause a warning instead of an error.
+ * Renames a request's deprecated options, and drops session-only options. A session-only option causes a warning
+ * instead of an error, because earlier releases silently ignored it on a request.
  */
 export function currentRequestOptions<T extends RequestOptions | undefined>(
   options: T,
@@ -47,7 +47,10 @@ export function currentRequestOptions<T extends RequestOptions | undefined>(
   return result as T
 }
 
-/** Adds derived values as non-enumerable properties, so that spreading `session.options` does not make them explicit. */
+/**
+ * Builds `session.options`. Derived values are not enumerable, so that `{ ...session.options }` does not pass them on
+ * as if the user had set them.
+ */
 export function publicOptions({ hasDefaultMaxWait, given, ...settings }: Settings): ResolvedOptions {
   const derived = {
     hasDefaultMaxWait: { value: hasDefaultMaxWait },

@@ -1,9 +1,12 @@
 import { type WarningSession, logWarning } from '../lib/warnings.ts'
 
-// One release had no `run` or `plan`, so a subclass written for it may have unrelated methods with those names. The
-// session must not call those. This file recognizes a real override without running it, by reading its source.
+// In one release, sessions had no `run` or `plan` method. A subclass written for that release may use those names for
+// unrelated methods, which the session must not call. This file recognizes a real override by reading its source code.
 
-/** Returns the methods in `names` that a subclass overrides: its `legacyHooks`, or else the ones that call `super`. */
+/**
+ * Returns the methods in `names` that a subclass overrides. A subclass can list them in its static `legacyHooks`.
+ * Otherwise, a method counts as an override if it calls `super`.
+ */
 export function findOverrides(session: object, names: readonly string[], logger: WarningSession): readonly string[] {
   const { legacyHooks, name: subclass } = session.constructor as { legacyHooks?: readonly string[]; name: string }
   if (legacyHooks) return legacyHooks
@@ -31,7 +34,7 @@ function subclassMember(session: object, name: string): unknown {
   return definitions.at(-2)
 }
 
-/** Whether source code refers to the inherited method, natively or as compilers rewrite `super`. */
+/** Whether `source` refers to the inherited method `name`, through `super` or a transpiled form of `super`. */
 export function callsInherited(source: string, name: string): boolean {
   const access = String.raw`\b(_?super|prototype)\s*(\.\s*${name}(?![\w$])|\[\s*"${name}")`
   const helperCall = String.raw`_super\w*\([^;]*"${name}"`
@@ -46,7 +49,7 @@ const REGEXP = /\/(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/\\[\n])+\//y
 /** A slash that follows these starts a regular expression rather than a division. */
 const BEFORE_REGEXP = /(?:[(,=:[!&|?{};>]|\b(?:return|typeof|case|await|yield|else))\s*$/
 
-/** Removes comments, strings, template text and regular expressions. Keeps one-word strings, which may be keys. */
+/** Strips comments, strings, template text and regular expressions. One-word strings stay, as in `super["run"]`. */
 function codeOf(source: string): string {
   let code = ''
   let index = 0

@@ -1,6 +1,6 @@
 /*
  * Makes `instanceof` accept instances from every copy of this package. A class calls `markInstances` in its constructor
- * and `isInstance` in its `Symbol.hasInstance`. A `static` block would be shorter, but bundlers never drop such a class.
+ * and `isInstance` in its `Symbol.hasInstance`. A `static` block would be shorter, but would prevent tree shaking.
  */
 
 type Class = { readonly prototype: object }

@@ -1,5 +1,6 @@
-// Replaces `AbortSignal.any`, whose result cannot be detached from its sources. On Node 20, a long-lived source keeps
-// about 100 bytes for each result. Node also keeps a result for as long as it has a listener.
+// Replaces `AbortSignal.any`, which leaks because its combined signal cannot be detached from the source signals. On
+// Node 20, a long-lived source keeps about 100 bytes per combined signal. Node also never frees a combined signal that
+// still has a listener.
 import { onAbort } from './signal.ts'
 
 type Sources = readonly (AbortSignal | null | undefined)[]
@@ -11,7 +12,7 @@ export interface LinkedSignal {
   readonly abort: (reason: unknown) => void
 }
 
-/** Returns a signal that aborts with any source. The sources retain it until it aborts or is released. */
+/** Returns a signal that aborts when any source aborts. The sources retain it until it aborts or is released. */
 export function anySignal(sources: Sources): LinkedSignal {
   const controller = new AbortController()
   const removers: (() => void)[] = []
@@ -28,7 +29,7 @@ export function anySignal(sources: Sources): LinkedSignal {
   return { signal: controller.signal, release, abort }
 }
 
-/** Runs `work` with a signal that aborts with any source until the work ends. */
+/** Runs `work` with a signal that aborts when any source aborts. Detaches the signal when the work ends. */
 export async function withAnySignal<T>(sources: Sources, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const { signal, release } = anySignal(sources)
   try {
@@ -45,8 +46,8 @@ export function releaseWith(owner: object, { release }: LinkedSignal): void {
   // Some edge runtimes have no finalizers.
   if (typeof FinalizationRegistry === 'undefined') return
   releases ??= new FinalizationRegistry(callIfAlive)
-  // Hold `release` weakly; the source signals keep it alive. A strong reference would retain those signals, whose
-  // listeners may retain `owner` forever.
+  // Hold `release` weakly, as the source signals keep it alive. A strong reference would retain the source signals too.
+  // Their listeners may refer to `owner`, which would then never be collected.
   releases.register(owner, new WeakRef(release))
 }
 

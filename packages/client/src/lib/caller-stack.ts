@@ -1,5 +1,5 @@
-// Adds the caller's line to the stack of a failed call. An error that starts in a timer or a socket has no such line,
-// and one that starts deep in a request reaches it only after V8's limit of ten frames.
+// Adds the caller's line to the stack of a failed call. An error from a timer or a socket never has that line. An
+// error from deep inside a request loses it, because V8 keeps only ten frames.
 //
 // 1. The code that creates an error, or receives it from the network, marks it with `ownError`. Any other error may
 //    belong to the application, and is never changed.
@@ -21,7 +21,10 @@ const FRAME = '\n    at '
 const ORIGIN_FRAMES = 3
 /** The number of frames to capture. It must cover the whole chain when one client call is nested in another. */
 const MAX_CHAIN_LENGTH = 100
-/** A shared error shows three callers of three frames each. With its origin, that fills V8's limit of ten frames. */
+/**
+ * An error that several calls share shows its first frame, plus three frames for each of three callers. The total
+ * equals V8's limit of ten frames.
+ */
 const SHARED_CALLERS = 3
 const FRAMES_PER_SHARED_CALLER = 3
 const SHARED_HEADING = '\n    One of several calls that failed with this error:'
@@ -39,7 +42,7 @@ export function ownError<E>(error: E): E {
 /**
  * Adds the callers to the stack of `error`, and returns it. Call it directly in an async function's `catch` block.
  *
- * @param signal the caller's signal. Its abort reason is never changed, even if that is an earlier call's error
+ * @param signal the caller's signal. If `error` is its abort reason, the stack stays unchanged, even for our own errors
  */
 export function withCallerStack<E>(error: E, signal: { readonly reason?: unknown } | null | undefined): E {
   const callers = callersByError.get(error as object)
@@ -80,7 +83,7 @@ function singleTrace(frames: readonly string[], chain: Chain): string {
   return [...origin, ...chain].slice(0, limit).join('')
 }
 
-/** Lists several callers, because all callers that share a request, connection or informer receive the same error. */
+/** Formats a stack with several callers. Calls that share a request, connection or informer receive the same error. */
 function sharedTrace(frames: readonly string[], chains: readonly Chain[]): string {
   const sections = chains.map((chain) => {
     const callers = chain.length > 1 ? chain.slice(1) : chain

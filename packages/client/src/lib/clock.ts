@@ -97,7 +97,10 @@ interface Timers {
   readonly setImmediate?: Scheduler
 }
 
-/** Whether `setImmediate` is real. Jest's and Vitest's fakes have a `clock` property; node:test's has another name. */
+/**
+ * Whether `setImmediate` is real. Jest's and Vitest's fakes have a `clock` property. node:test's fake has a different
+ * function name.
+ */
 function isRealImmediate(schedule: Scheduler | undefined): boolean {
   return schedule?.name === 'setImmediate' && !('clock' in schedule)
 }

@@ -34,7 +34,7 @@ export type ErrorCode =
   | 'ERR_PROXY_AUTH'
   | 'ERR_PROXY_TUNNEL'
   | 'ERR_TOKEN_REFRESH'
-  // Failures of connections and files, named as in Node where it has a name.
+  // Connection and file failures. These use Node's error codes where possible.
   | 'ECONNREFUSED'
   | 'ECONNRESET'
   | 'EHOSTUNREACH'
@@ -45,9 +45,9 @@ export type ErrorCode =
   | 'UNKNOWN'
 
 /**
- * An error that programs and the retry policy recognize by its `code`.
+ * Creates an error that programs and the retry policy recognize by its `code`.
  *
- * @param code a literal must be listed in {@link ErrorCode}. A plain `string` passes on the code of a system error
+ * @param code a literal from {@link ErrorCode}, or a value of type `string` to forward a system error's code
  */
 export function codedError<Code extends string>(
   code: Code & (string extends Code ? unknown : ErrorCode),

@@ -14,17 +14,19 @@ export interface CallLimits {
 }
 
 interface DeadlineLimits extends CallLimits {
-  /** A signal that the call has already linked to `signal`. The timeout aborts it, instead of creating another. */
+  /** An existing signal that aborts when `signal` does. If given, the timeout aborts it, so no new signal is needed. */
   readonly linkedSignal?: LinkedSignal | undefined
   /** Lets `signal` abort the returned stream after the call resolves. No other call may share that signal. */
   readonly isStream?: boolean
-  /** Aborts the call's remaining parallel work if the call fails, because `signal` cannot abort it afterwards. */
+  /**
+   * If the call fails, aborts its remaining parallel work. `signal` is detached then, so it could not stop that work.
+   */
   readonly isParallel?: boolean
-  /** The timeout restarts whenever the call reports progress. The recorded deadline, which limits retries, does not. */
+  /** Restarts the timeout whenever the call reports progress. Retries are still limited by the original deadline. */
   readonly countsSilence?: boolean | undefined
   /**
-   * Returns the last error of a loop that the call waits for, such as an informer's, to include in the timeout error. A
-   * `RetryLoop` adds its last error by itself.
+   * Returns an error to mention in the timeout error, such as the last failure of an informer that the call waits for.
+   * A `RetryLoop` does not need this, because it adds its own last error.
    */
   readonly lastFailure?: () => unknown
 }
@@ -45,12 +47,12 @@ const deadlines = /* @__PURE__ */ sharedState('deadlines', () => new WeakMap<obj
  */
 const OWN_SIGNAL = /* @__PURE__ */ Symbol.for('freshread.ownSignal')
 
-/** Whether `signal` may have a timeout that we cannot see, because it is or follows an application's signal. */
+/** Whether `signal` may have a timeout that we cannot see. True if it derives from an application's signal. */
 export function hasHiddenDeadline(signal: object | null | undefined): boolean {
   return !!signal && !Reflect.has(Object(signal) as object, OWN_SIGNAL)
 }
 
-/** Records that `signal` has no deadline besides the recorded one, and returns it. */
+/** Marks `signal` as having no hidden timeout, such as an application's `AbortSignal.timeout()`. Returns the signal. */
 export function ownSignal(signal: AbortSignal): AbortSignal {
   Reflect.defineProperty(signal, OWN_SIGNAL, { value: true })
   return signal
@@ -68,7 +70,7 @@ export function inheritDeadline(signal: AbortSignal, parent: object | null | und
   if (!hasHiddenDeadline(parent)) ownSignal(signal)
 }
 
-/** Records that `signal` aborts after `timeoutMs`, or with `parent` if that is sooner. */
+/** Records the deadline of `signal`: `timeoutMs` from now, or the deadline of `parent` if that is sooner. */
 export function recordDeadline(signal: AbortSignal, clock: Clock, timeoutMs: number, parent?: AbortSignal): void {
   const inherited = deadlineOf(parent)
   const endsAt = monotonicNow(clock) + timeoutMs
@@ -78,7 +80,8 @@ export function recordDeadline(signal: AbortSignal, clock: Clock, timeoutMs: num
 }
 
 /**
- * Runs `call` with a signal that aborts with the caller's or on timeout. Leaves no timer or listener behind.
+ * Runs `call` with a signal that aborts on timeout, or when the caller's signal aborts. Leaves no timer or listener
+ * behind.
  *
  * @param waitingFor completes the message "Timed out after 500 ms waiting for …"
  */

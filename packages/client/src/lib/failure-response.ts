@@ -1,4 +1,4 @@
-/** A response with a Kubernetes Status, whose message a client or the API server shows to the user. */
+/** Creates an error response with a Kubernetes Status body. Clients and the API server show its message to the user. */
 export function failureResponse(
   failure: { readonly code: number; readonly message: string; readonly reason?: string },
   headers: Record<string, string> = {},

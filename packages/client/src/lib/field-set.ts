@@ -10,7 +10,7 @@ export function childKeys(set: FieldSet): string[] {
   return Object.keys(set).filter((key) => key !== '.')
 }
 
-/** Whether the path that leads to this node is itself a member of the set, rather than only a parent of members. */
+/** Whether this node's own field is in the set. Other nodes exist only as parents of fields in the set. */
 export function isMember(set: FieldSet | undefined): boolean {
   return !!set && ('.' in set || childKeys(set).length === 0)
 }

@@ -1,6 +1,9 @@
 import { type Clock, monotonicNow } from './clock.ts'
 
-/** A point in time on both clocks: the wall clock can be set back, and the monotonic one stops while a laptop sleeps. */
+/**
+ * A point in time on both the wall clock and the monotonic clock. Neither is enough alone: the wall clock can be set
+ * back, and the monotonic clock stops while a laptop sleeps.
+ */
 export interface Instant {
   readonly wall: number
   readonly monotonic: number
@@ -10,7 +13,10 @@ export function instantNow(clock: Clock): Instant {
   return { wall: clock.now(), monotonic: monotonicNow(clock) }
 }
 
-/** Converts another process's timestamp. A time 5 s in the future counts as 5 s old, so that it cannot stay recent. */
+/**
+ * Converts another process's timestamp to an `Instant`. A timestamp 5 s in the future counts as 5 s old, so that clock
+ * skew cannot keep it from ageing.
+ */
 export function instantAt(wall: number, now: Instant): Instant {
   return { wall, monotonic: now.monotonic - Math.abs(now.wall - wall) }
 }

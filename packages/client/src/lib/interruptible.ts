@@ -49,7 +49,7 @@ export function endedBy<T>(readerDone: AbortSignal, source: AsyncIterable<T>): A
   return { [Symbol.asyncIterator]: () => iterator }
 }
 
-/** Returns a signal that has the caller's deadline, and aborts with either signal until it is released. */
+/** Combines two signals into one that aborts when either does. The result inherits the deadline of `callerSignal`. */
 export function linkSignals(callerSignal: AbortSignal | undefined, own: AbortSignal): LinkedSignal {
   const caller = standardSignal(callerSignal)
   const linked = anySignal([caller, own])

@@ -15,14 +15,17 @@ type Timers = Pick<Clock, 'setTimeout' | 'clearTimeout'>
 const realClock = /* @__PURE__ */ captureClock()
 const detectors = /* @__PURE__ */ new WeakMap<Clock, PauseDetector>()
 
-/** Returns the clock's detector. A clock without monotonic time, such as `FakeClock`, has none: tests make it jump. */
+/**
+ * Returns the clock's pause detector. Returns `undefined` for a clock without monotonic time, such as `FakeClock`,
+ * because a test's jumps in time would look like pauses.
+ */
 export function pauseDetectorOf(clock: Clock): PauseDetector | undefined {
   if (!clock.monotonic) return undefined
   if (!detectors.has(clock)) detectors.set(clock, new PauseDetector(clock === systemClock ? realClock : clock))
   return detectors.get(clock)
 }
 
-/** Detects pauses while it has listeners, which share one timer. A blocked event loop counts as a pause too. */
+/** Detects process pauses, including a blocked event loop. Its single timer runs only while it has listeners. */
 export class PauseDetector {
   readonly #clock: Clock
   readonly #listeners = new Set<PauseListener>()
@@ -34,11 +37,15 @@ export class PauseDetector {
     this.#clock = clock
   }
 
-  /** The length of a pause that has not been reported yet, or 0. After a pause, other code can run before any timer. */
+  /**
+   * The length of a pause that listeners have not received yet, or 0. This is for code that resumes after a pause
+   * before the detector's timer fires.
+   */
   get unreportedMs(): number {
     if (!this.#lastTick) return 0
     const ms = elapsedMs(this.#lastTick.at, instantNow(this.#clock))
-    // Report no pause around fake timers. A tick that was scheduled on them is lost when a test restores real timers.
+    // Report no pause if timers are faked, or were at the last tick. Restoring real timers discards the scheduled tick,
+    // which would look like a pause.
     if (ms < MIN_PAUSE_MS || this.#lastTick.wasFaked || isDateFaked()) return 0
     return ms < MIN_HIDDEN_PAUSE_MS && (this.#lastTick.wasHidden || isHidden()) ? 0 : ms
   }
@@ -58,8 +65,8 @@ export class PauseDetector {
   }
 
   /**
-   * After a pause, delays the tick by one task so that pending network data is read first. A listener may close its
-   * connection, so a program that often blocks the event loop would otherwise lose that data each time.
+   * Runs the next tick. After a pause, it waits one task first, so that pending network data is read before a listener
+   * closes its connection. Otherwise, a program that often blocks the event loop would lose that data each time.
    */
   #onTimer(): void {
     if (this.unreportedMs === 0) return this.#tick()

@@ -52,7 +52,10 @@ export function messageOf(thrown: unknown): string {
   return typeof message === 'string' ? message : describeThrown(thrown)
 }
 
-/** Like `String`, but shows the message or the fields of a plain object. Most strings are hidden, as they may be secret. */
+/**
+ * Converts a thrown value to a string. For a plain object, it returns the `message`, or else lists the fields. The list
+ * hides most string values, because they may be secret.
+ */
 export function describeThrown(thrown: unknown): string {
   try {
     if (!isRecord(thrown)) return String(thrown)

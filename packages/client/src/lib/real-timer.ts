@@ -2,7 +2,7 @@ import { nodeModule } from './platform.ts'
 
 type Timers = Pick<typeof globalThis, 'setTimeout' | 'clearTimeout'>
 
-/** Captured before a test can install fake timers. Jest's fake timers never replace the functions of `node:timers`. */
+/** The real timers, captured on import before a test can fake them. Jest never fakes those of `node:timers`. */
 const realTimers = /* @__PURE__ */ ((): Timers => {
   const { setTimeout, clearTimeout } = nodeModule<Timers>('node:timers') ?? globalThis
   return { setTimeout, clearTimeout }

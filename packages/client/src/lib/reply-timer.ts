@@ -3,8 +3,8 @@ import { type Clock, startTimer } from './clock.ts'
 const STEP_MS = 1000
 
 /**
- * Starts a timeout for a peer's reply. It counts in one-second steps, so that a blocked event loop, which cannot read
- * the reply, uses up only one step.
+ * Starts a timeout for a peer's reply. A blocked event loop cannot read the reply, and should not cause a timeout. The
+ * timer therefore counts in one-second steps, and a block of any length uses up only one step.
  *
  * @returns a function that cancels the timeout
  */

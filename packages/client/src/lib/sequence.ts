@@ -2,7 +2,7 @@ import { sharedState } from './shared-state.ts'
 
 let counter: { last: number } | undefined
 
-/** Advances a logical clock. All sessions share it, so a request can be ordered against any session's observations. */
+/** Returns the next sequence number. All sessions share the counter, so their events can be ordered together. */
 export function nextSequence(): number {
   return ++sharedCounter().last
 }

@@ -14,7 +14,7 @@ export function timeoutError(timeoutMs: number, waitingFor?: string): DOMExcepti
   return error
 }
 
-/** Adds `failure` to the message and `cause` of `error`, if that is one of our timeouts and has no cause yet. */
+/** Adds `failure` to a timeout error's message and `cause`. Only our own timeouts without a cause are changed. */
 export function withLastFailure<E>(error: E, failure: unknown): E {
   const timeout = error as Error
   if (failure === undefined || !timeouts.has(timeout) || 'cause' in timeout) return error
@@ -39,7 +39,7 @@ export function lastFailureOf(error: unknown): unknown {
   return timeouts.has(error as object) ? (error as Error).cause : undefined
 }
 
-/** Returns `error.cause`, except for our timeouts, whose cause describes an earlier attempt rather than the last. */
+/** Returns `error.cause`. For our timeouts it returns `undefined`, as their `cause` is an earlier attempt's error. */
 export function causeOf(error: unknown): unknown {
   return timeouts.has(error as object) ? undefined : fieldsOf(error).cause
 }

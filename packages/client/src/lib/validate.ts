@@ -107,7 +107,7 @@ export function describeValue(value: unknown): string {
   return typeof value === 'object' && value !== null ? 'an object' : String(value)
 }
 
-/** Options with similar names but different meanings. Each maps to the advice that replaces "did you mean". */
+/** Options that are easily mistaken for each other. Errors show this advice for them instead of "did you mean". */
 const LOOKALIKES: ReadonlyMap<string, string> = /* @__PURE__ */ new Map([
   ['pinTimeoutMs', 'pass it to a client, a session or one read'],
   ['timeoutMs', 'pass it to a KubeClient, or use the timeout of your HTTP client'],

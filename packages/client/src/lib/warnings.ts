@@ -41,7 +41,7 @@ const seenKeys = new WeakMap<object, Map<string, LruMap<true>>>()
 const allowances = new WeakMap<Clock, WeakMap<object, Map<string, Allowance>>>()
 
 /**
- * Logs a problem that can recur, unless its kind has exceeded the limit.
+ * Logs a warning that can recur. Omits it if warnings of this kind have exceeded their rate limit.
  *
  * @param error an error whose stack is appended to the message
  */
@@ -71,7 +71,7 @@ export function warnOnce(session: WarningSession, kind: string, message: string 
   if (areNew.every(Boolean)) logWarning(session, kind, message)
 }
 
-/** Stops `warnOnce` from logging a warning, because the session has logged another with the same remedy. */
+/** Marks a warning as logged, so that `warnOnce` skips it. Use it when another warning has given the same remedy. */
 export function skipWarning(session: WarningSession, kind: string, key: string): void {
   isNewWarning(originals.get(session) ?? session, kind, key)
 }
@@ -84,7 +84,7 @@ export function shareLoggedWarnings(session: WarningSession, original: WarningSe
 /**
  * Records a warning, and returns whether it is the first with this kind and key.
  *
- * @param scope the object for whose lifetime the warning is logged once
+ * @param scope the object, such as a session, within which repeats are detected
  */
 export function isNewWarning(scope: object, kind: string, key = ''): boolean {
   const kinds = entryOf(seenKeys, scope, () => new Map<string, LruMap<true>>())

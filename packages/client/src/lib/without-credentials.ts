@@ -15,8 +15,8 @@ type Fields = Readonly<Record<string, unknown>>
 const cleaned = /* @__PURE__ */ new WeakSet<object>()
 
 /**
- * Returns an error that is safe to log. If it is an axios error or wraps one, its `config`, `request` and `response` keep
- * only what describes the failure.
+ * Returns an error that is safe to log. In an axios error, even a nested one, it reduces `config`, `request` and
+ * `response` to the fields that describe the failure.
  *
  * @param isOurs whether to change the error in place, which preserves its private members. Otherwise it is copied
  */

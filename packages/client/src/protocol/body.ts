@@ -9,7 +9,7 @@ export function bodyTooLarge(limit: number = MAX_BODY_SIZE): RangeError {
   return ownError(new RangeError(`The response exceeds the limit of ${size}; page lists with "limit", and stream logs`))
 }
 
-/** Returns a response's `Content-Length`, which is its size before decompression, or 0 or NaN if it has none. */
+/** Returns a response's `Content-Length`: its size before decompression. Returns 0 or NaN if the size is unknown. */
 export function declaredSizeOf(headers: HeaderLookup): number {
   return Number(headerValue(headers, 'content-length'))
 }

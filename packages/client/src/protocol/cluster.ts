@@ -7,7 +7,7 @@ export type ClusterSelector = (request: {
   readonly headers: { get(name: string): string | undefined }
 }) => string | null | undefined
 
-/** The headers that select a cluster in Backstage's proxy (current and former name) and in Busola's. */
+/** The headers that select a cluster: the current and former header of Backstage's proxy, and the header of Busola. */
 const CLUSTER_HEADERS = ['backstage-kubernetes-cluster', 'x-kubernetes-cluster', 'x-cluster-url']
 
 /** The default selector: reads the headers of well-known proxies. */

@@ -23,7 +23,7 @@ export function fieldConflicts(status: Status | undefined): FieldConflict[] {
   })
 }
 
-/** Returns advice to append to an apply conflict's message, in which the server names only fields and managers. */
+/** Returns advice on resolving an apply conflict. The server's own message only lists the fields and managers. */
 export function conflictRemedy(status: Status | undefined): string {
   const remedies = fieldConflicts(status).map(({ manager, isUpdate }) => {
     if (manager === CLIENT_SIDE_APPLY) {

@@ -38,7 +38,7 @@ export function parseWarnings(headers: HeaderLookup): string[] {
   )
 }
 
-/** HTTP clients decode headers as Latin-1, but the API server sends UTF-8. */
+/** Decodes a header value again as UTF-8. The API server sends UTF-8, but HTTP clients decode headers as Latin-1. */
 function decodeUtf8(text: string): string {
   try {
     return decodeURIComponent(text.replace(/[%\x80-\xff]/g, (byte) => `%${byte.charCodeAt(0).toString(16)}`))

@@ -6,7 +6,7 @@ import { Utf8Decoder } from './utf8.ts'
 /** A streamed body: a web stream, or a Node stream. */
 export type ByteStream = ReadableStream<Uint8Array> | AsyncIterable<Uint8Array | string>
 
-/** The part of a web stream that this package reads. Our HTTP client implements only this, which costs much less. */
+/** The part of `ReadableStream` that we use. Our HTTP client implements it directly, as web streams are much slower. */
 export interface ChunkSource {
   getReader(): ChunkReader
 }
@@ -19,7 +19,7 @@ export interface ChunkReader {
 /** The longest accepted line, in characters. For comparison, etcd stores objects of up to 1.5 MiB by default. */
 const MAX_LINE_LENGTH = 64 * 2 ** 20
 
-/** This much of a body is decoded as it arrives, which saves a copy. */
+/** `textOf` decodes this many bytes as they arrive, and buffers the rest. A small body is therefore never copied. */
 const SMALL_BODY_SIZE = 64 * 2 ** 10
 
 /** Iterates over a stream and cancels it when the iteration ends. Safari's streams are not async iterable. */
@@ -115,7 +115,7 @@ export async function* jsonLines<T>(
   try {
     last = parseJson(splitter.rest + decoder.end()) as T
   } catch {
-    // The stream ended after a newline, or in the middle of a value.
+    // No complete value is left: the stream ended after a newline, or in the middle of a value.
     return
   }
   observe?.(last)

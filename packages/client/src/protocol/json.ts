@@ -12,10 +12,10 @@ import { sharedState } from '../lib/shared-state.ts'
 type Container = Record<string, unknown>
 type Literals = WeakMap<object, Map<string, string>>
 
-/** The digits of rounded integers, by the object or array that holds them and their key in it. */
+/** The original digits of each rounded integer, indexed by its parent object or array and then by its key. */
 const originalDigits: Literals = sharedState('originalDigits', () => new WeakMap())
 
-/** Matches a number's last sixteen digits. V8 scans three times as fast with `\d\d\d\d` written out. */
+/** Matches a number's last sixteen digits. V8 scans three times as fast with this spelling as with `\d{16}`. */
 const LONG_NUMBER_END = /\d\d\d\d\d{12}(?=\s*[,\]}])/g
 const WHOLE_INTEGER_AT_END = /(?<=[\s:,[])-?[1-9]\d{15,18}$/
 /** The length of the longest int64 in JSON text: a preceding delimiter, a sign and nineteen digits. */
@@ -147,7 +147,7 @@ export function isEqualJson(first: unknown, second: unknown): boolean {
     if (Object.is(a, b) || (typeof a === 'function' && typeof b === 'function')) continue
     if (!isContainer(a) || !isContainer(b)) return false
     ancestors.length = depth
-    // An informer's transform may have added a cycle.
+    // Skip a circular reference, which an informer's transform may have added.
     if (ancestors.includes(a)) continue
     ancestors.push(a)
     const keys = Object.keys(a)
@@ -208,10 +208,10 @@ export interface EncodedJson {
 export type OnLostValue = (path: readonly string[], value: unknown) => void
 
 /**
- * `JSON.stringify` that writes bigints, and large integers with their original digits.
+ * Like `JSON.stringify`, but supports bigints and writes large integers with their original digits.
  *
- * @param original a result of {@link parseJson} that `value` is an edited copy of
- * @param onBytes receives bytes that are written as an object, such as a Buffer or a Blob
+ * @param original if `value` is an edited copy, the {@link parseJson} result that it was copied from
+ * @param onBytes called for binary data, such as a Buffer or a Blob, which JSON writes as an object
  */
 export function stringifyJson(
   value: unknown,
@@ -222,7 +222,8 @@ export function stringifyJson(
   const recovered = original === undefined ? undefined : recoverDigits(value, original)
   let mayBeRounded = false
   let length = 0
-  // Node 20 has no JSON.rawJSON. Digits and deep parts are therefore written as numbered placeholders, and inserted later.
+  // Write large integers and deeply nested parts as numbered placeholders, and replace these with their JSON text
+  // afterwards. Node 20 has no `JSON.rawJSON` to insert the text directly.
   const inserts: unknown[] = [value]
   let marker: string | undefined
   const placeholder = (insert: string | Container): string =>
@@ -280,13 +281,13 @@ function isLostInJson(given: unknown, holder: object, key: string): boolean {
 }
 
 /**
- * Finds the exact digits of a copy's large integers in the original. It matches them by field and rounded value, and
- * ignores array indexes because items may have moved.
+ * Looks up the exact digits of the large integers in `copy`, using `original`. Two integers match if they have the same
+ * field path and rounded value. Array indexes are ignored, because items may have moved.
  */
 function recoverDigits(copy: unknown, original: unknown): Literals {
   const identify = ({ container, key, field }: Member): string => `${field}=${String(container[key])}`
   const candidates = new Map<string, string[]>()
-  // Reversed, so that pop() pairs integers that round to the same number in document order.
+  // Several integers may round to the same number. Collect them in reverse, so that `pop()` yields document order.
   for (const member of [...findUnsafeIntegers(original)].toReversed()) {
     const equal = candidates.get(identify(member)) ?? []
     equal.push(digitsOf(originalDigits, member.container, member.key)!)

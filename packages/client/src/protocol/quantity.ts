@@ -1,5 +1,5 @@
-// Converts between numbers and apimachinery's `resource.Quantity`. Amounts are counted in billionths, its smallest unit,
-// so that no step but the last one rounds to a float.
+// Converts between numbers and apimachinery's `resource.Quantity`. Calculations use whole billionths, the smallest unit
+// of a quantity. Only the final result is rounded to a float.
 import { describeValue } from '../lib/validate.ts'
 
 const SYNTAX = /^([+-]?)(\d*)(?:\.(\d*))?(?:([numkMGTPE])|([KMGTPE]i)|[eE]([+-]?\d+))?$/
@@ -74,7 +74,8 @@ function toNanos(quantity: string | number): bigint {
   const [match, sign, whole = '', fraction = '', decimal = '', binary = '', exponentText] = SYNTAX.exec(text) ?? []
   const exponent = exponentText ? Number(exponentText) : 3 * DECIMAL_SUFFIXES.indexOf(decimal) - NANO_DIGITS
   const digits = whole + fraction
-  // Kubernetes reads missing digits as 0, except with a suffix that needs its arbitrary-precision parser.
+  // Kubernetes reads a suffix without digits, such as "Mi", as 0. It rejects a bare "Pi", "Ei" or exponent below -9,
+  // because those go through its arbitrary-precision parser.
   if (!match || (!digits && (binary === 'Pi' || binary === 'Ei' || exponent < -NANO_DIGITS))) {
     throw new TypeError(
       `parseQuantity: expected a quantity such as "250m", "2" or "64Mi", got ${describeValue(quantity)}`,
@@ -97,7 +98,7 @@ function shiftRoundingUp(amount: bigint, exponent: number): bigint {
   return (amount + divisor - 1n) / divisor
 }
 
-/** Writes an amount other than zero as `mantissa * base ** power`, with the largest power. */
+/** Splits a non-zero amount into `mantissa * base ** power`, with the largest possible power. */
 function factorOut(amount: bigint, base: bigint): [mantissa: bigint, power: number] {
   let power = 0
   for (; amount % base === 0n; power++) amount /= base

@@ -3,9 +3,9 @@
  * policies and proxies can quote anything. Such text ends up in logs and Events, so a Secret's values are removed in three
  * steps:
  *
- * 1. The server's known quotations and printed objects. They may hold stored values that the client has never seen.
+ * 1. Printed objects, and the quoted input in known server errors. Both may hold values that the client never sent.
  * 2. The values that the request contains, as text and in base64.
- * 3. Other words that are base64, which is how a webhook receives the stored values.
+ * 3. Any other word that looks like base64, because a webhook receives the stored values in that form.
  *
  * A stored value that a webhook decodes and quotes by itself cannot be recognized.
  */
@@ -46,8 +46,9 @@ const MIN_SUBSTRING_LENGTH = 8
 const ENCODED_LINE = /-----(BEGIN|END) |^(?=.*[a-z])(?=.*[A-Z])\s*[A-Za-z\d+/]{40}/
 
 /**
- * Whether a Secret's key names must be redacted too. A program that splits an env file into lines turns a PEM block's
- * lines into key names. All names are then hidden, because the block's short last line looks like an ordinary name.
+ * Whether a Secret's key names must be redacted too. Parsing an env file line by line can turn the lines of a PEM block
+ * into key names. If any name looks like such a line, all names are hidden, because the block's short last line cannot
+ * be recognized.
  */
 export function areKeysSecret(keys: readonly string[]): boolean {
   return keys.some((key) => ENCODED_LINE.test(key))
@@ -57,8 +58,8 @@ const PRIVATE_KEY_HEADER = /^\s*["']?-----BEGIN [A-Z ]*PRIVATE KEY-----\s*$/
 const MAX_HEADER_LENGTH = 100
 
 /**
- * Whether a value is only a private key's BEGIN line, as text or in base64. The other lines have then probably become
- * key names in the Secret. This may be the only sign of that, because JSON omits names that have no value.
+ * Whether a value is only a private key's BEGIN line, as text or in base64. If so, the private key's other lines have
+ * probably become key names in the Secret. Checking the names is not enough, because JSON omits names without a value.
  */
 export function isPrivateKeyHeader(value: unknown): boolean {
   if (typeof value !== 'string' || value.length > MAX_HEADER_LENGTH) return false
@@ -107,7 +108,8 @@ export function withoutQuotations(message: string): string {
   const text = QUOTATIONS.reduce((rest, pattern) => rest.replaceAll(pattern, `$1${REDACTED}`), message)
   const start = text.search(OBJECT_START)
   if (start < 0) return text
-  // Redact up to the last closing bracket, as values can contain brackets, or to the end if the object is truncated.
+  // Redact up to the last closing bracket, because values can contain brackets too. If the object is truncated, redact
+  // to the end of the text.
   const object = text.slice(start, Math.max(text.lastIndexOf('}'), text.lastIndexOf(']')) + 1)
   const isComplete = object !== '' && object.split(/[[{]/).length <= object.split(/[\]}]/).length
   return text.slice(0, start) + REDACTED + (isComplete ? text.slice(start + object.length) : '')
@@ -139,7 +141,7 @@ function entriesOfJson(json: unknown, isForSecrets: boolean): Entry[] {
   return entries
 }
 
-/** Reads the lines below `data:` and `stringData:` as plain text, because the YAML parser loads asynchronously. */
+/** Extracts the `data` and `stringData` entries with regular expressions, as the YAML parser loads asynchronously. */
 function entriesOfYaml(text: string): Entry[] {
   const blocks = text.matchAll(/^( *)(?:data|stringData):(.*(?:\r?\n(?:\1 .*)?)*)/gm)
   return [...blocks].flatMap(([, , block]) =>

@@ -32,8 +32,8 @@ export interface RequestInfo {
 }
 
 /**
- * Matches the start of an API path. It requires a Kubernetes-style version or a group with a dot, because a server's
- * path prefix may look similar (`/apis/kube/prod/api/v1`) and an object may be named "api".
+ * Matches the start of an API path. It requires a version such as `v1`, or a group with a dot. This avoids false
+ * matches in a server's path prefix (`/apis/kube/prod/api/v1`) and at an object named "api".
  */
 const API_PATH = /\/(?:(?:api|apis\/[^/]+)\/v\d\w*|apis\/[^/]+\.[^/]+\/[^/]+)\//
 
@@ -112,16 +112,16 @@ export function parseWithKnownServers(
 }
 
 /**
- * Returns the URL of the inner API server if `baseURL` reaches it through another server's API path, such as a service
- * proxy. Otherwise returns `undefined`.
+ * Detects an API server that `baseURL` reaches through another API server, for example through a service proxy. Returns
+ * the inner server's URL, or `undefined` if there is none.
  */
 export function serverBehindProxy(baseURL: string, url: string): string | undefined {
   if (!API_PATH.test(`${baseURL}/`) || ![baseURL, url].every((each) => URL.canParse(each, baseUrl()))) return undefined
   const [base, address] = [addressOf(baseURL).replace(/\/+$/, ''), addressOf(url)]
   if (!address.startsWith(`${base}/`)) return undefined
   const inner = serversBehind(address, nextServer(address, resolveUrl(url).origin.length) ?? address)
-  // The server may be shorter than the base URL, which in axios may end with `/api/v1`. Skip a false match at a
-  // namespace that is named "apis".
+  // Choose the longest server URL that fits within the base URL, because an axios base URL may continue with `/api/v1`.
+  // A candidate that ends in `/namespaces` is a false match, caused by a namespace named "apis".
   return inner.findLast((server) => server.length <= base.length && !server.endsWith('/namespaces'))
 }
 
@@ -197,13 +197,13 @@ export function isTrue(value: string | null): boolean {
   return value !== null && !/^(false|0)$/i.test(value)
 }
 
-/** Whether the query of a URL or request target asks for a watch or a followed log. The first of repeated values counts. */
+/** Whether a URL or path requests a watch or a followed log. If a parameter is repeated, its first value is used. */
 export function asksForStream(target: string): boolean {
   const query = new URLSearchParams(/^[^?#]*([^#]*)/.exec(target)![1])
   return isTrue(query.get('watch')) || isTrue(query.get('follow'))
 }
 
-/** Sets or removes a URL's resource version and match. The rest of the query keeps its exact spelling. */
+/** Sets or removes a URL's `resourceVersion` and `resourceVersionMatch`. Other parameters keep their exact spelling. */
 export function withResourceVersion(url: string, resourceVersion?: string, match?: string): string {
   const [, path, query] = /^([^?#]*)\??([^#]*)/.exec(url)!
   const parts = query!.split('&').filter((part) => !/^(resourceVersion(Match)?(=|$)|$)/.test(part))

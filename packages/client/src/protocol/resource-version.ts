@@ -2,8 +2,8 @@
 export const ANY_VERSION = '0'
 
 /**
- * Whether a resource version can be ordered: a decimal number of any length without a leading zero. Some
- * aggregated APIs use other strings; those are never compared, never pinned and never an error.
+ * Whether a resource version can be ordered: a decimal number of any length without a leading zero. Some aggregated
+ * APIs use other strings. FreshRead accepts such versions, but never compares them or pins a read to them.
  */
 export function isComparable(rv: unknown): rv is string {
   return typeof rv === 'string' && /^[1-9]\d*$/.test(rv)
@@ -28,7 +28,7 @@ export function isNewer(a: unknown, b: unknown): boolean {
   return isComparable(a) && (!isComparable(b) || isOlder(b, a))
 }
 
-/** Returns the newer of two versions. It ignores an incomparable version, and returns `undefined` if both are. */
+/** Returns the newer of two versions, ignoring an incomparable one. Returns `undefined` if neither is comparable. */
 export function newerOf(a: unknown, b: unknown): string | undefined {
   return isNewer(b, a) ? (b as string) : isComparable(a) ? a : undefined
 }

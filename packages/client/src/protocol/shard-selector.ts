@@ -3,7 +3,7 @@ import { describeValue } from '../lib/validate.ts'
 /** The objects whose uid or namespace hashes into one of several ranges. */
 export interface Shard {
   readonly field: 'uid' | 'namespace'
-  /** Whether the shard has the objects with this value of `field`. */
+  /** Whether an object belongs to the shard, given its uid or namespace (whichever `field` names). */
   includes(value: string): boolean
 }
 

@@ -10,7 +10,8 @@ export class Utf8Decoder {
   write(chunk: Uint8Array | string): string {
     if (typeof chunk === 'string') return chunk
     if (chunk.length === 0) return ''
-    // Use `stream` only if the chunk may end mid-character. Node's decoder is several times slower after its first use.
+    // Set `stream` only if the chunk may end mid-character. Once that option has been used, Node's decoder stays
+    // several times slower.
     const text = this.#decoder.decode(chunk, { stream: chunk.at(-1)! > LAST_ASCII })
     if (!this.#isAtStart || !text) return text
     this.#isAtStart = false

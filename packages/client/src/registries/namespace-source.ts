@@ -1,11 +1,11 @@
 /**
  * Where a resource client's namespace came from: the `KubeClient`'s default, the `namespace` option, or `in()`.
- * `omitted` means that the client covers all namespaces only because the caller named none. This distinguishes an
- * explicit choice from a default.
+ * `omitted` means that the caller gave no namespace, so the client covers all namespaces by default rather than by
+ * choice.
  */
 export type NamespaceSource = 'default' | 'option' | 'in' | 'omitted'
 
-/** The source is stored here, so that `ResourceClient`'s public constructor needs no extra parameter. */
+/** Each resource client's namespace source. This map avoids an extra parameter in the client's public constructor. */
 const sources = new WeakMap<object, NamespaceSource>()
 
 export function withNamespaceSource<R extends object>(resource: R, source: NamespaceSource): R {

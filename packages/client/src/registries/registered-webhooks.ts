@@ -1,5 +1,6 @@
-// `operatorManifests` lists the paths of a release's admission webhooks in an environment variable. When `runOperator`
-// gets a request for an unknown path, the list shows whether it belongs to another release or lacks a handler here.
+// `operatorManifests` lists the paths of an operator release's admission webhooks in an environment variable.
+// `runOperator` checks the list when a request has no handler. An unlisted path may belong to another release of the
+// operator. A listed path means that this release is missing a handler.
 const VARIABLE = 'FRESHREAD_WEBHOOK_PATHS'
 
 export function webhookPathsVariable(paths: readonly string[]): { name: string; value: string } {

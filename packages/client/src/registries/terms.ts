@@ -13,8 +13,8 @@
 //   `operatorManifests` sets it in the Deployment. `operator/other-releases.ts` reads it, to recognize the paths of
 //   another release.
 
-// After a process pause, a leader's work can resume before the timer that ends its term has fired. Each write therefore
-// checks the deadlines itself. It checks all terms, because we cannot see which term its signal comes from.
+// After a process pause, a leader's work can resume before the timer that ends its leadership term fires. Each write
+// therefore checks for expired terms first. It checks every term, because a write's signal does not identify its term.
 import { sharedState } from '../lib/shared-state.ts'
 
 const checks = sharedState('termChecks', () => new Set<() => void>())
@@ -29,7 +29,7 @@ export function registerTerm(endIfOverdue: () => void): () => void {
   return () => void checks.delete(endIfOverdue)
 }
 
-/** Call this immediately before a write is sent. It ends every overdue term, and throws if `signal` has then aborted. */
+/** Ends every expired leadership term, then throws if `signal` has aborted. Call it just before sending a write. */
 export function checkTerms(signal: AbortSignal | null | undefined): void {
   if (!signal || checks.size === 0) return
   for (const endIfOverdue of checks) endIfOverdue()

@@ -7,8 +7,8 @@ export function agentOf(request: RequestContext & { getAgent?(): object | undefi
 }
 
 /**
- * Returns the options that an agent was created with, certificates included. Returns `undefined` for a proxy agent, a
- * subclass or a composed agent, whose behaviour depends on more than its options.
+ * Returns the options that an agent was created with, certificates included. Returns `undefined` if the options do not
+ * fully describe the agent, as with a proxy agent, a subclass or a composed agent.
  */
 export function agentOptions(agent: object): object | undefined {
   if ('dispatch' in agent) return plainAgentOptions(agent)

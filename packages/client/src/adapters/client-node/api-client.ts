@@ -13,10 +13,11 @@ type ApiClass<T> = new (configuration: Configuration) => T
 const attached = sharedState('attachedKubeConfigs', () => new WeakMap<KubeConfig, KubeConfig['makeApiClient']>())
 
 /**
- * Makes every API client created from `kubeConfig` from now on use a session, `KubernetesObjectApi` included.
+ * Attaches a session to `kubeConfig`. Every API client that you create from it afterwards uses the session, including
+ * `KubernetesObjectApi`.
  *
- * As with {@link makeApi}, that includes an API call that you give a configuration of its own. client-node 1 buffers
- * each response, so only its own size limit applies.
+ * As with {@link makeApi}, an API call uses the session even if you pass it a separate configuration. client-node 1
+ * buffers each response, so its size limit applies instead of FreshRead's.
  *
  * If you compile with `skipLibCheck: false`, install `@types/ws`, which client-node's types need.
  *
@@ -64,13 +65,14 @@ export function makeApi<T>(
   checkKubeConfig('makeApi', kubeConfig)
   checkSession('makeApi', session)
   const client = createClient(kubeConfig, api, session)
-  // Run KubernetesObjectApi's static factory on our client, because that factory sets the default namespace.
+  // KubernetesObjectApi's static factory sets the default namespace on the client that it gets from a KubeConfig. Call
+  // the factory with a KubeConfig that returns our client.
   const returningClient = Object.create(kubeConfig, { makeApiClient: { value: () => client } }) as KubeConfig
   objectApiClass(api)?.makeApiClient(returningClient)
   return client
 }
 
-/** Finds KubernetesObjectApi among a class and its bases, in any copy of client-node. A subclass's factory is skipped. */
+/** If `api` is or extends KubernetesObjectApi, from any copy of client-node, returns that base class. */
 function objectApiClass(api: object): typeof KubernetesObjectApi | undefined {
   const base = Object.getPrototypeOf(api) as object
   if ('makeApiClient' in base) return objectApiClass(base)
@@ -82,7 +84,7 @@ function createClient<T>(kubeConfig: KubeConfig, api: ApiClass<T>, session: Requ
   // A test double may lack this method.
   const server = kubeConfig.getCurrentCluster?.()?.server
   if (server) rememberServer(session, server)
-  // makeApiClient has no hook for the HTTP library, so it is added when the class is instantiated.
+  // `makeApiClient` has no option for the HTTP library, so intercept the API class's constructor to insert ours.
   const withSession = new Proxy(api, {
     construct(_, [configuration]: [Configuration]) {
       const client = new api({ ...configuration, httpApi: freshReadHttpLibrary(session, configuration.httpApi) })
@@ -94,8 +96,9 @@ function createClient<T>(kubeConfig: KubeConfig, api: ApiClass<T>, session: Requ
 }
 
 /**
- * Keeps the session in use when a call has its own configuration, which replaces the client's HTTP library. Generated
- * methods pass that configuration to an inner API object as the last argument, so this wraps the library there.
+ * Makes a call use the session even if it passes its own configuration, whose `httpApi` replaces the client's.
+ * Generated methods forward that configuration to an inner API object, so this function intercepts the inner object's
+ * methods and wraps the `httpApi` of their last argument.
  */
 function interceptCallOptions(client: object, session: Requester): object {
   proxyInnerApi(client, {

@@ -11,8 +11,8 @@ import type { SessionEmitter } from '../../session/session-events.ts'
 const DISCOVERY_URL = /^([^?#]+?)(\/(?:version|api(?:\/[^/?#]+)?|apis(?:\/[^/?#]+){0,2}))\/?(?:[?#]|$)/
 
 /**
- * Sends a request through a session, and adds retries for discovery requests. The session does not retry those, because
- * a URL such as `/api` could belong to other software. With client-node, the server is always Kubernetes.
+ * Sends a request through a session, and retries it if it is a discovery request. A session does not retry discovery,
+ * because a URL such as `/api` could belong to other software. client-node only calls Kubernetes, so retrying is safe.
  */
 export async function requestWithDiscovery<A extends Answered>(
   session: Requester & Partial<SessionEmitter> & { readonly options?: ResolvedOptions },

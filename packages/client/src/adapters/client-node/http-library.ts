@@ -16,7 +16,7 @@ import { checkClientNode } from './version.ts'
 
 interface Result extends Answered {
   readonly context: ResponseContext
-  /** An ApiException keeps this headers object, so `triesOf` uses it to find the exception's attempts. */
+  /** The response's headers. An ApiException holds the same object, which lets `triesOf` look up its attempts. */
   readonly headers: ResponseContext['headers']
   /** The body, once the session has read it. */
   content?: string | Uint8Array
@@ -95,7 +95,7 @@ async function sendAttempt(
   return { context, headers, response: { status, headers: { get: (name) => headers[name] } } }
 }
 
-/** Copies a request as a GET without a body. It overrides the getters, because the method has no setter. */
+/** Copies a request as a GET without a body. It overrides the getters, because the HTTP method has no setter. */
 function asGet(request: RequestContext): RequestContext {
   const headers = withoutBodyHeaders(Object.entries(request.getHeaders()))
   return Object.assign(shallowCopy(request), {

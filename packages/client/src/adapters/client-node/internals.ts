@@ -20,7 +20,7 @@ export function hasCustomAuthenticator(kubeConfig: KubeConfig): boolean {
   return !!custom?.length
 }
 
-/** Makes client-node read the current user's token file or run its exec plugin again. */
+/** Discards the current user's cached token, so that client-node rereads the token file or reruns the exec plugin. */
 export function discardCachedToken(kubeConfig: KubeConfig): void {
   const authenticators = authenticatorsOf(kubeConfig)
   if (!haveCaches(authenticators)) checkInternals(clientNode)

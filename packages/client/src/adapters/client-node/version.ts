@@ -1,4 +1,5 @@
-// This folder uses namespace imports, because importing a name that 0.x lacks would fail before these checks run.
+// This folder imports client-node with `import *`. Under client-node 0.x, a named import of a missing export would fail
+// before the version checks below could explain the problem.
 import * as clientNode from '@kubernetes/client-node'
 import { describeValue } from '../../lib/validate.ts'
 
