@@ -14,7 +14,8 @@ export function problemsOf({ name, run, deniedKeys }: WatchedController, kube: K
   return [...run.problems(), ...(deniedKeys?.problems() ?? [])].map((problem) => ({
     ...problem,
     message: `controller ${name}: ${problem.message}`,
-    // A tenant's 401 or 403 does not fail readiness, which would take the operator out of service for all tenants.
+    // Stay ready after a 401 or 403 for another identity, such as a tenant's. Otherwise, one tenant could take the
+    // operator out of service for all.
     fails: problem.fails.filter((probe) => probe !== 'readyz' || !isRefusalOfOther(problem.cause, kube)),
   }))
 }

@@ -13,7 +13,8 @@ interface DeniedKeysOptions {
 }
 
 /**
- * Tracks the keys whose last reconcile failed because the operator lacks a permission. They fail only readiness.
+ * Tracks the keys whose last reconcile failed because the operator lacks a permission. Each missing permission is
+ * reported as a problem that fails only the readiness probe.
  *
  * A problem's `retry` queues one affected key. If the permission is no longer denied, the other keys are queued too.
  */

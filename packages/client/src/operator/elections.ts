@@ -16,7 +16,7 @@ import { Transitions } from './transitions.ts'
 export interface Term {
   /** Aborts if the Lease is lost. */
   readonly lost: AbortSignal
-  /** Whether the Lease is still held. Checks the clock, in case the process was paused, and aborts `lost` if it is not. */
+  /** Whether the Lease is still held. It may have expired while the process was paused; if so, this aborts `lost`. */
   isValid(): boolean
   /** Reports that the work has begun. */
   settle(): void
@@ -32,9 +32,9 @@ interface Candidacy extends Pick<ElectionHooks, 'members' | 'mayBeHeld' | 'label
 
 /** Runs an operator's elections, and keeps their state for probes and metrics. */
 export class Elections {
-  /** Maps the name of each Lease that this replica has tried to acquire to whether it holds the Lease now. */
+  /** Whether this replica holds each Lease, by name. It includes every Lease that the replica has tried to acquire. */
   readonly isHeld: Map<string, boolean> = new Map()
-  /** Tracks each first attempt to acquire a Lease, and each start of a leader's work, so that `whenIdle()` can wait. */
+  /** The steps that `whenIdle()` waits for: the first attempt to acquire a Lease, and the start of a leader's work. */
   readonly transitions: Transitions = new Transitions()
   readonly rounds: Rounds
   readonly #kube: KubeClient
@@ -56,8 +56,8 @@ export class Elections {
   }
 
   /**
-   * Waits for a Lease, holds it while `work` runs, and releases it. If the Lease is lost or `work` rejects, it is left
-   * to expire, because some work may still be running.
+   * Waits for a Lease, holds it while `work` runs, and releases it. After a lost Lease or a rejection of `work`, some
+   * work may still be running. The Lease is then left to expire instead of being released.
    *
    * @returns the cause, if the Lease was lost
    * @throws if `work` rejects, or the server keeps refusing the candidate

@@ -18,8 +18,9 @@ interface LeadershipOptions {
 }
 
 /**
- * Runs this replica's share of the work until shutdown. That is every key if it is the leader or the election is off,
- * and some shards with sharding. If the operator's Lease is lost, it resolves with the cause.
+ * Runs this replica's share of the work until shutdown. With sharding, the replica reconciles the keys of its shards.
+ * Otherwise it reconciles every key once it is the leader, or at once if the election is off. If the operator's Lease
+ * is lost, the promise resolves with the cause.
  */
 export function lead(options: LeadershipOptions): Promise<unknown> {
   const { settings, kube, elections, workload, shutdown, onFailure } = options

@@ -75,7 +75,7 @@ export class OperatorMetrics {
     return this.#registry.contentType
   }
 
-  /** The operator's metrics, followed by the user's. A name must not appear twice, so the user's metric wins. */
+  /** Returns the operator's metrics, followed by the user's. If a name is in both, only the user's metric is kept. */
   async text(usersText: string): Promise<string> {
     const replaced = new Set(Array.from(usersText.matchAll(/^# TYPE (\S+)/gm), ([, name]) => name))
     const kept = this.#registry.getMetricsAsArray().filter(({ name }) => !replaced.has(name))

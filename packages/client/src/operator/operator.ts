@@ -232,8 +232,8 @@ export class Operator {
   }
 
   #problemsForProbes(): Problem[] {
-    // With webhooks, stay ready despite problems: the API server calls only ready pods, and a watch may need a webhook
-    // to recover.
+    // An operator with webhooks stays ready despite problems. A failing watch may need a conversion webhook to recover,
+    // and the API server calls webhooks only on ready pods.
     const problems = this.#settings.webhookServer ? this.#problems().map(withoutReadiness) : this.#problems()
     if (this.#shutdown.signal.aborted) problems.push({ message: 'shutting down', fails: ['readyz'] })
     return problems

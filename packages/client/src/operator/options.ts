@@ -17,7 +17,7 @@ import {
 } from '../lib/validate.ts'
 import { LOG_LEVELS } from './logging.ts'
 
-/** A `Controller`. Naming the generic class here would make `KubeObject` the inferred type of each controller's objects. */
+/** Any `Controller`. Using the class itself would make TypeScript infer `KubeObject` for each controller's objects. */
 type AnyController = Pick<Controller, 'run' | 'inspect' | 'isReady'>
 
 /** A webhook from `@freshread/client/extension`, or any other fetch-style handler with a path. */
@@ -34,14 +34,14 @@ export interface ServedWebhook {
  * Options of {@link runOperator}.
  *
  * Every replica loads its sources, so a missing permission shows at once instead of at the next failover. A new leader
- * catches up with one list of metadata for each informer. Its first reconcile sees its predecessor's writes through
- * its sources, other views of the same session, and live reads.
+ * catches up with one list of metadata for each informer. From its first reconcile, it sees the previous leader's
+ * writes. This holds for its sources, other views of the same session, and live reads.
  *
  * A new leader also reconciles the objects that were deleted while it was a standby, and remembers at least the last
  * 10,000 of them. `reconcileMissing` may therefore run again for an object that its predecessor has handled.
  *
- * At start-up, the operator reads the CRD of each defined resource that its webhooks or its client use, if RBAC
- * allows. It warns if objects are still stored in a version that the definition lacks.
+ * At start-up, the operator warns if objects are still stored in a version that `defineResource` no longer lists. To
+ * check this, it reads the CRD of each defined resource that its webhooks or its client use, if RBAC allows.
  *
  * `runOperator` rejects after each of these failures:
  *
@@ -58,8 +58,8 @@ export interface OperatorOptions {
   /**
    * The name of the Lease. Replicas with the same name take turns, or share the shards.
    *
-   * If webhooks are not called through their Service, as on a local port, this name and the client's namespace also
-   * identify the webhook configurations. Use the same values as in `operatorManifests`.
+   * Use the same name and namespace as in `operatorManifests`. The operator needs them to find its webhook
+   * configurations when webhooks are called without their Service, such as on a local port.
    */
   readonly name: string
   /**

@@ -1,7 +1,7 @@
 /*
  * During a rollout, the webhook configurations and a replica can be of different releases, so the API server calls paths
- * that the replica does not have. A 404 would fail those writes. The replica therefore reads the path's entry in its own
- * configuration, and compares it with those of its webhooks that the configuration does not call:
+ * that the replica does not have. A 404 would fail those writes. The replica therefore looks up the path's entry in the
+ * configuration. It compares that entry with its uncalled webhooks, which it serves but the configuration lacks:
  *
  * | Uncalled webhooks of the same type and resource | Meaning | Response |
  * |---|---|---|
@@ -9,8 +9,10 @@
  * | They review the same requests as the entry | It was renamed | Runs the matching webhook |
  * | Any other | Unknown: admitting could skip a policy that both releases have | 404 |
  *
- * A path without an entry also gets 404, as does every path if the operator may not read its configurations. So does a
- * path that the replica's own manifests register: it is missing by mistake, and admitting would turn its policy off for good.
+ * The response is also 404 in these cases:
+ * - The path has no entry, or the operator may not read its configurations.
+ * - This release's own manifests register the path. The webhook is then missing by mistake, and admitting requests
+ *   would disable its policy permanently.
  */
 import { isDeepStrictEqual } from 'node:util'
 import type { KubeClient } from '../api/kube-client.ts'
@@ -41,7 +43,10 @@ export class OtherReleases {
     this.#kube = withOwnSession(kube)
   }
 
-  /** @param host the request's Host header, which names the Service */
+  /**
+   * Chooses a handler for a webhook path that this replica lacks, but that another release may have registered.
+   * @param host the request's Host header, which names the Service
+   */
   async webhookAt(path: string, host = ''): Promise<ServedWebhook | undefined> {
     if (webhookPathsIn(process.env).includes(path)) return undefined
     const { name, leaderElection } = this.#settings
@@ -89,7 +94,8 @@ export class OtherReleases {
       (own) => !called.has(own) && own.registration?.type === type && overlaps(own.registration.webhook, entry),
     )
     if (uncalled.length === 0) return admitting(entry)
-    // Pair this replica's uncalled webhooks with the unknown entries in order, so that each webhook runs once.
+    // Detect renamed webhooks. `uncalled` has the local webhooks that the configuration lacks, and `unknown` has the
+    // entries that this replica lacks. Pair them by position, so that each webhook runs once.
     const unknown = entries.filter((one) => !served.has(pathOf(one)) && overlaps(one, entry))
     const isRenamed = uncalled.every(({ registration }, index) => covers(registration.webhook, unknown[index]))
     return isRenamed ? (uncalled[unknown.indexOf(entry)] ?? admitting(entry)) : undefined

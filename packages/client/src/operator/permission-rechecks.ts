@@ -9,8 +9,8 @@ import { isAllowedAgain, missingPermission } from './refusals.ts'
 const RECHECK_MS = 5000
 
 /**
- * Polls each missing permission with an access review until `shutdown`, and retries the refused watch or reconcile once
- * it is granted. Otherwise, a long backoff would keep the operator unready.
+ * Polls each missing permission with an access review until `shutdown`. Once a permission is granted, the watch or
+ * reconcile that needed it is retried immediately. Otherwise, a long backoff would keep the operator unready.
  */
 export async function pollMissingPermissions(
   kube: KubeClient,

@@ -37,7 +37,7 @@ export function isRefusalOfOther(error: unknown, kube: KubeClient): boolean {
   return sender !== undefined && own !== undefined && !isDeepStrictEqual(userOf(sender), userOf(own))
 }
 
-/** Returns a value that is deeply equal for clients with the same cluster and credentials, even from two `connect()`s. */
+/** Identifies a client's cluster and credentials. Compare results deeply, which works across `connect()` calls. */
 function userOf({ link, identity, cluster }: Sender): unknown {
   const headers = Object.entries(link.headerSource.current).filter(([name]) => isIdentityHeader(name))
   return [link.baseURL, cluster, link.user, Object.fromEntries(headers), identity?.key]

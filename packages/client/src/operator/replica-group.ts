@@ -5,8 +5,8 @@ import { type Clock, monotonicNow } from '../lib/clock.ts'
 /** Each replica has an annotation with a counter, which it increases whenever it renews the Lease. */
 const PREFIX = 'replica.freshread.dev/'
 /**
- * A replica prefixes its counter with this while it shuts down. Earlier releases ignore the prefix, which only delays
- * the handover of shards.
+ * A replica adds this prefix to its renewal counter while it shuts down. Replicas of earlier releases ignore the
+ * prefix, so they merely take over its shards later.
  */
 const LEAVING = 'leaving-'
 /** After a replica misses this many renewals, the others try to acquire its shards. Each shard's Lease prevents overlap. */
@@ -58,7 +58,9 @@ export class ReplicaGroup implements LeaseMembers {
     return [this.#options.self, ...others.map(([name]) => name.slice(PREFIX.length))]
   }
 
-  /** Lets other replicas acquire this replica's shards. This replica keeps renewing, so that the group keeps the Lease. */
+  /**
+   * Offers this replica's shards to the others. It still renews the shared Lease, so that the group does not lose it.
+   */
   leave(): void {
     this.#isLeaving = true
   }
@@ -70,8 +72,8 @@ export class ReplicaGroup implements LeaseMembers {
     const annotations = lease.metadata?.annotations ?? {}
     this.#leaseUid = leaseUid
     for (const [name, member] of this.#others) {
-      // If the Lease was recreated, a missing annotation does not mean that a replica has left, so wait until it
-      // expires.
+      // A missing annotation normally means that its replica has left. A recreated Lease has lost all annotations,
+      // though, so in that case remember the replica until its last renewal expires.
       const isGone = member.leaseUid === leaseUid || this.#hasExpired(member)
       if (isGone && !(name in annotations)) this.#others.delete(name)
     }

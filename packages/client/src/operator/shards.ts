@@ -102,7 +102,7 @@ export class Shards {
       withAnySignal([groupTerm.lost, term.lost], (lost) =>
         workload.serve(shard, combineTerms(groupTerm, term, lost), signal),
       )
-    // If the shard's Lease has been deleted, another replica may still be working under it.
+    // A missing shard Lease does not prove that the shard is free. It may have been deleted while a replica held it.
     const mayBeHeld = (): boolean => this.#group.hasOthers()
     // After the shard is lost or handed over, the next `#rebalance` decides whether to try to acquire it again.
     const ended = elections

@@ -6,7 +6,7 @@ import { findTracker } from '../session/tracker/version-tracker.ts'
 import type { Rounds } from './rounds.ts'
 import { shardOf } from './shard-assignment.ts'
 
-/** How long a batch waits for Lease requests in flight, so that one slow request cannot delay the acquired shards. */
+/** How long newly acquired shards wait for other Lease requests in flight, before their batch starts anyway. */
 const MAX_GATHER_MS = 2000
 
 export interface TakeoverOptions {
@@ -26,8 +26,8 @@ type Admissions = Map<number, () => boolean>
 export class Takeovers {
   readonly #options: TakeoverOptions
   /**
-   * The batch that shards can still join. Once it starts to catch up, a later shard needs a new batch, or it could miss
-   * its previous holder's last writes.
+   * The batch that newly acquired shards can still join. A batch closes when it starts to catch up with the server. A
+   * shard that joined later could miss the last writes of its previous holder.
    */
   #open: { readonly admissions: Admissions; readonly done: Promise<void> } | undefined
 

@@ -47,7 +47,7 @@ interface WebhookServerOptions extends WebhookSettings {
 export class WebhookServer {
   readonly #options: WebhookServerOptions
   readonly #server: Server
-  /** Tracked for `close` to destroy, because `server.close()` leaves connections open that have sent no request. */
+  /** The open sockets, which `close` destroys. `server.close()` does not close a socket that has sent no request. */
   readonly #sockets = new Set<Socket>()
   readonly #inFlight = new Set<ServerResponse>()
   readonly #failed = new AbortController()
@@ -80,7 +80,11 @@ export class WebhookServer {
     onAbort(shutdown, () => (this.#shutdownDelay = delay(clock, shutdownDelayMs, this.#failed.signal).catch(() => {})))
   }
 
-  /** @param hasFailed skips the shutdown delay, because the pod is not terminating and its endpoint is not being removed */
+  /**
+   * Closes the port after the shutdown delay, and lets the reviews in flight finish.
+   * @param hasFailed skips the delay. The delay waits for the removal of the pod's endpoint, which a failure does not
+   * start
+   */
   async close(hasFailed: boolean): Promise<void> {
     const { clock, gracePeriodMs, session } = this.#options
     if (hasFailed) this.#failed.abort()

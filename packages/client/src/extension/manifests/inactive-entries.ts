@@ -42,9 +42,9 @@ export function inactiveEntries(
 }
 
 /**
- * Lists the conventional version names (v1alpha1, v1beta1, v1, v2alpha1, ...) up to the CRD's newest version. An
- * earlier release may have had any of them. The list never shrinks, so a webhook entry stays after its version is
- * removed.
+ * Lists the conventional version names (v1alpha1, v1beta1, v1, v2alpha1, ...) up to the CRD's newest version. The list
+ * includes versions that the CRD lacks, because an earlier release of the operator may have had webhook entries for
+ * them.
  */
 function usualVersions({ spec }: CustomResourceDefinition): string[] {
   const usual = Array.from({ length: 9 }, (_, index) =>

@@ -45,9 +45,12 @@ export interface OperatorManifestsOptions {
    */
   readonly webhooks?: readonly Webhook[] | undefined
   /**
-   * The names of admission webhooks that an earlier release had, or that the next release adds. Each name gets an entry
-   * without rules in the webhook configuration. cert-manager can then inject its CA before the webhook is called, and a
-   * server-side apply never has to remove an entry that cert-manager partly owns. An active webhook's name is ignored.
+   * The names of admission webhooks that an earlier release had, or that the next release adds. The name of an active
+   * webhook is ignored.
+   *
+   * Each name gets a placeholder entry, without rules, in the webhook configuration. For a future webhook, this lets
+   * cert-manager inject its CA before the first call. For a removed webhook, it keeps an entry that server-side apply
+   * could not remove, because cert-manager partly owns it.
    *
    * If the operator has any webhook, the default names for `resources` are included automatically, such as
    * `mutate.widgets.v1.example.com`. They cover each major version with its `alpha1` and `beta1`. When you remove
@@ -57,8 +60,8 @@ export interface OperatorManifestsOptions {
   /**
    * The operator's permissions in all namespaces, such as the result of the mock server's `rbacRules`.
    *
-   * Leader election always gets a Role in `namespace`, so its verbs on Leases (`get`, `create`, `update` and `patch`)
-   * are left out of these rules. `get` stays in a rule that also lists or watches. To write Leases in other
+   * The verbs `get`, `create`, `update` and `patch` on Leases are removed from these rules, because leader election
+   * gets its own Role in `namespace`. A rule that also lists or watches Leases keeps `get`. To write Leases in other
    * namespaces, add a rule to the returned ClusterRole.
    */
   readonly rules?: readonly PolicyRule[] | undefined

@@ -4,7 +4,7 @@ import { type OperatorManifestsOptions, usesWebhooks } from './options.ts'
 
 const RBAC_GROUP = 'rbac.authorization.k8s.io'
 const LEASE_GROUP = 'coordination.k8s.io'
-/** Only sharding needs `patch`. It is always granted, because it allows no more than `update` does. */
+/** The Lease verbs for leader election. Only sharding uses `patch`, but it permits no more than `update` does. */
 const ELECTION_VERBS = ['get', 'create', 'update', 'patch']
 
 /** The ServiceAccount, a Role for leader election, and a ClusterRole if any other rules remain. */
@@ -18,7 +18,10 @@ export function rbacOf(operator: OperatorManifestsOptions): OperatorManifest[] {
   ]
 }
 
-/** Lets the operator read its CRDs and webhook configurations, to compare them with its own release in a rollout. */
+/**
+ * Returns rules that let the operator read its own CRDs and webhook configurations. During a rollout, a replica reads
+ * them to see how they differ from its own release.
+ */
 function ownRegistrations(operator: OperatorManifestsOptions): PolicyRule[] {
   const crds = (operator.resources ?? []).map(({ crd: { spec } }) => `${spec.names.plural}.${spec.group}`)
   const rules = [

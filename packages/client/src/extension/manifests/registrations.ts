@@ -26,10 +26,10 @@ export function crdOf(operator: OperatorManifestsOptions, original: CustomResour
     spec.versions.length === 1 &&
     (usesWebhooks(operator) || !/^v1(?!\d)/.test(spec.versions[0]!.name))
   ) {
-    // Name a conversion webhook even for a single version. If the CRD once had more versions, it still has an injected
-    // caBundle, which an apply cannot remove and the strategy None forbids. The API server never calls this webhook, so
-    // the Service need not exist. A v1 CRD of an operator without webhooks is exempt, as it probably never had a
-    // caBundle.
+    // Configure a conversion webhook even for a single version. A CRD that once had more versions still has an injected
+    // caBundle. An apply cannot remove that caBundle, and the server rejects it with the strategy None. The webhook is
+    // never called, so its Service need not exist.
+    // This is skipped for a v1 CRD if the operator has no webhooks, because such a CRD probably never had a caBundle.
     const clientConfig = clientConfigOf(operator, `/convert/${name}`)
     spec.conversion = { strategy: 'Webhook', webhook: { conversionReviewVersions: ['v1'], clientConfig } }
     return crd
@@ -68,7 +68,7 @@ export function configurationsOf(operator: OperatorManifestsOptions): OperatorMa
   })
 }
 
-/** Whether a webhook matches a group of built-in or cert-manager kinds, which the operator may need in order to start. */
+/** Whether a webhook could block objects that the operator needs in order to start: built-in or cert-manager kinds. */
 function canBlockRecovery({ rules = [] }: ValidatingWebhook, { resources = [] }: OperatorManifestsOptions): boolean {
   return rules
     .flatMap(({ apiGroups = [] }) => apiGroups)
@@ -76,7 +76,7 @@ function canBlockRecovery({ rules = [] }: ValidatingWebhook, { resources = [] }:
     .some((group) => !group.includes('.') || group.endsWith('.k8s.io') || group === 'cert-manager.io')
 }
 
-/** Makes a selector skip namespaces, except those that it selects by name. */
+/** Returns a selector that also excludes `namespaces`. A namespace that `selector` selects by name stays included. */
 function excluding(namespaces: readonly string[], selector: LabelSelector = {}): LabelSelector {
   const { matchLabels, matchExpressions = [] } = selector
   const named = matchExpressions.flatMap(({ key, operator, values = [] }) =>

@@ -36,7 +36,7 @@ export function secretNameOf({ name }: Installation): string {
   return `${name}-webhook-tls`
 }
 
-/** The result omits `caBundle`, so that applying it again keeps the bundle that cert-manager injected. */
+/** Points a webhook at the operator's Service. Omits `caBundle`, so that an apply keeps cert-manager's value. */
 export function clientConfigOf({ name, namespace }: Installation, path: string): ClientConfig {
   return { service: { namespace, name, port: SERVICE_PORT, path } }
 }

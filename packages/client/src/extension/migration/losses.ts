@@ -10,9 +10,9 @@ import { unknownFields } from './owned-part.ts'
 import { type MigratedResource, schemaOf } from './resource.ts'
 
 /**
- * Returns a message if rewriting the object could erase stored fields that its version's schema lacks. The server hides
- * such fields, so only `managedFields` reveals them. They occur when an old version is given the storage version's
- * schema instead of conversion functions.
+ * Returns an error message if rewriting the object could erase hidden fields. The server hides a stored field that is
+ * missing from its version's schema, so only `managedFields` reveals the field. This happens if an old version is given
+ * the storage version's schema instead of conversion functions.
  */
 export function hiddenFieldsProblem(resource: MigratedResource, { metadata }: KubeObject): string | undefined {
   for (const { apiVersion = '', fieldsV1 } of (metadata as ObjectMeta | undefined)?.managedFields ?? []) {
@@ -46,8 +46,9 @@ function savedFieldsOf(object: KubeObject): string[] {
 }
 
 /**
- * Returns a message if the object lacks a required field and also has unconverted values. The conversion functions may
- * need that field, which an old object can predate.
+ * Returns an error message if the spec lacks a required field while annotations still hold unconverted values. The
+ * conversion functions may need the missing field to convert those values. An object can lack a required field if it
+ * was created before the field was added.
  */
 export function incompleteProblem(resource: MigratedResource, object: KubeObject): string | undefined {
   const schema = schemaOf(resource, resource.storage)!

@@ -2,9 +2,9 @@
  * Each entry of `managedFields` lists its fields in the version that its manager wrote. A server-side apply converts the
  * object to all those versions, and fails once the CRD has lost one of them.
  *
- * Dropping such an entry would leave its fields without an owner, so that its manager's next apply could not remove them.
- * The entry is moved to the storage version instead. It then owns the fields that have the same path there, and the fields
- * into which the conversion functions turn its part of the object.
+ * Dropping an old version's entry would leave its fields without an owner, so the manager's next apply could not remove
+ * them. The entry is converted to the storage version instead. The new entry owns each field whose path is unchanged,
+ * plus the fields that the conversion functions produce from the manager's values.
  */
 import type { KubeObject } from '../../index.ts'
 import { type FieldSet, union } from '../../lib/field-set.ts'
@@ -44,11 +44,12 @@ export async function movedManagedFields(
     moved.set(key, { ...entry, fieldsV1 })
   }
   if (moved.size > 0) return [...moved.values()]
-  // Keep a placeholder entry. Otherwise the next apply assigns every field to "before-first-apply" and conflicts.
+  // Never leave `managedFields` empty. The next server-side apply would assign every field to the manager
+  // "before-first-apply", and then conflict with that manager.
   return [{ ...entries[0], apiVersion, fieldsV1: { 'f:metadata': { 'f:name': {} } } }]
 }
 
-/** An entry's fields, and their equivalents in the object's version. */
+/** Returns the fields that a `managedFields` entry owns, plus the fields they convert to in the object's version. */
 async function withConverted(
   entry: ManagedFieldsEntry,
   object: KubeObject,
@@ -68,7 +69,7 @@ async function withConverted(
     const { spec, status } = (await toVersion({ ...part, apiVersion, kind: view.kind! }, object.apiVersion!)) as Parts
     return { spec, status }
   }
-  // Convert an empty object to find the values that the functions always return. The manager does not own them.
+  // Convert an empty object to find the values that every conversion returns. The field manager does not own them.
   const unowned = await convertPart(fields['f:status'] ? { 'f:status': {} } : {})
   return union(fields, fieldsOf(await convertPart(fields), unowned, schemaOf(resource, resource.storage)!) ?? {})
 }

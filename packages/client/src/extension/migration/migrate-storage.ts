@@ -62,10 +62,11 @@ const MAX_FAILURES = 20
  * `status.storedVersions`. Run it after the release that changes `storage` has rolled out. Other clients may keep
  * writing, and it is safe to interrupt and to repeat.
  *
- * Each object gets an empty patch, which admission webhooks review like any other update. The `managedFields` of older
- * and unserved versions move to the storage version. A client that still writes an old version creates such entries
- * again, so repeat the migration after it stops. A warning names the fields that only an older version shows, because
- * removing that version loses them.
+ * Each object gets an empty patch, which admission webhooks review like any other update. A warning names the fields
+ * that exist only in an older version, because removing that version loses them.
+ *
+ * The `managedFields` entries of older and unserved versions are converted to the storage version. A client that still
+ * writes an old version creates such entries again, so repeat the migration after that client has stopped.
  *
  * It needs `list` and `patch` on the resource in all namespaces, `get` on the CRD, and `patch` on the CRD's status.
  *
@@ -117,7 +118,8 @@ function checkCrd({ metadata, spec, status }: CustomResourceDefinition, { storag
     )
   }
   if (!current.served) throw new Error(`${subject} does not serve its storage version ${storage}; serve it first`)
-  // An unserved version without a conversion may have been given the storage version's schema, which hides its fields.
+  // Find an unserved version that may have stored objects but has no conversion functions. If it was given the storage
+  // version's schema, the server hides its original fields.
   const unconverted = spec.versions.find(
     ({ name, served }) =>
       !served &&
@@ -187,8 +189,8 @@ async function rewriteAll(migration: Migration): Promise<void> {
       }
     } catch (cause) {
       if (!isKubeError(cause) && !(cause instanceof ObjectProblem)) throw cause
-      // Check which kind the 404 names. An object whose namespace was force-deleted also gets a 404, but is still
-      // stored.
+      // A 404 means that the object is deleted only if the error names the object's resource. If the namespace was
+      // force-deleted, the server also returns 404, but the object is still stored.
       const isDeleted = isKubeError(cause) && isNotFound(cause) && cause.status?.details?.kind === names.plural
       if (!isDeleted) failures.push(new Error(`${key}: ${messageOf(cause)}`, { cause }))
       if (failures.length === MAX_FAILURES) break
@@ -246,7 +248,7 @@ function keptVersions({ crd: { spec }, resource: { storage } }: Migration): Set<
   )
 }
 
-/** Returns false if the CRD's spec has changed since the pass began. */
+/** Removes the old versions from `status.storedVersions`. Returns false instead if the CRD's spec has changed. */
 async function updateStoredVersions({ kube, crd, resource, signal }: Migration): Promise<boolean> {
   const { name, uid, generation } = crd.metadata!
   const current = await crdsOf(kube).get(name!, { signal })

@@ -142,7 +142,8 @@ export function createConverter(
       const step = { ...context, from: versionOf(from, to), to: versionOf(to, from), isToStorage, keepsWrongTypes }
       return { ...(await run(source, step)), apiVersion }
     } catch (cause) {
-      // The API server converts a write for admission before it validates it, so the object itself may be at fault.
+      // Check whether the conversion failed because the object is invalid. The API server converts a write for
+      // admission webhooks before validating it.
       const problems = await problemsOf(from, source)
       if (problems.length === 0) throw cause
       throw new Error(`${problems.join('; ')} (${messageOf(cause)})`, { cause })
@@ -156,14 +157,14 @@ export function createConverter(
     const context = { report, warn: (message: string) => warn(message, given, session), now: undefined }
     const [from, to] = [nameOf(given.apiVersion), nameOf(toApiVersion)]
     const opened = await unpacked(given, from === storage, context.warn)
-    // Release 0.2.0 returns compressed fields without restoring them. Leave such fields compressed, or the conversion
-    // would discard them as outdated.
+    // A replica on FreshRead 0.2.0 does not restore compressed fields, so a client may write them back still
+    // compressed. Do not decompress them in that case, or the conversion would discard them as outdated.
     const isUnrestored =
       from !== storage && PACKED in savedAnnotations(given) && versionsWithSavedFields(opened).includes(from)
     const object = isUnrestored ? given : opened
     let stored = await runStep(object, storage, { ...context, now })
-    // Make a round trip through each version that has saved fields. The current storage version may be able to hold
-    // fields that an earlier one lacked.
+    // Convert to each version that has fields saved in annotations, and back. If the storage version has changed since
+    // they were saved, this can move their values into real fields.
     const third = from === storage ? [] : versionsWithSavedFields(object)
     for (const name of third.filter((one) => names.includes(one) && one !== storage)) {
       stored = await runStep(await runStep(stored, name, context), storage, context)

@@ -23,8 +23,8 @@ export function buildCrd(resource: ValidResource): DefinedResource['crd'] {
 }
 
 /**
- * Warns about unserved versions without conversion functions. This cannot be an error, because only the cluster knows a
- * version's earlier schema and whether objects are stored in it.
+ * Warns about unserved versions without conversion functions. It does not throw, because such a version may be
+ * harmless. That depends on the version's earlier schema and stored objects, which only the cluster knows.
  */
 function warnOfUnconverted({ kind, storage, versions }: ValidResource): void {
   for (const [name, version] of Object.entries(versions)) {

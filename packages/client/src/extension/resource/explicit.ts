@@ -36,8 +36,8 @@ async function convert(source: KubeObject, functions: Functions, step: Step): Pr
   try {
     return await call(source, functions, step, values, read)
   } catch (cause) {
-    // Retry without the kept values that the function read. Do so in both directions: after the storage version has
-    // changed, either may be part of a read, which must not fail.
+    // A client may have edited a kept value, so retry without the values that the function read. This applies to
+    // `toStorage` too: after the storage version has changed, reads also call it, and reads must not fail.
     const suspects = [...read].filter((key) => values.get(key))
     if (suspects.length === 0) throw cause
     const others = new Map([...values].filter(([key]) => !suspects.includes(key)))
@@ -77,8 +77,8 @@ async function call(
   if (!hasSpec && isBlank(valueAt(result, ['spec']))) result = withValue(result, ['spec'], undefined)
   const usesStored = [...read].some((key) => values.get(key) && (!isToStorage || values.get(key)!.stored))
   result = checkAndPrune(result, source, step, usesStored ? step.report : errorHandlerFor(step))
-  // Remove values of the wrong type, which an edited annotation can cause and a client could not decode. Go in reverse
-  // order, so that list indexes stay valid.
+  // An edited annotation can produce values of the wrong type. Remove them, or clients could not decode the object. Go
+  // in reverse order, so that list indexes stay valid.
   for (const { path, type } of usesStored && !keepsWrongTypes ? misfitsOf(result, to).toReversed() : []) {
     if (type) result = withValue(result, path, undefined)
   }
@@ -101,8 +101,8 @@ function annotationChanges(
     if (isConsumed || isBackInOwnVersion) changes[key] = undefined
   }
   const discarded = Object.keys(changes).find((key) => !read.has(key))
-  // Warn only for a complete object. An apply's partial object may lack the field that makes the function read the
-  // value.
+  // Warn about an unread value only if the object is complete. A server-side apply converts partial objects, for which
+  // the conversion function may have no reason to read the value.
   if (discarded && isAtStorage(source)) warn(`${from.label} did not read the value in ${discarded}, so it is dropped`)
   for (const [key, kept] of written) {
     const unread = key in changes ? undefined : values.get(key)
@@ -136,12 +136,15 @@ type WriteCase =
   | 'clear'
   /** Removes an annotation that a client copied into the storage version, where the real field takes precedence. */
   | 'clear-client-copy'
-  /** Keeps a value that a replica without `convert` did not restore. The next `kept.get` can still restore it. */
+  /** Keeps the annotation for a later `kept.get`. A replica without the `convert` option left its value unrestored. */
   | 'keep-unrestored'
   /** Keeps an annotation that belongs to neither of the two versions being converted. */
   | 'keep-third-version'
 
-/** @param unread the annotation's value, if this step has neither read nor removed it */
+/**
+ * Decides how a call of `kept.set` changes its annotation.
+ * @param unread the annotation's existing value, if this conversion has neither read nor removed it
+ */
 function classifyWrite(written: KeptValue, unread: KeptValue | undefined, isSetByClient: () => boolean): WriteCase {
   if (written.value !== undefined) return unread && !deepEqual(unread.value, written.value) ? 'replace' : 'set'
   if (!unread) return 'clear'

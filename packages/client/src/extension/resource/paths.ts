@@ -32,7 +32,7 @@ export function withSortedKeys<T>(value: T): T {
   return Object.fromEntries(names.map((name) => [name, withSortedKeys(valueAt(value, [name]))])) as T
 }
 
-/** The fields of an object, or the indexes of a list of objects. Any other list counts as one value. */
+/** Returns an object's field names or a list's indexes. A list with non-object items is a leaf, and returns `[]`. */
 export function stepsOf(value: unknown): Path {
   if (Array.isArray(value)) return value.every(isRecord) ? [...value.keys()] : []
   return isRecord(value) ? Object.keys(value).filter((name) => valueAt(value, [name]) !== undefined) : []

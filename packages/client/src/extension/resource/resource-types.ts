@@ -109,14 +109,14 @@ type ConvertFunction<From, To> = (
 ) => Converted<From, To, IncompleteContent<To>> | Promise<Converted<From, To, IncompleteContent<To>>>
 
 /**
- * Carries values through a version that has no field for them, in one annotation for each name.
+ * Preserves values that the target version has no field for. Each value has a name, and its own annotation.
  *
  * All versions of a resource share the names, so that values outlast a change of the storage version. Use different names
  * for different values. A server-side apply can remove a kept value, but not a part of one, so give each field that a
  * manifest may drop its own name.
  *
- * Beyond the 256 KiB that annotations hold, the values are compressed. If they still do not fit, a conversion to the storage
- * version fails. A conversion from it succeeds, and writing its result back fails.
+ * Values that exceed the 256 KiB limit of annotations are compressed. If they still do not fit, a conversion to the
+ * storage version fails. A read in another version succeeds without the values, but writing that object back fails.
  *
  * A removed value can return in these cases:
  * - A list item is removed and added again through the storage version, which runs no conversion.
@@ -142,9 +142,10 @@ export interface Kept {
  *
  * **Conversions**
  *
- * If a result has a value of the wrong type, or a new field that its version lacks, `toStorage` fails the write, and
- * `fromStorage` logs an error. An unknown field that is copied unchanged, as by `...rest`, is dropped with a logged error.
- * It fails the write only if the conversion also loses a required field.
+ * Each result is checked against the target version's schema:
+ * - A wrong type or an unknown field fails the write in `toStorage`, and logs an error in `fromStorage`.
+ * - An unknown field that was copied unchanged, as by `...rest`, is only dropped, with a logged error. The write still
+ *   fails if the conversion also loses a required field.
  *
  * If a conversion combines several fields into one, a server-side apply may be unable to remove just one of them. Set that
  * field explicitly instead.
@@ -193,11 +194,12 @@ export interface VersionOptions<V, Storage> extends VersionSettings {
    * Converts between this version and the storage version. Required if their schemas differ.
    *
    * A conversion calls one function once. Any field may be missing, because a server-side apply converts partial
-   * objects. If an input field is missing, return `undefined` for its output field, or an apply cannot remove it. A
-   * missing spec arrives as `{}`. A value that the function neither returns nor passes to `kept.set` is lost.
+   * objects. If an input field is missing, return `undefined` for its output field. Otherwise, an apply cannot remove
+   * that field. A missing spec arrives as `{}`. A value that the function neither returns nor passes to `kept.set` is
+   * lost.
    *
-   * If a field becomes a list item in another version, give that list keys. An apply cannot remove the field while
-   * another manager uses a version in which the list is atomic.
+   * If a field becomes a list item in another version, declare keys for that list. A list without keys is atomic, so an
+   * apply could not remove the field while another field manager uses that version.
    *
    * If a function throws for one object, every list request fails. `fromStorage` must therefore accept whatever
    * `toStorage` returns.
@@ -224,9 +226,10 @@ export interface VersionOptions<V, Storage> extends VersionSettings {
    * An optional field or a status field is not saved if `toStorage` ignores it and `fromStorage` computes it. A boolean
    * in the status also counts as computed once the webhook has seen it change with the stored status.
    *
-   * A write is refused with 500 if `fromStorage` rejects its result, or if it would lose a `kept` value. Admission runs
-   * first, except that `validate` does not see such a create. The webhook can distinguish a write from a read only by
-   * the object's timestamps, which has two effects:
+   * A write is refused with 500 if `fromStorage` throws for the converted object, or if a `kept` value would be lost.
+   * Admission webhooks run before this check, except for `validate` in a create.
+   *
+   * The conversion webhook can tell a write from a read only by the object's timestamps, which has two effects:
    * - After the storage version has changed, reading such an object can fail until two minutes after its last write.
    * - A write that only removes fields updates no timestamp, so it is not refused for an older object.
    */
@@ -236,8 +239,8 @@ export interface VersionOptions<V, Storage> extends VersionSettings {
 }
 
 /**
- * The `versions` option. TypeScript infers `Versions` one property at a time from a mapped type, so it knows the schemas
- * before it checks the conversion functions beside them.
+ * The `versions` option. It is a mapped type so that TypeScript infers `Versions` one property at a time. The schemas'
+ * types are then known when the conversion functions are checked.
  */
 export type VersionsOption<Versions, Storage> = {
   readonly [Name in keyof Versions]: {
@@ -264,8 +267,9 @@ export interface DefinedResource<Versions = Record<string, Version>, Storage ext
     readonly [Name in keyof Versions]: Version & Pick<Versions[Name], keyof Versions[Name] & ('spec' | 'status')>
   }
   /**
-   * The CustomResourceDefinition. With conversion functions, it names the Service `default/PLURAL-conversion`, so that
-   * conversions fail until the webhook is served. `operatorManifests` replaces that Service with the operator's.
+   * The CustomResourceDefinition. If there are conversion functions, its webhook points to a placeholder Service,
+   * `default/PLURAL-conversion`. Conversions therefore fail until the webhook is served. `operatorManifests` replaces
+   * the placeholder with the operator's Service.
    */
   readonly crd: CustomResourceDefinition & {
     apiVersion: 'apiextensions.k8s.io/v1'

@@ -11,7 +11,7 @@ export interface StepVersion {
   readonly name: string
   readonly apiVersion: string
   readonly schema: Node
-  /** The versions under whose names this version's fields may be saved: itself, and those with the same schemas. */
+  /** The version names to look for in saved-field annotations: this version, and any with the same schemas. */
   readonly savedAs: readonly string[]
   /** The function that converts an object of this version to the other one. */
   readonly direction: 'toStorage' | 'fromStorage'
@@ -38,8 +38,8 @@ export interface Step {
 export type ErrorHandler = (error: Error, mayFail: boolean) => void
 
 /**
- * Returns an error handler that may throw only in a conversion to the storage version, and otherwise logs. A refused
- * write loses nothing, whereas a refused read fails every list.
+ * Returns a handler for conversion errors. It may throw in a conversion to the storage version, because a refused write
+ * loses no data. In the other direction it only logs, because one unreadable object would fail every list.
  */
 export function errorHandlerFor({ isToStorage, report }: Step): ErrorHandler {
   return (error, mayFail) => {
@@ -75,7 +75,7 @@ export function checkAndPrune(
     const isCopy = !misfit.type && deepEqual(valueAt(result, misfit.path), valueAt(source, misfit.path))
     const isHarmless = isCopy && (!lacksRequired(result, to) || lacksRequired(source, from))
     onError(new TypeError(`${problem}; convert that field, or leave it out`), !isHarmless)
-    // The server would drop the field, so a round trip must count it as lost.
+    // Remove an unknown field as the server would, so that the round-trip comparison sees that it is lost.
     if (!misfit.type) result = withValue(result, misfit.path, undefined)
   }
   return result
@@ -95,7 +95,7 @@ export function describe({ path, type }: Misfit): string {
 
 /**
  * Whether the API server has just read the object from storage, or is about to store it. Such an object has a UID but
- * no resourceVersion. In admission and in an apply, that combination occurs only when a new object is validated.
+ * no resourceVersion. The only false positive is a new object during validating admission.
  */
 export function isAtStorage({ metadata }: KubeObject): boolean {
   return Boolean(metadata?.uid) && !metadata?.resourceVersion

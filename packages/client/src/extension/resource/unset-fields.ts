@@ -3,7 +3,10 @@ import { deepEqual } from '@freshread/core/apiserver'
 import { type Path, fieldName, schemaAt, valueAt } from './paths.ts'
 import type { Node } from './schema/nodes.ts'
 
-/** Names the outermost fields of the spec and status that no object sets, except those at or below an ignored name. */
+/**
+ * Lists the spec and status fields that none of `objects` sets. The children of an unset field are not listed. Fields
+ * in `ignored` are skipped, with their children.
+ */
 export function unsetFields(objects: readonly unknown[], schema: Node, ignored: readonly string[]): string[] {
   const inField = (parents: readonly unknown[], parent: Node, path: Path, name: string): string[] => {
     const values = parents.map((value) => valueAt(value, [name]))
@@ -26,8 +29,8 @@ export function unsetFields(objects: readonly unknown[], schema: Node, ignored: 
 }
 
 /**
- * A value that equals its default counts as unset, because defaulting would hide its loss. An object always counts as
- * set, because its fields are checked separately.
+ * Whether an example sets a field. A value equal to the default does not count: if a conversion lost it, defaulting
+ * would put it back unnoticed. An object always counts, because its fields are checked separately.
  */
 function isSet(value: unknown, node: Node): boolean {
   if (value === undefined || value === null) return false

@@ -89,9 +89,10 @@ type Callback<T, Result, Context = AdmissionContext<T>> = (object: T, context: C
 type Method<T, Context> = { method(object: T, context: Context): void | Promise<void> }['method']
 
 /**
- * The type of `mutate`. A function that uses `deny` stays assignable to options whose type omits `deny`, which is safe
- * because the webhook always passes it. The alias makes TypeScript compare `T` and `Extras` separately, so the function
- * is also assignable to the options of a wider target.
+ * The type of `mutate`. It allows two assignments:
+ * - A function that uses `deny` fits options whose type omits `deny`. That is safe, as the webhook always passes it.
+ * - A function fits the options of a wider target, because this alias makes TypeScript compare `T` and `Extras`
+ *   separately.
  */
 type Mutate<T, Extras> = Method<T, AdmissionContext<T> & Extras>
 
@@ -112,34 +113,37 @@ export interface AdmissionWebhookOptions<
   MutateExtras = unknown,
 > {
   /**
-   * A result of `defineResource`, or a resource such as `{ apiVersion: 'apps/v1', resource: 'deployments' }`. Writes to
-   * other versions are converted, so the functions receive only this version, or a defined resource's storage version.
+   * A result of `defineResource`, or a resource such as `{ apiVersion: 'apps/v1', resource: 'deployments' }`. Your
+   * functions always receive objects in the given `apiVersion`, or in a defined resource's storage version. Writes to
+   * other versions are converted first.
    *
    * For a defined resource, a webhook without `mutate` first runs the schemas, which enforces their refinements. It
    * checks a spec only if the request changes it. To check the status, add a webhook with `subresource: 'status'`. A
    * write to the `scale` subresource has no spec to check, so only the CRD's own rules apply to it. Use a CEL rule to
    * restrict the replicas.
    *
-   * A new rule must not trap objects that are already stored, which is why an unchanged spec is not checked. An object
-   * that is being deleted can also lose its finalizers, even if one of its fields already fails `validate`.
+   * An unchanged spec is not checked, so that a new rule does not block every update of an existing object. Likewise,
+   * finalizers can be removed from a terminating object even if one of its fields already fails `validate`.
    *
-   * The API server converts a write to the storage version first, so the webhook converts it back before it runs the
-   * schemas of the version that the client wrote.
-   * If `convert.toStorage` cannot represent a value, it must keep it or throw. A throw gives 500 instead of 422.
+   * The API server sends the webhook each write in the storage version. The webhook converts the object back, to check
+   * it against the schemas of the version that the client wrote. If `convert.toStorage` cannot represent a value, it
+   * must therefore pass the value to `kept.set` or throw. If it throws, the client gets 500 instead of 422.
    */
   readonly for: Target & NoInfer<KnownResource<Target>>
   /**
-   * Reviews a subresource instead of the resource itself, such as `status`, `scale` or `exec`. Without it, a `validate`
-   * that reviews the updates of pods also reviews `ephemeralcontainers` and `resize`, which change a pod's spec.
+   * Reviews a subresource, such as `status`, `scale` or `exec`, instead of the resource itself.
+   *
+   * If you omit this option, a `validate` webhook for pod updates also covers `ephemeralcontainers` and `resize`,
+   * because those subresources change a pod's spec.
    */
   readonly subresource?: Subresource
   /**
-   * Returns the reasons to deny the request. An empty array or no value admits it. For a DELETE, it receives the object
-   * that would be deleted. Changes to the object have no effect.
+   * Returns the reasons to deny the request. Return an empty array or nothing to admit it. For a DELETE, the function
+   * receives the object that would be deleted. Changes to the object have no effect.
    *
-   * A new rule must not block the deletion of an old object. If an update only removes finalizers from an object that
-   * is being deleted, the function is therefore also called with the old object. A problem with a `field` is ignored if
-   * both calls return it. To deny a user whatever the object's state, return a problem without a `field`.
+   * An update that only removes finalizers from a terminating object is special, so that a new rule cannot block a
+   * deletion. The function is then also called with the old object. A problem with a `field` is ignored if both calls
+   * return it. To deny such an update anyway, such as for a certain user, return a problem without a `field`.
    */
   readonly validate?: Callback<Admitted<Target, Subresource>, readonly AdmissionProblem[] | void> | undefined
   /**

@@ -49,8 +49,10 @@ interface AdmissionRequest {
  * ```
  * @remarks
  * A function that throws, times out or returns the wrong type denies the request. The error goes to the operator's log,
- * and not to the client. An integer beyond 2^53 reaches the function as a nearby number, and keeps its exact value if the
- * function leaves or moves it.
+ * and not to the client.
+ *
+ * An integer beyond 2^53 is rounded before your function sees it. The exact value is restored afterwards, even if the
+ * function has moved the number to another field.
  *
  * @throws TypeError for a missing, unknown or invalid option
  * @see {@link AdmissionWebhookOptions.for} for the checks of a defined resource
@@ -135,7 +137,7 @@ async function runValidate(review: Review, given: AdmissionContext): Promise<Out
   const problems = checkProblems(await validate(object ?? oldObject!, context))
   if (problems.length === 0 || !onlyRemovesFinalizers(request)) return { problems }
   const oldProblems = checkProblems(await validate(copyJSON(oldObject!), { ...context, warn: () => {} }))
-  // Ignore problems that the old object also had. Keep those without a field, which may concern the user instead.
+  // Ignore problems that the old object also had. A problem without a field stays, as it may be about the requester.
   return {
     problems: problems.filter((problem) => !problem.field || !oldProblems.some((old) => deepEqual(old, problem))),
   }
@@ -174,7 +176,10 @@ async function runMutate(review: Review, context: AdmissionContext): Promise<Out
   }
 }
 
-/** Copies the objects for `validate` or `mutate`. Hides the conversion annotations, which they could reject or drop. */
+/**
+ * Copies the objects for `validate` or `mutate`, without the conversion annotations. A user's function might otherwise
+ * reject or remove those annotations.
+ */
 function argumentsOf({ object, oldObject }: Objects): Rounded<Objects> {
   return roundLargeIntegers({
     object: object && withoutSavedFields(object),
@@ -193,15 +198,18 @@ function checkProblems(result: unknown = []): readonly AdmissionProblem[] {
   return result as AdmissionProblem[]
 }
 
-/** On an object that is being deleted, any change to finalizers is a removal: the API server forbids adding one. */
+/**
+ * Whether an update only removes finalizers from an object that is being deleted. Any change to its finalizers is a
+ * removal, because the API server forbids adding one.
+ */
 function onlyRemovesFinalizers({ object, oldObject }: AdmissionRequest): boolean {
   if (!object || !oldObject?.metadata?.deletionTimestamp) return false
   return jsonPatch(oldObject, object).every(({ path }) => /^\/metadata\/(finalizers|managedFields)(\/|$)/.test(path))
 }
 
 /**
- * Returns a 422 if every problem has a field, and otherwise a 403. For a 422, kubectl prints the causes instead of the
- * message, and each cause needs a field.
+ * Builds the Status of a denied request: 422 if every problem has a field, and otherwise 403. A 422 needs the fields
+ * because kubectl prints its per-field causes instead of its message.
  */
 function denial(problems: readonly AdmissionProblem[], kind: string | undefined, name: string): Status {
   const message = problems.map((problem) => [problem.field, problem.message].filter(Boolean).join(': ')).join('; ')

@@ -8,7 +8,10 @@ import type { Webhook } from './webhook.ts'
 
 /** The annotations that hold a version's saved fields start with the version's name, followed by this string. */
 export const SAVED_FIELDS = '.conversion.freshread.dev/'
-/** The annotation prefix for `kept` values. Release 0.2.0 reads "kept" as a version's name, and so preserves them. */
+/**
+ * The annotation prefix for `kept` values. FreshRead 0.2.0 preserves these annotations, because it takes them for the
+ * saved fields of a version named "kept".
+ */
 export const KEPT_VALUES = 'kept.conversion.freshread.dev/'
 /** The annotation into which the other conversion annotations are compressed if they are too large. */
 export const PACKED = 'packed.conversion.freshread.dev/annotations'

@@ -1,7 +1,7 @@
 /*
  * A review may hold 64-bit integers, which are parsed as bigints. A user's function expects the numbers that its types
- * declare, and may copy them to any other field. Each bigint is therefore replaced by a nearby number that stands for no
- * other integer, so that its digits can be restored wherever it ends up.
+ * declare, and may copy them to any other field. Each bigint is therefore replaced by a unique nearby number. That
+ * number identifies the exact value to restore, whichever field it ends up in.
  */
 
 import { copyJSON, setOwn } from '@freshread/core/apiserver'

@@ -60,7 +60,8 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
         headers: { 'content-type': 'application/json' },
       })
     try {
-      // `isStream` keeps the signal connected after the response, because a webhook may pass it to longer work.
+      // With `isStream`, the signal can still abort after the response. A webhook may have passed it to background
+      // work.
       const limits = { signal: request.signal, timeoutMs: timeoutOf(request, handler.timeoutSeconds), isStream: true }
       return await withDeadline(clock, limits, async (signal) => {
         deadline = ownSignal(signal!)

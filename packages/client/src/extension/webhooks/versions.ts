@@ -1,9 +1,10 @@
 /*
  * Reviews an object of a defined resource as its client wrote it.
  *
- * A webhook's rules list only the storage version, because during a rollout they also apply to replicas that know no other.
- * The API server therefore converts a write before it has validated it. Converting back gives the object that the client
- * will read, which is checked against the schemas of its version. A lossless conversion gives the written object.
+ * A webhook's rules list only the storage version, because older replicas in a rollout may not know the other versions.
+ * The API server therefore converts each write to the storage version, before validating it. This file converts the
+ * object back, and checks it against the schemas of the client's version. If the conversion is lossless, that is
+ * exactly the object that the client wrote.
  *
  * After the storage version has changed, the deployed rules may list another one. An object of any defined version is
  * therefore converted here for the user's function, and the changes of `mutate` are converted back.
@@ -106,8 +107,8 @@ async function keptValueProblems(review: Review, object: KubeObject): Promise<Pr
 }
 
 /**
- * Finds the schema violations that later validation would miss once `mutate` has turned the object into `patched`.
- * Other violations are not reported here, because a later webhook may fix them.
+ * Finds schema violations in the client's object that validating webhooks would no longer see after the mutation.
+ * `patched` is the result of `mutate`. Other violations are not reported, because a later webhook may fix them.
  */
 export async function problemsHiddenBy(review: Review, patched: KubeObject): Promise<Problems> {
   const { request } = review

@@ -68,7 +68,10 @@ export class ClientNodeCredentials implements CredentialSource {
     return { ...credentials, network: { ...credentials.network, tls: this.#pemFiles.usable(credentials.network.tls) } }
   }
 
-  /** Falls back to the initial context after `setCurrentContext()`, so that another cluster's credentials never leak. */
+  /**
+   * Returns the KubeConfig to read credentials from. If `setCurrentContext()` has selected another server, this returns
+   * the initial context, so that the other cluster's credentials are never sent to this server.
+   */
   #configForServer(): KubeConfig {
     const config = [this.#kubeConfig, this.#initialContext].find(
       (one) => one.getCurrentCluster()?.server === this.server,
@@ -80,7 +83,7 @@ export class ClientNodeCredentials implements CredentialSource {
   }
 }
 
-/** Embeds the previous content of each certificate or key file that is being rotated. */
+/** Returns a KubeConfig in which each half-written certificate or key file is replaced by its previous content. */
 function withoutIncompleteFiles(config: KubeConfig, files: PemFiles): KubeConfig {
   const [cluster, user] = [config.getCurrentCluster()!, config.getCurrentUser()]
   const replace = (name: string, path: string | undefined): object | undefined => {

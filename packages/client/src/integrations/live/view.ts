@@ -41,7 +41,7 @@ const WARN_AT_COPIES = 10
 const seenFunctions = new WeakSet<object>()
 const copiesBySource = new Map<string, number>()
 
-/** Counts the distinct functions seen with the same source text. Returns `undefined` if `option` was seen before. */
+/** Returns how many distinct functions have had the source text of `option`, or `undefined` if `option` is not new. */
 function countCopy(option: object): number | undefined {
   if (seenFunctions.has(option)) return undefined
   seenFunctions.add(option)
@@ -77,7 +77,7 @@ export function findObject<T extends KubeObject>(items: readonly T[], namespace:
   return index.get(storeKey({ metadata: { namespace, name } })) as T | undefined
 }
 
-/** Returns an error if a namespaced object is looked up without a namespace, which could never find it. */
+/** Returns an error if a lookup omits the namespace of a namespaced object. Such a lookup could never succeed. */
 export function missingNamespace(
   items: readonly KubeObject[],
   namespace: string,

@@ -7,7 +7,7 @@ export interface NodeResponse {
   setHeader(name: string, value: string | readonly string[]): unknown
 }
 
-/** Calls `listener` just before the headers are sent, so that the application cannot overwrite its headers. */
+/** Calls `listener` just before the headers are sent. The application cannot overwrite headers that `listener` sets. */
 export function beforeHeaders(response: NodeResponse, listener: () => void): void {
   const { writeHead } = response
   // Node also calls writeHead implicitly, before the first byte of the body.
@@ -25,7 +25,7 @@ export function appendHeader(response: NodeResponse, name: string, value: Header
   response.setHeader(name, [response.getHeader(name) ?? [], value].flat().map(String))
 }
 
-/** Applies headers as writeHead does: they replace earlier headers, but a name repeated among them is appended. */
+/** Sets headers as writeHead does. Each replaces an existing header, but a name repeated in `headers` is appended. */
 function applyHeaders(response: NodeResponse, headers: object): void {
   const seen = new Set<string>()
   for (const [name, value] of headerEntries(headers)) {

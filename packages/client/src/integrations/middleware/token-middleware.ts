@@ -21,9 +21,11 @@ export interface TokenOptions {
    *
    * If two of a browser's writes overlap, the slower response overwrites the cookie of the faster one. A token may
    * therefore lack the caller's latest write, so it is imported with `mayBeOutdated`. Cached reads wait for the token's
-   * versions, and reads without a `resourceVersion` stay consistent. To make cached reads reflect both writes, send back
-   * the token headers of both responses, joined with a comma. With more than eight different tokens, reads go to the
-   * server, also in later requests that send the returned token.
+   * versions, and reads without a `resourceVersion` stay consistent.
+   *
+   * To make cached reads reflect both writes, send back the token headers of both responses, joined with a comma. If a
+   * request has more than eight different tokens, its reads go to the server. So do the reads of any later request that
+   * sends the token from that request's response.
    */
   readonly cookie?: string
 }
@@ -59,7 +61,7 @@ declare global {
   }
 }
 
-/** Healthy caches catch up long before the cookie expires. */
+/** The cookie lasts five minutes, which is far longer than a healthy cache needs to catch up with a write. */
 const COOKIE_ATTRIBUTES = 'Path=/; HttpOnly; SameSite=Lax; Max-Age=300'
 const MAX_TOKENS_PER_REQUEST = 8
 /** Tokens beyond `MAX_TOKENS_PER_REQUEST` are only checked for validity. This limits how many are checked. */
@@ -106,8 +108,9 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
     const fromCookie = cookieValues(getHeader('cookie') ?? '', cookie)
     const tokens = [...new Set([...fromHeader, ...fromCookie])].filter(Boolean)
     const others = tokens.splice(MAX_TOKENS_PER_REQUEST)
-    // The excess tokens could record any write, so mark everything as changed, which sends reads to the server. The
-    // returned token keeps that mark, because it replaces them.
+    // Tokens beyond the limit are not imported, but could record any write. Replace them with a token that marks
+    // everything as changed, so that reads go to the server. The response's token passes this mark on to later
+    // requests.
     if (others.length > MAX_CHECKED_TOKENS || others.some(isValidToken)) tokens.push(encodeToken([EVERYTHING_CHANGED]))
     return tokens
   }

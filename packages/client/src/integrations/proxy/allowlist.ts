@@ -35,8 +35,9 @@ export class Allowlist {
   }
 
   /**
-   * Returns the path to request. It is rebuilt from the segments that were checked, so that no later parser can read it
-   * differently. `parseRequest` is not strict enough, because it accepts any prefix and suffix.
+   * Checks a path against the allowlist, and returns the path to forward. The result is rebuilt from the checked
+   * segments, so that no later parser can read it differently. This does not use `parseRequest`, which accepts any
+   * prefix and suffix.
    *
    * @throws Refusal unless the path is an allowed resource, or the discovery document of its group
    */

@@ -24,7 +24,8 @@ export function checkSameOrigin({ headers, url }: Request): void {
   const origin = headers.get('origin')
   const host = headers.get('host')?.toLowerCase() ?? new URL(url).host
   const isOwnHost = origin === null || (URL.canParse(origin) && new URL(origin).host === host)
-  // Sec-Fetch-Site comes first, because a reverse proxy may have changed the Host. Browsers omit it over plain HTTP.
+  // Prefer Sec-Fetch-Site, because a reverse proxy may have changed Host. Over plain HTTP, browsers omit
+  // Sec-Fetch-Site, so fall back to comparing Origin with Host.
   if (site ? site !== 'same-origin' : !isOwnHost) {
     throw new Refusal(403, 'The proxy accepts writes only from pages of its own origin')
   }

@@ -14,7 +14,7 @@ export class ShownItems<T extends KubeObject> {
   #shownUpTo: Versions = new Map()
   #previous: readonly T[] = []
 
-  /** @param initial the objects of the latest server render. If it is undefined, versions are not tracked */
+  /** Records the displayed `items`. Tracks their versions only if there are `initial` objects from a server render. */
   record(items: readonly T[] | undefined, initial: readonly T[] | undefined): void {
     this.items = items
     if (!items || !initial) return
@@ -23,8 +23,10 @@ export class ShownItems<T extends KubeObject> {
   }
 
   /**
-   * Merges the displayed objects with those of a server render, keeping the newer version of each. An object that one
-   * list lacks counts as deleted if that list had it before or has reached its resourceVersion. Otherwise it is new.
+   * Merges the displayed objects with those of a server render, keeping the newer version of each.
+   *
+   * An object that is in only one list is either new or deleted. It counts as deleted if the other list used to contain
+   * it, or has seen a resourceVersion at least as new as the object's.
    */
   mergedWith(initial: readonly T[]): readonly T[] {
     const { items = [] } = this

@@ -108,7 +108,7 @@ export class LogTail {
     const cancelTimer = startTimer(clock, () => this.#report('live'), SILENT_STREAM_MS)
     let failure: unknown
     try {
-      // The session must not retry, or a failing request would look like a silent stream.
+      // Disable the session's retries. While it retried, a failing request would look like an open log with no output.
       const options = { ...this.#cursor.resume(), ...SINGLE_ATTEMPT, container }
       for await (const lines of streamPodLogs(pods, name, options, { follow: true, signal })) {
         for (const line of lines) {
@@ -116,8 +116,8 @@ export class LogTail {
           this.#append(withoutNewline(line))
         }
       }
-      // The run is finished only if the container had stopped, because a proxy can also end a running container's
-      // stream.
+      // Mark the log as fully read only if the container had stopped. If it was running, a proxy may have closed the
+      // stream early.
       if (!isRunning && !signal.aborted) this.#finishedRun = restartCount
     } catch (error) {
       failure = error

@@ -177,8 +177,8 @@ export function usePodLogs<T extends KubeObject>(
 }
 
 /**
- * Returns `initial` instead of the live objects until the view has caught up with the API server. `initial` has no list
- * version, so only a full catch-up proves that the view has seen earlier deletions.
+ * Returns `initial` instead of the live objects until the view has caught up with the API server. Comparing versions
+ * would not be enough: `initial` has no list resourceVersion, so the view might still hold objects deleted before it.
  *
  * @param selectKey identifies the part of the view that is selected
  */
@@ -203,7 +203,8 @@ function useInitial<T extends KubeObject>(
   }, [start, isDone])
   const snapshot = React.useMemo(() => {
     if (!start) return live
-    // Keep the last items while the view reloads after a time without subscribers, as in a hidden <Activity>.
+    // Keep showing the last items while the view reloads. It reloads after losing all subscribers, such as inside
+    // React's hidden <Activity>.
     if (isDone) return live.items ? live : { ...live, items: shown.items ?? start }
     return { ...live, items: start, error: live.error ?? error }
   }, [live, start, isDone, error])

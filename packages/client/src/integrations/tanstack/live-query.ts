@@ -88,8 +88,8 @@ function liveQuery<T extends KubeObject, Data>(
 }
 
 /**
- * Waits until the view shows the session's writes. Rejects if the view fails to load, because its informer would retry
- * forever and leave the query pending.
+ * Waits until the view shows the session's writes. Rejects as soon as the view fails to load. Otherwise the query would
+ * stay pending, because the view's informer retries forever.
  */
 async function untilFresh<T extends KubeObject>(view: CacheView<T>, signal: AbortSignal): Promise<void> {
   const failed = new AbortController()

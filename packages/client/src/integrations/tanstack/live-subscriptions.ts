@@ -16,7 +16,7 @@ interface Subscription extends LiveSource {
   received?: unknown
 }
 
-/** Keyed weakly by query function, so that the source of a render that never commits is garbage-collected. */
+/** Maps each query function to its data source. The map is weak, so that a discarded render leaks no source. */
 const sources = sharedState('liveSources', () => new WeakMap<object, LiveSource>())
 const observedClients = sharedState('observedQueryClients', () => new WeakSet<QueryClient>())
 const subscriptions = sharedState('liveSubscriptions', () => new WeakMap<Query, Subscription>())
@@ -38,7 +38,7 @@ function onQueryEvent(queryClient: QueryClient, event: QueryCacheNotifyEvent): v
     const subscription = subscriptions.get(query)
     if (subscription && event.action.type === 'success' && !event.action.manual)
       subscription.received = query.state.data
-    // Publish the data again after a cancelled fetch, because early 5.x versions revert to the data from before it.
+    // Publish the data again after a cancelled fetch. Early TanStack Query 5.x reverts to the data it had at the start.
     const mayHaveReverted = event.action.type === 'error' || event.action.type === 'setState'
     if (mayHaveReverted && query.state.status !== 'error') publish(queryClient, query)
   } else if (event.type === 'removed' || (event.type === 'observerRemoved' && !query.isActive())) {
@@ -52,8 +52,8 @@ function onQueryEvent(queryClient: QueryClient, event: QueryCacheNotifyEvent): v
 }
 
 /**
- * Removes a live query that has no observers. It gets no updates, so its next observer would first render outdated
- * data. `gcTime: 0` is no alternative, because it would also discard prefetched data.
+ * Removes a live query that has no observers. Such a query gets no updates, so its next observer would first render
+ * outdated data. `gcTime: 0` would remove it too, but would also discard prefetched data.
  */
 function removeIfUnused(queryClient: QueryClient, query: Query): void {
   if (!subscriptions.has(query) && !sources.has(query.options.queryFn as object)) return
@@ -79,7 +79,8 @@ function subscribe(queryClient: QueryClient, query: Query, source: LiveSource): 
     if (current() !== subscriptions.get(query)?.received) publish(queryClient, query)
   }
   subscriptions.set(query, { ...source, unsubscribe: subscribePerFrame(clockOf(view), view, onFrame) })
-  // Let a query without data fetch instead, because the fetch also waits for the session's writes.
+  // Publish now only if the query has data. Its first data should come from a fetch, which waits for the session's
+  // writes.
   if (query.state.data !== undefined) publish(queryClient, query)
 }
 

@@ -11,7 +11,7 @@ interface QueryReads {
   hasResolved: boolean
 }
 
-/** Indexed by the query's key array, which is all that a query function receives in TanStack Query 5.0. */
+/** The read state of each query, by its key array. In TanStack Query 5.0, a query function cannot access its query. */
 const readsByKey = sharedState('queryReads', () => new WeakMap<QueryKey, QueryReads>())
 
 function readsOf(queryKey: QueryKey): QueryReads {

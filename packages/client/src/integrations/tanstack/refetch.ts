@@ -11,8 +11,9 @@ export function checkQueryClient(owner: string, queryClient: QueryClient): void 
 }
 
 /**
- * Invalidates queries after a change, and refetches those that are active or in flight. `invalidateQueries` alone would
- * keep a first fetch that predates the change, and would retry the 404 of a deleted object.
+ * Invalidates queries after a change, and refetches those that are active or in flight. `invalidateQueries` alone has
+ * two problems. It does not restart a query's first fetch, which may predate the change. It also retries the 404 of a
+ * deleted object.
  */
 export async function refetch(queryClient: QueryClient, filters: QueryFilters): Promise<void> {
   void queryClient.invalidateQueries({ ...filters, refetchType: 'none' })
@@ -28,7 +29,7 @@ export function only(query: Query): QueryFilters {
 
 async function fetchAgain(queryClient: QueryClient, query: Query): Promise<void> {
   if (isSettling(query)) await untilFetched(queryClient, query)
-  // Cancelling a first or unobserved fetch could reject a pending `fetchQuery`.
+  // Cancel a fetch only if the query has data and an observer. Otherwise, a pending `fetchQuery` could reject.
   const mayCancel = query.state.data !== undefined && query.isActive()
   const isRestarted = query.state.fetchStatus === 'fetching' && !mayCancel && restartRead(query)
   const retry = retryUnless(isNotFound, query.options.retry)
@@ -39,7 +40,7 @@ async function fetchAgain(queryClient: QueryClient, query: Query): Promise<void>
 function replaceFetch(queryClient: QueryClient, query: Query): void {
   const { data, fetchStatus } = query.state
   if (data !== undefined || fetchStatus !== 'fetching') return void queryClient.refetchQueries(only(query))
-  // Reset the query to cancel its first fetch, which `refetchQueries` would reuse. It has no data to lose yet.
+  // Cancel the first fetch, or `refetchQueries` would reuse it. A reset is safe, because the query has no data yet.
   void queryClient.resetQueries(only(query))
   if (!query.isActive()) void queryClient.prefetchQuery({ ...query.options, queryKey: query.queryKey })
 }

@@ -32,7 +32,7 @@ import { convertIncomplete } from './incomplete.ts'
 import type { Side } from './probes.ts'
 import { markUnsaved, restoreSaved, save, withoutSaved } from './round-trip.ts'
 
-/** A timestamp this recent suggests a write in progress. The window covers the longest request plus clock skew. */
+/** An object with a timestamp this recent may be in a write. This covers the longest request plus clock skew. */
 const WRITE_WINDOW_MS = 120_000
 
 export function createAutomaticStep(version: Version): (given: KubeObject, step: Step) => Promise<KubeObject> {
@@ -52,7 +52,8 @@ export function createAutomaticStep(version: Version): (given: KubeObject, step:
     const { isToStorage, report, warn } = step
     const [from, to] = [sideOf(step.from, step.to), sideOf(step.to, step.from)]
     const source = withoutSaved(withoutNulls({ metadata: {}, ...given }, from.schema) as KubeObject, from.savedAs)
-    // Guess from the timestamps whether this is a write. Reading an old object in a new storage version looks the same.
+    // Guess from the timestamps whether this is a write. The direction does not show it: after the storage version has
+    // changed, reading an old object also converts it to the storage version.
     const isStoring = version.served !== false && isAtStorage(source) && isRecent(source, step)
     if (isToStorage && (isStoring || !isAtStorage(source))) refuseKeptValues(source, to)
     // Sort the keys as the API server does. Their order matters if a function turns a map into a list.
@@ -63,7 +64,8 @@ export function createAutomaticStep(version: Version): (given: KubeObject, step:
     const result = await restoreSaved(converted, source, step, convertBack)
 
     const back = await convertBack(result).catch((cause: unknown) => {
-      // Fail only when the object is about to be stored. Until then, admission may repair it or give a better message.
+      // The result cannot be converted back. Throw only if it is about to be stored. At an earlier stage, an admission
+      // webhook may still repair the object or reject it with a better message.
       if (!isToStorage || !isStoring || lacksRequired(source, from)) return undefined
       throw new Error(`${to.label} rejects the result, so it could not be read again: ${messageOf(cause)}`, { cause })
     })
@@ -107,8 +109,8 @@ async function convertToFit(
 }
 
 /**
- * Throws if a write carries values from `kept.set`, which only the `convert` functions can restore. During a rollout,
- * another replica may have served the read with `convert`.
+ * Throws if a write has values from `kept.set`, because the automatic conversion cannot restore them. This happens
+ * during a rollout, if the client read the object through a replica that uses the `convert` option.
  */
 function refuseKeptValues(source: KubeObject, to: StepVersion): void {
   for (const [key, kept] of keptValuesOf(source)) {

@@ -2,7 +2,8 @@
  * A version may show a field that `fromStorage` computes, such as `status.ready` from a phase. A client that edits the phase
  * sends the old `ready` back. Saving that value would freeze the field, so the function's result must win.
  *
- * A required field of the spec is never counted as computed, because its value is a fallback that clients have to replace.
+ * A required spec field never counts as computed. The value that `fromStorage` gives it is only a fallback, which
+ * clients must be able to replace.
  */
 import { deepEqual } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../../index.ts'
@@ -10,15 +11,16 @@ import { type Path, differences, leavesOf, schemaAt, valueAt, withValue } from '
 import type { Node } from '../schema/nodes.ts'
 import { type Side, byField, schemaName, variations, withStandIns } from './probes.ts'
 
-/** Limits the remembered statuses, because a status that allows unknown fields can have any number of booleans. */
+/** Limits `#samples`, which grows with each boolean field. A status that allows unknown fields can have any number. */
 const MAX_SAMPLES = 1000
 
 /**
- * Detects the fields that `fromStorage` computes, as opposed to fallbacks, whose written values must be saved.
+ * Detects the fields that `fromStorage` computes from other fields. A client's value for a computed field is discarded.
+ * If `fromStorage` only supplies a fallback for a field, the client's value must be saved instead.
  *
- * Varying a string does not reveal a comparison such as `phase === 'Running'`. A boolean in the status is therefore
- * also tested against a status from an earlier conversion. Such a status is available because an update or a patch
- * converts the stored object first.
+ * Detection varies the inputs, which rarely flips a comparison such as `phase === 'Running'`. A boolean in the status
+ * is therefore also tested with a status remembered from an earlier conversion. An update or a patch provides such a
+ * status, because the server converts the stored object first.
  */
 export class ComputedFields {
   /** Maps a boolean result, such as `status.ready=true`, to the last stored status that produced it. */
@@ -35,8 +37,8 @@ export class ComputedFields {
   }
 
   /**
-   * Returns `written` with the fields that `fromStorage` supplies or computes taken from `back`. `back` is the result
-   * of `fromStorage(stored)`.
+   * Replaces the computed fields of `written` with their values in `back`, the result of `fromStorage(stored)`.
+   * Optional fields that `written` lacks are also copied from `back`.
    *
    * @param onDropped called with the name of each replaced list, object, or field of a list item
    */
@@ -79,7 +81,10 @@ function sampleKey(object: KubeObject, path: Path, schema: Node): string {
   return `${schemaName(path, schema)}=${String(valueAt(object, path))}`
 }
 
-/** Whether `toStorage` ignores the field. If `storage` is given, `fromStorage` must also derive it from stored values. */
+/**
+ * Whether a field is computed, meaning that changing it does not affect the result of `toStorage`. If `storage` is
+ * given, this also checks that `fromStorage` derives the field from stored values.
+ */
 async function isComputed(
   written: KubeObject,
   field: Path[],

@@ -24,9 +24,10 @@
  * carries a real value. If the function rejects the stand-ins, it gets the real object. If it rejects that too, the error
  * names the missing fields.
  *
- * Assumptions: the functions are pure, and a dependency shows in one of the {@link variations}. Should it not,
- * round-trip.ts still restores the object as it was, so the stand-in is not stored. A field that carries a real value and
- * depends on a default stays whole, so an apply cannot remove only the default's part.
+ * Assumptions: the functions are pure, and one of the {@link variations} reveals each dependency. If a dependency is
+ * missed, round-trip.ts still restores the original object, so the stand-in is not stored.
+ *
+ * Limit: a field that combines a real value with a default is kept whole. An apply cannot remove only the default.
  */
 import { deepEqual } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../../index.ts'
@@ -48,7 +49,7 @@ export async function convertIncomplete(source: KubeObject, from: Side, to: Side
   try {
     converted = await from.convert(complete)
   } catch (cause) {
-    // An object without a spec comes from an apply that replaces the whole spec, so the metadata is enough.
+    // Return only the metadata. An object lacks its spec when a server-side apply is replacing the whole spec.
     if (lacksSpec) return { metadata: source.metadata! }
     const real = await from.convert(source).catch(() => undefined)
     if (real) return real
@@ -65,7 +66,7 @@ export async function convertIncomplete(source: KubeObject, from: Side, to: Side
     ).values()) {
       const carriesValue = await carriesRealValue(source, converted, field, to)
       if (carriesValue && dependency !== 'required') continue
-      // An apply identifies an item by its keys, and would delete one that lacks a key.
+      // Keep the key fields of list items, because a server-side apply would delete an item that lacks one.
       if (dependency !== 'required' && isListKey(field[0]!, to.schema)) continue
       const isUnknown = carriesValue || dependency === 'unproven'
       for (const path of field) result = without(result, path, isUnknown, source, to.schema)
@@ -115,8 +116,8 @@ async function dependencies(
 }
 
 /**
- * Whether varying `field` and converting back changes a value that `source` has (step 3 in the file header). Returns
- * true if the field cannot be varied.
+ * Whether `field` of the converted object holds data from `source`, rather than only from placeholders. To find out,
+ * this varies the field, converts back, and looks for a changed value. Returns true if the field cannot be varied.
  */
 async function carriesRealValue(source: KubeObject, converted: KubeObject, field: Path[], to: Side): Promise<boolean> {
   const complete = withStandIns(converted, to.schema)

@@ -8,7 +8,8 @@ import { type Node, schemaOfField } from '../schema/nodes.ts'
 type List = readonly unknown[]
 
 /**
- * A three-way merge: the saved value replaces the parts of `current` that still equal `converted`.
+ * Merges `saved` and `current`, with `converted` as their common base. Each part that the client has edited keeps its
+ * `current` value. The other parts get their `saved` value.
  *
  * @param missingIsEmpty treats a missing object or list as empty, so that its saved parts survive an edit that adds or
  * removes it. A removed object stays removed if it would hold only defaults
@@ -79,7 +80,7 @@ function originsOf(items: List, before: List, keepsPositions: boolean): number[]
   }
   match((index, at) => deepEqual(items[index], before[at]))
   match((index, at) => nameOf(items[index]) !== undefined && nameOf(items[index]) === nameOf(before[at]))
-  // Match two unnamed items at the same index if each resembles the other more than any other unmatched item.
+  // Treat unnamed items at the same index in both lists as one item, if neither has an equally good match elsewhere.
   match((index, at, taken) => {
     if (index !== at || nameOf(items[index]) !== undefined) return false
     const score = equalFields(items[index], before[at])

@@ -34,7 +34,7 @@ export function byField(paths: readonly Path[], schema: Node): Map<string, Path[
   return groups
 }
 
-/** Yields the conversions of `object` with other values at `paths`. It skips the values that the function rejects. */
+/** Converts `object` repeatedly with different values at `paths`, and yields each result. Skips failed conversions. */
 export async function* variations(object: KubeObject, paths: readonly Path[], side: Side): AsyncGenerator<KubeObject> {
   const variants = paths.map((path) => [undefined, ...variantsOf(valueAt(object, path), schemaAt(side.schema, path))])
   for (let index = 0; variants.some(({ length }) => index < length); index++) {

@@ -10,12 +10,14 @@
  *     v1.conversion.freshread.dev/fields: {"format":1,"fields":[{"path":["spec","note"],"value":"hi","lost":true}]}
  *     v1.conversion.freshread.dev/has-DIGEST: spec.note
  *
- * `path` selects the item of a keyed list by an object with its keys. `value` is the source's value, and is left out
- * if the source lacks the field. A list also has `converted`, the functions' result, which shows how it was edited later.
- * `lost` says that the functions returned no value for the field. The annotation has `"stored":true` if it was added on the
- * way to the storage version.
- * Each part of `value` has a `has-` annotation, and is absent without it, because a server-side apply can delete an
- * annotation but not a part of one.
+ * - `path` locates the field. An item of a keyed list is identified by an object with the item's keys.
+ * - `value` is the source's value. It is omitted if the source lacks the field.
+ * - `converted` is the functions' result for a list. Comparing the list with it reveals later edits.
+ * - `lost` means that the functions returned no value for the field.
+ * - `"stored":true` marks an annotation that was added by a conversion to the storage version.
+ *
+ * Each part of `value` also has a `has-` annotation, and is restored only if that annotation still exists. This lets a
+ * server-side apply remove a single part, although it can delete only whole annotations.
  *
  * Guarantees:
  * - An object that is converted and returns unchanged has its original spec and status, apart from computed.ts's fields.
@@ -46,8 +48,8 @@ import { merge } from './merge.ts'
 
 const FORMAT = 1
 /**
- * The size limit for saved originals of values that a conversion changes, such as a string before it was trimmed. It
- * leaves room for the object's own annotations.
+ * If a conversion changes a value, such as by trimming a string, the original is saved in an annotation. This limits
+ * the total size of those originals, to leave room for the object's own annotations.
  */
 const MAX_ORIGINALS_LENGTH = 64 * 1024
 const RULES = [VALIDATIONS, 'oneOf', 'anyOf', 'not', 'minProperties', 'maxProperties']
@@ -79,7 +81,7 @@ interface SavedVersion {
 interface Saving {
   /** Whether the converted object is in the storage version. */
   readonly isStored: boolean
-  /** Lets the annotations exceed the size limit, because this may be a read. overflow.ts then compresses them. */
+  /** Allows annotations over the size limit, so that a read does not fail. overflow.ts compresses them later. */
   readonly mayOverflow: boolean
   /** Receives the name of each field whose value is saved. */
   readonly onSaved: (name: string) => void
@@ -88,8 +90,8 @@ interface Saving {
 }
 
 /**
- * Saves the fields that a round trip loses or changes in the annotations of `result`. `back` is `result` converted back
- * to the version of `source`. If `back` is undefined, every field is saved.
+ * Finds the fields of `source` that a round trip loses or changes, and saves them in the annotations of `result`.
+ * `back` is the outcome of the round trip: `result` converted back. If `back` is undefined, every field is saved.
  *
  * @throws Error if the lost fields do not fit in the annotations
  */
@@ -131,12 +133,12 @@ export function save(
   if (!mayOverflow && !annotationsFit(saved)) {
     throw new Error(`the other version cannot hold ${namesOf(kept)}, which is too large for the 256 KiB of annotations`)
   }
-  // Report only the values that get stored. In other versions, the annotations exist only in a response.
+  // Report saved fields only for the storage version. In other versions, the annotations are never persisted.
   for (const { path, value } of kept) if (isStored && value !== undefined) onSaved(loggedName(version.schema, path))
   return saved
 }
 
-/** Names a field without the keys of maps, which are the user's data. */
+/** Formats a field's path for the log. Map keys are hidden, because they are user data. */
 function loggedName(schema: Node, steps: readonly Step[]): string {
   const isDeclared = (step: Step, at: number): boolean =>
     typeof step === 'string' && Object.hasOwn(schemaOfSteps(schema, steps.slice(0, at)).properties ?? {}, step)
@@ -204,8 +206,8 @@ interface Edit {
 }
 
 /**
- * Restores the fields saved in the annotations of `source` into `result`, the converted object. `convertBack` converts
- * in the opposite direction.
+ * Reads the saved fields from the annotations of `source`, and restores them in `result`, the converted object.
+ * `convertBack` converts in the opposite direction.
  */
 export async function restoreSaved(
   result: KubeObject,
@@ -242,8 +244,8 @@ async function restore(
   }
   const savedOf = ({ path, value }: SavedField): unknown =>
     retain(value, schemaOfSteps(version.schema, path), path, isMarked)
-  // Skip unchanged values and wrong types. Allow unknown fields: a later release's CRD may have them, and otherwise the
-  // server prunes them.
+  // Skip an edit that changes nothing or has a value of the wrong type. An unknown field is allowed, because a newer
+  // CRD may have it. If the CRD does not, the server prunes the field.
   const isUseful = ({ path, value }: Edit, object: KubeObject): boolean =>
     !deepEqual(value, valueAt(object, path)) &&
     (step.keepsWrongTypes || !misfits(value, schemaAt(version.schema, path), path).some(({ type }) => type))
@@ -261,7 +263,7 @@ async function restore(
     .flatMap((field) => tryRestore(fieldName(field.path), () => editsFor(field)))
     .filter((edit) => isUseful(edit, result))
 
-  // Restore lost fields last, because they may add fields that are visible in the client's version.
+  // Restore changed fields first, then lost fields. Only a lost field may add to what the client's version shows.
   const [changed, lost] = [edits.filter(({ isLost }) => !isLost), edits.filter(({ isLost }) => isLost)]
   let restored = await applyInvisible(result, changed, { source, convertBack, mayAdd: false })
   restored = await applyInvisible(restored, lost, { source, convertBack, mayAdd: true })
@@ -270,7 +272,8 @@ async function restore(
     const path = locate(restored, field.path)
     return droppedParts(savedOf(field), field.converted, path && valueAt(restored, path), field.path)
   }
-  // Merges a dropped value again, in case the client added or removed the object or list that holds it.
+  // Makes a second attempt for a saved value that was not restored. The client may have added or removed the value's
+  // parent object or list, so this attempt treats a missing parent as empty.
   const editsForDropped = (field: SavedField): Edit[] => {
     const path = locate(result, field.path, true)
     const dropped = path && (field.lost || field.converted) ? droppedOf(field) : []
@@ -330,7 +333,10 @@ function isUnderRule(schema: Node, steps: readonly Step[]): boolean {
   return steps.some((_, at) => hasRule(schemaOfSteps(schema, steps.slice(0, at))))
 }
 
-/** The paths of the scalars in `saved` that both `converted` and `restored` lack. Ignores indexes, as items may move. */
+/**
+ * Finds the saved values that were dropped: the scalars of `saved` that are in neither `converted` nor `restored`.
+ * Returns their paths. List indexes are ignored, because items may move.
+ */
 function droppedParts(
   saved: unknown,
   converted: unknown,
@@ -354,8 +360,8 @@ function droppedParts(
 }
 
 /**
- * Applies only those edits after which `object` still converts back to `source`. With `mayAdd`, the conversion may also
- * return fields that `source` lacks.
+ * Applies the edits that are invisible in the version of `source`. An edit is skipped if the edited object no longer
+ * converts back to `source`. With `mayAdd`, an edit may add fields that `source` lacks.
  */
 async function applyInvisible(
   object: KubeObject,
@@ -373,7 +379,7 @@ async function applyInvisible(
       !(mayAdd && valueAt(source, path) === undefined)
     if (back && !differences(back, shown).some(isVisible)) return edited
     if (some.length === 1) return base
-    // Bisect to find the outdated edits. That keeps neighbouring fields together, which may depend on each other.
+    // Bisect to find the edits to skip. Testing them one by one would separate neighbours that depend on each other.
     const half = Math.ceil(some.length / 2)
     return attempt(await attempt(base, some.slice(0, half)), some.slice(half))
   }
@@ -440,7 +446,10 @@ function retain(
 /** Finds a saved field's path in an object. Returns `undefined` if a parent is missing, unless `mayCreate` allows it. */
 type Locate = (object: KubeObject, steps: readonly Step[], mayCreate?: boolean) => Path | undefined
 
-/** The locator caches an index of each list, because every item may have a saved field. Do not mutate the lists. */
+/**
+ * Creates a `Locate` function. It indexes each list once, because it may be called for every item. The lists must
+ * therefore not be mutated.
+ */
 function createLocator(schema: Node): Locate {
   const indexes = new Map<string, WeakMap<object, Map<string, Part> | undefined>>()
   const indexOf = (list: unknown[], path: Path, step: Step): Part['at'] | undefined => {

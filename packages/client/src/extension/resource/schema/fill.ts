@@ -17,15 +17,15 @@ export function fill(value: unknown, schema: Node, valueFor: (field: Node, isReq
     .map(([name, field]) => [name, valueFor(field, required.includes(name))] as const)
     .filter(([, field]) => field !== undefined)
   const filled = Object.fromEntries(added)
-  // The added fields come first, as in the manifests of earlier releases.
+  // Spread `filled` twice to put its keys first, so that manifests keep the key order of earlier releases.
   return mapValues({ ...filled, ...value, ...filled }, (field, name) =>
     fill(field, schemaOfField(schema, name), valueFor),
   )
 }
 
 /**
- * Whether `value` equals the default that the server would give this field. A map entry, or an object with no default
- * of its own, never counts: the user created it, even if it holds only defaults.
+ * Whether `value` equals the default that the server would give this field. Returns false for a map entry or an object
+ * with no default of its own. Only a user can have created those, even if they contain only defaults.
  */
 export function isDefaultField(parent: Node, name: string | number, value: unknown): boolean {
   const schema = parent.properties?.[name] ?? {}

@@ -18,7 +18,7 @@ export function finish(converted: Node, path: string): Node {
   const node = converted.additionalProperties === false ? omit(converted, ['additionalProperties']) : converted
   const finished = mapChildren(nullSafe(node, node.nullable), (child, step) => finish(child, path + step))
   if (!('default' in node)) return finished
-  // Fill in nested defaults, because the server checks a default against the CEL rules without adding them.
+  // Add the nested fields' defaults to this default. The server does not add them before it checks the CEL rules.
   return { ...finished, default: fill(node.default, finished, (field) => field.default) }
 }
 

@@ -1,5 +1,6 @@
-// A library's converter leaves out some constructs silently, and rejects others without a path. The hooks here mark
-// such a node instead, and `structuralSchema` refuses it with its path. Only this file reads a library's schema objects.
+// Hooks for the JSON Schema converters of zod and valibot. The converters silently omit some unsupported constructs,
+// and reject others without saying where. The hooks mark those nodes, so that `structuralSchema` can throw an error
+// with the path. Only this file reads a library's schema objects.
 import { deepEqual } from '@freshread/core/apiserver'
 import { type JsonNode, VALIDATIONS } from './nodes.ts'
 import { type Validator, verdictOf } from './verdict.ts'
@@ -31,7 +32,7 @@ function defaultProblem(getDefault: () => unknown, schema: Validator): string | 
   return 'the default does not satisfy its schema; correct it, or make the field optional'
 }
 
-/** Detects a default such as `Date.now`. Calling it twice is not enough, because both results are usually equal. */
+/** Detects a default such as `Date.now`. Comparing two calls would miss it, as they usually return the same time. */
 function isCurrentTime(value: unknown): boolean {
   const time = typeof value === 'string' ? Date.parse(value) : value
   // Ignore small numbers: a fake clock may start at 0, which is also an ordinary default.
@@ -172,8 +173,8 @@ function valibotProblem(schema: ValibotNode, errors: readonly string[] | undefin
   // A fallback is a transform. So is the default of v.nullable() or v.nullish(), because it replaces null.
   if ('fallback' in schema || (value !== undefined && type.startsWith('null'))) return TRANSFORM
   if (value !== undefined) return defaultProblem(() => (typeof value === 'function' ? value() : value), wrapped!)
-  // Ignore the converter's errors for a custom schema, which is only a refinement, and for a record, whose keys
-  // `recordKeys` checks.
+  // Ignore the converter's errors for two types. A custom schema is only a refinement, which a CRD omits. A record's
+  // keys are checked later, by `recordKeys`.
   if (!errors || type === 'custom' || type === 'record') return undefined
   return REMEDIES.has(type) ? notJson(type) : errors.join(' ')
 }
@@ -198,7 +199,7 @@ export const LIBRARY_OPTIONS: ReadonlyMap<string, JsonNode> = new Map<string, Js
   ['zod', { unrepresentable: 'any', override: markZod }],
   [
     'valibot',
-    // The type mode "input" would skip the transforms.
+    // Use the type mode "ignore", because "input" would hide the transforms that the hooks must detect.
     { typeMode: 'ignore', errorMode: 'ignore', overrideSchema: markValibotSchema, overrideAction: markValibotAction },
   ],
 ])

@@ -34,8 +34,8 @@ function hasType(value: unknown, type: string): boolean {
 }
 
 /**
- * Replaces the nulls that a schema does not allow. A null object or list becomes empty, because an apply leaves null
- * after emptying one. Any other null becomes the field's default or is removed, as on the server.
+ * Replaces the nulls that a schema does not allow. A null object or list becomes `{}` or `[]`, because server-side
+ * apply uses null for an emptied collection. Any other null gets the field's default or is removed, as on the server.
  */
 export function withoutNulls(value: unknown, schema: Node): unknown {
   if (schema.type === undefined) return value

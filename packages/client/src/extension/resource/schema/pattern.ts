@@ -6,8 +6,8 @@ const TOKEN = /\\(?:[upP]\{[^}]*\}|u[\da-fA-F]{4}|x[\da-fA-F]{2}|.)|\(\?<?[=!]|\
 /** Rewrites a JavaScript regular expression in RE2's syntax, which the API server uses. */
 export function toRe2(pattern: string, path: string): string {
   let inClass = false
-  // RE2 limits the product of nested repetition counts. `largest` holds the largest product in each open group, and
-  // `last` holds the product for the latest item.
+  // RE2 allows 1,000 repetitions, and multiplies nested counts: `(a{10}){20}` has 200. `largest` is a stack with the
+  // highest count in each open group. `last` is the count of the latest character or group.
   const largest = [1]
   let last = 1
   const unsupported = (construct: string): never =>
@@ -27,7 +27,7 @@ export function toRe2(pattern: string, path: string): string {
     if (token.startsWith('\\')) return escapeInRe2(token, inClass) ?? unsupported(token)
     if (inClass) {
       inClass = !token.endsWith(']')
-      // RE2 would read "[:alpha:]" as a class.
+      // Escape "[" inside a character class, or RE2 would read "[:alpha:]" as a POSIX class.
       return token.replace('[', '\\[')
     }
     if (token === '[^]') return '[\\s\\S]'
@@ -42,7 +42,7 @@ function escapeInRe2(escape: string, inClass: boolean): string | undefined {
   const codePoint = /^\\u\{?([\da-f]+)/i.exec(escape)?.[1]
   // RE2 matches whole characters, never half of a surrogate pair.
   if (codePoint) return /^d[89a-f]..$/i.test(codePoint) ? undefined : `\\x{${codePoint}}`
-  // Of Unicode's properties, RE2 has the general categories and the scripts.
+  // RE2 supports only two kinds of Unicode property: general categories, and scripts without the `Script=` prefix.
   if (/^\\p\{(Script|sc)=/i.test(escape)) return escape.replace(/\w+=/, '')
   if (/^\\[bB]$/.test(escape)) return inClass ? undefined : escape
   return /^\\([pP]\{[CLMNPSZ][a-z]?\}|x..|[dDsSwWfnrtv0]|[ -/:-@[-`{-~])$/.test(escape) ? escape : undefined

@@ -29,7 +29,7 @@ import { VALUE_KEYWORDS, valueConstraints } from './values.ts'
 const PRESERVE = 'x-kubernetes-preserve-unknown-fields'
 const INT_OR_STRING = 'x-kubernetes-int-or-string'
 
-/** The keywords that are copied as they are. Beside a union, they describe the whole union. */
+/** The keywords that are copied to the CRD unchanged. On a union, they apply to the union rather than each branch. */
 const ANNOTATIONS = [
   ...DOCUMENTATION,
   'default',
@@ -68,7 +68,7 @@ interface Place {
   readonly path: string
 }
 
-/** @param path the schema's name in error messages */
+/** Converts a library's schema to a CRD's structural schema. `path` names the schema in error messages. */
 export function structuralSchema(schema: StandardJSONSchema, path: string): Node {
   const { input, output } = readSchema(schema, path)
   const convertRoot = (root: JsonNode): Node => convert([{ node: root, refs: ['#'] }], { root, path })

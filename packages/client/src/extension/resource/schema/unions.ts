@@ -1,5 +1,5 @@
-// A structural schema gives each value one type, and declares every field outside of anyOf and oneOf. A union therefore
-// becomes the shape that all of its alternatives fit, and a list of the constraints that tell them apart.
+// Converts unions. A structural schema gives each value one type, and declares every field outside of anyOf and oneOf.
+// A union is therefore split in two: a common shape that fits all alternatives, and each alternative's own constraints.
 import { deepEqual } from '@freshread/core/apiserver'
 import {
   CONSTRAINTS,
@@ -17,7 +17,7 @@ import {
 const CHILDREN = ['properties', 'items', 'additionalProperties']
 const SEPARATE = 'give each alternative a field of its own'
 
-/** @param alternatives at least one structural schema, none of which is nullable */
+/** Merges a union's alternatives into one structural schema. There must be at least one, and none may be nullable. */
 export function mergeUnion(alternatives: readonly Node[], keyword: 'anyOf' | 'oneOf', path: string): Node {
   if (alternatives.length === 1) return alternatives[0]!
   const ofType = (type: string): Node[] => alternatives.filter((node) => node.type === type)

@@ -16,7 +16,7 @@ const LARGE_INTEGER = 9e18
 /** The keywords that {@link valueConstraints} reads. */
 export const VALUE_KEYWORDS: readonly string[] = [...VALUE_CONSTRAINTS, 'contentEncoding']
 
-/** @param parts nodes whose constraints all apply to one value */
+/** Combines the constraints of `parts`, which all describe the same value, into one schema node. */
 export function valueConstraints(parts: readonly JsonNode[], type: string | undefined, path: string): Node {
   const hasPattern = parts.some((part) => 'pattern' in part)
   const constraints = parts.flatMap((part): Node[] => [
@@ -45,8 +45,10 @@ function formatOf(part: JsonNode, type: string | undefined, hasPattern: boolean,
 }
 
 /**
- * Returns the constraints for a minimum or maximum. They compensate for the server, which casts a bound to int64 before
- * it compares a whole number. Otherwise 0 would pass a minimum of 0.5, and fail z.float32()'s maximum, which overflows.
+ * Returns the constraints for a minimum or maximum. When the server validates a whole number, it casts the limit to
+ * int64. Extra constraints correct two effects of that cast:
+ * - A minimum of 0.5 is truncated, so 0 would pass.
+ * - A huge maximum, such as that of z.float32(), overflows, so 0 would fail.
  */
 function bound(side: 'minimum' | 'maximum', limit: unknown, isExclusive: boolean, type: string | undefined): Node[] {
   if (typeof limit !== 'number') return []
