@@ -16,7 +16,7 @@ import { HttpClient, type NetworkSettings } from './http/http-client.ts'
 import { OpenSockets } from './http/open-sockets.ts'
 import type { HeaderRecord, ReloadTls } from './http/types.ts'
 
-/** Limits the handshakes that lasting 401s cause. */
+/** The minimum time between reconnects after a 401, so that repeated 401s do not each cause a TLS handshake. */
 const RECONNECT_INTERVAL_SECONDS = 1
 
 export type ClientOptions = Omit<KubeClientOptions, 'baseURL' | 'axios' | 'fetch'>
@@ -84,10 +84,13 @@ class AuthenticatedClient {
   readonly #source: CredentialSource
   readonly #clock: Clock
   readonly #rejected: Credentials[] = []
-  /** A client certificate authenticates every request on its connection, so other users need connections without it. */
+  /**
+   * Separate HTTP clients with and without the client certificate. A certificate authenticates every request on its
+   * connection, so requests for other users must not share that connection.
+   */
   #clients: { certificate?: HttpClient; plain?: HttpClient } = {}
   readonly #sockets = new OpenSockets()
-  /** The `process.uptime()` when a 401 last replaced the connections. The session's clock could be frozen. */
+  /** When a 401 last caused a reconnect. It uses `process.uptime()`, because the session's clock could be frozen. */
   #reconnectedAt = -Infinity
 
   constructor(source: CredentialSource, clock: Clock) {
@@ -153,7 +156,7 @@ class AuthenticatedClient {
   ): Promise<WebSocketLike> {
     const own = Object.fromEntries(new Headers(headers))
     const credentials = await this.#credentialsFor(own, signal)
-    // Read the files before the handshake, because Bun's WebSocket cannot use `reloadTls`.
+    // Reload the certificate files first, because Bun's WebSocket cannot call `reloadTls` after a failed handshake.
     const network = credentials.reloadNetwork?.() ?? credentials.network
     const reloadTls: ReloadTls = (cause) => {
       const reloaded = reloadAfter(cause, credentials)
@@ -164,14 +167,14 @@ class AuthenticatedClient {
   }
 
   /**
-   * Omits the source's credentials if the request has its own token. The server would prefer a certificate to that
-   * token.
+   * Loads the credentials for a request. A request with its own Authorization header gets none, because the server
+   * would prefer a client certificate to that header.
    */
   #credentialsFor(own: TransportRequest['headers'], signal: AbortSignal | undefined): Promise<Credentials> {
     return 'authorization' in own ? this.#source.loadAnonymous() : this.#source.load(signal)
   }
 
-  /** Replaces the connections when the certificates or the proxy have changed. */
+  /** Returns the HTTP client for these settings. It creates a new client if the certificates or the proxy changed. */
   #clientFor(network: NetworkSettings): HttpClient {
     // The client may have closed while this request waited for its credentials.
     this.#sockets.throwIfClosed()
@@ -189,7 +192,10 @@ function reloadAfter(cause: unknown, credentials: Credentials): NetworkSettings 
   return credentials.reloadNetwork?.()
 }
 
-/** Merges the headers. As in client-go, the caller's win, and a user that it impersonates inherits no groups. */
+/**
+ * Adds the credential headers to a request's own headers, which take precedence as in client-go. A request that
+ * impersonates a user does not inherit the kubeconfig's impersonated groups.
+ */
 function withCredentials(own: TransportRequest['headers'], credentials: Credentials): HeaderRecord {
   const impersonates = 'impersonate-user' in own
   const headers: Record<string, string | string[]> = {}

@@ -106,16 +106,17 @@ export interface KubeconfigOptions {
  * - Over HTTP/1.1, Deno garbles a non-ASCII `as` value in a request with a body.
  * - When a connection reaches the server's limit of concurrent streams, the client opens another. It ignores the
  *   kubeconfig's `min-connection-pool-size`.
- * - A gateway such as nginx closes an HTTP/2 connection if a request is too large for it. Unless the server announces
- *   its limit, a request whose URL or header exceeds 4 KiB therefore has a connection to itself until it gets a
- *   response. This does not apply to header sizes that the connection has already carried.
+ * - A gateway such as nginx closes an HTTP/2 connection if a request is too large for it. A request whose URL or header
+ *   exceeds 4 KiB therefore has a connection to itself until it gets a response. The client skips this precaution if
+ *   the server announces its limit, or for header sizes that the connection has already carried.
  * - After a 401, the client replaces its connections, at most once a second. Open requests and streams finish on the
  *   old connections. A 401 for the token of `with({ token })` replaces no connection.
  * - If a host has several addresses, the client tries a further one every 300 ms, and uses the first that connects.
  * - If an HTTP/2 server's GOAWAY excludes a request, the client sends it again. After REFUSED_STREAM, it resends only a read.
  * - Connecting times out after 30 s, and the TLS handshake after 10 s. Pings detect a dead HTTP/2 connection within 24
  *   s.
- * - If a request has only waited for another request's connection, and that fails, it connects again once.
+ * - A request may wait for a connection that another request is opening. If that connection fails, the waiting request
+ *   tries once more to connect.
  * - If a request has no response and its HTTP/2 connection receives nothing for 1 to 2 s, the client sends a ping. After
  *   another second of silence, new requests use another connection until this one responds.
  * - A reused HTTP/1.1 connection is dropped after 25 s without response headers (40 s for a write, 65 s for a
@@ -123,8 +124,8 @@ export interface KubeconfigOptions {
  * - After a request times out or is aborted, the client pings each HTTP/2 connection before using it again. New
  *   requests wait up to 500 ms for the reply, and then open a new connection. If no reply comes within 12 s, the
  *   watches on the old connection fail.
- * - A response arrives up to 4 MiB ahead of its reader. If the connection is lost after the whole body has arrived, the
- *   reader still gets the rest.
+ * - The client buffers up to 4 MiB of a response that you have not read yet. A body that has fully arrived stays
+ *   readable if the connection is lost.
  *
  * **Errors of requests**
  *

@@ -44,9 +44,9 @@ export class KubeconfigCredentials implements CredentialSource {
   readonly #warn: Warn
   readonly #network: KubeconfigNetwork
   #loaded: LoadedContext
-  /** The state of the files when a client without credentials last read them. */
+  /** The kubeconfig's `filesVersion` at the last check for a new login. */
   #filesVersion: string | undefined
-  /** The state of the files when a failed handshake last caused them to be read. */
+  /** The kubeconfig's `filesVersion` at the last reload of the CA, which follows a failed TLS handshake. */
   #authorityVersion: string | undefined
   #wasRejected = false
   #reportedProblem: string | undefined
@@ -102,7 +102,10 @@ export class KubeconfigCredentials implements CredentialSource {
     }
   }
 
-  /** Adopts only a valid CA. An unverified peer can cause this reload, so it must not relax TLS or change the user. */
+  /**
+   * Reloads the cluster's CA from the kubeconfig, if the new CA is valid. Any unverified peer can trigger this by
+   * failing a handshake, so the reload must not relax TLS or change the user.
+   */
   #reloadAuthority(): void {
     const version = filesVersion(this.#source.files ?? [])
     if (version === this.#authorityVersion) return
@@ -115,11 +118,11 @@ export class KubeconfigCredentials implements CredentialSource {
     const isValid = (file || data) && tryRead(() => !authorityProblem(authority, 'certificate-authority'))
     // Update the cluster in place, so that requests in flight and the credential plugin get the new CA too.
     if (isValid) Object.assign(cluster, authority)
-    // A CA file may become valid without another change to the kubeconfig.
+    // Check again next time, because the CA file may be fixed without a change to the kubeconfig.
     else if (file) this.#authorityVersion = undefined
   }
 
-  /** Logs the likely cause of a 401 as a warning, because the caller must get the server's own error. */
+  /** Logs the likely cause of a 401 as a warning. It does not throw, so that the caller gets the server's own error. */
   #report(problem: string | undefined): void {
     if (problem && problem !== this.#reportedProblem) this.#warn(`FreshRead: the server returned 401. ${problem}`)
     this.#reportedProblem = problem
@@ -139,7 +142,10 @@ export class KubeconfigCredentials implements CredentialSource {
     if (JSON.stringify(context) !== JSON.stringify(previous)) this.#loaded = prepareContext(context, this.#warn)
   }
 
-  /** Reloads a changed kubeconfig for an anonymous user. Such users usually get a 403, so no 401 would cause a reload. */
+  /**
+   * Reloads the kubeconfig if it has changed, in case an anonymous user has logged in. The reload after a 401 does not
+   * cover this, because anonymous requests usually get a 403.
+   */
   #checkForLogin(): void {
     const version = filesVersion(this.#source.files ?? [])
     if (version === this.#filesVersion) return
@@ -154,7 +160,7 @@ export class KubeconfigCredentials implements CredentialSource {
     try {
       return files && loadContext(files, this.#loaded.context.name, profile)
     } catch {
-      // The file was temporary or is being rewritten. The loaded plugin or token file may still work.
+      // Keep the loaded context, whose credentials may still work. The kubeconfig may be deleted or half written.
       return undefined
     }
   }
@@ -210,12 +216,12 @@ function clusterHeaders({ cluster }: ResolvedContext): Credentials['headers'] {
 }
 
 /**
- * Whether the server may receive credentials. kubectl requires HTTPS, but client-node programs rely on these
- * exceptions.
+ * Whether credentials may be sent to the server. kubectl sends them only over HTTPS. Plain HTTP is allowed in a few
+ * cases, which programs written for client-node rely on.
  */
 function maySendCredentials({ url, cluster }: ResolvedContext): boolean {
   if (url.protocol === 'https:') return true
-  // The author of a bare `host:port` probably expected TLS.
+  // Send no credentials to a bare `host:port`. It means plain HTTP, but the user probably expected TLS.
   if (!String(cluster.server).includes('://')) return false
   return isLoopback(url) || cluster['insecure-skip-tls-verify'] === true || !!cluster['proxy-url']
 }

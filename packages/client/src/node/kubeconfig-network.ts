@@ -15,8 +15,8 @@ interface Authority {
   readonly context: ResolvedContext
   readonly ca: string | undefined
   /**
-   * The `process.uptime()` of the read. A session's clock or fake timers could be frozen, and keep a removed CA
-   * trusted.
+   * When the CA was read, as `process.uptime()`. A fake clock could be frozen, so that the cached CA would never
+   * expire.
    */
   readAt: number
 }
@@ -41,7 +41,7 @@ export class KubeconfigNetwork {
     const snapshot = this.#snapshots.get(credential)
     if (snapshot?.context !== context || process.uptime() - snapshot.readAt >= MAX_AGE_SECONDS)
       return this.read(context, credential)
-    // Always read the client certificate's files again, so that no request acts as the previous user after they change.
+    // Never cache the client certificate's files. If they change, the very next request must act as the new user.
     const user = context.user.value
     const hasIdentityFile = user['client-certificate'] || user['client-key']
     return hasIdentityFile ? this.#update(snapshot, credential) : snapshot.settings
@@ -88,7 +88,7 @@ function tlsOptions({ context, ca }: Authority, credential: Credential, { read }
     ...(cert !== undefined && { cert: Buffer.from(cert) }),
     ...(key !== undefined && { key: Buffer.from(normalizePrivateKey(key)) }),
     ...(servername && { servername }),
-    // Set a harmless TLS option, so that `kubectl proxy` traffic bypasses the application's global dispatcher.
+    // Make `kubectl proxy` traffic bypass undici's global dispatcher. Any TLS option does that, so set a harmless one.
     ...(url.protocol === 'http:' && isLoopback(url) && { rejectUnauthorized: true }),
     ...(cluster['insecure-skip-tls-verify'] === true && { rejectUnauthorized: false }),
   }

@@ -39,7 +39,7 @@ const isPort = (value: unknown): boolean => Number.isInteger(value) && Number(va
 
 const RULES: Rules<PortForwardOptions> = {
   localPort: { expected: 'an integer from 0 to 65535', test: (value) => value === 0 || isPort(value) },
-  // Node would listen on every interface for an empty string.
+  // Reject an empty string, with which Node would listen on every interface.
   address: { expected: 'an IP address or a host name', test: (value) => typeof value === 'string' && value !== '' },
   onError: ofType('function'),
   signal: withMethods('addEventListener'),
@@ -47,7 +47,7 @@ const RULES: Rules<PortForwardOptions> = {
 }
 
 const CHANNEL = { data: 0, error: 1 } as const
-/** Each channel starts with the port number. */
+/** The size of the port number that the server sends first on each channel. */
 const PREFIX_BYTES = 2
 /**
  * After the local input ends, the connection closes once the pod is quiet for this long. The protocol has no

@@ -1,12 +1,12 @@
 /** Connection behaviour that depends on the entry point, and that neither the kubeconfig nor an option can set. */
 export interface ConnectionProfile {
-  /** The server derives a write's default field manager from the User-Agent. `undefined` sends none. */
+  /** The User-Agent header, or `undefined` to send none. The server derives the default field manager from it. */
   readonly userAgent: string | undefined
   /** Whether `HTTPS_PROXY` and `HTTP_PROXY` apply when the kubeconfig has no `proxy-url`. */
   readonly useProxyVariables: boolean
   /** The traffic that uses undici's global dispatcher when the kubeconfig has no TLS or proxy settings. */
   readonly globalDispatcher: 'all' | 'requests' | 'none'
-  /** When a pod's service account applies: if the kubeconfig files select no cluster, or only if there are none. */
+  /** When to use the pod's service account: if the kubeconfig selects no cluster, or only if no kubeconfig exists. */
   readonly serviceAccountFallback: 'no-cluster' | 'no-files'
   /** Whether `POD_NAMESPACE` takes precedence over the service account's namespace. */
   readonly usePodNamespaceVariable: boolean
@@ -21,7 +21,10 @@ export const KUBECTL_PROFILE: ConnectionProfile = {
   usePodNamespaceVariable: true,
 }
 
-/** Adapts a profile for `config` or `server`. It avoids the global dispatcher, which may hold the process's certificate. */
+/**
+ * Adapts a profile for the `config` and `server` options of `connect()`. The result bypasses undici's global
+ * dispatcher, which could add the application's own client certificate.
+ */
 export function isolatedProfile(
   profile: ConnectionProfile,
   { isTrusted }: { readonly isTrusted: boolean },

@@ -11,7 +11,7 @@ import { type Pem, certificateProblem, pairProblem } from './kubeconfig/problems
 import type { ConnectionProfile } from './profile.ts'
 
 type TokenProvider = (context: {
-  /** The server rejected the previous token with a 401: bypass any cache. */
+  /** True if the server rejected the previous token with a 401. The function should then bypass any cache. */
   readonly refresh: boolean
   /** The request's signal. Absent for a refresh, which several requests may be waiting for. */
   readonly signal?: AbortSignal | undefined

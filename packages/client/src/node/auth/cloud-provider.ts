@@ -12,7 +12,8 @@ export async function cloudCredential(userName: string, config: ProviderConfig):
   if (stored && Date.now() < expiresAt) return { token: stored, expiresAt }
   try {
     if (!command) throw new Error('it has expired, and there is no "cmd-path"')
-    // Copy the environment now. The command starts later, and must see the variables that form its cache key.
+    // Copy the environment now, because the command starts asynchronously. Its token is cached under the current
+    // variables, so it must not see later changes.
     const output = jsonOf(await runPlugin(`"${command}" ${args}`, [], { shell: true, env: { ...process.env } }))
     const token = select(output, config['token-key'] ?? '{.access_token}')
     if (!token) throw new Error(`the output of "cmd-path" has no value at "token-key"`)

@@ -26,7 +26,7 @@ const MAX_SHARED_LOGINS = 1000
 
 const sharedLogins = sharedState('logins', () => new LruMap<object>(MAX_SHARED_LOGINS))
 
-/** Returns an object that every client of the process gets for the same `settings`. It starts empty. */
+/** Returns the login state that all clients in this process with equal `settings` share. It starts empty. */
 export function sharedLogin<State extends object>(settings: unknown): Partial<State> {
   const key = createHash('sha256').update(JSON.stringify(settings)).digest('base64')
   return sharedLogins.get(key) ?? sharedLogins.set(key, {})
@@ -60,12 +60,12 @@ export class CredentialCache {
     state.pending ??= this.#provider()
       .then((credential) => (state.current = expiringIfEmpty(credential)))
       .finally(() => (state.pending = undefined))
-    // A login continues after a caller gives up, but only waiting callers keep the process alive.
+    // Keep the process alive while this caller waits. The login itself does not, because it can outlive its callers.
     const keepAlive = setInterval(() => {}, 60_000)
     return abortable(state.pending, signal).finally(() => clearInterval(keepAlive))
   }
 
-  /** Does nothing if `rejected` has already been replaced, so a late 401 does not cause another login. */
+  /** Discards a rejected credential. A newer credential is kept, so that a late 401 does not cause another login. */
   invalidate(rejected: Credential): void {
     if (this.#state.current === rejected) this.#state.current = undefined
   }
@@ -82,7 +82,10 @@ export function tokenExpiry(token = ''): number {
   return claims ? (claims.exp ?? Infinity) * 1000 : 0
 }
 
-/** Makes an empty credential expire, so that a later login is noticed. Anonymous requests usually get a 403, not a 401. */
+/**
+ * Gives an empty credential an expiry, so that the client notices a later login. Waiting for a 401 would not work,
+ * because anonymous requests usually get a 403.
+ */
 function expiringIfEmpty(credential: Credential): Credential {
   return credential.token || credential.cert ? credential : { expiresAt: Date.now() + RELOAD_PERIOD_MS }
 }

@@ -20,7 +20,7 @@ interface ExecStatus {
 
 const GROUP = 'client.authentication.k8s.io'
 
-/** Longer plugin output must be JSON, because parsing YAML takes hundreds of times the text's size in memory. */
+/** The longest plugin output that is parsed as YAML. The parser needs hundreds of times the text's size in memory. */
 const MAX_YAML_LENGTH = 128 * 2 ** 10
 
 /** Go prints this for an unset time, and client-go reads it as "never". */
@@ -63,10 +63,10 @@ export async function execCredential(
  */
 function programOf(command: string): string {
   const line = command.trimStart().replace(/^(?:\w+=(?:"[^"]*"|'[^']*'|[^\s"'])*\s+)+/, '')
-  // The name of a directory that exists may contain spaces.
+  // Skip past the directories that exist, so that a space in their names is not mistaken for the start of arguments.
   let start = 0
   for (const { index } of line.matchAll(/[/\\]/g)) if (existsSync(line.slice(0, index + 1))) start = index + 1
-  // A comma separates the items of a list that was converted to a string.
+  // Also cut at a comma, in case `command` was a list that has been converted to a string.
   return line.slice(0, start) + line.slice(start).split(/[\s=,;\p{Cc}]/u, 1)[0]!
 }
 

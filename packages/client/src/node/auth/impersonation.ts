@@ -18,7 +18,7 @@ export function kubeconfigImpersonation({ name, value: user }: Entry<User>, warn
   return {}
 }
 
-/** YAML may give a single value or a number where a list of strings is expected. */
+/** Converts a kubeconfig value to a list of strings. The YAML may have a single value or a number instead. */
 function listOf(values: string | readonly string[] | undefined): string[] {
   return [values || []].flat().map((value) => String(value).trim())
 }

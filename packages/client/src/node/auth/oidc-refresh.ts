@@ -13,7 +13,10 @@ const REFRESH_TIMEOUT_MS = 30_000
 
 type RequestOptions = oauth.DiscoveryRequestOptions & oauth.TokenEndpointRequestOptions
 
-/** Redeems the refresh token, and returns the fields to update. As with kubectl, only the API server checks the claims. */
+/**
+ * Redeems the refresh token, and returns the kubeconfig fields to update. Like kubectl, it leaves checking the new
+ * token's claims to the API server.
+ */
 export async function refreshTokens(config: ProviderConfig): Promise<ProviderConfig> {
   const address = String(config['idp-issuer-url'])
   if (!/^https?:/i.test(address) || !URL.canParse(address)) throw new Error('"idp-issuer-url" must be an https:// URL')
@@ -29,7 +32,7 @@ export async function refreshTokens(config: ProviderConfig): Promise<ProviderCon
     ) =>
       client.fetch(
         { url: new URL(url), method, headers, body: body?.toString(), signal },
-        // A redirect must not take the refresh token in the body to another server.
+        // A request body contains the refresh token, so such a request follows only same-origin redirects.
         { followRedirects: body ? 'same-origin' : true },
       ),
   }
@@ -62,7 +65,7 @@ async function redeem(
   options: RequestOptions,
 ): Promise<ProviderConfig> {
   const { 'client-id': id = '', 'client-secret': secret, 'refresh-token': refreshToken = '' } = config
-  // Providers differ in where they accept the secret. kubectl tries both places in this order.
+  // Like kubectl, send the client secret as Basic auth first, and then in the body. Providers may accept only one.
   const methods = secret ? [oauth.ClientSecretBasic(secret), oauth.ClientSecretPost(secret)] : [oauth.None()]
   let problem = ''
   for (const method of methods) {
@@ -70,7 +73,7 @@ async function redeem(
     const { id_token, refresh_token, error, error_description } = await fieldsOf(response)
     if (response.ok && id_token) return { 'id-token': id_token, 'refresh-token': refresh_token || refreshToken }
     if (response.ok) throw new Error('the response has no id_token; log in again with the "openid" scope')
-    // Some providers quote the credential that they reject.
+    // Redact the secrets, because some providers quote the rejected credential in their error.
     const text = [response.status, error, error_description].join(' ')
     problem = excerpt(withoutSecrets(text, [refreshToken, secret]))
   }

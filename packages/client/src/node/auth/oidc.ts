@@ -10,7 +10,7 @@ import { type Credential, type CredentialProvider, type Warn, sharedLogin, token
 /** client-go's allowance for clock skew. */
 const EXPIRY_MARGIN_MS = 10_000
 
-/** Refreshes in flight, by user. A refresh token may be valid only once, so clients share them. */
+/** The token refreshes in flight, by user. Clients share a refresh, because a refresh token may be single-use. */
 const refreshes = sharedState('oidcRefreshes', () => new Map<string, Promise<ProviderConfig>>())
 
 /** The `oidc` auth provider. As kubectl does, it writes refreshed tokens back to a kubeconfig file. */

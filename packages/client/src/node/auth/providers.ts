@@ -14,7 +14,7 @@ import {
 import { execCredential } from './exec-plugin.ts'
 import { oidcProvider } from './oidc.ts'
 
-/** As in client-go, all clients with the same plugin share its credential, so the user logs in once. */
+/** Creates a context's credential cache. As in client-go, clients with the same plugin share one login. */
 export function credentialCacheFor(context: ResolvedContext, warn: Warn): CredentialCache {
   const { cluster, user } = context
   const { exec, 'auth-provider': provider, token, tokenFile, 'token-file': legacyFile } = user.value
@@ -66,7 +66,10 @@ function pluginFor(context: ResolvedContext, warn: Warn): CredentialProvider | u
   return undefined
 }
 
-/** Turns a plugin's failure into a warning if the user has a certificate or password. kubectl would not run the plugin. */
+/**
+ * Turns a plugin's failure into a warning if the user also has a certificate or password. Such a kubeconfig works with
+ * kubectl, which skips the plugin.
+ */
 function optionalBesideStaticCredential(
   plugin: CredentialProvider,
   { user: { value: user } }: ResolvedContext,

@@ -42,11 +42,11 @@ async function start(
   const { default: spawn } = await import('cross-spawn')
   try {
     const child = spawn(command, args, { ...options, stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'] })
-    // Without a pid the command did not start, and this rejects with the reason.
+    // A child without a pid failed to start. `once` then rejects with the spawn error.
     if (!child.pid) await once(child, 'spawn')
     return child
   } catch (error) {
-    // Node's error is not kept, because it holds the arguments.
+    // Do not attach Node's error as the cause, because it contains the arguments, which may be secret.
     const { code = 'UNKNOWN' } = error as NodeJS.ErrnoException
     throw codedError(code, `it cannot be started: ${code}`)
   }

@@ -26,13 +26,15 @@ const OTHER_MESSAGE = /: (socket ignored|(error exit delayed from|Exiting with f
  * A new file gets the permissions of its source, within the umask. An existing file keeps its own, but becomes private or
  * executable if its source is.
  *
- * A socket, or a file that changes or is removed during the copy, causes a warning with tar's message. It is not listed in
- * `skipped`. A file keeps the size that it had when tar reached it, so GNU tar pads one that shrinks with zeros. BusyBox's
- * tar does not notice a file that grows, and fails on one that shrinks.
+ * A socket causes a warning with tar's message, and so does a file that changes or is removed during the copy. Neither
+ * is listed in `skipped`.
+ *
+ * Each file is copied at the size that it had when tar reached it. If the file then shrinks, GNU tar pads it with
+ * zeros, and BusyBox's tar fails. BusyBox's tar does not notice a file that grows.
  *
  * @param from a path in the container, without wildcards
- * @param to the path of the copy, whose parents are created. If it is an existing directory, it receives the file, or the
- * directory's contents. If it ends with a slash, the copy is created inside it under its own name
+ * @param to the local destination, whose parent directories are created. If `to` is an existing directory, the source
+ * file or the source directory's contents go into it. If `to` ends with a slash, the source is copied into it by name
  * @throws Error with the code `ERR_COPY_FAILED` if tar fails or the archive is incomplete, or `ERR_STREAM_INTERRUPTED` if
  * the connection is lost; the file system's error if a local file cannot be written
  * @example
@@ -55,7 +57,7 @@ export function copyFromPod(
         { directory, base, to, name: splitRemotePath(posix.basename(from)).base },
         container.signal,
       )
-      // The prefix keeps a name from being read as an option.
+      // The `./` prefix stops tar from reading a name that starts with a dash as an option.
       await download(container, ['cf', '-', '-C', directory, base === '.' ? base : `./${base}`], extraction)
       const { hasCopied, sourceLink, skipped } = extraction
       if (hasCopied) return skipped
@@ -70,7 +72,7 @@ export function copyFromPod(
 async function download(container: Container, args: readonly string[], extraction: Extraction): Promise<void> {
   const { createTarDecoder } = await import('modern-tar')
   const archive = new RemoteArchive(createTarDecoder({ strict: true }))
-  // A local failure ends the command. A remote failure only ends the input, so that the files before it are written.
+  // If extraction fails, abort the remote tar. If tar fails, let extraction finish the files that have arrived.
   const stopped = new AbortController()
   const stop = (error: unknown): void => {
     stopped.abort(error)
@@ -91,7 +93,7 @@ async function download(container: Container, args: readonly string[], extractio
 
   container.signal?.throwIfAborted()
   if (stopped.signal.reason !== damage) throw stopped.signal.reason
-  // A lost connection or a failed command is the cause of an incomplete archive, so it is reported first.
+  // Check the command's result first. If the connection or tar failed, an incomplete archive is only a symptom.
   const result = await command
   const isComplete = !damage && extraction.hasCopied
   if (result.exitCode !== 0 && !(isComplete && (await reportsOnlyChanges(container, result)))) {
@@ -102,7 +104,10 @@ async function download(container: Container, args: readonly string[], extractio
   if (messages) container.warn(`may be inexact or incomplete, because tar reported ${quote(messages)}`)
 }
 
-/** Whether tar failed only because files changed. GNU tar's messages may be translated, but its exit code 1 means this. */
+/**
+ * Whether tar failed only because files changed while it read them. GNU tar's messages may be translated, so its exit
+ * code 1, which means "files changed", also counts.
+ */
 async function reportsOnlyChanges(container: Container, { exitCode, stderr }: ExecResult): Promise<boolean> {
   const lines = stderr
     .trim()

@@ -57,7 +57,10 @@ export function copyToPod(
   })
 }
 
-/** Fails early if the directory is missing. It runs tar without input, as tar's error can be lost if input is unread. */
+/**
+ * Throws tar's error if the destination directory is missing. This is checked before the upload, because the node can
+ * lose tar's error if tar exits with unread input.
+ */
 async function checkDirectory(container: Container, directory: string): Promise<void> {
   if (await isDirectory(container, directory)) return
   const result = await container.tar(['-cf', '-', '-C', directory, '/dev/null'])

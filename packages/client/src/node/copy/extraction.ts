@@ -18,7 +18,9 @@ interface Paths {
   readonly name: string
 }
 
-/** Windows reads these as separators, drives or devices, or removes them. */
+/**
+ * Matches names that Windows treats specially: with a separator, a drive, a trailing dot or space, or a device name.
+ */
 const UNSAFE_ON_WINDOWS = /[\\:]|[. ]$|^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i
 
 const OUTSIDE = 'outside the destination'
@@ -27,7 +29,7 @@ const OUTSIDE = 'outside the destination'
 export class Extraction {
   readonly skipped: SkippedEntry[] = []
   hasCopied = false
-  /** The target, if the source itself is a symbolic link. */
+  /** The link's target, if the copied path is itself a symbolic link. */
   sourceLink: string | undefined
   readonly #paths: Paths
   readonly #signal: AbortSignal | undefined
@@ -49,7 +51,7 @@ export class Extraction {
   async #extract({ header, body }: ArchiveEntry): Promise<string | undefined> {
     const { type, linkname = '', mode = 0o644 } = header
     const segments = this.#segmentsOf(header.name)
-    // If the source is a file, the archive may have nothing else.
+    // If the source is a single file (stored under the key ''), reject any further entry.
     if (!segments || this.#files.has('')) return OUTSIDE
     if (segments.some(isUnusableName)) return 'a name that this system cannot store'
     if (type === 'symlink') {
@@ -70,7 +72,7 @@ export class Extraction {
     await replaceFile(path, async (temporary) => {
       const options = { flag: 'wx', mode: keptMode ?? mode & 0o777, signal: this.#signal }
       await writeFile(temporary, original ? contentOf(original) : body, options)
-      // The umask applies only to new files.
+      // When replacing a file, set the mode explicitly so that the umask does not reduce it.
       if (keptMode !== undefined) await chmod(temporary, keptMode)
       this.#signal?.throwIfAborted()
     })
@@ -119,7 +121,7 @@ export class Extraction {
     const { to, name } = this.#paths
     const existing = await ifExists(stat(to))
     if (existing?.isFile()) return realpath(to)
-    // Renaming would replace a device such as /dev/null.
+    // Refuse a special file such as /dev/null, because renaming the temporary file onto it would replace it.
     if (existing && !existing.isDirectory()) {
       throw codedError('ERR_COPY_FAILED', `copyFromPod: ${to} is neither a file nor a directory; copy to another path`)
     }
@@ -129,7 +131,10 @@ export class Extraction {
   }
 }
 
-/** A replaced file keeps its permissions, except that a private source stays private and a program stays executable. */
+/**
+ * Returns the mode for an overwritten file. It keeps the existing mode, but becomes private or executable if the source
+ * file is.
+ */
 function modeOfReplacement(existing: number, source: number): number {
   const allowed = 0o700 | (source & 0o070 ? 0o070 : 0) | (source & 0o007 ? 0o007 : 0)
   const executableByReaders = source & ((existing & 0o444) >> 2)
@@ -148,7 +153,7 @@ async function replaceFile(path: string, write: (temporary: string) => Promise<v
   }
 }
 
-/** Streams a file, which it opens on the first read. Unlike `copyFile`, such a copy can be aborted. */
+/** Streams a file, opening it on the first read. It is used instead of `copyFile`, which cannot be aborted. */
 async function* contentOf(path: string): AsyncGenerator<Uint8Array> {
   yield* createReadStream(path) as AsyncIterable<Buffer>
 }

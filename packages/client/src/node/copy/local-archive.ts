@@ -5,11 +5,17 @@ import type { TarHeader, TarPackController } from 'modern-tar'
 import { codedError } from '../../lib/coded-error.ts'
 import type { SkippedEntry } from './container.ts'
 
-/** Archives are padded to whole records. GNU tar waits for a full record, and stdin cannot close before Kubernetes 1.30. */
+/**
+ * Archives are padded to a multiple of this size. GNU tar waits for a full record or the end of stdin, and the client
+ * cannot close stdin before Kubernetes 1.30.
+ */
 const RECORD_BYTES = 10_240
 
 const HEADER_BYTES = 512
-/** A file up to this size needs no extra checks. A node rarely loses tar's result if so little input is left unread. */
+/**
+ * Uploads up to this size skip the extra commands that guard against a lost tar error. A node can lose that error if
+ * tar exits with unread input, but rarely does with so little input.
+ */
 export const SMALL_FILE_BYTES = 16_384
 
 const CLOSING_ENTRY: TarHeader = { name: '.', type: 'link', linkname: '.', size: 0 }
@@ -70,7 +76,8 @@ export class LocalArchive {
         linkname: (await readlink(path)).replaceAll(sep, '/'),
       }).close()
     } else if (stats.isDirectory()) {
-      // As in kubectl, only an empty directory gets an entry, because tar would fail to set the mode of a mount point.
+      // As in kubectl, only an empty directory gets its own entry. An entry makes tar set the directory's mode, which
+      // fails on a mount point.
       const hasEntries = await this.#addChildren(tar, path, name)
       if (!hasEntries && name !== '.')
         await this.#startEntry(tar, { ...header, type: 'directory', name: `${name}/` }).close()
@@ -99,8 +106,8 @@ export class LocalArchive {
   }
 
   /**
-   * Adds a path, or skips it if it was removed. The archive stays valid, because a file is opened before its header is
-   * sent.
+   * Adds a path to the archive, or skips it if it has been removed. Skipping leaves no partial entry, because a file is
+   * opened before its header is sent.
    */
   async #addIfPresent(tar: TarPackController, path: string, name: string): Promise<boolean> {
     try {
@@ -113,7 +120,7 @@ export class LocalArchive {
   }
 
   async #addFile(tar: TarPackController, path: string, header: TarHeader): Promise<void> {
-    // If a pipe has replaced the file, a blocking open would wait for its writer.
+    // Open without blocking. If the file has been replaced by a named pipe, `open` would wait for a writer.
     const file = await open(path, constants.O_RDONLY | constants.O_NONBLOCK)
     try {
       const { size, mtimeMs } = await file.stat()

@@ -64,12 +64,15 @@ export class RemoteArchive {
     }
   }
 
-  /** Closes the decoder once it has consumed all input. It does no I/O, so a read that outlasts a task needs more bytes. */
+  /**
+   * Closes the decoder once it has consumed all input. The decoder does no I/O, so if a read is still pending in the
+   * next event loop task, the input is used up.
+   */
   #closeIfExhausted(): void {
     const read = this.#pendingRead
     if (!this.#hasEnded || !read) return
     nextTask(() => {
-      // The pending read reports the error.
+      // Ignore an error from `close`, because the pending read rejects with it too.
       if (this.#pendingRead === read) this.#writer.close().catch(() => {})
     })
   }

@@ -25,7 +25,7 @@ export async function extractInContainer(
   archive: LocalArchive,
   directory: string,
 ): Promise<void> {
-  // Each tar escapes names in its own way, so only the lines are counted.
+  // Count the entries that `tar -v` lists. Names are not compared, because tar implementations escape them differently.
   let listed = 0
   const onStdout = (chunk: Uint8Array): void => {
     for (const byte of chunk) if (byte === NEWLINE) listed++
@@ -45,9 +45,9 @@ export async function extractInContainer(
 }
 
 /**
- * Whether the container has BusyBox's tar, which needs an extra entry at the end of the archive. It lists a file before
- * writing it, so only a further entry proves that the last file was written. That entry is a link to itself, which
- * BusyBox lists and ignores, but other tars reject.
+ * Whether the container has BusyBox's tar, which needs a dummy entry at the end of the archive. BusyBox lists each file
+ * before writing it, so only the listing of a later entry proves that the last file was written. The dummy is a hard
+ * link from `.` to itself, which BusyBox ignores but other tars reject.
  */
 async function isBusyBox(container: Container): Promise<boolean> {
   try {

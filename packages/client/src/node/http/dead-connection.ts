@@ -6,12 +6,12 @@ import { startReplyTimer } from '../../lib/reply-timer.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 
 const READ_TIMEOUT_MS = 25_000
-/** A write cannot be retried, so it waits for longer than the 34 seconds that the API server allows it. */
+/** The response timeout for writes. It exceeds the API server's own 34 s limit, because a write cannot be retried. */
 const WRITE_TIMEOUT_MS = 40_000
 /** Longer than the 60 seconds that the API server allows for deleting a collection. */
 const DELETE_COLLECTION_TIMEOUT_MS = 65_000
 
-/** Calls `onDead` unless the returned function is called in time. */
+/** Starts a response timer that calls `onDead` when it expires. Returns a function that cancels the timer. */
 export function expectResponse(clock: Clock, method: string, url: string, onDead: (error: Error) => void): () => void {
   const timeoutMs = timeoutFor(method, url)
   const onTimeout = (): void => {

@@ -141,7 +141,7 @@ async function requestSocksTunnel(socket: Socket, proxy: URL, origin: URL): Prom
     destination: addressOf(origin),
     existing_socket: socket,
   }).catch(({ message }: Error) => {
-    // The library's error is not kept, because it holds the password.
+    // Do not attach the SOCKS library's error as the cause, because it contains the proxy password.
     throw codedError(/auth/i.test(message) ? 'ERR_PROXY_AUTH' : 'EHOSTUNREACH', message)
   })
 }
@@ -154,7 +154,7 @@ async function establish(
   timeoutMs: number,
   signal: Signal,
 ): Promise<Socket> {
-  // An error between two steps must not be an uncaught exception.
+  // Keep a listener attached, so that a socket error between two set-up steps is not an uncaught exception.
   socket.on('error', () => {})
   try {
     await withinLimit(name, timeoutMs, signal, (limit) => abortable(step, limit))

@@ -44,7 +44,7 @@ function diagnose(error: unknown): Diagnosis | undefined {
 /** Wraps a socket's error in a TypeError, as fetch does. The message names the server, the cause and the remedy. */
 export function connectionError(cause: unknown, { origin, proxy }: Route): TypeError {
   const { code, reason, errors } = Object(cause) as { code?: string; reason?: string; errors?: unknown[] }
-  // A host with several addresses fails with an AggregateError, and OpenSSL's own messages are unreadable.
+  // List each address's error for an AggregateError. For OpenSSL, use `reason`, because its `message` is unreadable.
   const problem = errors?.map(messageOf).join(', ') ?? reason ?? messageOf(cause)
   const via = proxy ? ` through the proxy ${proxy.protocol}//${proxy.host}` : ''
   const remedy = diagnose(cause)?.[1] ?? networkRemedy(proxy)

@@ -1,7 +1,10 @@
 import { clearTimeout, setTimeout } from 'node:timers'
 import { type Clock, nextTask } from '../../lib/clock.ts'
 
-/** The event loop turns to wait. The first may not poll, the second reads a peer's last bytes, and the third its FIN. */
+/**
+ * How many event loop turns it takes to notice a closed connection. The first turn may not poll for I/O. The second
+ * reads the peer's last bytes, and the third reads its FIN.
+ */
 const TURNS = 3
 
 /** A clock that follows real time even under an application's fake timers, as Node's socket timeouts do. */

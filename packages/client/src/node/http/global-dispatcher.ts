@@ -23,7 +23,7 @@ export function globalTlsOptions(): ConnectionOptions | undefined {
   return options && !options.factory && typeof connect === 'object' && !('socketPath' in connect) ? connect : undefined
 }
 
-/** Unlike `ws`, Node's own WebSocket connects through the global dispatcher. */
+/** Opens Node's built-in WebSocket, which uses undici's global dispatcher. The `ws` package does not. */
 export async function openGlobalWebSocket(
   url: string,
   protocols: readonly string[],
@@ -31,7 +31,7 @@ export async function openGlobalWebSocket(
 ): Promise<WebSocketLike> {
   const entries = Object.entries(headers).map(([name, value]) => {
     if (typeof value === 'string') return [name, value] as const
-    // Node's WebSocket would join the header's values, which changes the caller's identity.
+    // Refuse a repeated header. Node's WebSocket would join its values, merging several impersonated groups into one.
     throw new TypeError(
       `A WebSocket cannot send several "${name}" headers through undici's global dispatcher; set "proxy-url" or "certificate-authority" in the kubeconfig`,
     )
@@ -41,7 +41,7 @@ export async function openGlobalWebSocket(
 
 export const globalDispatcherPool: Pool = {
   async send({ url: { origin, pathname, search }, ...request }) {
-    // Repeated headers need HTTP/1.1. Over HTTP/2, undici joins them, which changes the caller's identity.
+    // Send repeated headers over HTTP/1.1. Over HTTP/2, undici joins them, which would merge impersonated groups.
     const isRepeated = Object.values(request.headers).some(Array.isArray)
     const path = pathname + search
     // Large headers need HTTP/1.1, because they can make a gateway close a shared HTTP/2 connection.

@@ -1,5 +1,5 @@
-// A gateway may limit the size of a request's URL and headers without announcing it. Over HTTP/2, nginx and Envoy then
-// close the whole connection, because they cannot keep its header compression in step.
+// A gateway may limit the size of a request's URL and headers without announcing the limit. If an HTTP/2 request
+// exceeds it, nginx and Envoy close the whole connection, because their header compression state is then out of sync.
 import type { HeaderRecord } from './types.ts'
 
 /** RFC 9113 counts this much for each header, besides its name and value. */
@@ -35,8 +35,9 @@ export function exceeds(size: HeaderSize, limit: HeaderSize): boolean {
 }
 
 /**
- * Raises the header limits to the sizes that the server has accepted, because a large token is part of every request.
- * The URL limit stays, because a gateway measures the compressed URL, and selectors compress unequally.
+ * Raises the safe header sizes to those of a request that the server has accepted. Otherwise, a large token would make
+ * every request count as oversized. The URL limit is not raised: a gateway measures the compressed URL, so another URL
+ * of the same length may still be too large.
  */
 export function raiseLimit(limit: HeaderSize, accepted: HeaderSize): HeaderSize {
   return {

@@ -36,7 +36,7 @@ interface SendOptions {
   readonly omitCertificate?: boolean
   /** Default true. */
   readonly followRedirects?: boolean | 'same-origin'
-  /** Returns a redirect that would turn a write into a GET, instead of following it. Default false. */
+  /** If true, a redirect that would turn a write into a GET is returned instead of followed. Default false. */
   readonly keepMethod?: boolean
 }
 
@@ -117,7 +117,7 @@ export class HttpClient {
   }
 
   #destinationOf(url: URL, { omitCertificate = false }: SendOptions, hasLeftOrigin = false): Destination {
-    // A test against the mock server must not depend on the machine's proxy.
+    // Ignore the proxy variables while the mock server intercepts requests, so that tests work on any machine.
     const useProxyVariables = this.settings.profile.useProxyVariables && !isIntercepted()
     const dropsCertificate =
       hasLeftOrigin || (omitCertificate && !this.#hasOwnSettings && hasCertificate(globalTlsOptions() ?? {}))
@@ -143,10 +143,10 @@ export class HttpClient {
 async function send({ pool, route }: Destination, request: HttpRequest): Promise<HttpResponse> {
   const { headers, body } = request
   try {
-    // Over HTTP/2 an invalid header can be dropped silently, which would change the caller's identity.
+    // Validate the headers first. HTTP/2 can silently drop an invalid one, and the request could run as another user.
     for (const name in headers) validateHeaderValue(name, String(headers[name]))
     if (body === undefined) return await pool.send(request)
-    // Node sends the body of a DELETE without a length unless it is given one.
+    // Set Content-Length explicitly, because Node omits it for the body of a DELETE.
     return await pool.send({ ...request, headers: { ...headers, 'content-length': String(Buffer.byteLength(body)) } })
   } catch (error) {
     request.signal?.throwIfAborted()

@@ -18,7 +18,7 @@ import type { HeaderRecord, HttpRequest, HttpResponse } from './types.ts'
 const { NGHTTP2_CANCEL, NGHTTP2_REFUSED_STREAM, NGHTTP2_STREAM_STATE_IDLE } = http2.constants
 const { NGHTTP2_COMPRESSION_ERROR, NGHTTP2_ENHANCE_YOUR_CALM } = http2.constants
 
-/** The GOAWAY codes and the statuses with which servers refuse a URL or headers for their size. */
+/** The GOAWAY codes and HTTP statuses that servers use to reject an oversized URL or headers. */
 const TOO_LARGE = { codes: [NGHTTP2_ENHANCE_YOUR_CALM, NGHTTP2_COMPRESSION_ERROR], statuses: [400, 414, 431] }
 
 /** The flow-control window that Go uses. With HTTP/2's default of 64 KiB, a large list needs many round trips. */
@@ -50,7 +50,9 @@ export class Http2Connection {
   readonly #session: ClientHttp2Session
   readonly #listener: ConnectionListener
   readonly #streams = new Set<ClientHttp2Stream>()
-  /** The server's stream limit. It is 0 until announced, so that only the first request uses the connection. */
+  /**
+   * The server's limit of concurrent streams. It is 0 until SETTINGS arrive, which blocks all but the first request.
+   */
   #maxStreams = 0
   #lastStreamId = 0
   #maxHeaderBytes = MAX_REQUEST_HEADER_BYTES
@@ -108,8 +110,8 @@ export class Http2Connection {
   }
 
   /**
-   * Whether a new stream can start at once. A request that queued at the stream limit could wait behind watches
-   * forever.
+   * Whether a new stream can start at once. Requests must not queue at the server's stream limit, because watches may
+   * hold all streams forever.
    */
   get hasCapacity(): boolean {
     const isOpen = !this.#goaway && !this.#session.closed && !this.#session.destroyed && !this.#socket.destroyed
@@ -123,9 +125,9 @@ export class Http2Connection {
   }
 
   /**
-   * Sends the request that opened the connection. A write waits for the server's SETTINGS, because nginx may refuse a
-   * body that arrives before they are acknowledged. The option `peerMaxConcurrentStreams: 0` would also delay the
-   * write, but Bun and Deno ignore it.
+   * Sends the request that opened the connection. A write first waits for the server's SETTINGS frame, because nginx
+   * may refuse a body until the client has acknowledged that frame. Node's `peerMaxConcurrentStreams: 0` has the same
+   * effect, but Bun and Deno ignore it.
    */
   async sendFirst(request: HttpRequest): Promise<HttpResponse | undefined> {
     if (!isWrite(request.method)) return this.send(request)
@@ -141,13 +143,13 @@ export class Http2Connection {
     }
   }
 
-  /** Resolves with `undefined` if the server has refused the request, and it is safe to send it again. */
+  /** Sends a request. Resolves with `undefined` if the server refused it and it can safely be sent again. */
   send(request: HttpRequest): Promise<HttpResponse | undefined> {
     const { method, signal, url } = request
     return new Promise((resolve, reject) => {
       const block = headerBlockOf(request)
       const size = sizeOf(block)
-      // Reject oversized headers here, or Node or the server would close the connection that other users share.
+      // Reject oversized headers before sending. Otherwise, Node or the server would close the shared connection.
       if (size.total > this.#maxHeaderBytes) throw headersTooLarge(`the limit of ${this.#maxHeaderBytes} bytes`)
       const stream = this.#openStream(request, block)
       if (this.#isRisky(size)) this.#reservation = size
@@ -169,7 +171,7 @@ export class Http2Connection {
         const status = Number(headers[':status'])
         delete headers[':status']
         if (isAlone()) this.#endReservation(size, status)
-        // An abort is the normal end of a watch or a followed log, so it must not make the connection suspect.
+        // Do not treat the abort of a watch or a followed log as a sign of a dead connection. It is their normal end.
         if (asksForStream(url.search)) removeAbortListener()
         stream.off('error', onFailure).off('close', onFailure)
         const hasBody = method !== 'HEAD' && status !== 304 && status !== 204
@@ -242,7 +244,7 @@ export class Http2Connection {
    */
   #canResend({ id = 0, rstCode }: ClientHttp2Stream, method: string): boolean {
     if (this.#goaway && id > this.#goaway.lastStreamId) return true
-    // Node copies a GOAWAY's code to every stream, including those that were processed.
+    // Distrust a REFUSED_STREAM that came from a GOAWAY. Node copies that code even to streams that were processed.
     return !isWrite(method) && rstCode === NGHTTP2_REFUSED_STREAM && this.#goaway?.code !== NGHTTP2_REFUSED_STREAM
   }
 

@@ -10,11 +10,14 @@ import { resetConnection } from './tcp-reset.ts'
 const TICK_MS = 1000
 /** A gap this long between ticks means that the process was paused. A gateway may have dropped the connection since. */
 const MIN_PAUSE_MS = 4000
-/** Finding a dead connection takes up to twice this time, which leaves room for a retry within `maxWaitMs`. */
+/**
+ * The interval between pings, and the deadline for a reply. Detecting a dead connection takes up to twice this time,
+ * which leaves room for a retry within `maxWaitMs`.
+ */
 const PING_INTERVAL_TICKS = 12
-/** While a request waits, one silent tick causes a ping, and a second one makes the connection suspect. */
+/** New requests avoid a connection that stays silent for this many ticks, despite a waiting request and a ping. */
 const SUSPECT_AFTER_TICKS = 2
-/** How long requests wait for a suspect connection before they open another. */
+/** How long a request waits for a silent connection to reply to a ping, before it opens a new connection. */
 const VERIFY_WAIT_MS = 500
 
 /** The socket's `bytesRead` at the last sign of life, and the ticks since then. */
@@ -23,7 +26,10 @@ interface Silence {
   ticks: number
 }
 
-/** In every state except `healthy`, one ping is in flight. Its reply leads to `healthy`, or from `paused` to `resuming`. */
+/**
+ * The connection's health. In every state except `healthy`, one ping is in flight. The ping's reply changes `paused` to
+ * `resuming`, and any other state to `healthy`.
+ */
 type State =
   | { readonly kind: 'healthy' | 'pinging' }
   /** The connection is suspect until the socket has read more than `bytesRead`. */
@@ -44,7 +50,7 @@ export class Http2Health {
   readonly #waiting = new Set<ClientHttp2Stream>()
   /** How long the connection has been silent while requests wait. Unset if no request was waiting at the last tick. */
   #waitingSilence: Silence | undefined
-  /** Servers close a connection that sends too many pings, so a slow request causes only one. */
+  /** Limits a slow request to one extra ping, because servers close a connection that sends too many. */
   #hasRequestSincePing = false
   #state: State = { kind: 'healthy' }
   /** How long the connection has been silent during the current ping. Unset if that ping has no deadline. */
@@ -94,14 +100,17 @@ export class Http2Health {
     this.#waiting.delete(stream)
   }
 
-  /** Makes the connection suspect until it shows a sign of life. */
+  /** Pings the connection, and keeps new requests off it until it receives data. */
   verify(): void {
     if (this.#session.destroyed) return
     if (this.isSuspect) this.#pingWithDeadline()
     else this.#startVerification({ kind: 'silent', bytesRead: this.#socket.bytesRead })
   }
 
-  /** Verifies the connection if the process was paused. Call it before each request, which may precede the next tick. */
+  /**
+   * Pings the connection if the process has been paused. Call it before each request, because a request can start
+   * before the timer has noticed the pause.
+   */
   verifyIfPaused(): void {
     const previous = this.#checkedAt
     this.#checkedAt = instantNow(networkClock)
@@ -146,7 +155,7 @@ export class Http2Health {
     else this.#session.ping(onReply)
   }
 
-  /** Distinguishes a slow request from a silent connection. */
+  /** Pings if requests are waiting and no data arrives. If the silence continues, marks the connection `silent`. */
   #checkRequests(): void {
     const { bytesRead } = this.#socket
     const mayFallSilent = this.#state.kind === 'pinging' || this.#state.kind === 'silent'
@@ -154,7 +163,7 @@ export class Http2Health {
     else if (this.#waitingSilence?.bytesRead !== bytesRead) this.#waitingSilence = { bytesRead, ticks: 0 }
     else if (++this.#waitingSilence.ticks >= SUSPECT_AFTER_TICKS && mayFallSilent)
       this.#state = { kind: 'silent', bytesRead }
-    // This ping has no deadline, because the server may still respond to the requests after a short hang.
+    // Ping without a deadline, so that a short server hang does not reset the connection and fail its requests.
     else if (this.#hasRequestSincePing) this.#sendPing()
   }
 

@@ -1,4 +1,5 @@
-// The mock server cannot intercept HTTP/2. It subscribes to this channel to keep tests away from a real cluster.
+// Announces each HTTP/2 request on a diagnostics channel. The mock server cannot intercept HTTP/2, so it uses the
+// channel to block such requests before they reach a real cluster.
 import { channel } from 'node:diagnostics_channel'
 import type { Socket } from 'node:net'
 

@@ -10,8 +10,8 @@ const LABELS: Readonly<Record<number, string>> = {
 }
 
 /**
- * Returns the first private key of a PEM text, under the label of its actual encoding. Go ignores a key's label and
- * headers, so kubectl accepts keys that OpenSSL does not. Any other text, such as an encrypted key, is returned as it is.
+ * Returns the first private key in a PEM text, with its BEGIN label corrected to match its encoding. kubectl ignores a
+ * key's label and headers, but OpenSSL does not. Any other text, such as an encrypted key, is returned unchanged.
  */
 export function normalizePrivateKey(pem: string): string {
   const [, algorithm, body = '', end] = KEY_BLOCK.exec(pem) ?? []

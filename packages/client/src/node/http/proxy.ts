@@ -5,7 +5,7 @@ import { addressOf, isLoopback, parseAddress } from './address.ts'
 import { basicAuthOf } from './basic-auth.ts'
 import type { HeaderRecord } from './types.ts'
 
-/** @param setting names the source of `address` in errors. They omit the address, which may hold a password */
+/** @param setting the setting's name for error messages, which omit `address` because it may hold a password */
 export function parseProxy(address: string, setting: string): URL {
   const url = parseAddress(address)
   if (url && /^(https?|socks(4a?|5h?)?):$/.test(url.protocol)) return url

@@ -17,8 +17,9 @@ const LARGE_CHUNK_BYTES = 256 * 2 ** 10
 const LARGE_START_BYTES = 2000
 
 /**
- * Returns decoder options that let a JSON document's compressed data end early, and give a large document a large
- * buffer. A watch or a log keeps the defaults, because it would hold that buffer for as long as it is open.
+ * Returns the zlib options for a response. For a JSON document, they tolerate truncated compressed data, and enlarge
+ * the buffer if the body is large. A watch or a log keeps the defaults, because it would hold a large buffer for as
+ * long as it is open.
  */
 function optionsFor(isDocument: boolean, first: Uint8Array, finishFlush: number): object {
   if (!isDocument) return {}
@@ -76,7 +77,10 @@ function decodersFor({ status, headers }: HttpResponse): CreateDecoder[] {
   return decoders.length === names.length && names.length <= MAX_ENCODINGS ? decoders.toReversed() : []
 }
 
-/** Whether the body is one JSON document, whose truncation the parser detects. For a stream, only the decoder can. */
+/**
+ * Whether the body is a single JSON document. If so, the JSON parser detects truncation. For a watch or a log, the
+ * decompressor has to detect it.
+ */
 function isOneDocument({ headers }: HttpResponse, url: URL): boolean {
   return /^application\/json/i.test(String(headers['content-type'])) && !/[?&]watch(=|&|$)/.test(url.search)
 }
@@ -92,7 +96,7 @@ function decompress(
     if (first.done) return body
     const decoder = create(first.value)
     decoder.write(first.value)
-    // The decoder receives the error, and its reader reports it.
+    // Ignore errors in the callback. `pipeline` also passes them to the decoder, whose reader reports them.
     pipeline(chunksOf({ getReader: () => body }), decoder, () => {})
     // Cancel the body at once. The pipeline would otherwise keep the connection until the next chunk arrives.
     decoder.on('close', () => void body.cancel())

@@ -53,12 +53,12 @@ export class SocketPool implements Pool {
   readonly #route: Route
   readonly #clock: Clock
   readonly #module: typeof http | typeof https
-  /** An HTTP proxy forwards plain HTTP without a tunnel. */
+  /** The HTTP proxy for an `http://` origin. It forwards requests directly, without a CONNECT tunnel. */
   readonly #forwardProxy: URL | undefined
   readonly #agent: Agent
   readonly #http2 = new Set<Http2Connection>()
   readonly #idleSince = new WeakMap<object, Instant>()
-  /** A connection in progress that other requests wait for, since they can share it if it is HTTP/2. */
+  /** The pending connection attempt. Other requests wait for it, because they can share an HTTP/2 connection. */
   #negotiation: Promise<unknown> | undefined
   #expectsHttp2: boolean
   #isAgentWrapped = false
@@ -74,7 +74,7 @@ export class SocketPool implements Pool {
   }
 
   async send(request: HttpRequest): Promise<HttpResponse> {
-    // Process pending socket events first. A write could not be retried if it used a connection that has just closed.
+    // Process pending socket events first, to notice closed connections. A write sent on one could not be retried.
     if (this.#http2.size > 0 || this.#idleSockets().length > 0) await pollNetwork()
     let lostConnections = 0
     let failedNegotiations = 0
@@ -91,8 +91,8 @@ export class SocketPool implements Pool {
           if (request.signal?.aborted) this.#negotiation = undefined
           // Another request's connection failed. Try once more, because a load balancer may choose a healthy replica.
           else if (++failedNegotiations === 1) return
-          // Mark only a copy as unsent. The request that opened the connection shares the error, and may have been
-          // sent.
+          // This request was never sent, so mark its error as unsent. Copy the error first, because it also belongs to
+          // the request that opened the connection, which may have been sent.
           throw request.signal?.aborted ? error : markUnsent(ownError(copyError(error as Error)))
         })
         continue
@@ -156,7 +156,7 @@ export class SocketPool implements Pool {
         this.#closeIdleSockets()
         // Reject before the reset, or the caller would get "socket hang up" instead of the timeout.
         reject(error)
-        // Deno would send the request again after the failure of a reused socket.
+        // Clear the flag, or Deno would resend the request when its reused socket fails.
         request.reusedSocket = false
         if (request.socket) resetConnection(request.socket)
         request.destroy(error)
@@ -225,7 +225,7 @@ export class SocketPool implements Pool {
         throw error
       })
       .catch((error: unknown) => {
-        // The waiting requests share a network failure, but not this caller's abort.
+        // Pass a network failure on to the requests that wait for this connection. Do not pass on this caller's abort.
         if (!signal?.aborted) throw error
       })
       .finally(() => {

@@ -1,6 +1,6 @@
-// After a normal close, the kernel keeps retransmitting a connection's requests. When the network recovers, an
-// abandoned write can then overwrite a later one. A reset discards those requests, but needs the TCP socket below the
-// TLS socket.
+// Closes a dead connection with a TCP reset, which discards unsent data. After a normal close, the kernel keeps
+// retransmitting, so an abandoned write could arrive late and overwrite a newer write. A TLS socket cannot be reset, so
+// this module remembers the TCP socket below it.
 import type { Socket } from 'node:net'
 import tls, { type ConnectionOptions } from 'node:tls'
 

@@ -39,7 +39,7 @@ export async function openWebSocket(
   return new ws.WebSocket(url, [...protocols], options).once('close', () => closed.abort())
 }
 
-/** By default, Node silently drops the headers after the first thousand. */
+/** Sends the handshake with no limit on response headers. By default, Node drops all after the first thousand. */
 function finishRequest(request: ClientRequest): void {
   request.maxHeadersCount = 0
   request.end()

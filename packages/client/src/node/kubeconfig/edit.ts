@@ -47,7 +47,7 @@ function replace(text: string, old: Node, literal: string): string {
   return `${before}${before.endsWith(' ') ? '' : ' '}${literal}${after.startsWith('#') ? ' ' : ''}${after}`
 }
 
-/** Adds the key last, because Go lets a later merge key override it. */
+/** Appends a key to the map. It must come last, because Go's YAML parser lets a later merge key (`<<`) override it. */
 function append(text: string, map: YAMLMap, key: string, literal: string): string {
   const last = map.items.at(-1)!
   const lastKey = last.key as Node

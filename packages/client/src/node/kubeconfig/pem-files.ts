@@ -14,7 +14,7 @@ export class PemFiles {
   readonly #lastComplete = new Map<string, string>()
   /** The paths whose previous content is in use. */
   readonly #incomplete = new Set<string>()
-  /** The last settings that had a client certificate. */
+  /** The last accepted TLS settings that included a client certificate. */
   #lastUsable: ConnectionOptions | undefined
   #isMismatched = false
 
@@ -47,15 +47,15 @@ export class PemFiles {
   }
 
   /**
-   * Returns a file's previous content if the file is now incomplete. This serves libraries that read the file
-   * themselves.
+   * Returns a file's last complete content if the file is now incomplete, or else `undefined`. It is a fallback for
+   * libraries that normally read the file themselves.
    */
   replacementFor(field: string, path: string): string | undefined {
     try {
       const text = this.read(field, path)
       return this.#incomplete.has(path) ? text : undefined
     } catch {
-      // The library reports the error.
+      // The calling library reports the error when it reads the file itself.
       return undefined
     }
   }

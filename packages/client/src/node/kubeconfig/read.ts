@@ -11,7 +11,7 @@ type Origin = Pick<Entry<unknown>, 'file' | 'isInline'>
 
 const PATH_FIELDS = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile']
 
-/** Matches a file's content that was given instead of its path: line breaks, JSON, a key or a long run of base64. */
+/** Detects file content that was passed where a path belongs, by its line breaks, JSON, private key or long base64. */
 const CONTENT = /\n|\{\s*"|PRIVATE KEY|[\w+=-]{80}/
 
 /** A path for an error message. Content that was mistaken for a path is hidden, because it holds credentials. */
@@ -55,7 +55,7 @@ function readFile(path: string): Buffer {
   }
 }
 
-/** Drops null fields and turns numbers into strings, since the format has neither outside its extensions. */
+/** Drops null fields and turns numbers into strings. A kubeconfig has nulls and numbers only in its extensions. */
 function normalize(value: unknown): unknown {
   if (typeof value === 'number') return String(value)
   if (typeof value !== 'object' || value === null) return value
@@ -110,7 +110,7 @@ export function readPem<Field extends string>(
 ): string | undefined {
   const [path, data] = [entry[field], entry[`${field}-data`]]
   if (path) return read(field, path)
-  // Go also reads bytes from a list of numbers.
+  // Accept an array of byte values instead of base64, as kubectl does.
   if (Array.isArray(data)) return Buffer.from(data.map(Number)).toString()
   return data ? Buffer.from(String(data), 'base64').toString() : undefined
 }

@@ -1,4 +1,4 @@
-/** The remedy for a missing file whose path has a `~`. As in kubectl, only a shell expands it. */
+/** Returns a hint for a missing file whose path contains `~`. Like kubectl, the client does not expand `~`. */
 export function tildeRemedy(path: string): string | undefined {
   if (!/(^|[\\/:;])~[\w.-]*[\\/]/.test(path)) return undefined
   return 'only a shell expands "~", so write the full path of the home directory'

@@ -48,7 +48,7 @@ function withValues(original: Buffer, { file, name, value: loaded }: Entry<User>
   const path = ['users', index, 'user', 'auth-provider', 'config']
   const edited = changes.reduce((bytes, [key, value]) => setValue(bytes, path, key, value!), original)
 
-  // An anchor can tie a token to another field, so check the result.
+  // Check that no other field has changed. A YAML alias elsewhere in the file may refer to the edited token.
   const otherFields = (bytes: Buffer): string =>
     JSON.stringify(parseYaml(decodeText(bytes)), (key, value: unknown) =>
       Object.hasOwn(values, key) ? undefined : value,
@@ -70,7 +70,7 @@ function overwrite(path: string, original: Buffer, edited: Buffer): void {
   }
   let { length } = original
   try {
-    // Growing the file first means that a full disk fails before any of its bytes have changed.
+    // Write the bytes beyond the old end first. If the disk is full, the write then fails with the old content intact.
     writeFrom(original.length)
     writeFrom(0)
     length = edited.length

@@ -44,7 +44,10 @@ function limitAliases(document: Document): void {
   })
 }
 
-/** Gives scalars the types that a kubeconfig expects. It rejects unknown aliases, as the error of `toJS()` quotes them. */
+/**
+ * Converts YAML scalars to the types that a kubeconfig expects. It also rejects unknown aliases, because the error from
+ * `toJS()` would quote the alias, which may be a secret.
+ */
 function withKubectlScalars(document: Document, text: string): Document {
   const anchors = new Set<string | undefined>()
   visit(document, {

@@ -29,8 +29,8 @@ export interface ExecResult {
  * input, or whose kubelet dies. The cause is protocol v5, which only `stdin` needs. Other commands use v4, and try v5 only
  * if a gateway refuses v4.
  *
- * With `connect()` in Node, a call starts no other command. A standard WebSocket, as in browsers, hides why a handshake
- * failed, so the client then compares the protocols by running `true` up to twice.
+ * A standard WebSocket, as in browsers, hides why a handshake failed. After such a failure, the client runs the command
+ * `true` up to twice to find out which protocol works. With `connect()` in Node, it never runs an extra command.
  *
  * A quiet WebSocket is pinged every 5 s, so that proxies keep it open.
  *

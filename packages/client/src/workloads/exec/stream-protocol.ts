@@ -1,8 +1,9 @@
 /*
  * Chooses the protocol of an exec or attach.
  *
- * If a handshake offers v5, kube-apiserver translates the session for a node before 1.36, and reports success when that
- * node disconnects. With v4, the container runtime reports the result itself, so v5 is offered only if it is needed.
+ * The client offers v5 only when it must, because v5 can hide a failure. For a node before 1.36, kube-apiserver
+ * translates a v5 session, and reports success if the node disconnects. With v4, the container runtime reports the
+ * result itself.
  */
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { jsonOf } from '../../lib/platform.ts'
@@ -23,7 +24,7 @@ const UNRELATED = [401, 407, 408, 429, 499]
 type Open = (query: URLSearchParams, protocols: readonly string[]) => Promise<WebSocketConnection>
 
 export async function openWithBestProtocol(query: URLSearchParams, open: Open): Promise<WebSocketConnection> {
-  // Only v5 can close stdin.
+  // Without stdin, try protocol v4 first. v5 is needed only to close stdin.
   if (!query.has('stdin')) {
     try {
       return await open(query, [PROTOCOL_V4])
@@ -34,7 +35,7 @@ export async function openWithBestProtocol(query: URLSearchParams, open: Open): 
   return open(query, [PROTOCOL_V5, PROTOCOL_V4])
 }
 
-/** Whether the server refused protocol v4. A lost response does not count, or the command could run twice. */
+/** Whether the server refused protocol v4. A lost response is no refusal: a retry could run the command twice. */
 async function refusesV4(error: unknown, query: URLSearchParams, open: Open): Promise<boolean> {
   const failure = handshakeFailureOf(error)
   if (failure?.refusal) return refusesProtocol(failure.refusal)

@@ -46,7 +46,7 @@ export class ContainerFollower {
       const output = new RunOutput(log, cursor, run === this.#initialRun ? context.options.tailLines : undefined)
       const result = await new RunReader(log, output, earlierRecord).read()
       const loss = result.kind === 'gone' ? result.loss : undefined
-      // Do not report a missing log from before the call, because nodes routinely remove old logs.
+      // Do not report a lost log if the container restarted before `followLogs` began. Nodes routinely remove old logs.
       const isOld = run < this.#initialRun && output.progress === 0
       if (loss && (!isOld || isUnreadableLog(loss))) this.#reportLoss(log, loss)
       earlierRecord = result.kind === 'complete' ? result.lastRecord : undefined

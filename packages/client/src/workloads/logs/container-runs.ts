@@ -29,7 +29,7 @@ export function runsOf(pod: Pod, container: string): Runs | undefined {
   }
   if (isRealExit(lastState?.terminated)) return { latest: restartCount, previous: restartCount, isRunning: false }
   if (!lastState?.terminated && !(state?.terminated && containerID)) return undefined
-  // The kubelet has lost the container and already counted a restart, so the last real run is one lower.
+  // The kubelet has lost track of the container, and has raised `restartCount` without starting a new run.
   return { latest: Math.max(restartCount - 1, 0), previous: undefined, isRunning: false }
 }
 

@@ -20,7 +20,10 @@ import type { FollowLogsOptions } from './types.ts'
 const DEFAULT_MAX_STREAMS = 50
 const MAX_408_MS = 60_000
 
-/** Turns off the session's retries. `followLogs` retries by itself, because a restart changes which log it needs. */
+/**
+ * Call options that turn off the session's retries. `followLogs` retries by itself, because it must request a different
+ * log if the container has restarted.
+ */
 export const ONE_ATTEMPT: CallOptions = /* @__PURE__ */ (() => ({ ...SINGLE_ATTEMPT, timeoutMs: 30_000 }))()
 
 /** The state that all parts of one `followLogs` call share. */
@@ -59,7 +62,7 @@ export class FollowContext {
     this.since = new Date(sinceTime).getTime()
   }
 
-  /** Whether a stream retries after this error. `grace` allows for the 403s of a server that has restarted. */
+  /** Whether to retry after this error. A restarting server can return 403s, which are retried during `grace`. */
   shouldRetry(error: unknown, grace: StartUpGrace): boolean {
     if (mayBeStartUpDenial(failureOf(error))) return grace.covers(monotonicNow(this.clock))
     grace.renew()

@@ -24,7 +24,8 @@ export function startInformer<T extends KubeObject>(
     grace.renew()
     onFailure = context.outageWarning()
   })
-  // Renew the grace period for 403s on reconnecting too, because a brief outage emits no `error` event.
+  // After an outage, restart the grace period in which 403s are retried. The `error` listener is not enough, because a
+  // brief outage emits no `error` event.
   informer.on('connect', () => canOutlast(connection.lastFailure) && grace.renew())
   informer.on('error', (error) => {
     if (context.shouldRetry(error, grace) || !isPermanent(error)) onFailure({ error })

@@ -1,7 +1,8 @@
 /*
- * A `WorkloadFollower` watches the object and its pods, and starts a `ContainerFollower` for each container. That reads
- * the container's runs in order, each with a `RunReader`, which repeats its request until the run's log is complete.
- * A `LogCursor` removes the lines that a repeated request returns again, and a `LineChannel` passes on the others.
+ * - `WorkloadFollower` watches the object and its pods, and starts a `ContainerFollower` for each container.
+ * - `ContainerFollower` reads a container's runs in order. Each restart begins a new run with its own log.
+ * - `RunReader` requests one run's log repeatedly, until the log is complete.
+ * - `LogCursor` drops duplicate lines, and `LineChannel` passes the new lines to the caller.
  */
 import { requireNamespace } from '../../api/resource/missing-namespace.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'

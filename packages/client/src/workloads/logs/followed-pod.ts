@@ -29,7 +29,7 @@ export class FollowedPod {
     return this.isDeleted || this.workload !== 'active' || hasFinished(this.object)
   }
 
-  /** Ignores an older state, because the watch can lag behind {@link refresh}. */
+  /** Stores the pod's state, unless a newer state is known. The watch can lag behind {@link refresh}. */
   update(object: Pod): void {
     const order = compareResourceVersions(object.metadata?.resourceVersion, this.object.metadata?.resourceVersion)
     if ((order ?? 0) >= 0) this.object = object

@@ -1,4 +1,4 @@
-// Compares a followed log with the node's copy, because a stream that the node has cut also ends normally.
+// Detects a truncated log by downloading it again. A log stream ends without an error even if the node cuts it short.
 import { splitNodeError } from './node-error.ts'
 
 const COMPARED_LENGTH = 4096

@@ -5,7 +5,10 @@
 
 const TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:]+(?:\.\d{1,3}(\d*))?\S* /
 
-/** A resumed stream starts this much earlier. Timestamps can go backwards, as stdout and stderr get theirs separately. */
+/**
+ * A resumed stream starts this long before the last line read. Timestamps can go backwards, because stdout and stderr
+ * are timestamped separately.
+ */
 const OVERLAP_MS = 60_000
 const REMEMBERED_TIMESTAMPS = 1000
 
@@ -37,7 +40,7 @@ export class LogCursor {
   readonly #counts = new Map<string, number>()
   /** The latest time that has been dropped from `#counts`. */
   #forgottenTime = -Infinity
-  /** Counts the lines already read that the current stream may still repeat. Cleared when the stream reaches `last`. */
+  /** For each timestamp, how many duplicate lines a resumed stream may still send. Cleared once it reaches `last`. */
   #repeats = new Map<string, number>()
   #isFirstLine = true
   #isNewRun = false
@@ -67,11 +70,14 @@ export class LogCursor {
     if (!this.#isNewRun) this.#repeats.clear()
   }
 
-  /** Moves to the log after a restart. Keeps the counts, in case an earlier stream already returned lines of that log. */
+  /**
+   * Switches to the new log after a container restart. The line counts are kept, because an earlier stream may already
+   * have returned lines of the new log.
+   */
   startRun(): void {
     this.#isNewRun = true
     if (this.last?.nanoseconds) return
-    // Forget the counts if timestamps are coarse, as in a test, because lines of two runs could then share one.
+    // Coarse timestamps, as in tests, can recur after a restart. Clear the counts, so that new lines are not skipped.
     this.#counts.clear()
     this.#forgottenTime = -Infinity
   }
@@ -87,11 +93,12 @@ export class LogCursor {
     const key = this.#keyOf(line)
     const isRepeated = this.#repeats.size > 0 && (this.#takeRepeat(key) || this.#isEarlier(line))
     this.#isFirstLine = false
-    // If a new run repeats a line, the earlier stream had read this run by mistake and missed the previous run's lines.
+    // Lines may be missing in two cases. A new line arrives before the stream has reached the last line read. Or a new
+    // run starts with a known line, which means that the earlier stream read this run instead of the previous run.
     this.hasGap ||= isRepeated ? this.#isNewRun : this.isBehind
     this.#isNewRun = false
     if (isRepeated) return undefined
-    // A new line ends the repeats, except with `tailLines`, where repeated lines can still follow it.
+    // Stop looking for duplicates at the first new line. With `tailLines`, keep looking, because more can follow.
     if (this.#tailLines === undefined) this.#repeats.clear()
     this.#remember(key)
     this.last = line
@@ -115,8 +122,8 @@ export class LogCursor {
   }
 
   /**
-   * Whether a line that is not in `#repeats` has been read anyway. It may be too old to be remembered, or be the end of
-   * a long line: the runtime splits those into records, and a stream can begin at any record.
+   * Whether a line is a duplicate although `#repeats` does not list it. The line may be too old to be remembered. It
+   * may also be the last part of a long line, because the runtime splits long lines and a stream can begin at any part.
    */
   #isEarlier({ timestamp, time, text }: TimedLine): boolean {
     if (this.#tailLines === undefined) return !timestamp || time <= this.#forgottenTime

@@ -1,7 +1,9 @@
 /*
- * kube-apiserver ends a followed log normally in three cases: the container has stopped, the pod has no node yet, or the
- * node has cut the stream, as it does when the kubelet restarts. The pod's status and a second stream show whether the
- * container has stopped. If it has, the node's copy of the log shows whether the stream lasted until then.
+ * Checks that a followed log was complete. kube-apiserver ends the stream normally in three cases: the container has
+ * stopped, the pod has no node yet, or the node has cut the stream (as in a kubelet restart).
+ *
+ * The check first uses the pod's status and a second stream to see whether the container has stopped. If so, it
+ * compares the received lines with the log on the node.
  */
 import { delay, monotonicNow } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
@@ -24,7 +26,7 @@ export interface LogOpening {
   /** When the stream opened, from the response's Date header or else the local clock. */
   readonly wallTime: number
   readonly monotonicTime: number
-  /** The API server responds with 204 for a pod without a node. */
+  /** The response's HTTP status. It is 204 if the pod has no node yet. */
   readonly status: number | undefined
 }
 
@@ -47,12 +49,12 @@ interface EndedLog {
 type RangeRequest = (range: { tailLines?: number; sinceTime?: Date }) => AsyncIterable<string[]>
 
 /**
- * The delays between reads of the pod's status, because the kubelet reports an exit some time after the log ends. They
- * add up to 5 seconds, or to 30 if reopening the log fails.
+ * The delays between polls of the pod's status. The kubelet reports a container's exit some time after its log ends.
+ * Polling lasts 5 seconds, or 30 if reopening the log fails.
  */
 const POLL_DELAYS_MS = { first: [100, 400, 500, 1000, 1000, 2000], afterFailure: [5000, 10_000, 10_000] }
 const COPY_TIMEOUT_MS = 120_000
-/** A container that started this close to the stream's opening may have started before or after it. */
+/** The tolerance for clock skew when comparing a container's start time with the time that the stream opened. */
 const CLOCK_SKEW_MS = 10_000
 
 /** Rejects if the log's stream was cut short. Only warns if the container had not started or the log cannot be checked. */
@@ -146,7 +148,10 @@ class LogEndCheck {
     return (await this.#compare({})) === 'unrelated' ? (previous ?? 'unrelated') : undefined
   }
 
-  /** Compares with the current log, and then with the previous one, because the status may not show a restart yet. */
+  /**
+   * Compares the received lines with the container's current log, and then with its previous log. The container may
+   * have restarted even if its status does not show that yet.
+   */
   async #compareWithRuns(): Promise<Comparison> {
     const current = await this.#compare({})
     const status = this.#status
@@ -238,7 +243,8 @@ async function compareWithNode(
   if (copy.nodeError && !isOwnOutput) return 'removed'
   if (copy.lines === 0) return lines === 0 ? 'complete' : 'removed'
   if (lines === 0) return isFromStart ? 'cut' : 'ambiguous'
-  // Either side may have only the end of a long line, because `tailLines` or a rotation can start within one.
+  // Also accept a match on only the end of the last line. With `tailLines` or after a log rotation, a response can
+  // start in the middle of a long line.
   const hasSameEnd =
     last === copy.last ||
     (isPartial && lines === 1 && endsWithRecord(copy.last, last)) ||

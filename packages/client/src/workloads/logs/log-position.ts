@@ -23,8 +23,8 @@ export interface Tail {
 }
 
 /**
- * The most lines with one timestamp that `confirmEnd` counts. Beyond that, it only requires the last line to be unique
- * among this many.
+ * The maximum number of lines with the same timestamp that `confirmEnd` counts. If there are more, it instead checks
+ * that the last line occurs only once in this many final lines.
  */
 const MAX_COUNTED_LINES = 16
 
@@ -53,7 +53,7 @@ export class LogPosition {
     return !this.#isFromStart && this.count === this.lines
   }
 
-  /** Records a line. If the last line had no newline, this one replaces it, as a new response repeats it in full. */
+  /** Records a line. It replaces an unfinished previous line, because a resumed response resends that line in full. */
   add(line: string): void {
     const { output, nodeError } = splitNodeError(line)
     this.nodeError = nodeError
@@ -68,7 +68,10 @@ export class LogPosition {
     this.lines++
   }
 
-  /** The last line with {@link nodeError} put back, if that text follows a timestamp and so may be the container's own. */
+  /**
+   * The last line including {@link nodeError}, in case the container itself wrote that text. The text is included only
+   * if it continues a timestamped line.
+   */
   get wholeLast(): string {
     const isOpen = !this.last.endsWith('\n') && parseLogLine(this.last).timestamp !== ''
     return isOpen ? this.last + (this.nodeError ?? '') : this.last
@@ -78,7 +81,7 @@ export class LogPosition {
   async confirmEnd(request: TailRequest): Promise<string | undefined> {
     const { timestamp, isPartial } = this
     const isCounted = this.count < MAX_COUNTED_LINES
-    // If all lines share one timestamp, there is no earlier line from which to count them in the node's response.
+    // Give up if all received lines share one timestamp. Counting them needs an older line as the starting point.
     if (!timestamp || (isCounted && !isPartial && this.count === this.lines)) return undefined
     const records = Math.min(this.count, MAX_COUNTED_LINES) + (isPartial ? 0 : 1)
     const { lines: tail, isWhole } = await readTail(request, records)
@@ -90,7 +93,7 @@ export class LogPosition {
     return isUnique && (isPartial || !isCounted) ? record : undefined
   }
 
-  /** Whether the log was read up to its last two records, which were fetched before the log became unavailable. */
+  /** Whether the received lines reach the log's end, judging by a saved copy of the log's last two records. */
   endsWith({ lines, isWhole }: Tail): boolean {
     // If the last two lines are identical, a match does not show that both have been read.
     const isUnambiguous = isWhole ? lines[0] !== lines[1] : this.lines === 1 && lines.length === 1
@@ -119,7 +122,7 @@ export async function readTail(request: TailRequest, records: number): Promise<T
 /** Whether `record` is the whole `line` or its last part. Each part of a long line has its own timestamp. */
 export function endsWithRecord(line: string, record: string): boolean {
   const [whole, part] = [parseLogLine(line), parseLogLine(record)]
-  // Equal fragments of a timestamp prove nothing, because both responses may have been cut there.
+  // Reject a match on an incomplete timestamp, because both responses may have been cut at the same point.
   if (line === record) return line === '' || whole.timestamp !== '' || line.endsWith('\n')
   // Ignore leading U+FFFD, because the runtime may have split the line within a character.
   const end = part.text.replace(/^\ufffd+/, '')

@@ -29,9 +29,10 @@ const NODE_TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:]{8}\.\d{9}(Z|[+-]\d\d:\d\d) /
 /**
  * Options of {@link podLogs} and {@link followPodLogs}.
  *
- * undici's `bodyTimeout` does not end a quiet log or watch. With `watchTransport: 'websocket'`, `followPodLogs` follows
- * the log over WebSocket, or over HTTP if none can be opened. Over WebSocket, kube-apiserver can drop the last chunk of a log
- * if it reaches the kubelet over HTTP/1.1.
+ * undici's `bodyTimeout` does not end a quiet log or watch.
+ *
+ * With `watchTransport: 'websocket'`, `followPodLogs` uses a WebSocket, and falls back to HTTP if it cannot open one. A
+ * log sent over WebSocket can lose its last chunk if kube-apiserver connects to the kubelet with HTTP/1.1.
  */
 export interface LogOptions extends CallOptions {
   /**
@@ -106,12 +107,12 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
  * Leaving the loop closes the connection. `timeoutMs` applies until the stream opens. To resume after an interruption,
  * use {@link followLogs}.
  *
- * The API server reports a stream that the node has cut as a normal end. The loop therefore reads the pod and
- * its log again at the end, unless you pass `previous` or `limitBytes`. It warns if it cannot check them.
+ * If the node cuts a log stream short, the API server still ends it normally. To detect this, the loop reads the pod
+ * and its log again at the end, and warns if it cannot. The check is skipped with `previous` or `limitBytes`.
  *
- * @throws a network error if the connection is lost. An error with the code `ERR_STREAM_INTERRUPTED` if the container is
- *   still running after 5 s (30 s if its node does not respond), or if it has stopped and its log has more lines or is
- *   unreachable
+ * @throws a network error if the connection is lost, or an error with the code `ERR_STREAM_INTERRUPTED` in these cases:
+ * - The container is still running 5 s after the stream ended (30 s if its node does not respond).
+ * - The container has stopped, and its log has more lines or is unreachable.
  */
 export function followPodLogs(
   pods: PodResource,
@@ -130,8 +131,8 @@ async function* followToEnd(
   // Called only to validate the arguments.
   logRequest(pods, name, options, true)
   const { container, previous, limitBytes, downloadOnce } = options
-  // `downloadOnce` needs timestamps to distinguish identical lines. Omit them with `limitBytes`, which would count
-  // them.
+  // `downloadOnce` needs timestamps to distinguish identical lines. Do not add them if `limitBytes` is set, because
+  // they would count toward that limit.
   const addsTimestamps = downloadOnce && !options.timestamps && !previous && limitBytes === undefined
   const requested = addsTimestamps ? { ...options, timestamps: true } : options
   const { tailLines, sinceSeconds, ...whole } = requested
@@ -169,7 +170,8 @@ async function* followToEnd(
       return streamPodLogs(pods, name, again, { follow, signal: until, isProbe: !follow })
     },
   })
-  // The held-back text looked like a cut timestamp. If the server sent no timestamps, as in a stub, it is a real line.
+  // The last text was held back because it looked like a truncated timestamp. Yield it as a real line if the server
+  // sent no timestamps at all, as a test stub may do.
   if (partialTimestamp && !hasTimestamps) yield partialTimestamp
 }
 

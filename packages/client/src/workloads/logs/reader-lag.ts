@@ -3,8 +3,8 @@ import { type Clock, monotonicNow } from '../../lib/clock.ts'
 const MAX_LAG_MS = 1000
 
 /**
- * Estimates how far a slow reader lags behind its stream. By the time that it reaches the end, the node may have
- * removed the log, so the end cannot be checked.
+ * Estimates how far a slow reader lags behind a log stream. The node may remove the log before such a reader finishes,
+ * and the client can then no longer check that the log was complete.
  */
 export class ReaderLag {
   readonly #clock: Clock

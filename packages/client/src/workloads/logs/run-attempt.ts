@@ -3,8 +3,9 @@
  *
  * - A request can ask only for the "current" or "previous" log, and every restart changes what those mean. The attempt
  *   therefore opens the stream first, and then checks that it belongs to the intended run.
- * - The API server ends a response normally when the node has cut it. A log is therefore complete only if the node's last
- *   records confirm that after the container's exit. If they cannot, a further response must add nothing.
+ * - The API server ends a response normally even if the node has cut it short. After the container exits, the attempt
+ *   therefore compares the received lines with the node's last records. If that is inconclusive, the log counts as
+ *   complete only once another request returns no new lines.
  */
 import { KubeError } from '../../api/kube-error.ts'
 import { containerStatusOf, mayRestart, startTimeOf } from '../status/container-status.ts'
@@ -22,7 +23,10 @@ export type Attempt =
    */
   | { readonly kind: 'unread'; readonly error?: Error }
 
-/** Allows for a last record that is later than `finishedAt`: it can follow the exit, and that time is rounded down. */
+/**
+ * How much later than `finishedAt` a container's last log record can be. The record may be written after the exit, and
+ * `finishedAt` is rounded down.
+ */
 const EXIT_MARGIN_MS = 2000
 
 /** @param earlierRecord the last record of the preceding run, if that was read to its end */
@@ -63,7 +67,10 @@ export async function attemptRun(
   }
 }
 
-/** Detects a restart from the container's previous log. The pod's status shows it later, especially after an outage. */
+/**
+ * Reads the container's previous log to detect a restart that the pod's status does not show yet. The status can lag,
+ * especially after an outage.
+ */
 async function findUnreportedRestart(
   log: RunLog,
   earlierRecord: string | undefined,
@@ -80,7 +87,7 @@ async function findUnreportedRestart(
   if (record === undefined || record === earlierRecord) return 'none'
   const { timestamp, time } = parseLogLine(record)
   const earlierExit = status?.lastState?.terminated
-  // An empty previous log means a cut response or a run without output. A later attempt or status shows which.
+  // The previous log is empty if the response was cut, or if that run wrote nothing. If in doubt, retry later.
   if (record === '') return earlierRecord || !earlierExit ? 'unclear' : 'none'
   // Text without a timestamp is a kubelet error or a cut response. Read again: an error repeats, but a cut rarely does.
   if (!timestamp) return record.endsWith('\n') || record === (await readRecord()) ? 'none' : 'unclear'

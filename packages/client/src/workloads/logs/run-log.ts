@@ -8,14 +8,20 @@ import { type RunAddress, addressOf, runsOf } from './container-runs.ts'
 import { type FollowContext, ONE_ATTEMPT } from './follow-context.ts'
 import type { FollowedPod } from './followed-pod.ts'
 
-/** A dead connection looks like a quiet container, so the node is asked for its last record after this much silence. */
+/**
+ * After a stream has been silent this long, the client requests the log's last record. This distinguishes a dead
+ * connection from a quiet container.
+ */
 const QUIET_STREAM_MS = 300_000
 /**
- * A stream longer than `length` is checked after only `quietMs` of silence, because the kubelet can miss a log rotation
- * while it sends a large backlog.
+ * Once a stream has delivered more than `length` characters, it is checked for a stall after only `quietMs` of silence.
+ * The kubelet can miss a log rotation while it sends a large backlog.
  */
 const BACKLOG = { length: 2 ** 20, quietMs: 2000 }
-/** The initial idle timeout for a response that should end. It doubles after each timeout, to allow for a slow node. */
+/**
+ * The initial idle timeout for a log response that is expected to finish. It doubles after each timeout, to allow for a
+ * slow node.
+ */
 const STALLED_RESPONSE_MS = 10_000
 const COMPARED_BYTES = 1024
 

@@ -6,7 +6,10 @@ import { ReaderLag } from './reader-lag.ts'
 import { withoutNewline } from '../../protocol/json-lines.ts'
 import type { RunLog } from './run-log.ts'
 
-/** A line of this many characters may span several records: those hold 8 or 16 KiB, at up to 3 bytes per character. */
+/**
+ * The length, in characters, from which the runtime may split a line into several log records. A record holds 8 or 16
+ * KiB, and a character takes up to 3 bytes.
+ */
 const SPLIT_LENGTH = 2700
 
 /** How a response ended. */
@@ -30,7 +33,7 @@ export class RunOutput {
   #skippedRest = ''
   /** How far the log has been read. A resumed response updates it only after passing the repeated lines. */
   #position = new LogPosition()
-  /** Whether the current response should have begun by repeating the last record, but has not. */
+  /** True until a resumed response has repeated the last known log record, which it must start with. */
   #lacksLastRecord = false
   #hasOpenEnd = false
   /** The node's last record and the value of `progress` at the previous call of `hasUnchangedEnd`. */
@@ -64,8 +67,9 @@ export class RunOutput {
   }
 
   /**
-   * Whether a log that ends in a long line needs no new download: the last download added nothing, and the node's last
-   * record is unchanged. `confirmEnd` cannot decide this, because each part of a long line has its own timestamp.
+   * Whether a log that ends in a long line has not grown. This is true if the last download added nothing and the
+   * node's last record is unchanged. `confirmEnd` cannot check such a log, because each part of a long line has its own
+   * timestamp.
    */
   async hasUnchangedEnd(): Promise<boolean> {
     const { last } = this.#position
@@ -78,8 +82,8 @@ export class RunOutput {
   }
 
   /**
-   * A weaker `confirmEnd` for when two responses ended at the same place: the last record must only match the last
-   * line.
+   * Returns the node's last record if it matches the last line received. This check is weaker than `confirmEnd`, so use
+   * it only after two responses have ended at the same place.
    */
   async confirmRepeatedEnd(previous: boolean): Promise<string | undefined> {
     const { wholeLast, nodeError } = this.#position
@@ -89,8 +93,8 @@ export class RunOutput {
   }
 
   /**
-   * Fetches the last records for `tailLines`, and returns them if a later response can resume after them. Otherwise, it
-   * only sets `#since`, and the lines are taken from a response that starts at that time.
+   * Fetches the log's last records for the `tailLines` option. Returns `undefined` if a stream could not safely resume
+   * after them. The caller then requests the log from `#since`, which this method moves to just before those records.
    */
   async findTail({ previous, isRunning }: RunAddress): Promise<Tail | undefined> {
     if (!this.#tail || this.progress > 0) return undefined
@@ -99,7 +103,7 @@ export class RunOutput {
     const { lines, isWhole } = tail
     const [first, last] = [parseLogLine(lines[0] ?? ''), parseLogLine(lines.at(-1) ?? '')]
     this.#since = Math.max(this.#since, first.time - 1000 || 0)
-    // To resume, the tail must contain every line of the last timestamp, because the cursor counts them.
+    // A resumed stream skips duplicates by counting lines, so the tail must have every line with the last timestamp.
     const canResume = first.timestamp !== last.timestamp && last.text.endsWith('\n')
     if (isWhole) return canResume || !isRunning ? tail : undefined
     return first.timestamp && (await this.#log.beginsWith(lines[0]!, previous)) ? tail : undefined
@@ -159,10 +163,10 @@ export class RunOutput {
   }
 
   /**
-   * Emits the held-back text, once no further response can extend it.
+   * Emits the unfinished last line. Call it once no further response can extend that line.
    *
-   * @param lastRecord the node's last record. If it has text that looked like a kubelet error, the container wrote that
-   * text
+   * @param lastRecord the node's last record. Text that looks like a kubelet error is emitted only if this record has
+   * it too, which proves that the container wrote it
    */
   async flush(lastRecord: string | undefined): Promise<void> {
     await this.#releaseTail()

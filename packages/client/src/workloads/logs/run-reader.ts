@@ -13,7 +13,7 @@ import type { RunOutput } from './run-output.ts'
 const RETRIES: Schedule = { initialMs: 100, maxMs: 4000 }
 /** A stream that lasts this long resets the backoff, even if the container has logged nothing. */
 const HEALTHY_STREAM_MS = 60_000
-/** This many failures take over a minute with backoff, which is longer than a restart of the server or the kubelet. */
+/** Warn after this many failures. With backoff they take over a minute, longer than a server or kubelet restart. */
 const WARN_AFTER_FAILURES = 20
 /**
  * A stopped container's log counts as gone after this many refusals. The limit for 404 is higher, because a restarted
@@ -124,7 +124,7 @@ export class RunReader {
     this.#finalTail = { lines: [], isWhole: false }
     readTail(this.#log.tailOf(address.previous, true), 2).then(
       (tail) => (this.#finalTail = tail),
-      // Ignore a failure. A slow reader's log then counts as incomplete if the pod is removed.
+      // Ignore a failure. At worst, the log is reported as incomplete if the pod is removed before the reader finishes.
       () => {},
     )
   }

@@ -52,7 +52,7 @@ export class StartMonitor {
   async #check(checks: number): Promise<void> {
     const timer = this.#cancelTimer
     const { text } = await findCause(this.#resource, this.#object, this.#context.signal, { isProbe: true })
-    // The timer has changed if the pods started during `findCause`.
+    // Stop if the timer was cancelled or replaced, which means that the pods started during `findCause`.
     if (this.#cancelTimer !== timer) return
     const broken = this.#waiting.find((pod) => podProblem(pod).severity === Severity.broken)
     // Warn only if something blocks the pod. It may just be pulling a large image.

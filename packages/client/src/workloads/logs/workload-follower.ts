@@ -102,7 +102,8 @@ export class WorkloadFollower {
   #onObject(object: KubeObject, isDeleted = false): void {
     const known = this.#object?.metadata
     if (object.metadata?.uid !== known?.uid) return
-    // An unchanged version means that a relist found the object missing, so its final state is unknown.
+    // A real delete event has a new resourceVersion. If the version is unchanged, the informer only inferred the
+    // deletion from a relist, so the object's final state is unknown.
     this.#sawDeletion = isDeleted && object.metadata?.resourceVersion !== known?.resourceVersion
     this.#object = object
     this.#checkStart()

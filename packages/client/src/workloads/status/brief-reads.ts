@@ -30,7 +30,7 @@ export interface BriefReadsOptions {
  * not retried, and never reject. They also end when the caller aborts or the client closes.
  */
 export class BriefReads {
-  /** The resources that the client may not list. */
+  /** The resources whose list request got a 403. */
   readonly forbidden: Set<string> = new Set()
   readonly #client: KubeSender
   readonly #namespace: string

@@ -26,8 +26,8 @@ export class CauseReads extends BriefReads {
       const page = (await this.shared.get(key)) as T[] | undefined
       if (!page) return undefined
       const found = page.filter(matches)
-      // A truncated page has all matches if it continues past the last match. Lists are sorted by name, and the matches
-      // are adjacent because they share the object's name as a prefix.
+      // Use the shared page if it is complete, or if other items follow the last match. No match can then be on a later
+      // page, because lists are sorted by name and all matches start with the object's name.
       if (page.length < MAX_ITEMS || (found.length > 0 && found.at(-1) !== page.at(-1))) return found
     }
     return (await this.list<T>(apiVersion, name, selectors, search))?.filter(matches)

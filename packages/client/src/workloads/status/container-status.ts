@@ -30,7 +30,7 @@ export function isSidecar({ spec }: Pod, container: string): boolean {
 export function isUnstarted(pod: Pod, container: string | undefined): boolean {
   const status = containerStatusOf(pod, container)
   if (status) return !hasStarted(status)
-  // The kubelet has not seen the container yet, or has rejected the pod.
+  // The container has no status if the kubelet has not seen it yet, or has rejected the pod.
   const isEphemeral = pod.spec?.ephemeralContainers?.some(({ name }) => name === container) ?? false
   return isEphemeral || pod.status?.phase === 'Pending' || pod.status?.phase === 'Failed'
 }
@@ -49,7 +49,7 @@ export function cannotRunAgain(pod: Pod, container: string): boolean {
   const { restartPolicy = 'Always', containers = [], initContainers = [] } = pod.spec ?? {}
   const all = [...containers, ...initContainers]
   const own = all.find(({ name }) => name === container)
-  // An ephemeral container runs once.
+  // A container in neither list is ephemeral, and ephemeral containers never restart.
   if (!own) return true
   const rules = all.flatMap(({ restartPolicyRules = [] }) => restartPolicyRules)
   if (rules.some(({ action }) => action === 'RestartAllContainers')) return false

@@ -44,8 +44,8 @@ export async function findPodOwner(
       return { kind: 'StatefulSet', object: workload, isCurrent }
     }
     case 'daemonsets': {
-      // Match by template generation, as the controller also does. The revision hash would need a read and a
-      // permission.
+      // Match pods by template generation, as the DaemonSet controller also does. Matching by revision hash would need
+      // another request and another permission.
       const generation = workload.metadata?.annotations?.['deprecated.daemonset.template.generation']
       return { kind: 'DaemonSet', object: workload, isCurrent: hasLabel('pod-template-generation', generation) }
     }

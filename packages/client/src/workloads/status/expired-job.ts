@@ -3,8 +3,7 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { hasJobFinished } from './final-state.ts'
 
 /**
- * The tolerance between the controller's clock, which dates a Job's end, and the API server's, which dates its
- * deletion.
+ * The tolerance for clock skew. The Job controller sets a Job's end time, but the API server sets its deletion time.
  */
 const CLOCK_SKEW_MS = 10_000
 

@@ -1,9 +1,9 @@
 /*
  * Finds out why a wait for a pod or a workload has failed, as a person would with `kubectl describe`.
  *
- * A pod or a claim costs one read, for its Events. A workload costs at most four: a Deployment's ReplicaSets, the pods, the Events
- * of their owner, and those of the pod in the worst state. A Job whose failed pods have been removed costs up to two more.
- * If a read fails, the cause consists of what the others found.
+ * A pod or a PersistentVolumeClaim needs one request, for its Events. A workload needs up to four: a Deployment's
+ * ReplicaSets, the pods, their owner's Events, and the Events of the least healthy pod. A Job needs up to two more if
+ * its failed pods have been deleted. If a request fails, the explanation uses the remaining results.
  */
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { Event, Job, Pod } from '../../api/types/objects.generated.ts'
@@ -61,7 +61,7 @@ export async function findCause(
     const remedy = forbidden && `For more detail, allow "list" on ${forbidden}`
     return { text: [...sentences, remedy].filter(Boolean).join('. '), failure }
   } catch {
-    // A malformed object must not replace the wait's error.
+    // Ignore an exception from a malformed object, so that the caller still gets the wait's own error.
     return { text: '' }
   } finally {
     reads.end()
@@ -115,7 +115,8 @@ async function explainWorkload(
 }
 
 /**
- * Quotes the owner's warnings, such as a quota's rejection of pods. Warnings older than the newest pod are obsolete.
+ * Quotes the warning Events of the pods' owner, such as a quota's rejection of a pod. Events older than the newest pod
+ * are skipped, because creating a pod has since succeeded.
  */
 function explainOwner({ kind, object }: PodOwner, pods: readonly Pod[], events: readonly Event[]): Sentence {
   const lastCreation = Math.max(0, ...pods.map(creationTimeOf))

@@ -24,7 +24,7 @@ export function hasJobFinished(job: KubeObject): boolean {
   return hasCondition(job, 'Complete', 'True') || hasCondition(job, 'Failed', 'True')
 }
 
-/** Describes how a pod or Job has ended, with the remedy for a wait that did not expect it. Never rejects. */
+/** Describes how a pod or Job ended, and suggests a wait function that handles this outcome. Never rejects. */
 export async function describeFinalState(
   resource: ResourceClient,
   object: KubeObject,

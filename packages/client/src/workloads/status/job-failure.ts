@@ -42,7 +42,8 @@ export class FailureHistory {
   }
 
   /**
-   * Reads the last state of removed failed pods. Finds none after compaction, or if pods and Jobs use different etcds.
+   * Reads the last state of failed pods that have since been deleted, by listing pods at an earlier resourceVersion of
+   * the Job. Finds nothing if that version was compacted, or if pods and Jobs are in different etcd clusters.
    */
   async removedPods(reads: CauseReads, job: Job, existing: readonly Pod[]): Promise<Pod[]> {
     const lists = this.#counts.map(async ({ resourceVersion, uids }) => {
@@ -104,7 +105,7 @@ function failureOf(pod: Pod, container?: string): PodFailure | undefined {
 /** Returns the failed containers, most restarts first. Omits sidecars and exits caused by the pod's deletion. */
 function failedExitsOf(pod: Pod): { readonly name: string; readonly exit: ContainerStateTerminated }[] {
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {}
-  // A deletion stops the containers with SIGTERM or SIGKILL.
+  // Deleting a pod stops its containers with SIGKILL (exit code 137) or SIGTERM (143).
   const isKill = (exit: ContainerStateTerminated | undefined): boolean =>
     !!pod.metadata?.deletionTimestamp && [137, 143].includes(exit?.exitCode ?? 0) && exit?.reason !== 'OOMKilled'
   return [...initContainerStatuses, ...containerStatuses]

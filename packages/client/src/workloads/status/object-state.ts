@@ -30,7 +30,7 @@ export function conditionOf(object: ObjectWithStatus, type: string): Condition |
   return entriesOf(object.status?.conditions).find((entry) => equals(entry.type, type))
 }
 
-/** Like `kubectl wait`, ignores case, and ignores a condition that describes an earlier generation. */
+/** Whether the condition has this status. Like `kubectl wait`, it ignores case and rejects an outdated condition. */
 export function hasCondition(object: ObjectWithStatus, type: string, status: string): boolean {
   const condition = conditionOf(object, type)
   return !!condition && !isOutdated(object, condition) && equals(condition.status, status)

@@ -1,11 +1,12 @@
-// Detects waits that race for a Job's `Complete` and `Failed` conditions. The loser never ends, and must not warn.
+// Detects a program that waits for a Job's `Complete` and `Failed` conditions at once, as with `Promise.race`. One of
+// the two waits can never succeed, which is intended and must not cause a warning.
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { onAbort } from '../../lib/signal.ts'
 
 interface Racer {
   readonly key: string
   readonly type: string
-  /** The condition types of the waits for the same object that have overlapped with this one. */
+  /** The condition types that concurrent waits on the same object have waited for. */
   readonly rivals: Set<string>
 }
 

@@ -1,4 +1,4 @@
-// An object that is being deleted keeps its last status. If a program reuses a name, a wait can thus accept the old object.
+// A terminating object keeps its last status. If a program reuses the name, its wait can succeed on the old object.
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { logWarning } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'

@@ -19,7 +19,7 @@ interface SharedWait {
   readonly unready: Set<ManifestObject>
 }
 
-/** One object of `waitForManifests`. Its states come from GETs and from a watch, and either can be behind the other. */
+/** Tracks one object for `waitForManifests`. Updates come from GETs and from a watch, so they can be out of order. */
 export class ManifestObject extends TrackedObject<KubeObject> {
   readonly goal: ReadyGoal
   /** The object from the last GET, if it was ready. Only a GET confirms readiness, because a watch may lag. */
@@ -50,7 +50,7 @@ export class ManifestObject extends TrackedObject<KubeObject> {
     return this.isReady && this.goal.isFinal
   }
 
-  /** Receives the result of a GET. */
+  /** Records the result of a GET, and returns whether the object is ready. */
   override check(object: KubeObject | undefined): boolean {
     this.#update(object)
     this.confirmed = this.isReady ? this.current : undefined
@@ -106,7 +106,7 @@ export class ManifestCollection {
 
   constructor(resource: ResourceClient, manifests: readonly KubeObject[], wait: SharedWait) {
     const named = [...new Map(manifests.map((manifest) => [manifest.metadata!.name!, manifest]))]
-    // A field selector cannot select several names.
+    // For several objects, watch the whole collection, because a field selector can match only one name.
     const informer = named.length === 1 ? informerOf(resource, named[0]![0]) : new Informer(resource)
     this.objects = new Map(named.map(([name, manifest]) => [name, new ManifestObject(informer, manifest, wait)]))
     this.#informer = informer

@@ -31,7 +31,7 @@ export class ProgressDeadline {
       this.#retriesEndAt = monotonicNow(client.session.options.clock) + timeoutMs - TIME_LIMIT_MS
   }
 
-  /** Receives each state in which the rollout has not failed. */
+  /** Handles a Deployment whose rollout has not failed. Cancels any pending check of the deadline. */
   onProgress({ metadata, status }: Deployment): void {
     this.#check?.call.end()
     this.#check = undefined

@@ -52,7 +52,7 @@ export function readyGoal(
     return verdict ? COMPLETE : progressing(`isReady returned false; ${(isJob ? describeJob : describeState)(object)}`)
   }
   const describe = (object: KubeObject): string => statusOf(object).detail
-  // Describe only a pod's general state here, because the diagnosis appends its problem to the error.
+  // For a pod, describe only the general state. `WaitDiagnosis` appends the specific problem to the error later.
   const goal = isJob
     ? jobGoal()
     : isWorkloads(resource)
@@ -81,7 +81,7 @@ export function readyGoal(
       if (!doubt) return
       const { client } = resource
       const message = `FreshRead: waitForManifests counted ${describeObject(object)} as ready, but ${doubt}. Pass the option "isReady", and return true or false for this kind`
-      // Derived clients share the link, so a client for each request does not repeat the warning.
+      // Warn once per `link`, which derived clients share. Deriving a client per request then repeats no warning.
       if (isNewWarning(findTransport(client)?.link ?? client, 'doubtful object', groupKindOf(manifest)))
         logWarning(client.session, 'doubtful object', message)
     },
@@ -90,7 +90,7 @@ export function readyGoal(
 
 function checkVerdict(verdict: unknown, object: KubeObject): boolean | undefined {
   if (verdict === undefined || typeof verdict === 'boolean') return verdict
-  // The TypeError reports the mistake. A rejected promise must not also end the process.
+  // Suppress an unhandled rejection if `isReady` returned a promise. The TypeError below reports the mistake.
   Promise.resolve(verdict).catch(() => {})
   const given = 'then' in Object(verdict) ? 'a promise. Remove "async" from it' : describeValue(verdict)
   const problem = `isReady must return true, false or undefined for ${describeObject(object)}, got ${given}`

@@ -9,9 +9,9 @@ import { type DiagnosisOptions, WaitDiagnosis } from './wait-diagnosis.ts'
 import { WaitProgress } from './wait-progress.ts'
 
 export interface WaitGoal<T extends KubeObject> extends DiagnosisOptions<T> {
-  /** Throws if the object can no longer meet the goal. */
+  /** Whether the object meets the goal. Throws if it never can. */
   isMet(object: T | undefined, wait: TrackedObject<T>): boolean
-  /** Rejects if the first GET does not find the object. */
+  /** If true, the wait rejects when the first GET does not find the object. */
   readonly mustExist?: boolean
 }
 
@@ -39,7 +39,7 @@ export class TrackedObject<T extends KubeObject> {
     return ownSignal(this.#ended.signal)
   }
 
-  /** Rejects the wait, for a goal that learns of a failure outside `isMet`. */
+  /** Rejects the wait. A goal calls this method if it detects a failure outside `isMet`. */
   fail(error: Error): void {
     this.#ended.abort(error)
   }
@@ -50,7 +50,10 @@ export class TrackedObject<T extends KubeObject> {
     return this.#goal.isMet(object, this)
   }
 
-  /** Checks the result of a GET, which is retried for `forMs`. Rejects if the resource, namespace or permission is missing. */
+  /**
+   * GETs the object, retrying for up to `forMs`, and returns whether it meets the goal. Rejects if the resource type,
+   * the namespace or the permission is missing.
+   */
   async checkNow(signal: AbortSignal | undefined, forMs: number): Promise<boolean> {
     const { resource, name, progress } = this
     const onDelay = ({ error }: { error?: unknown }): undefined => void (progress.readError = error)

@@ -8,11 +8,11 @@ import { describeState } from '../status/object-state.ts'
 import type { FailureHistory } from '../status/job-failure.ts'
 import type { WaitProgress } from './wait-progress.ts'
 
-/** How long the lists of pods may delay a failed Job's error, unless `waitForServerMs` is longer. */
+/** How long to retry listing a failed Job's pods to find its exit code. A longer `waitForServerMs` overrides it. */
 const EXIT_CODE_MS = 30_000
 
 export interface DiagnosisOptions<T> {
-  /** Completes "waiting for Pod default/a …". */
+  /** The goal's text in a timeout message, such as "to be ready" in "waiting for Pod default/a to be ready". */
   readonly description?: string
   describeState?(object: T): string
   /** Whether pods and Events can explain a timeout. Default true. */
@@ -42,7 +42,7 @@ export class WaitDiagnosis<T extends KubeObject> {
     return `${this.#progress.kind ?? plural} ${namespace ? `${namespace}/` : ''}${this.#name}`
   }
 
-  /** Marks an error of `isMet` as one that the object's pods and Events can explain. */
+  /** Marks an error from `isMet`, so that a cause from the object's pods and Events is later added to it. */
   explained(error: Error): Error {
     this.#failure ??= error
     return error
@@ -77,7 +77,7 @@ export class WaitDiagnosis<T extends KubeObject> {
     shared?: SharedLists,
   ): Promise<Error> {
     const object = this.#progress.lastSeen?.object
-    // After an abort, continue only with shared lists, which may already hold the cause.
+    // After an abort, no request can be sent. Continue only if lists shared with other objects may show the cause.
     if (!object || (signal?.aborted && !shared)) return error
     const history = error === this.#failure ? this.#options.history : undefined
     const limitMs = Math.max(EXIT_CODE_MS, settingsOf(this.#resource.client).waitForServerMs)

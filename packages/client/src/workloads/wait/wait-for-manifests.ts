@@ -1,6 +1,6 @@
 /*
- * The wait reads every object, and ends there if all are ready. Otherwise it watches the kinds that are pending or
- * volatile. When nothing is pending any more, it reads the objects again, because a watch may be behind or down.
+ * The wait first GETs every object, and returns if all are ready. Otherwise, it watches the kinds whose objects are
+ * unready or could become unready. Once all look ready, it confirms that with GETs, because a watch may lag or be down.
  */
 import { describeObject, groupKindOf } from '../../api/apply/identity.ts'
 import { type ManifestClient, checkClient, createContext, resourceOf } from '../../api/apply/manifest-context.ts'
@@ -26,7 +26,7 @@ import { LIMIT_RULES, validateLimits } from './wait-for.ts'
 
 /** Options of {@link waitForManifests}. `timeoutMs` applies to the whole wait, and has no default. */
 export interface WaitForManifestsOptions extends CallLimits {
-  /** For objects without a namespace. Default: the client's, or `default`. */
+  /** The namespace for objects that have none. Default: the client's namespace, or `default`. */
   readonly namespace?: string | undefined
   /**
    * Decides synchronously whether an object is ready. Return `undefined` to use the built-in rules. `false` keeps even
@@ -66,8 +66,8 @@ const MAX_CONCURRENT_READS = 16
  * `watch`, but only `get` for a kind that is ready once it exists, such as a Secret.
  *
  * @param input anything that `kube.apply()` accepts
- * @returns the current objects, in the order of the input. All objects of one kind and namespace have the API version of
- * the first
+ * @returns the current objects, in input order. If objects of one kind and namespace have different API versions, all
+ * are returned in the first object's version
  * @throws the error of {@link waitForRollout} or {@link waitForJob} as soon as a workload fails, and the code
  * `ERR_OBJECT_FAILED` for another kind; a 404 if an object is missing; the code `ERR_OBJECT_DELETED` if one is being
  * deleted; a TimeoutError that lists each pending object and its cause
@@ -96,7 +96,7 @@ class ManifestWait {
   readonly #options: WaitForManifestsOptions
   /** Aborts with the error of the first object that fails, or when the wait ends. */
   readonly #ended = new AbortController()
-  /** One for each manifest, once discovery has finished. */
+  /** The tracked objects, one per manifest. Empty until API discovery has finished. */
   #objects: readonly ManifestObject[] = []
   readonly #unready = new Set<ManifestObject>()
   #discoveryError: unknown

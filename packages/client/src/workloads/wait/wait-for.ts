@@ -299,9 +299,10 @@ export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
  * ```
  * @remarks
  * After a failure or a timeout, the message gives the cause, as described for {@link waitForRollout}. If a failed pod
- * is removed during the wait, up to two further lists read its last state. The lists of a failed Job's pods supply its
- * exit code, so they are retried for the rest of `timeoutMs`, or like any read without a timeout. That takes at most
- * 30 s, or a longer `waitForServerMs`.
+ * is deleted during the wait, reading its last state takes up to two more list requests.
+ *
+ * The wait lists a failed Job's pods to find the exit code. It retries those requests for the rest of `timeoutMs`, but
+ * for at most 30 s (or `waitForServerMs`, if longer). Without `timeoutMs`, they are retried like any other read.
  */
 export async function waitForJob<T extends KubeObject>(
   jobs: ResourceClient<T>,

@@ -26,7 +26,7 @@ export class WaitProgress<T extends KubeObject> {
     return this.watch.lastFailure ?? this.readError
   }
 
-  /** The status of the last failure, if that is a 429 or 5xx which the informer has not reported. */
+  /** The HTTP status of the last failure, if it is a 429 or 5xx that is being retried without an informer error. */
   get retriedStatus(): number | undefined {
     const { status } = failureOf(this.lastError)
     return !this.watch.lastError && (status === 429 || status >= 500) ? status : undefined
