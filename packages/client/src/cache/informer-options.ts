@@ -23,8 +23,8 @@ import { fieldSelectorRule, labelSelectorRule } from '../api/explain/selectors.t
  *
  * Kubernetes 1.38 filters by shard on the server. Versions 1.36 and 1.37 do so with the feature gate
  * `ShardedListAndWatch`, which the mock server also has. With other servers, a `KubeClient` filters the objects itself,
- * and warns once for each resource. An adapter and the proxy for pages send a request as it was written. Through them,
- * such a server returns every object, and applies a collection delete to every shard.
+ * and warns once for each resource. Adapters and the proxy for pages do not filter. If you use them with a server that
+ * lacks sharding, a list returns every object, and a collection delete applies to every shard.
  *
  * @example
  * ```ts
@@ -45,8 +45,8 @@ export interface InformerOptions<T> extends Selection {
    * An `error` event names the index and the object. Without a listener, the first ten failures go to the session's
    * `warn`.
    *
-   * The next `byIndex` calls the function again for that object. Later calls keep retrying, until ten retries have
-   * failed in one call.
+   * The next `byIndex` call retries the function for that object. If it fails again, later calls keep retrying, but
+   * each call stops after ten such repeated failures.
    */
   readonly indexes?: Readonly<Record<string, IndexFunction<T>>>
   /**
@@ -66,11 +66,11 @@ export interface InformerOptions<T> extends Selection {
    */
   readonly metadataOnly?: boolean
   /**
-   * Whether to try a watch that streams the initial objects before falling back to a list. Default `auto`: yes, except
-   * in browsers, which cannot read kube-apiserver 1.37's compression of that stream.
+   * Whether to load the initial objects through a streaming watch (WatchList) instead of a list. The default, `auto`,
+   * uses it everywhere except in browsers, which cannot decompress that stream from kube-apiserver 1.37.
    *
-   * If that watch fails, the informer lists in pages of 500 without reporting an error. Detecting a server that ignores
-   * the request takes a minute, which `false` avoids.
+   * If the watch fails, the informer lists in pages of 500 without reporting an error. If the server ignores WatchList,
+   * the informer takes a minute to notice. Set `false` to avoid that delay.
    */
   readonly watchList?: 'auto' | boolean
   /** Milliseconds between lists that recover lost events. Only differences are emitted. Default 0: never. */
@@ -79,7 +79,10 @@ export interface InformerOptions<T> extends Selection {
   readonly signal?: AbortSignal
 }
 
-/** Marks a view's informer, whose objects share memory and whose transform cannot remove labels. It is internal. */
+/**
+ * An internal option, set for informers that a `KubeCache` creates. Their stored objects share equal nested values, and
+ * their `transform` cannot remove labels.
+ */
 export const IS_VIEW: unique symbol = Symbol('isView')
 
 /** Creates a rule that validates a string with `parse`. It lets the parser throw, as that error is more specific. */

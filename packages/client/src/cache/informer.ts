@@ -121,7 +121,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
 
   /** @throws TypeError for an unknown or invalid option */
   constructor(resource: ResourceClient<T>, options?: InformerOptions<T>)
-  /** Accepts a union of different kinds, as `KubeObject`. */
+  /** This overload accepts a resource whose type is a union of kinds. Its objects are typed as `KubeObject`. */
   constructor(resource: KubeObject extends T ? ResourceClient : never, options?: InformerOptions<T>)
   constructor(resource: ResourceClient<T>, options: InformerOptions<T> = {}) {
     super()
@@ -176,7 +176,8 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       stopReason: () => this.#stopReason,
       hasReached: (resourceVersion) => this.hasReached(resourceVersion),
     })
-    // Callers see a plain informer's store directly, so record each change in the session. Views do so on subscription.
+    // Callers can read `informer.store` at any time, so record each change as seen by the session. A cache view does
+    // this only while it has subscribers.
     if (!isView) this.#freshness.observe()
     this.#syncWaiters = new Waiters(this.#clock)
     internals().set(this, {
@@ -229,20 +230,25 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   }
 
   /**
-   * Starts the informer. After {@link stop}, it emits what changed in between. Idempotent.
+   * Starts the informer. After {@link stop}, it emits the changes that it missed while stopped. Idempotent.
    *
-   * It retries until you stop it. The delay grows from 100 ms to 30 seconds, with jitter, and honours `Retry-After`. In a
-   * browser, it also reconnects at once on the `online` and `offline` events. No watch outlasts its timeout by more than
-   * 30 s. It reconnects after the process has been paused for ten seconds, and reloads after a pause of five minutes.
+   * It retries failures until you stop it. The delay grows from 100 ms to 30 seconds, with jitter, and honours
+   * `Retry-After`. It also reconnects when:
+   * - A browser fires the `online` or `offline` event.
+   * - A watch outlasts its timeout by 30 seconds.
+   * - The process has been paused for ten seconds.
    *
-   * It reloads the collection after a 410, and after three rejected, unreadable or empty watches. A reload emits only the
-   * differences, so an object that was created and deleted in the meantime is never emitted. If an aggregated API has no
-   * watches or no versions, the informer lists it repeatedly, with backoff. Objects without versions are compared by
-   * content.
+   * It reloads the whole collection after:
+   * - A 410, or three rejected, unreadable or empty watches.
+   * - A process pause of five minutes.
+   * - An etcd restore. Either the session notices it, or the informer does once a resumed watch is silent for 5 s.
    *
-   * It also reloads after an etcd restore: when the session notices, or five seconds into a silent resumed watch. It
-   * recognizes a restore because versions go back. If etcd has already passed its old revision again, the restore goes
-   * unnoticed. To prevent that, restore with the `etcdutl` flags `--bump-revision` and `--mark-compacted`.
+   * A reload emits only the differences, so an object that was created and deleted in the meantime is never emitted. If
+   * an aggregated API has no watches or no versions, the informer lists it repeatedly, with backoff. Objects without
+   * versions are compared by content.
+   *
+   * A restore is detected by versions going backwards, so it goes unnoticed if etcd has already passed its old revision
+   * again. To prevent that, restore with the `etcdutl` flags `--bump-revision` and `--mark-compacted`.
    */
   start(): this {
     const { signal } = this.#options
@@ -284,8 +290,9 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
    * Resolves once the store reflects `resourceVersion` and the handlers have run, even if no selected object changed.
    * Rejects on abort or timeout, when the informer stops, or when the server is restored to an older state.
    *
-   * It lists the collection's metadata if no event has brought the version within 200 ms. Any wait reloads the
-   * collection only if the watch withholds a change for three seconds, or for 1 ms per stored object if that is longer.
+   * If the watch has not reached the version after 200 ms, the informer lists the collection's metadata. If an expected
+   * event is three seconds late, this and the other waits reload the collection. Above 3,000 stored objects, that
+   * threshold is 1 ms per object.
    */
   async waitForFresh(resourceVersion: string, limits: CallLimits = {}): Promise<void> {
     if (!isComparable(resourceVersion)) {
@@ -377,7 +384,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       store: this.#store,
       useWatchList: this.#useWatchList,
       settings: streamSettingsOf(client),
-      // The budget must not delay a waiting caller, whose timeout could pass.
+      // Bypass the retry budget while a caller is waiting, because a delayed retry could make that caller time out.
       trySpendRetry: () => hasWaiter() || settingsOf(client).retryBudget.trySpend(waitersBucket(clusterKey(client))),
       isAwaited: () => this.#freshness.isAwaited,
       onConnect: () => this.emit('connect'),

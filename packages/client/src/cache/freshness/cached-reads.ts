@@ -76,7 +76,8 @@ export class CachedReads<T extends KubeObject> {
     const { policy, tracker, signal, trace, fromStore, fromServer } = request
     const { goals, reflector, stopReason } = this.#parts
     const goal = this.#goalOf(request)
-    // Keep part of the caller's deadline for the fallback request, which is slow too if the server's cache has stalled.
+    // Limit the wait, so that a fallback request still has time before the caller's deadline. That request can be slow
+    // if the server's watch cache has stalled.
     const limitMs = Math.min(policy.waitMs, affordableWaitMs(Math.max(0, timeLeftMs(signal))))
     const read: Read = { goal, policy, tracker, signal, trace, limitMs, waitedMs: 0 }
     const fallBack = async (reason: FallbackReason | undefined): Promise<Outcome<R>> => {
@@ -190,8 +191,8 @@ export class CachedReads<T extends KubeObject> {
       if (isDecided) return undefined
       const plan = lookups.plan(goal)
       if (!goal.scope.name && (repair.isStalled || connection.state === 'reconnecting')) return 'lookup'
-      // Fall back at once if the read covers only part of the view, or is for another session. That takes one request,
-      // whereas a metadata check could be followed by a wait and a second request.
+      // If the read covers only part of the view, or is for another session, let the server serve it with one request.
+      // Checking the store's freshness first could cost a request, a wait, and then a second request.
       if ((goal.scope.name || plan.needsListOfItsOwn()) && !plan.isWorthListing()) {
         plan.countFallback()
         return 'lookup'

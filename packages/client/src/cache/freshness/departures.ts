@@ -50,7 +50,8 @@ export class Departures<T extends KubeObject> {
   }
 
   /**
-   * Returns extra facts for a read: one per object that the reader saw leave a selection, with an unknown new state.
+   * Finds the objects that the reader saw leave another selection, and that may have moved into this view. Returns one
+   * fact per object, which the read must also reflect.
    */
   factsFor(read: Read): Fact[] {
     // An informer without selectors already watches every object, so no object can start to match it.
@@ -86,7 +87,10 @@ export class Departures<T extends KubeObject> {
     })
   }
 
-  /** Whether a fact describes a list with other selectors, at a version that the store has not reached. */
+  /**
+   * Whether `fact` could reveal objects that have moved into this view. Only a list that has other selectors and is
+   * newer than the store can do so.
+   */
   #mayShowDepartures(fact: Fact, scope: Subject): fact is Fact<ListingState> {
     const { judge } = this.#feed
     const { state } = fact
@@ -102,11 +106,12 @@ export class Departures<T extends KubeObject> {
     const position = judge.store.resourceVersion
     if (state.source) {
       const history = state.source as ViewHistory
-      // Check the view's relists too. An object that entered and left during a relist produced no watch events.
+      // Also check the other view's relists, which can skip the events of an object that matched only briefly.
       const skipped = history.listsBetween(position, state.version).flatMap((list) => this.#shownBy(list, read))
       return [...history.departuresBetween(position, state.version, scope), ...skipped]
     }
-    // A token may be forged, so for its facts use only the departures that one of our watches has reported.
+    // A hashed fact comes from a session token, which may be forged. Trust it only if one of our own watches also saw
+    // the object leave the selection.
     if (fact.isHashed && fact.name) {
       const sources = this.#judges().filter(({ selectorId }) => selectorId === state.selectorId)
       return sources.flatMap(({ history }) => history.departuresBetween(position, state.version, fact))
@@ -119,7 +124,7 @@ export class Departures<T extends KubeObject> {
     return missing
   }
 
-  /** Finds the objects in `within` that a list lacks, although their last known state matches the list's selectors. */
+  /** Finds the objects in `within` that used to match a list's selectors, but are missing from that list. */
   #missingFrom(within: Subject, state: ListingState, tracker: VersionTracker): Departure[] {
     const selector = Selector.parse(this.#apiVersion, state.selectors ?? {})
     const newest = new Map<string, { subject: Subject; seen: ObjectState; departure?: Departure | undefined }>()
@@ -184,15 +189,15 @@ export class Departures<T extends KubeObject> {
     return fact
   }
 
-  /** Whether an object that fails `selector` must also fail this informer's selector. */
+  /** Whether this informer's selector rules out the object, given that the object does not match `selector`. */
   #excludes(selector: Selector, subject: Subject, { uid }: ObjectState): boolean {
     // Pass no attributes, so that only terms on immutable fields, such as the name or uid, are evaluated.
     return selector.without(this.#feed.judge.selector).matches(subject, undefined, uid) === true
   }
 
   /**
-   * Returns the `Judge` of each loaded informer for this resource and cluster. Other namespaces are included, because
-   * the results are cached in `missingFrom`, which all informers share.
+   * Returns the `Judge` of each loaded informer for this resource and cluster, in any namespace. Do not filter by
+   * namespace: the departures found in these stores are cached in `missingFrom`, which all informers share.
    */
   #judges(): Judge[] {
     const { group, address } = this.#feed
@@ -205,7 +210,7 @@ export class Departures<T extends KubeObject> {
 function explains(known: Fact, { fact, seen, selector }: Departure): boolean {
   const { state } = known
   if (state.kind === 'gone') {
-    // A deletion at a later version also proves that the object is gone, even if it deleted a recreated object.
+    // The object is gone if its uid was deleted, or if a newer object of the same name was deleted.
     return (
       Boolean(state.uid && uidHash(known, state.uid) === digest(seen.uid ?? '')) ||
       isNewer(state.lastVersion, seen.version)

@@ -7,7 +7,7 @@ import type { Goal } from './goal.ts'
 import type { Parts } from './parts.ts'
 import type { FallbackReason } from './read-trace.ts'
 
-/** Caches the processing of one response, so that the reads that share the response do not repeat it. */
+/** The work already done on one server response. Several reads can share a response, and need not repeat it. */
 interface ResultUse<T> {
   readonly reportedTo: Set<VersionTracker>
   isDue?: boolean
@@ -40,8 +40,9 @@ export class Fallbacks<T extends KubeObject> {
   }
 
   /**
-   * Reads from the server. Returns `undefined` if the caller must check the store again. That happens after waiting for
-   * another request that this read could not share, or after the server's storage was restored.
+   * Reads from the server. Returns `undefined` if the caller must check the store again, which happens in two cases:
+   * - Another request was in flight. This read waited for it, but could not use its result.
+   * - The server's storage was restored from a backup.
    */
   async read({ goal, reason, waitMs, signal }: FallbackRequest): Promise<readonly T[] | undefined> {
     const { server, feed, goals, listWatch, repair, hasTransform } = this.#parts

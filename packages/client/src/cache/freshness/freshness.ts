@@ -66,7 +66,7 @@ export class Freshness<T extends KubeObject> {
     this.#waits = new LastingWaits(this.#parts)
   }
 
-  /** Whether the store, or a response that the session has received, shows that the resource has namespaces. */
+  /** Whether the resource is known to be namespaced, from a stored object or one of the session's responses. */
   get hasNamespaces(): boolean {
     return this.#parts.store.hasNamespaces || this.#parts.feed.hasSeenNamespace
   }
@@ -97,7 +97,10 @@ export class Freshness<T extends KubeObject> {
     return this.#waits.wait(target, signal)
   }
 
-  /** Records each store change in the session, for a caller that sees the store directly. Returns a disposer. */
+  /**
+   * Records each store change as seen by the session. This is for callers that access the store without a cached read,
+   * such as subscribers. Returns a disposer.
+   */
   observe(): () => void {
     return this.#parts.reporter.observe()
   }
@@ -110,7 +113,10 @@ export class Freshness<T extends KubeObject> {
   }
 }
 
-/** Returns a function that reads a stored object's labels and selectable fields, except any that may be transformed. */
+/**
+ * Returns a function that extracts the labels and fields that selectors test from a stored object. It omits values that
+ * `transform` or `metadataOnly` may have changed.
+ */
 function attributeReader<T extends KubeObject>({
   resource,
   listWatch,

@@ -12,15 +12,15 @@ export interface Goal {
   readonly facts: readonly Fact[]
   /** The tracker of the session in which the result is recorded. */
   readonly tracker: VersionTracker
-  /** True for `waitFor…` calls. Their callers read the store later, so a late event must not make it stale again. */
+  /** Whether the store must also stay fresh afterwards. True for `waitFor…` calls, whose callers read it later. */
   readonly isLasting: boolean
   /** The sequence number at which the read or wait started. */
   readonly startedAt: number
   /** A consistent request that is sent after this sequence number reflects all of the goal's facts. */
   readonly sentAfter: number
   /**
-   * Set if the reader may have fewer permissions than the informer. The read then reports its result to `onShown`, and
-   * omits the `hidden` facts, which belong to the informer's session.
+   * Set if the reader may have fewer permissions than the informer. The read then reports its result to `onShown`.
+   * `hidden` holds the facts of the informer's own session, which must not be revealed to the reader.
    */
   readonly guest?: { readonly onShown: ShownListener; readonly hidden: ReadonlySet<Fact> } | undefined
 }
@@ -28,7 +28,10 @@ export interface Goal {
 /** Receives a fact that describes a read's result, and the objects if the server sent them. */
 export type ShownListener = (fact: Fact, objects?: readonly unknown[]) => void
 
-/** Whether the store reflects one fact. `basis` is the server response that decided this, or else the fact itself. */
+/**
+ * The result of checking one fact against the store. If a request was needed to decide, `basis` is its response.
+ * Otherwise `basis` is the same as `fact`.
+ */
 export interface Finding {
   readonly fact: Fact
   readonly verdict: Verdict
@@ -46,14 +49,14 @@ export interface Judgement {
 export const DUE: Judgement = { verdict: 'due', findings: [] }
 
 /**
- * The most 404 responses that each read may recheck against the store. No watch event confirms a 404, so they
- * accumulate. Above this limit, one list request replaces them all.
+ * Limits the remembered 404 responses, which every read must compare with the store. They accumulate, because no watch
+ * event confirms a 404. Above this limit, the informer lists the collection once and forgets them.
  */
 export const MAX_RECHECKED = 1000
 
 type Access = Pick<Goal, 'scope' | 'isLasting'>
 
-/** Decides whether the store reflects a goal's facts. If the store cannot show that, it uses earlier lookup results. */
+/** Decides whether the store is fresh enough for a read or wait, from its contents and earlier server responses. */
 export class GoalJudge {
   /** The sequence number at which the store was last known to match the server, or 0 before the first load. */
   currentAt = 0
@@ -71,19 +74,17 @@ export class GoalJudge {
     return this.currentAt > 0
   }
 
-  /** Returns the lookups that listed the whole selection after the store was last known to be current. */
+  /** Returns the full lists that were requested after the store was last known to match the server. */
   checkpoints(): Fact[] {
     return this.#results()
       .wholeListings()
       .filter(({ sentAt }) => sentAt! > this.currentAt)
   }
 
-  /**
-   * Checks whether the store is fresh enough for a goal. If so, a cached read must read the store before any `await`.
-   */
+  /** Checks whether the store is fresh enough for a goal. The result is valid only until the caller's next `await`. */
   judge(goal: Goal): Judgement {
-    // If the store is hiding an outdated object, wait until the watch removes it. Do not wait if the session learned of
-    // that change only after this read began.
+    // The store hides objects that the session knows to be outdated. A cached read waits for the watch to remove such
+    // an object, but only if the session knew of the change before the read began.
     const hiding = goal.isLasting ? [] : this.#judge.store.exclusions.hiding(goal.scope)
     if (!this.isLoaded || hiding.some(({ sequence }) => sequence < goal.startedAt)) return DUE
     const findings: Finding[] = []
@@ -147,15 +148,19 @@ export class GoalJudge {
     return true
   }
 
-  /** @param cause the fact that the read must reflect. `fact` is either `cause` or a response that stands in for it */
+  /**
+   * Judges one fact. The rules are stricter for `waitFor…` calls (`isLasting`), as the store must stay fresh.
+   *
+   * @param cause the fact that the caller must reflect. `fact` is either `cause`, or a later response that covers it
+   */
   #verdict(fact: Fact, scope: Subject, { isLasting }: Access, cause: Fact): Verdict {
     const verdict = this.#judge.judge(fact, scope)
     if (verdict !== 'met-for-now' || !isLasting) return verdict
     const { state } = fact
     if (state.kind === 'listing') {
       if (fact.name) return this.#judge.isWithin(state) ? verdict : 'undecided'
-      // A wait needs the store to reach the list's version. The store can skip ahead only to a list from a lookup, once
-      // their objects match. So wait if this list came from a lookup, and otherwise send a lookup first.
+      // A `waitFor…` call needs the store to reach the list's version. If the informer requested this list itself, wait
+      // (`due`): the store adopts the version once their objects match. Otherwise request such a list (`undecided`).
       return fact === cause ? 'undecided' : 'due'
     }
     if (state.kind !== 'gone') return verdict

@@ -26,12 +26,11 @@
 //
 // A listing without items is judged as follows:
 //
-// - If it has the selection of the store or of a recent read, it is `due` until the store has reached its newest
-//   change. From then on, only removals can be missing, so it stays `due` while the store has more objects in that
-//   selection.
-// - If it comes from a sibling, that view's recent events show what it has returned beyond this store's position. The
-//   judge checks those events one by one. A view keeps an event in its `ViewHistory` until every sibling has passed it.
-// - Any other is `undecided`.
+// - If its namespace and selectors equal those of the store or of a recent read, compare counts. The fact is `due`
+//   until the store has reached the listing's newest change, and has no more objects than the listing.
+// - If it comes from another view, check that view's events that are newer than this store, one by one. A view keeps
+//   each event in its `ViewHistory` until all other views have passed it.
+// - Any other listing is `undecided`.
 import { digest } from '../../lib/digest.ts'
 import { LruMap } from '../../lib/lru-map.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -159,7 +158,7 @@ export class Judge {
     const stored = this.store.find(subject)
     const lastVersion = this.lastVersionOf(subject, state)
     const isPastCreation = lastVersion !== undefined && this.store.hasReached(lastVersion)
-    // With a selector, absence is not final: a late event may add the object again before its deletion arrives.
+    // If the watch has a selector, a late event may still add the deleted object, so later reads must check again.
     if (!stored) return isPastCreation && this.selector.isEmpty ? 'met' : 'met-for-now'
     const { uid = '' } = stored.metadata ?? {}
     if (uid && [state.uid, state.staleUid].includes(subject.isHashed ? digest(uid) : uid)) return 'due'
@@ -170,8 +169,8 @@ export class Judge {
 
   #judgeChange(fact: Fact, { isAddition }: ChangedState, scope: Subject): Verdict {
     if (!mayApply(fact, scope)) return 'met'
-    // For an addition, it is enough that the store has the object. Later reads check again, because the store may hold
-    // an older object of the same name, whose deletion has not arrived yet.
+    // If the change added an object and the store has that name, the read may proceed. Later reads must check again,
+    // because the stored object may be a predecessor whose deletion has not arrived yet.
     return isAddition && this.store.find(fact.name ? fact : scope) ? 'met-for-now' : 'undecided'
   }
 
@@ -212,7 +211,8 @@ export class Judge {
     const stored = this.store.find(subject)
     const item = state.items?.get(keyOf(stored ? subjectOf(stored) : subject))
     if (item) return this.#judgeObject(subject, item, this.#differenceFrom(state).ours)
-    // An empty listing with `newest` records another watch's DELETED event. Our watch must report that change too.
+    // Another watch's DELETED event is recorded as an empty listing with `newest` set. We still store that object, so
+    // our watch will receive an event for it too.
     if (stored && state.items?.size === 0 && state.newest) return 'due'
     return stored ? this.#judgeUnlisted(stored, state) : 'met-for-now'
   }
@@ -225,7 +225,7 @@ export class Judge {
     return dueIf(theirs?.isEmpty || theirs?.matches(subject, this.describe(stored), stored.metadata?.uid))
   }
 
-  /** Judges a listing without items, which comes from a cached read, a token, or a list that was too large to keep. */
+  /** Judges a list whose items were not recorded. Cached reads, session tokens and very large lists omit them. */
   #judgeSummary(fact: Fact, state: ListingState, scope: Subject): Verdict {
     if (state.source === this.history) return 'met'
     if (state.page) return 'undecided'
@@ -253,8 +253,8 @@ export class Judge {
   }
 
   /**
-   * Checks the store against a list's item count. Once the store has reached the version of the list's newest item, it
-   * can only lack deletions, so it is stale if it has more objects.
+   * Checks the store against a list's item count. The store must first reach the version of the list's newest item.
+   * After that, only deletions can be missing, so the store is stale if it has more objects than the list.
    */
   #judgeByCount({ newest, count }: ListingState, size: number): Verdict {
     if (!this.store.hasReached(newest)) return 'due'
@@ -322,14 +322,17 @@ export function overlaps({ namespace, name, isHashed }: Subject, scope: Subject)
   return !scope.namespace || (!namespace && !name) || isSame(namespace, scope.namespace)
 }
 
-/** Like {@link overlaps}. If the fact summarizes several objects by their hashes, `scope` must also match one hash. */
+/**
+ * Whether a fact may concern an object in `scope`. A fact that summarizes several objects can carry their hashes
+ * (`fingerprints`), which rule out other objects.
+ */
 export function mayApply(fact: Fact, scope: Subject): boolean {
   const { fingerprints } = fact.state as ChangedState
   const fingerprint = fingerprints && fingerprintOf(scope, fact)
   return overlaps(fact, scope) && (!fingerprint || fingerprints.includes(fingerprint))
 }
 
-/** Returns `due` (the store is stale) for a match, `met-for-now` for a mismatch, and `undecided` if it is unknown. */
+/** Converts a selector match to a verdict. If the object matches, the read must wait for its watch event (`due`). */
 function dueIf(match: Match): Verdict {
   if (match === undefined) return 'undecided'
   return match ? 'due' : 'met-for-now'

@@ -1,9 +1,11 @@
-// A fact about one object costs one GET, unless there are so many such facts that a list is cheaper. Any other fact
-// costs one request for the read's own scope. A narrow read lists the whole view only after the same fact has cost as
-// many GETs as the view has objects.
+// Chooses the requests to send when the watch cannot confirm that the store reflects a fact:
 //
-// Each scope has at most one request in flight. If that request was sent too early for a read, the read waits for it to
-// end, and is then judged again.
+// - A fact about one object needs one GET. If there are many such facts, one list replaces the GETs.
+// - Any other fact needs one request for the read's scope (an object, a namespace or the whole view).
+//   Once such a fact has cost as many GETs as the view has objects, the next read lists the whole view instead.
+//
+// Each scope has at most one request in flight. A read cannot use a request that was sent before the changes that it
+// must reflect. It waits for that request to end, and then checks the store again.
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type Fact, keyOf } from '../../session/tracker/facts.ts'
 import type { Finding, Goal, GoalJudge } from './goal.ts'
@@ -44,7 +46,7 @@ export class LookupPlan<T extends KubeObject> {
     this.#sources = sources
   }
 
-  /** Whether to list the whole view now, because smaller requests for the same fact have already cost as much. */
+  /** Whether to list the whole view once, instead of sending more small requests to check the same change. */
   isWorthListing(): boolean {
     const { feed, server } = this.#sources
     const { store, subject } = feed.judge
@@ -108,8 +110,8 @@ export class LookupPlan<T extends KubeObject> {
       lookups.set(keyOf(scope), { scope, needsVersion })
     }
     const { size } = feed.judge.store
-    // Prefer GETs if they fit in one concurrent batch and a list would return more objects. More batches add latency,
-    // so beyond one batch, use GETs for at most a tenth of the store's objects.
+    // Choose how many GETs to allow before listing instead. One concurrent batch is fine if it fetches fewer objects
+    // than a list would. Further batches add latency, so allow them only for up to a tenth of the store.
     const limit = Math.max(FEW_LOOKUPS, Math.min(MAX_CONCURRENT_LOOKUPS, size - 1), Math.min(MAX_LOOKUPS, size / 10))
     return lookups.size > limit ? undefined : [...lookups.values()]
   }

@@ -15,9 +15,9 @@ const MAX_AHEAD_OF_STORE = 3 * MAX_LISTED_SCOPES
 type KeptListing = Fact<ListingState> & { state: ListingState }
 
 /**
- * Caches the results of an informer's consistent requests, so that no fact is checked with the server twice. A result
- * can stand in for any fact that was known before its request was sent. Only reads that depend on such a fact have to
- * reflect the result.
+ * Caches the responses to an informer's consistent requests, so that no fact is checked with the server twice. A
+ * response covers every fact that was known before its request was sent. A read that needs none of those facts ignores
+ * the response.
  */
 export class LookupResults {
   readonly #judge: Judge
@@ -34,7 +34,7 @@ export class LookupResults {
     this.#follower = follower
   }
 
-  /** Returns when this process first saw a fact. `fact.sequence` cannot show that, as each token import renews it. */
+  /** Returns when this process first saw a fact. Unlike `fact.sequence`, this survives importing a token again. */
   sighting(fact: Fact): Sighting {
     const { sightings } = this.#group
     const key = `${this.#follower.address.cluster} ${idOf(fact)}`
@@ -48,7 +48,7 @@ export class LookupResults {
     // Copy the result, so that freeing its items later does not change the fact that sessions hold.
     const kept = { ...result }
     if (state.kind === 'listing') this.#aheadOfStore.set(kept as KeptListing, key)
-    // Keep two earlier results: the newest that the store reflects, and its successor, which the store reaches next.
+    // Keep two of the earlier results: the newest result that the store has caught up with, and the next one.
     const earlier = results.get(key) ?? []
     const start = Math.max(
       0,
@@ -61,8 +61,8 @@ export class LookupResults {
   }
 
   /**
-   * Returns the results that include `object`, or the whole `scope` if no object is given. Only results that were
-   * requested after `seenAt`, or have at least `version`, count.
+   * Returns the cached responses that cover `object`, or all of `scope` if no object is given. A response must be
+   * recent enough: either requested after `seenAt`, or at `version` or later.
    */
   covering(object: Subject | undefined, scope: ReadScope, seenAt: number, version?: string): Fact[] {
     const scopes = [

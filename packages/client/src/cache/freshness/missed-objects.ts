@@ -7,9 +7,9 @@ import { storeKey, subjectOf } from '../store/object-key.ts'
 import type { Store } from '../store/store.ts'
 
 /**
- * Finds the objects that the session wrote or read but that never entered the store. The store can miss both events of
- * a short-lived object, when it reloads, skips to a list's version or excludes old versions. The controller that
- * created the object must still learn that it is gone.
+ * Finds objects that the session wrote or read, but that never entered the store. The store can miss both the creation
+ * and the deletion of a short-lived object, when it reloads, skips to a list's version or excludes old versions. The
+ * controller that created the object must still learn that it is gone.
  */
 export class MissedObjects {
   /** The listeners receive each missed object as the session saw it. Without a listener, nothing is tracked. */
@@ -19,7 +19,7 @@ export class MissedObjects {
   /** The objects that the watch should deliver, in the order seen, which is roughly the order of their versions. */
   readonly #expected = new Map<string, KubeObject>()
 
-  /** @param prepare returns a copy in the form in which the store would have kept it */
+  /** @param prepare copies an object, and applies the informer's `transform` and `metadataOnly` options */
   constructor(store: Store<KubeObject>, prepare: (object: KubeObject) => KubeObject) {
     this.#store = store
     this.#prepare = prepare

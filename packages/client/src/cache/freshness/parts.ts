@@ -36,7 +36,7 @@ export interface FreshnessOptions<T extends KubeObject> {
 export interface Parts<T extends KubeObject> extends FreshnessOptions<T> {
   readonly judge: Judge
   readonly goals: GoalJudge
-  /** The waiting callers. They recheck when the store may have advanced, and reject on a stop or a storage restore. */
+  /** The callers that are waiting for the store. They are rejected if the informer stops or etcd is restored. */
   readonly waiters: Waiters
   readonly missed: MissedObjects
   readonly server: ServerReads<T>

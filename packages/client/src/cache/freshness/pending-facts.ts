@@ -5,7 +5,6 @@ export const MAX_PENDING_OBJECTS = 10_000
 /** The most facts to keep about collections or hashed names. The limit is low because every read checks all of them. */
 const MAX_PENDING_OTHERS = 1000
 
-/** The part of a store that decides which listings to keep. */
 interface StoreState {
   readonly size: number
   hasReached(version: string | undefined): boolean
@@ -16,9 +15,9 @@ const EMPTY_STORE: StoreState = { size: 0, hasReached: () => false }
 type Slots = Map<string, readonly Fact[]>
 
 /**
- * The facts of an informer's session that its store may not reflect yet, in bounded memory.
+ * Holds the session's facts (results of reads and writes) that the informer's store may not reflect yet.
  *
- * The informer holds its own references, so the details survive when the session summarizes old facts to save space.
+ * The session summarizes its old facts to save space. This class keeps their details, up to its own memory limits.
  */
 export class PendingFacts {
   readonly #isMet: (fact: Fact) => boolean
@@ -68,7 +67,7 @@ export class PendingFacts {
 
   /** Drops recorded lists that the store has caught up with, and summarizes lists that exceed the memory budget. */
   #sweepListings(): void {
-    // Check the version before `isMet`, which scans the whole store for a list that is newer than the store.
+    // Compare versions first, to avoid a slow `isMet` call: checking a newer list scans the whole store.
     this.#removeOthers((fact) => itemBytes(fact) > 0 && this.#store.hasReached(fact.state.version) && this.#isMet(fact))
     const excess = overBudget([...this.#others.values()].flat(), this.#store.size)
     this.#removeOthers((fact) => excess.has(fact))

@@ -1,13 +1,13 @@
 import type { Finding, Judgement } from './goal.ts'
 import { isFresh } from './verdict.ts'
 
-/** The result of a step: the read's value if the server served it, or nothing to check the store again. */
+/** A step returns `{ result }` if the server served the read. If it returns nothing, the store is checked again. */
 export type Outcome<R> = { readonly result: R } | undefined | void
 
 /** How a read or a wait acts on each verdict. */
 export interface Steps<R> {
   judge(): Judgement
-  /** Called synchronously, because the store may change as soon as this code yields. */
+  /** Called when the store is fresh enough. It runs synchronously after `judge`, before the store can change. */
   onFresh(findings: readonly Finding[]): R
   onDue(): Promise<Outcome<R>>
   onUndecided(findings: readonly Finding[]): Promise<Outcome<R>>

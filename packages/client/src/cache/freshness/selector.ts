@@ -12,7 +12,7 @@ type Term = (subject: Subject, attributes: Attributes | undefined, uid: string |
 const FIELD_TERMS = /(?:\\.|[^,\\])+/g
 const FIELD_TERM = /^([\w.-]+)(!=|==?)(.*)$/s
 
-/** Selectable fields that the server derives from other paths of the object. */
+/** Field selector keys whose values the server computes, instead of reading them from that path in the object. */
 const DERIVED_FIELDS: ReadonlySet<string> = new Set([
   'name',
   'source',
@@ -99,8 +99,8 @@ function fieldTerm(text: string, apiVersion: string): Term {
   return ({ isHashed }, attributes) => {
     const [key, value, omitted] = isHashed ? hashed : plain
     const actual = attributes?.[key!]
-    // The match is unknown if the field is omitted and the selector tests for "false" or "0". The server uses those
-    // defaults for built-in kinds, but an empty string for custom resources.
+    // An omitted field may or may not match "false" or "0". The server treats it as false or 0 in a built-in kind, but
+    // as an empty string in a custom resource.
     if (actual === undefined || (actual === omitted && (expected === 'false' || expected === '0'))) return undefined
     return (actual === value) === isEqualWanted
   }
@@ -109,7 +109,7 @@ function fieldTerm(text: string, apiVersion: string): Term {
 function shardTerm(shard: Shard): Term {
   return ({ namespace, isHashed }, _, uid) => {
     const value = shard.field === 'uid' ? uid : namespace
-    // A token has only our own hash of the value, from which the server's shard hash cannot be computed.
+    // The shard is unknown for an object from a session token, which has only hashes of the uid and namespace.
     return isHashed || value === undefined ? undefined : shard.includes(value)
   }
 }

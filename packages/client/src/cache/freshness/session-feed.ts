@@ -30,7 +30,7 @@ interface SessionFeedOptions<T extends KubeObject> {
   readonly missed: MissedObjects
   readonly server: ServerReads<T>
   isMet(fact: Fact): boolean
-  /** The session found that the resource's storage went back to an older version. */
+  /** Called when the session detects that storage went back to an older version, as after an etcd restore. */
   onRewind(): void
 }
 
@@ -70,7 +70,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
     return { cluster: clusterKey(this.#options.resource.client), resource: this.resourceKey }
   }
 
-  /** The session's other running informers of this resource, except those of other namespaces. */
+  /** Returns the session's other running informers of this resource whose namespaces overlap with ours. */
   siblings(): Sibling[] {
     if (this.group.members.size <= 1) return []
     return [...this.group.members].filter(
@@ -104,7 +104,10 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
     if (this.#options.missed.listeners.size > 0) this.#expect(fact, objects as readonly T[])
   }
 
-  /** Records that an object left a selection by `version`. Views that pass the same `cause` share one fact. */
+  /**
+   * Records that an object stopped matching a selector at or before `version`. Calls with the same object and `cause`
+   * share one record, even across views.
+   */
   departure(cause: string, subject: Subject, version: string, details: Omit<Departure, 'fact'>): Departure {
     const { departures } = this.group
     const key = `${this.address.cluster} ${keyOf(subject)} ${cause}`
@@ -122,7 +125,8 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
   /** Records a cached read's result in a session, so that the session's later reads are not older. */
   report(tracker: VersionTracker, fact: Fact, objects?: readonly T[]): void {
     const address = { ...this.address, namespace: fact.namespace, name: fact.name }
-    // Raise the minimum resourceVersion of another session. The informer's requests already do that for its own.
+    // If the reader has its own session, raise that session's minimum resourceVersion. The informer's session needs no
+    // update, because it has seen the informer's requests.
     if (tracker !== this.tracker) tracker.recordCachedRead(address, fact.state)
     tracker.recordFact(address, fact, objects)
   }
@@ -145,8 +149,8 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
       const subject: Subject = subjectOf(object)
       const seen = state.kind === 'listing' ? state.items?.get(keyOf(subject)) : state
       if (seen?.kind !== 'object' || !seen.attributes || !this.judge.concerns(subject, this.judge.subject)) continue
-      // Expect an event for each version that the store has not reached. Always track a write, because the store may
-      // have skipped past its version before the response arrived.
+      // Expect a watch event if the object is newer than the store. After a write, always expect one: the store may
+      // have skipped that event before the write's response arrived.
       const isAhead = !this.judge.store.hasReached(seen.version) || fact.isWrite
       if (isAhead && this.judge.selector.matches(subject, seen.attributes, seen.uid))
         this.#options.missed.expect(object)

@@ -20,7 +20,7 @@ import { isFresh } from './verdict.ts'
 /** Handles a store's loads, events and lookup results. It records the store's history, and wakes waiting callers. */
 export class StoreProgress<T extends KubeObject> {
   readonly #parts: Parts<T>
-  /** Set during a load. The loaded state will reflect every fact with a lower sequence number. */
+  /** The sequence number up to which the load in progress covers the session's facts. Unset between loads. */
   #loadingAt: number | undefined
 
   constructor(parts: Parts<T>) {
@@ -37,8 +37,8 @@ export class StoreProgress<T extends KubeObject> {
   onList({ metadata: { resourceVersion }, items }: KubeList<T>): void {
     if (!isComparable(resourceVersion)) return
     const { feed, judge, goals, store, selection, reporter } = this.#parts
-    // Keep the list's items only if they are needed: for another informer to compare its store with, or for a view of a
-    // single object, which records the item in the session.
+    // Keep the list's items in only two cases. Other informers need them to compare with their own stores, and a view
+    // of a single object records its item in the session.
     const needsItems = feed.siblings().length > 0 || judge.subject.name
     const listing = {
       ...stateOfListing(resourceVersion, selection, needsItems ? items : [], judge.describe),
@@ -135,7 +135,7 @@ export class StoreProgress<T extends KubeObject> {
   /** If the store's contents match a newer full list, adopts that list's version, which the watch may never report. */
   #passCheckpoints(): void {
     const { goals, judge, store } = this.#parts
-    // Do not advance during a load, whose result could be older and take the store back again.
+    // Do not advance the version during a load. The loaded state could be older, and would move the store backwards.
     if (!goals.isLoaded || this.#loadingAt !== undefined) return
     for (const checkpoint of goals.checkpoints()) {
       const listing = checkpoint.state as ListingState

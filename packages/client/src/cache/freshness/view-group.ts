@@ -4,7 +4,7 @@ import type { Fact, ListingState } from '../../session/tracker/facts.ts'
 import type { Follower, VersionTracker } from '../../session/tracker/version-tracker.ts'
 import type { Departure } from './departure.ts'
 
-/** When this process first saw a fact, and the requests that it has caused. Tokens with the same fact share this. */
+/** When this process first saw a fact, and what checking it has cost. All copies of a fact share one record. */
 export interface Sighting {
   /** The fact was true before this sequence number, so any later consistent request covers it. */
   readonly seenAt: number
@@ -21,7 +21,7 @@ export class ViewGroup<Member extends Follower> {
   readonly sightings: LruMap<Sighting> = new LruMap(MAX_REMEMBERED)
   /** GET results, which all informers share. Keyed by cluster and hashed name, as session tokens carry only hashes. */
   objects: LruMap<readonly Fact[]> = new LruMap(MAX_REMEMBERED)
-  /** Objects that stopped matching a selector, by cluster, key and cause. Views share these, so each needs one GET. */
+  /** Objects that stopped matching a selector. Views share these records, so that each object is fetched once. */
   departures: LruMap<Departure['fact']> = new LruMap(MAX_REMEMBERED)
   readonly missingFrom: WeakMap<ListingState, readonly Departure[]> = new WeakMap()
 

@@ -27,8 +27,8 @@ const MAX_ENTRIES = 10_000
 const MAX_FORMER_OBJECTS = 1000
 
 /**
- * The recent events and lists of one store, ordered by version. Other views of the resource use them to check that they
- * are at least as fresh as this store. A read then has to record only the summary `latest` in its session.
+ * The recent events and lists of one store, ordered by version. A cached read records only a short summary (`latest`)
+ * in its session. Other views look up the details in this history, to check that they are at least as fresh.
  */
 export class ViewHistory {
   /** A summary of the store's current contents, or `undefined` before the first load. */
@@ -61,7 +61,7 @@ export class ViewHistory {
     const fact = createFact(this.#subject, listing)
     this.#entries.push({ fact, version, from })
     this.#lists.push(fact)
-    // Drop the history if the list has no items, because other views cannot check their stores against it.
+    // If the list's items were not kept, other views cannot see what it changed, so drop the whole history.
     if (!listing.items) this.trim(() => true)
     // Drop lists that exceed the memory budget. Otherwise one lagging informer would keep every list in memory.
     for (const { state } of overBudget(this.#lists, count)) this.trim((each) => !isNewer(each, state.version))
@@ -95,7 +95,7 @@ export class ViewHistory {
       .map(({ fact }) => fact)
   }
 
-  /** Drops the entries that `isPassed` accepts, and the older half if there are too many. */
+  /** Drops the oldest entries while `isPassed` returns true. Above `MAX_ENTRIES`, it also drops the older half. */
   trim(isPassed: (version: string) => boolean): void {
     const entries = this.#entries
     let count = entries.length > MAX_ENTRIES ? MAX_ENTRIES / 2 : 0

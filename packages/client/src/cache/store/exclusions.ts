@@ -13,12 +13,14 @@ interface Exclusion {
 }
 
 /**
- * Object versions that a store must ignore, so that a late event cannot undo a finished wait. A watch with a selector
- * sends nothing for an object that does not match, so a wait cannot see if an older, matching version is in flight.
+ * Outdated object versions that a store must ignore, so that it stays fresh after a `waitFor…` call.
  *
- * If an excluded version does arrive, the store hides it, and the watch should soon deliver its removal. Cached reads
- * of that object wait for the removal, unless they began before the session learned of the change. If the removal is
- * overdue, the exclusion was wrong, and the informer reloads.
+ * Suppose that a write leaves an object outside the watch's selector, and the store does not have that object. The wait
+ * resolves, because no event may ever come. Yet an event for an older, matching version may still be in flight.
+ *
+ * If such an event arrives, the store hides the object until the watch delivers its removal. Cached reads of the object
+ * wait for the removal, unless they began before the session learned of the change. If the removal is overdue, the
+ * exclusion was wrong, and the informer reloads.
  */
 export class Exclusions {
   /** The exclusions by hashed object key, because tokens contain only hashes. */
@@ -35,7 +37,7 @@ export class Exclusions {
     return this.#hidden.size > 0
   }
 
-  /** Returns the facts behind the currently hidden objects, limited to one object if `scope` names one. */
+  /** Returns the facts that caused objects to be hidden. If `scope` names an object, only that one is checked. */
   hiding(scope: Subject): Fact[] {
     if (!scope.name) return [...this.#hidden.values()]
     const fact = this.#hidden.get(keyOf(scope))

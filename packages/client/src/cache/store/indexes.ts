@@ -13,7 +13,7 @@ export function displayName({ metadata }: KubeObject): string {
   return [metadata?.namespace, metadata?.name].filter(Boolean).join('/')
 }
 
-/** A read stops retrying after this many failures. Exceptions are slow, and a function may fail for every object. */
+/** A read stops retrying an index function after this many repeated failures, because exceptions are slow. */
 const MAX_REPEATED_FAILURES = 10
 
 interface Index<T extends KubeObject> {

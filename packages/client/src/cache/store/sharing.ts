@@ -26,7 +26,10 @@ export function shareParts(object: object, first: object | undefined, second: ob
   share(object as Container, first, second, 0)
 }
 
-/** Returns `first` or `second` if it is equal to `value`, with the same order of keys. */
+/**
+ * Deduplicates the members of `value` in place. Returns `first` or `second` if it equals `value`, including the order
+ * of keys. Otherwise returns `value`.
+ */
 function share(value: Container, first: unknown, second: unknown, depth: number): Container {
   const isArray = Array.isArray(value)
   const a = canShareWith(first, isArray) ? first : undefined
@@ -66,7 +69,10 @@ function hasShape(other: Container, keys: readonly string[] | undefined, length:
   return otherKeys.length === length && otherKeys.every((key, index) => key === keys[index])
 }
 
-/** Runs a transform, and marks the values that it adds or makes non-plain, so that {@link shareParts} skips them. */
+/**
+ * Runs a transform, and marks the values that it added, so that {@link shareParts} skips them. Existing values that are
+ * no longer plain JSON data are marked too.
+ */
 export function protectAdditions<T extends object>(received: T, transform: () => T): T {
   const original = new Set<object>([received])
   for (const container of original) {
@@ -83,7 +89,7 @@ export function protectAdditions<T extends object>(received: T, transform: () =>
   return result
 }
 
-/** Whether `JSON.parse` could have created the container, whatever its members are. */
+/** Whether `container` is a plain object or array, as `JSON.parse` creates. Nested values are not checked. */
 function isPlain(container: object): boolean {
   const isArray = Array.isArray(container)
   if (Object.getPrototypeOf(container) !== (isArray ? Array.prototype : Object.prototype)) return false

@@ -25,7 +25,7 @@ export interface ReadonlyStore<T> {
 
 export type StoreEvent<T> = Exclude<WatchEvent<T>, { type: 'ERROR' }>
 
-/** Equals `MAX_PENDING_OBJECTS`, because a later read may have to check that many pending deletions. */
+/** How many deleted objects to remember. A read may have to check up to `MAX_PENDING_OBJECTS` deletions. */
 const REMEMBERED_REMOVALS = 10_000
 
 interface StoreOptions<T> {
@@ -44,9 +44,9 @@ interface StoreOptions<T> {
 /**
  * Indexed objects by namespace and name. Applies lists and events, and reports each change once.
  *
- * Apart from exclusions, a store is a copy at one version, so a load replaces its contents in one turn of the event
- * loop. To keep that turn short, the transform and the index functions run as each object arrives. A reload discards
- * each unchanged object at once, so it never holds the collection twice.
+ * The store must show the collection at a single version, apart from the objects that `exclusions` hides. A load
+ * therefore replaces the contents synchronously. To keep that step short, the transform and the index functions run
+ * earlier, as each object arrives. A reload discards unchanged objects at once, so it never holds the collection twice.
  *
  * Reads and controllers give callers only copies, so a view's stored objects can share equal parts (see `sharing.ts`).
  * Snapshots and `onChange` hand out the stored objects themselves, so the first such call ends the sharing.
@@ -171,8 +171,8 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
   }
 
   /**
-   * Prepares an object of a list for {@link replace}, as it arrives. That spreads the work over many turns of the event
-   * loop, and an unchanged object is discarded at once.
+   * Prepares one list item for {@link replace}. Calling this as each item arrives spreads the work over many turns of
+   * the event loop. If the item is unchanged, returns the stored object so that the duplicate can be freed.
    *
    * @param previous the prepared object that precedes this one in the list
    */

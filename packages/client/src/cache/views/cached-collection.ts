@@ -42,7 +42,7 @@ export class CachedCollection<T extends KubeObject> {
     observers.add(onChange)
   }
 
-  /** Whether the resource is namespaced. Uses discovery if no object has shown that, and returns false if it fails. */
+  /** Whether the resource is namespaced. Asks discovery if no object has been seen. False if discovery fails. */
   async isNamespaced(signal: AbortSignal | undefined): Promise<boolean> {
     if (this.#freshness.hasNamespaces) return true
     if (this.store.size > 0) this.#isNamespaced = false

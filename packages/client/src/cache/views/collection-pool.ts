@@ -15,7 +15,7 @@ export interface CollectionSpec<T extends KubeObject> {
   readonly id: string
   /** With `namespaceSelector`, the id of the collection that watches the matching Namespaces. */
   readonly namespacesId: string | undefined
-  /** A version at which the Namespace matched the selector. A read may learn of it before the Namespace watch does. */
+  /** A resourceVersion at which the Namespace matched the selector. It may be ahead of the Namespace watch. */
   readonly matchedAt: string | undefined
   readonly resource: ResourceClient<T>
   readonly options: InformerOptions<T>
@@ -25,7 +25,7 @@ export interface CollectionSpec<T extends KubeObject> {
 export interface PooledCollection<T extends KubeObject> {
   readonly collection: CachedCollection<T>
   readonly events: Emitter<{ change: () => void }>
-  /** @param wasSubscription a collection that only subscribers use stops sooner */
+  /** Ends one use of the collection. If all uses were subscriptions, the idle collection stops sooner. */
   release(wasSubscription?: boolean): void
 }
 
@@ -42,7 +42,10 @@ interface PoolOptions extends ReadPolicy {
   readonly idleMs: number
 }
 
-/** How long a watch outlives its last subscriber: enough for a remount, but brief, as browsers have few connections. */
+/**
+ * How long a watch stays open after its last subscriber leaves. This lets a UI component remount, but is short because
+ * browsers allow few connections.
+ */
 const UNSUBSCRIBED_IDLE_MS = 1000
 
 /** Starts each collection on first use, shares it, and stops it after it has been unused for `idleMs`. */

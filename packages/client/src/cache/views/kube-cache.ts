@@ -28,8 +28,8 @@ import { VIEW_RULES, type ViewOptions } from './view-options.ts'
  * - After a 409, an eviction or a lost response, a read that covers the object sends one GET.
  * - After an object has left another selection, a read sends one GET, whose result all views share. It needs none if a
  *   write or a watch shows where the object went.
- * - After a collection delete, a read sends one request for what you asked for. It does the same after a list through
- *   an adapter that is newer than the watch.
+ * - After a collection delete, a read sends the equivalent request to the server. The same happens if a list through an
+ *   adapter has returned a newer version than the watch has reached.
  * - The response to a delete often has no version. If neither the session nor the view has seen the deleted object, the
  *   cache cannot tell whether a stored object of that name is older or newer. The read waits up to 100 ms for the
  *   watch, and then sends one GET. `waitForSession()` may send that GET even if the view holds no object of that name.
@@ -39,9 +39,9 @@ import { VIEW_RULES, type ViewOptions } from './view-options.ts'
  * {@link CachedReadOptions} gives the costs of tokens. {@link ViewOptions} gives those of `namespaceSelector`,
  * `metadataOnly` and `transform`.
  *
- * Each informer tracks 10,000 objects and 1,000 lists that its watch has not passed yet, and 1,000 names that returned
- * 404. It keeps about 3 MB of those lists' items, and 2 kB more for each stored object. Beyond any of these limits, it
- * may list the collection's metadata once instead.
+ * Each informer remembers the responses that its watch has not confirmed yet: up to 10,000 objects, 1,000 lists, and
+ * 1,000 names that returned 404. The lists' items may use about 3 MB, plus 2 kB per stored object. Beyond any of these
+ * limits, the informer may list the collection's metadata once instead.
  *
  * **When the watch fails.** All reads go to the server if the watch is forbidden, or if an aggregated API has no
  * numeric resource versions. If the watch fails to deliver a known change for five seconds, the cache opens a new one.
@@ -55,9 +55,11 @@ export interface KubeCacheOptions {
   /**
    * Milliseconds that a read waits for the watch, or for the first load, before it goes to the server.
    *
-   * A read that needs a newer state does not wait while the watch is reconnecting. Nor does it wait once a change has
-   * been overdue for this long, until the watch makes progress. If the API server's own watch cache has stalled, the
-   * list that the read then sends takes three seconds.
+   * A read that needs a newer state skips the wait and goes straight to the server if either of these holds:
+   * - The watch is reconnecting.
+   * - An earlier change is already overdue by this long, and the watch has not advanced since.
+   *
+   * If the API server's own watch cache has stalled, a list that goes to the server takes three seconds.
    *
    * @default 1000
    */
@@ -93,7 +95,7 @@ const RULES: Rules<KubeCacheOptions> = { waitMs: duration, maxDisconnectedMs: du
  * ```
  * @remarks
  * Reads never go back in time, even across views. If a read no longer finds a job in `state=pending`, a later read
- * finds it in `state=done`. This needs a process that had seen the job before it moved.
+ * finds it in `state=done`. This holds only if the same process saw the job before its label changed.
  *
  * @see {@link KubeCacheOptions} for the cost of a read, the limits, and what happens when the watch fails
  */

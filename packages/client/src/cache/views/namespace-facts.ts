@@ -1,7 +1,7 @@
-// A session that has written or read an object knows that its Namespace existed at that version, but not which labels
-// it had. Until the Namespace watch reaches that version, a view with `namespaceSelector` cannot rule out a match. This
-// file therefore turns each fact about an object into a `changed` fact about its Namespace. If the store already holds
-// that Namespace, the read needs no request for it.
+// After a session writes or reads an object, a view with `namespaceSelector` must know whether that object's Namespace
+// matches. The Namespace watch may be behind, and miss a label that was just added. This file therefore turns each fact
+// about an object into a fact that its Namespace may have changed, which makes the read check that Namespace. The check
+// needs no request if the store already holds the Namespace.
 import { isNewer } from '../../protocol/resource-version.ts'
 import {
   type ChangedState,
@@ -51,8 +51,8 @@ function expandListing(fact: Fact, { scope, siblings, hasReached }: Context): Fa
   if (state.count === 0) return []
   const id = idOf(fact)
   if (state.items) return [...state.items].map(([key, item]) => ({ ...fact, ...subjectOfKey(key), id, state: item }))
-  // Get the listed objects from the informer that served the listing. A list read needs only their namespaces, so it
-  // skips this step if the fact already names one.
+  // The list's items were not recorded, so get them from the informer that served it. Skip this if the current read is
+  // a list and the fact names a namespace, because that namespace is all that the read needs.
   const source = fact.namespace && !scope.name ? undefined : siblings.find(({ history }) => history === state.source)
   if (!source) return [{ ...fact, state: { kind: 'changed', version: state.newest ?? state.version } }]
   // Cap each version at the listing's, because the store may have advanced since the listing was served.

@@ -157,7 +157,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     )
   }
 
-  /** @param name empty for a list */
+  /** Finds the matching namespaces, and then reads from them. `name` is the object to get, or `''` for a list. */
   async #read<R>(
     name: string,
     { namespace = '', signal: callerSignal, timeoutMs, ...options }: CachedListOptions,
@@ -207,7 +207,8 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
       return members
     } catch (error) {
       if (!isRefusal(error)) throw error
-      // Throw the cluster-wide denial instead, which reveals neither a matching namespace nor the view's own identity.
+      // Throw the earlier cluster-wide denial, because `error` could reveal a matching namespace or the view's
+      // identity.
       throw denial
     }
   }
@@ -340,8 +341,8 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
   }
 
   /**
-   * Returns all running per-namespace watches. A read can keep one open after its namespace stops matching. Waits must
-   * cover it too, because snapshots use its store if the namespace matches again.
+   * Returns the running per-namespace watches that a wait must cover. This includes a watch that is still open although
+   * its namespace has stopped matching, because snapshots reuse its store if the namespace matches again.
    */
   #runningSpecs(): CollectionSpec<T>[] {
     const { specs } = this.#viewOf(this.#pool.namespacesFollowing(this.#namespaces.specs[0]!.id))

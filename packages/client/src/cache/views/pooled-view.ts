@@ -52,7 +52,7 @@ interface Membership {
   readonly versions?: ReadonlyMap<string, string | undefined> | undefined
 }
 
-/** A view that borrows one collection per namespace from the pool for each use. */
+/** A view of a fixed set of namespaces. Each read or subscription borrows their informers from the pool. */
 export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInformers {
   readonly id: string
   readonly resource: ResourceClient<T, KubeObject>

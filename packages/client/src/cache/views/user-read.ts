@@ -10,8 +10,8 @@ import { type ReadScope, selectorsOf } from '../freshness/read-scope.ts'
 import type { CollectionSpec } from './collection-pool.ts'
 
 /**
- * Records a read that has the `as` option in the user's session. The user can read that session's token, so the record
- * must reveal nothing beyond what the access review allowed, apart from resource versions.
+ * Records the result of a read on behalf of a user (the `as` option) in that user's session. The user can decode the
+ * session token, so the record holds only resource versions and data that the access review allowed.
  */
 export class UserRead<T extends KubeObject> {
   readonly #tracker: VersionTracker
@@ -36,8 +36,9 @@ export class UserRead<T extends KubeObject> {
   }
 
   /**
-   * Records an empty result only if the session has seen an object in that namespace, so that a later read cannot show
-   * the object again. In other cases, the record would reveal that the namespace matches a `namespaceSelector`.
+   * Records an empty result, but only if the user's session has already seen an object in this namespace. The record
+   * then keeps later reads from showing that object again. Recording every empty result would reveal which namespaces
+   * match the `namespaceSelector`.
    */
   recordEmptyResult(): void {
     const isSighting = (fact: Fact): boolean =>

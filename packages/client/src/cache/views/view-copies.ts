@@ -1,4 +1,4 @@
-// Detects views that would share an informer, if the application reused their client and their functions.
+// Detects duplicate watches, which arise if an application gives each view a new client, transform or index function.
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { findTransport } from '../../api/transport/transport.ts'
 import { digest } from '../../lib/digest.ts'

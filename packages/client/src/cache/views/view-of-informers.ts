@@ -12,7 +12,10 @@ export type ChangeListener<T = KubeObject> = (object: T | undefined, before: T |
 
 const ACCEPTS_SHARED_PARTS = Symbol.for('freshread.acceptsSharedParts')
 
-/** Marks an `onChange` listener that gives callers only copies, so that the view's objects can keep sharing memory. */
+/**
+ * Marks an internal `onChange` listener that copies objects before application code sees them. Unlike other listeners,
+ * it does not stop the view from sharing nested values between objects.
+ */
 export function acceptingSharedParts<T>(listener: ChangeListener<T>): ChangeListener<T> {
   const marked: ChangeListener<T> = (object, before) => listener(object, before)
   return Object.assign(marked, { [ACCEPTS_SHARED_PARTS]: true })

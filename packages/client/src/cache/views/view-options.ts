@@ -12,14 +12,14 @@ import { COLLECTION_RULES, type InformerOptions, selectorRule } from '../informe
 import { LABEL_SELECTOR_REMEDY, labelSelectorRule } from '../../api/explain/selectors.ts'
 
 /**
- * Options of `KubeCache.of`. Views share an informer only if their functions are the same objects.
+ * Options of `KubeCache.of`. To share an informer, views must use the same `transform` and index function instances.
  *
  * **`transform` and `metadataOnly`.** A `transform` should return plain data, because copies lose their class. It
  * cannot remove a label from a view. Do not select by a label that it adds or changes, because a read may go to the
  * server.
  *
- * A view with either option may not show whether an object matches another view's selector, such as
- * `status.phase=Running`. While one of the two views is ahead, a read of the other may send a request.
+ * Both options can drop a field that another view selects by, such as `status.phase`. The cache then cannot compare the
+ * two views in memory. While one view is ahead, a read of the other may send a request.
  *
  * **`namespaceSelector`.** The view opens one watch for the metadata of the namespaces, and one in each matching
  * namespace. If you may watch the whole cluster and most namespaces match, a view of all namespaces is cheaper.
@@ -36,12 +36,15 @@ import { LABEL_SELECTOR_REMEDY, labelSelectorRule } from '../../api/explain/sele
  *   controller reports the error and continues with the other namespaces.
  * - A read first finds the matching namespaces, and then their objects. Each step may wait for its watch and go to the
  *   server. The second step also waits for writes that finished during the first.
- * - Another client may have just labelled a namespace. After the session has written or seen an object outside the
- *   matching namespaces, a read that covers it therefore sends one request for that Namespace. If a token or a list
- *   does not name the namespace, the read lists the matching Namespaces.
+ * - If the session writes or sees an object outside the matching namespaces, a read that covers the object sends one
+ *   request for its Namespace. This checks whether another client has just labelled it. If the namespace is unknown, as
+ *   with some tokens and lists, the read lists the matching Namespaces instead.
  */
 export interface ViewOptions<T> extends Omit<InformerOptions<T>, 'signal'> {
-  /** Watches each of these namespaces, for callers that may not watch all. Default: the resource's namespace. */
+  /**
+   * Opens one watch in each of these namespaces, so it needs no cluster-wide permission. Default: the resource's
+   * namespace.
+   */
   readonly namespaces?: readonly string[]
   /**
    * Watches each namespace whose labels match this selector, for as long as they do. The objects of other namespaces
@@ -65,9 +68,10 @@ export interface ViewOptions<T> extends Omit<InformerOptions<T>, 'signal'> {
  * of about five namespaces, and one for the rest. A session that comes from a token therefore costs more in these
  * cases:
  *
- * - The view's watch has not reached the version of a summary. The read waits up to 100 ms and sends a request. It also
- *   sends one for a summarized delete that no create has followed. Summaries of up to 64 objects rarely affect reads of
- *   other objects. `exportPins()` has one summary for each resource, so a delete in it causes a request on each import.
+ * - The view's watch has not reached the version of a summary. The read waits up to 100 ms and sends a request. A
+ *   summary of up to 64 objects rarely affects reads of other objects.
+ * - A summary includes a delete, and no create followed that delete. The read sends a request. `exportPins()` has one
+ *   summary for each resource, so such a delete causes a request on each import.
  * - The caller has listed another selection or missed an object in one, or an earlier read went to the server. The read
  *   may wait up to 100 ms and send a request.
  * - The caller has listed the same objects at a later version. A `get` may wait for a change to another object.
@@ -94,10 +98,12 @@ export interface ViewOptions<T> extends Omit<InformerOptions<T>, 'signal'> {
  *   constraint.
  *
  * If the view has a `namespaceSelector`, the user needs no permission on the Namespace objects. To list the whole view,
- * the user needs permission in every matching namespace. A denial does not reveal which namespaces match: a 403 for the
- * whole view names none, and a read of one namespace is reviewed before the view checks its labels. The user's token
- * does not name a matching namespace that is empty either, so a lagging replica may still show an object that has left
- * it.
+ * the user needs permission in every matching namespace. Denials and tokens avoid revealing which namespaces match:
+ *
+ * - A 403 for the whole view names no namespace.
+ * - A read of one namespace is reviewed before the view checks that namespace's labels.
+ * - The user's token omits matching namespaces that are empty. As a result, a lagging replica may still show an object
+ *   that has left such a namespace.
  */
 export interface CachedReadOptions extends CallLimits {
   /** Limits the read to one of the view's namespaces. `get` requires it if the view covers more than one. */
@@ -110,12 +116,12 @@ export interface CachedReadOptions extends CallLimits {
    */
   readonly session?: FreshReadSession | undefined
   /**
-   * Reads on behalf of a client from `kube.with()`. The read is as fresh as the sessions of both that client and the
-   * view's. It rejects with 403 unless an access review allows the user the same read. A revoked permission lasts up to
-   * five seconds.
+   * Reads on behalf of a user, given as a client from `kube.with()`. The result reflects both the user's session and
+   * the view's session. An access review checks the user's permission, and the read rejects with 403 if it is denied. A
+   * revoked permission keeps working for up to five seconds.
    *
    * An explicit `undefined` causes a `TypeError`, so that a missing user never reads with the view's own permissions. A
-   * client of another cluster causes one too.
+   * client of another cluster also causes a `TypeError`.
    */
   readonly as?: KubeSender
 }
@@ -158,7 +164,7 @@ export const LIST_RULES: Rules<CachedListOptions> = {
 
 /** Like `validateOptions`, but also rejects options that make it unclear which user is reading. */
 export function validateRead<O extends CachedReadOptions>(owner: string, options: O | undefined, rules: Rules<O>): O {
-  // Reject a user's client that is passed as the options. It would look valid, and skip the user's access review.
+  // Catch `list(userClient)` in place of `list({ as: userClient })`. That mistake would skip the access review.
   if (options && findTransport(options as unknown as KubeSender)?.identity) {
     throw new TypeError(`${owner}: expected options, got a user's client; pass it as { as: client }`)
   }

@@ -13,8 +13,9 @@ import type { StoreEvent } from '../store/store.ts'
 /** client-go's page size. */
 const PAGE_SIZE = 500
 /**
- * Up to this many objects, a list at a version is not paged, because older servers would then read etcd instead of their
- * cache. Parsing a larger response would block the event loop and hold every object twice.
+ * The largest collection to relist at a resourceVersion without paging. Paging makes older servers read etcd instead of
+ * their cache. Larger collections are paged anyway, because one huge response would block the event loop and double the
+ * memory use.
  */
 const MAX_UNPAGED = 2000
 /** The timeout per page. It allows for kube-apiserver's one-minute limit, plus the session's waits before sending. */
@@ -31,7 +32,10 @@ interface ListWatchOptions<T> {
   readonly selection: Selection
   readonly metadataOnly: boolean
   transform?(object: T): T | void
-  /** In a view, a transform cannot remove labels, which selectors need, and the values that it adds are not shared. */
+  /**
+   * True for a cache view. Labels that `transform` removes are then restored, because selectors need them. Values that
+   * `transform` adds are never shared between objects.
+   */
   readonly isView: boolean
   /** Receives each change after the initial objects, as the server sent it. */
   onChange(event: StoreEvent<T>): void
@@ -108,7 +112,7 @@ export class ListWatch<T extends KubeObject> {
     for await (const batch of batches) yield this.#decode(batch, phase, request.signal)
   }
 
-  /** The storage's resourceVersion, which covers every write before this call. */
+  /** Requests the server's current resourceVersion, which covers every write before this call. */
   async currentVersion(signal: AbortSignal | undefined): Promise<string | undefined> {
     // Drop the label and shard selectors, which could force a full scan. Keep the field selector, which RBAC may need.
     const { labelSelector: _, shardSelector: _shard, ...query } = this.#query
@@ -168,7 +172,7 @@ export function toPartialMetadata<T extends KubeObject>(object: T): T {
   return { apiVersion: 'meta.k8s.io/v1', kind: 'PartialObjectMetadata', metadata } as T
 }
 
-/** Restores the fields that the store depends on, if the transform dropped or changed them. */
+/** Runs `transform`, and then restores the `kept` metadata fields, which the store depends on. */
 function applyTransform<T extends KubeObject>(object: T, transform: (object: T) => T | void, kept: MetadataFields): T {
   const identity = kept.map((field) => [field, object.metadata?.[field]] as const)
   let result: T

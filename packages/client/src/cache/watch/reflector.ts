@@ -33,22 +33,22 @@ const MOST_RECENT = ''
 const RECONNECTS: Schedule = { initialMs: 100, maxMs: 30_000 }
 /** A connection that lasted this long resets the backoff. */
 const HEALTHY_MS = 30_000
-/** After this many consecutive failed or empty watches, the reflector stops resuming. */
+/** After this many consecutive failed or empty watches, the reflector reloads the collection. */
 const MAX_RESUME_ATTEMPTS = 3
 /** Each watch's timeout is a random one to two times this value, so that watches do not all end at once. */
 const MIN_TIMEOUT_SECONDS = 300
 /** A watch is probed after this much silence. A healthy one receives a bookmark every minute. */
 const IDLE_MS = 180_000
 /**
- * If the initial events pause for this long without their closing bookmark, assume that the server ignores WatchList. A
- * server that supports it sends that bookmark within seconds.
+ * How long a WatchList may be silent before we assume that the server does not support it. A server with support sends
+ * the bookmark that ends the initial events within seconds.
  */
 const WATCH_LIST_IDLE_MS = 60_000
 /** A resumed watch is probed after this much silence, as the server may have been restored from a backup meanwhile. */
 const RESUME_CHECK_MS = 5000
 /**
- * After a process pause this long, relist instead of resuming the watch. This is the server's default compaction
- * interval, so a resumed watch would look live and then fail with a 410.
+ * After a process pause this long, relist instead of resuming the watch. By default, the server compacts its history at
+ * this interval, so a resumed watch would open and then fail with a 410.
  */
 const HISTORY_MS = 300_000
 /** How long a watch may outlast its `timeoutSeconds`. */
@@ -80,12 +80,12 @@ interface ReflectorOptions<T extends KubeObject> {
   isAwaited(): boolean
   /** Called before the first request and each reconnect. */
   onConnect(): void
-  /** Called before a full load. Unless `isMostRecent`, the load only asks for a state not older than the store. */
+  /** Called before a full load. If `isMostRecent` is false, the loaded state may be as old as the store's. */
   onLoading(isMostRecent: boolean): void
   /** The list is about to replace the store's contents. */
   onList(list: KubeList<T>): void
   onLoaded(): void
-  /** Sends a consistent list through the session, which calls `rewind` if storage is older than the store. */
+  /** Requests the server's current version. If it is older than the store's, the session triggers `rewind()`. */
   currentVersion(signal: AbortSignal): Promise<string | undefined>
   /** The store is complete, and a watch is open. */
   onOpen(): void
@@ -102,8 +102,10 @@ interface ReflectorOptions<T extends KubeObject> {
 }
 
 /**
- * Keeps a store equal to a collection on the server, from `run()` until `stop()`. It verifies silent watches, because a
- * restored server accepts a watch at a future version, and a connection may be half-open.
+ * Keeps a store equal to a collection on the server, from `run()` until `stop()`.
+ *
+ * If a watch stays silent, the reflector checks the server's version. The connection may be half-open, or the server
+ * may have been restored from a backup. A restored server accepts a watch at a future version, but sends no events.
  */
 export class Reflector<T extends KubeObject> {
   readonly #options: ReflectorOptions<T>
@@ -123,7 +125,10 @@ export class Reflector<T extends KubeObject> {
   #connection: AbortController | undefined
   /** Ends the delay before the next connection. It is set only during that delay. */
   #backoff: AbortController | undefined
-  /** When a backoff for an outage began. It is unset after a refusal or a Retry-After, whose delay must not be cut. */
+  /**
+   * When the current backoff began, if an outage caused it. Only then may `onServerReached` end it early. It stays
+   * unset if the server refused the request or sent a Retry-After.
+   */
   #outageAt: number | undefined
   /** The Retry-After that the backoff includes. */
   #retryAfter: { readonly receivedAt: Instant; readonly ms: number } | undefined
@@ -166,7 +171,8 @@ export class Reflector<T extends KubeObject> {
   }
 
   /**
-   * Skips the delay after a normal watch timeout, because it would block a waiting caller (forever on a fake clock).
+   * Called when a caller starts to wait for the store. If the last watch simply timed out, reconnects at once. The
+   * usual delay would hold up the caller, and would never end on a fake clock.
    */
   onAwaited(): void {
     if (this.#hasExpired) this.skipBackoff()
@@ -220,8 +226,8 @@ export class Reflector<T extends KubeObject> {
   }
 
   /**
-   * Reloads if a change has been overdue for so long that the watch must be stalled, and returns whether it did. It also
-   * requires one millisecond of waiting per stored object, which limits the load to 1,000 objects a second.
+   * Reloads the collection if an expected event is long overdue, and returns whether it did. The threshold is at least
+   * 1 ms per stored object, so that repeated reloads fetch at most 1,000 objects a second.
    */
   reloadIfStalled(waitedMs: number): boolean {
     const isStalled = this.#connection !== undefined && waitedMs >= Math.max(STALLED_MS, this.#store.size)
@@ -230,7 +236,8 @@ export class Reflector<T extends KubeObject> {
   }
 
   /**
-   * Calls `compare` if the server has reached `wanted` but the store has not. Reloads instead if the watch is stalled.
+   * Helps a slow wait for the version `wanted`, if the server has reached that version and the store has not. Reloads
+   * if the watch is stalled. Otherwise calls `compare`, which checks the store against a list.
    */
   async catchUp(wanted: string, waitedMs: number, compare: () => Promise<void>): Promise<void> {
     const { clock } = this.#options.settings
@@ -249,7 +256,10 @@ export class Reflector<T extends KubeObject> {
     }
   }
 
-  /** Loads the most recent state, as the server's cache may lack a restarted program's writes (kubernetes#59848). */
+  /**
+   * Schedules a full load with a consistent read. A read from the server's cache could miss writes that this program
+   * made before a restart (kubernetes#59848).
+   */
   #startOver(): void {
     this.#isSynced = false
     this.#request.reset()
@@ -291,8 +301,7 @@ export class Reflector<T extends KubeObject> {
       const retryAfterMs = outcome.hintMs ?? 0
       if (retryAfterMs) this.#retryAfter = { receivedAt: instantNow(clock), ms: retryAfterMs }
       if (!isPermanent(error) && outcome.kind !== 'throttled' && !retryAfterMs) this.#outageAt = monotonicNow(clock)
-      // Retry silently only if the request itself failed, as `triesOf` shows. An open stream's error is always
-      // reported.
+      // Retry silently only if the request failed before its stream opened. `triesOf` is set only for such errors.
       const briefMs = triesOf(error) && this.#briefFailures.next(error, outcome)
       this.#request.retryAfter({ ...failed, outcome }, briefMs)
       if (briefMs) {
@@ -323,8 +332,8 @@ export class Reflector<T extends KubeObject> {
   async #list(notOlderThan: string, signal: AbortSignal): Promise<void> {
     // Never list below the store's version, which may have advanced since this list was scheduled.
     const version = notOlderThan && (newerOf(notOlderThan, this.#store.resourceVersion) ?? notOlderThan)
-    // After a 429, the list may be retried at the version that the response named. Do not report that as a new load,
-    // because it may lack the session's writes since the first attempt.
+    // Skip `onLoading` if this list is a retry at the resourceVersion that a 429 response named. That version dates
+    // from the first attempt, so the list may lack the session's later writes.
     if (!this.#request.named) this.#options.onLoading(version === MOST_RECENT)
     let previous: T | undefined
     const prepare = (object: T): T => (previous = this.#store.prepareListed(object, previous))
@@ -400,7 +409,8 @@ export class Reflector<T extends KubeObject> {
         for (const event of events) {
           this.#onEvent(event, signal)
           if (this.#state.name !== 'watch-list') continue
-          // Only initial events extend the wait for their closing bookmark, which a proxy may have dropped.
+          // Restart the WatchList timeout only for initial events. If a proxy has dropped the bookmark that ends them,
+          // live changes must not keep the load waiting forever.
           hasChanges ||= event.type !== 'ADDED'
           if (!hasChanges && !(Date.parse(String(event.object.metadata?.creationTimestamp)) > recent))
             initialIdle?.touch()

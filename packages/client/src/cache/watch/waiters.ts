@@ -28,7 +28,7 @@ export class Waiters {
     return this.#waiters.size === 0
   }
 
-  /** @param onSlow called at growing intervals while the wait lasts */
+  /** Resolves once `isReached` returns true. Until then, calls `onSlow` at growing intervals. */
   async until(
     isReached: () => boolean,
     signal: AbortSignal | undefined,
@@ -56,7 +56,7 @@ export class Waiters {
     await this.untilSettled(isReached, timeout, signal).finally(cancelTimer)
   }
 
-  /** Like {@link until}, but settles like `other` if that comes first. */
+  /** Like {@link until}, but also resolves or rejects as soon as `other` does. */
   async untilSettled(isReached: () => boolean, other: Promise<void>, signal: AbortSignal | undefined): Promise<void> {
     let isSettled = false
     const onSettled = (): void => {

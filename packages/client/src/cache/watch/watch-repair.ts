@@ -5,10 +5,13 @@ import type { Store } from '../store/store.ts'
 
 type Repairable = Pick<Reflector<KubeObject>, 'replaceWatch' | 'relist' | 'onServerReached'>
 
-/** A lagging watch is replaced after this long. It exceeds the server's own cache wait, to tolerate ordinary lag. */
+/** A lagging watch is replaced after this long. Ordinary lag is shorter: the server waits 3 s for its own cache. */
 const REPLACE_MS = 5000
 
-/** Repairs a watch that reads show to be behind. Only server responses count, so a forged token cannot trigger it. */
+/**
+ * Replaces or reloads a watch that has failed to deliver a known change. Only changes known from server responses
+ * count, so a forged session token cannot trigger a repair.
+ */
 export class WatchRepair {
   readonly #clock: Clock
   readonly #store: Store<KubeObject>

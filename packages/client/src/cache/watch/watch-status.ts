@@ -84,7 +84,7 @@ export class WatchStatus {
     this.#change('live')
   }
 
-  /** @param isRoutine the watch is only being renewed, which a UI should not show */
+  /** Records that the watch has closed. For a routine renewal, the state stays `live`, so that a UI shows no gap. */
   recordClose(isRoutine: boolean): void {
     if (this.#downSince === undefined) this.#pausedAt = undefined
     this.#downSince ??= monotonicNow(this.#clock)
@@ -94,7 +94,8 @@ export class WatchStatus {
   recordError(error: unknown): void {
     this.lastError = this.lastFailure = error
     this.isRefused ||= isPermanent(error)
-    // A 410 shows that the resumed watch never caught up, although it opened. Count the downtime from the pause.
+    // A watch that resumes after a process pause can open and then fail with a 410. The store has then been stale all
+    // along, so count the downtime from the pause.
     if (isGone(error)) this.#downSince ??= this.#pausedAt
     this.recordClose(false)
   }
