@@ -51,7 +51,7 @@ export interface ControllerState {
   onProgress(): void
 }
 
-/** A wait for writes that lasts this long fails the health probes. A stalled watch is normally reloaded far sooner. */
+/** Probes fail if a source lags behind our writes for this long. A stalled watch normally reloads far sooner. */
 const STALLED_AFTER_MS = 30_000
 /** A pass over all keys yields to the event loop after this many, so that it does not delay Lease renewals. */
 const KEYS_PER_TURN = 2000
@@ -83,7 +83,7 @@ export class ControllerRun implements SupervisedRun {
     const settings = { ...supervision?.defaults, ...state.settings }
     this.concurrency = settings.concurrency ?? 1
     this.#state = state
-    // Mark the stop signal as having no timeout, so that reads do not assume a hidden deadline.
+    // Mark the stop signal as having no timeout. Reads otherwise assume that a caller's signal may time out.
     this.#signal = ownSignal(signal)
     this.#supervision = supervision
     this.#clock = state.session.options.clock
@@ -231,7 +231,7 @@ export class ControllerRun implements SupervisedRun {
 
   readonly #countWrite = (): void => void this.#writeCount++
 
-  /** Returns the signal for a reconcile of `key`, unless the key belongs to another replica. */
+  /** Returns the abort signal for a reconcile of `key`, or `undefined` if the key belongs to another replica. */
   #admit(key: string): AbortSignal | undefined {
     if (!this.#supervision) return this.#signal
     this.#seen.add(key)
@@ -259,8 +259,8 @@ export class ControllerRun implements SupervisedRun {
 
   async #process(key: string): Promise<void> {
     const { queue, reconciles, settings, onProgress } = this.#state
-    // Normalize and admit the key again. Keys from `enqueue()` and timers have not been checked yet, and a key's object
-    // or shard can change while it is queued.
+    // Normalize the key now, and check below that it belongs to this replica. Keys from `enqueue()` and timers have had
+    // neither check, and both results can change while a key is queued.
     const canonicalKey = this.#normalize(key)
     if (canonicalKey !== key) {
       queue.add(canonicalKey)

@@ -34,12 +34,12 @@ import { SUPERVISE, type Supervision } from './supervision.ts'
 import { WorkQueue } from './queue/work-queue.ts'
 
 const IDLE_RULES = { signal: withMethods('addEventListener'), timeoutMs: DELAY, skipDelays: ofType('boolean') }
-/** `whenIdle` skips this many backoffs per key: enough for conflicts, without looping on a key that always fails. */
+/** How many retry delays `whenIdle` skips per key. The limit keeps it from looping on a key that always fails. */
 const SKIPPED_BACKOFFS = 5
 
 /**
  * Calls `reconcile` for every object that changes, never concurrently for one key. A reconcile starts only when the
- * sources reflect the session's earlier writes, which it would otherwise repeat. See the option `independentKeys`.
+ * sources reflect the session's earlier writes, so stale data cannot make it repeat a write. See `independentKeys`.
  *
  * @example
  * ```ts
@@ -122,7 +122,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
    * call it while the controller is running.
    */
   owns<O extends KubeObject>(source: ControllerSource<O>, options?: SourceOptions<O>): this
-  /** Accepts a union of different kinds, as `KubeObject`. */
+  /** This overload accepts a source whose type is a union of kinds. Its objects are typed as `KubeObject`. */
   owns(source: ControllerSource, options?: SourceOptions<KubeObject>): this
   owns(source: ControllerSource, options?: SourceOptions<KubeObject>): this {
     return this.watches(source, this.#ownerKeys, options)
@@ -152,7 +152,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
     keys: (object: O) => readonly string[] | Promise<readonly string[]>,
     options?: SourceOptions<O>,
   ): this
-  /** Accepts a union of different kinds, as `KubeObject`. */
+  /** This overload accepts a source whose type is a union of kinds. Its objects are typed as `KubeObject`. */
   watches(
     source: ControllerSource,
     keys: (object: KubeObject) => readonly string[] | Promise<readonly string[]>,
@@ -185,8 +185,8 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   }
 
   /**
-   * Reconciles `namespace/name` even though nothing has changed. Under `runOperator`, this does not reach other
-   * replicas: a key that belongs to one of them waits until this replica takes it over.
+   * Queues a reconcile of `namespace/name`, even though nothing has changed. Under `runOperator`, the call affects only
+   * this replica. If another replica owns the key, the reconcile waits until this replica takes the key over.
    */
   enqueue(key: string, afterMs = 0): void {
     if (typeof key !== 'string') {
@@ -213,16 +213,19 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
 
   /**
    * For tests: resolves when the controller has reconciled the server's current state and written its Events, or has
-   * stopped. It lists each source, and does not wait for timers. Instead, debounced keys and a key's first five retries
-   * run at once, unless `skipDelays` is false.
+   * stopped. The following also applies to the mock server's `cluster.settled({ controllers })`.
    *
-   * An Event's first five retries always run at once. A key that returned `requeueAfterMs` counts as idle.
+   * It does not wait for the controller's timers:
+   * - Debounced keys and a key's first five retries run at once, unless `skipDelays` is false.
+   * - An Event's first five retries always run at once.
+   * - A key that returned `requeueAfterMs` counts as idle.
    *
-   * The lists appear in the mock server's journal of requests, and injected faults and lag affect them. All of this
-   * also applies to the mock server's `cluster.settled({ controllers })`.
+   * It sends a list request for each source. These lists appear in the mock server's journal, and injected faults and
+   * lag affect them.
    *
-   * On a fake clock, step through the delay that a fault causes, or the wait never ends: `timeoutMs` follows that clock
-   * too. Such delays are lag, latency, the retry of a request, and the backoff of a watch after a drop, restart or 410.
+   * With a fake clock, advance the clock past any delay that a fault causes. Otherwise the wait never ends, because
+   * `timeoutMs` uses the same clock. Such delays are lag, latency, request retries, and a watch's backoff after a drop,
+   * restart or 410.
    */
   async whenIdle(options: CallLimits & { readonly skipDelays?: boolean } = {}): Promise<void> {
     const { skipDelays = true, ...limits } = validateOptions('Controller.whenIdle', options, IDLE_RULES)
@@ -249,9 +252,10 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
   }
 
   /**
-   * Starts the sources and reconciles until `signal` aborts, which also aborts the signals of running reconciles. It
-   * waits until those have ended or timed out, stops the informers that it started, and resolves. Informers that were
-   * already running keep running.
+   * Starts the sources, and reconciles until `signal` aborts.
+   *
+   * On abort, the controller aborts the running reconciles, and waits until they end or time out. It then stops the
+   * informers that it started, and resolves. Informers that were already running keep running.
    */
   async run(options: ControllerRunOptions): Promise<void> {
     if (!options?.signal) {

@@ -27,7 +27,7 @@ const MAX_ATTEMPTS = 5
  * Creates a reconciler that stores a finalizer before `apply` runs, and removes it only after `cleanup` has succeeded.
  * Other finalizers are kept, even if they change concurrently.
  *
- * A predicate of your own must pass creations, deletions and the removal of a finalizer, as the built-in ones do.
+ * If you write your own predicate, it must return true for creations, deletions and the removal of a finalizer.
  *
  * If an object stops matching the source's selector, the controller no longer sees it, so the finalizer stays. Remove
  * it with {@link removeFinalizer}.
@@ -141,7 +141,8 @@ function updateFinalizers<T extends KubeObject>(
     const { name = '', namespace = '', resourceVersion } = current.metadata ?? {}
     if (!resourceVersion)
       throw new TypeError(`"${name}" has no resourceVersion; pass the object that the server returned`)
-    // On the first attempt, also test the finalizer list: a cache's `transform` may have dropped some from this copy.
+    // On the first attempt, make the patch verify the existing finalizers. The object may come from a cache whose
+    // `transform` has dropped some of them.
     expected = number === 1 ? current.metadata?.finalizers : undefined
     const operations = [
       ...(expected?.length ? [{ op: 'test', path: '/metadata/finalizers', value: expected }] : []),

@@ -57,9 +57,10 @@ export interface CommonControllerOptions<T> extends Omit<SourceOptions<T>, 'sign
   /** How many keys are reconciled at a time. Default 1. */
   readonly concurrency?: number
   /**
-   * With `true`, a reconcile waits only until the sources reflect the writes of the same key's last reconcile. This is
-   * faster, and safe if no reconcile reads what another key or caller writes. With `false`, it waits for all the
-   * session's writes.
+   * Chooses which writes the sources must reflect before a reconcile starts:
+   * - `false`: all the session's writes.
+   * - `true`: only the writes of the same key's last reconcile. This is faster. It is safe if no reconcile reads
+   *   objects that are written by other keys' reconciles or by other code.
    *
    * Default: `false` for a controller that uses the `for` option.
    */
@@ -74,7 +75,8 @@ export interface CommonControllerOptions<T> extends Omit<SourceOptions<T>, 'sign
   /** The longest retry delay in milliseconds. Default 1,000,000, as in client-go. */
   readonly maxDelayMs?: number
   /**
-   * Limits the retries of all keys together, after a burst of ten seconds' worth. Changes are not limited.
+   * Limits the retry rate across all keys. A burst may use ten times this number. Reconciles that a change triggers are
+   * not limited.
    *
    * Default: no limit, or 10 under `runOperator`, as in client-go.
    */
@@ -102,7 +104,8 @@ export interface ObjectControllerOptions<T extends KubeObject> extends CommonCon
   /** Reconciles one object. It receives a copy, which it may change. */
   readonly reconcile: Reconciler<T>
   /**
-   * Called with the key, instead of `reconcile`, if the source lacks the object. Reliable clean-up needs a finalizer.
+   * Called with the key, instead of `reconcile`, if the object is not in the source, as after a deletion. For clean-up
+   * that must not be missed, use a finalizer.
    */
   readonly reconcileMissing?: Reconciler<string>
 }
@@ -125,7 +128,10 @@ export interface ControllerSettings extends Omit<CommonControllerOptions<KubeObj
   readonly reconcileKey: Reconciler<string>
   /** Whether `reconcileKey` looks up an object by its key. Otherwise keys are opaque, and are not normalized. */
   readonly readsObjects?: boolean
-  /** How long a key waits for the sources to reflect other keys' and callers' writes. Its own writes have no limit. */
+  /**
+   * How long a reconcile waits for the sources to reflect writes from other keys or other code. The wait for the same
+   * key's earlier writes has no limit.
+   */
   readonly waitForOthersMs: number
 }
 

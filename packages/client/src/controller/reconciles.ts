@@ -31,7 +31,8 @@ export class Reconciles {
   async attempt(key: string, context: ReconcileContext, timeoutMs: number): Promise<AttemptResult> {
     const startedAt = monotonicNow(this.#clock)
     const durationMs = (): number => monotonicNow(this.#clock) - startedAt
-    // Link the signals by hand. Unlike `AbortSignal.any`, this frees the signal and its listeners afterwards.
+    // Forward the abort manually, so that the link can be removed afterwards. `AbortSignal.any` would keep the new
+    // signal and its listeners in memory.
     const own = timeoutMs === Infinity ? undefined : new AbortController()
     const unfollow = onAbort(own && context.signal, () => own?.abort(context.signal.reason))
     if (own) recordDeadline(own.signal, this.#clock, timeoutMs, context.signal)

@@ -36,7 +36,7 @@ export interface Source {
   followInformers(attach: InformerListener): (() => void) | undefined
   /** Reports the existing objects and each later change. Returns a function that unsubscribes. */
   onChange(listener: ChangeListener): () => void
-  /** Wraps a caller's predicate, filter or mapping, so that it can safely receive the objects of `onChange`. */
+  /** Wraps a user's predicate, filter or mapping, so that it receives copies of objects that share nested values. */
   protect<Callback>(callback: Callback): Callback
   /** Returns a copy of the object `namespace/name`. */
   get(key: string, signal: AbortSignal): Promise<KubeObject | undefined>
@@ -108,7 +108,7 @@ function viewSource(view: CacheView): Source {
     protect: (callback) => (internal.followInformers ? withCopies(callback) : callback),
     async get(key, signal) {
       const { name, namespace } = parseKey(key)
-      // Treat a key outside the view's namespaces as missing, since `get` would throw. Another source may yield it.
+      // A mapping can produce a key outside the view's namespaces. Treat it as missing, because `view.get` would throw.
       if (namespace && !includesNamespace(view, namespace)) return undefined
       return view.get(name, { signal, ...(namespace && { namespace }) })
     },

@@ -5,7 +5,7 @@ import type { WarningSession } from '../lib/warnings.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { Priority, QueueObserver } from './queue/work-queue.ts'
 
-/** The key of a controller's method that starts a supervised run. It works across copies of one build. */
+/** The key of the hidden method that `runOperator` calls to start a controller. Copies of one build share it. */
 export const SUPERVISE: unique symbol = /* @__PURE__ */ Symbol.for(`freshread.supervise.${BUILD_ID}`)
 
 export type Probe = 'livez' | 'healthz' | 'readyz'
@@ -45,7 +45,7 @@ export interface Failure {
 export interface ControllerLog {
   /** The `logger` for a reconcile of `key`. */
   loggerFor(key: string): Logger | undefined
-  /** @param session the session to warn through, or `undefined` if an `error` listener has received the error */
+  /** Logs a failure. `session` is where to send the warning, or `undefined` if an `error` listener handled it. */
   onFailure(failure: Failure, session: WarningSession | undefined): void
 }
 

@@ -20,7 +20,7 @@ export const DURATION_RULES: Rules<Durations> = {
   retryPeriodMs: duration,
 }
 
-/** @throws TypeError unless the durations let a leader renew in time, and give up before others take over */
+/** Checks that a leader has time to renew its Lease, and gives up before others take over. @throws TypeError if not */
 export function checkDurations(owner: string, { leaseDurationMs, renewDeadlineMs, retryPeriodMs }: Durations): void {
   const check = (isValid: boolean, problem: string): void => {
     if (!isValid) throw new TypeError(`${owner}: ${problem}`)

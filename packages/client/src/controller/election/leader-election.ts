@@ -54,7 +54,7 @@ export const ELECTION_HOOKS: unique symbol = Symbol('election hooks')
 export interface ElectionHooks extends LockHooks {
   /** Whether the lease may be released when the work ends. Otherwise it is left to expire. */
   mayRelease(): boolean
-  /** @param error `undefined` if the attempt succeeded, or only lost a race */
+  /** Called after an attempt to acquire or renew. `error` is `undefined` on success, or if another candidate won. */
   onAttempt(error: unknown): void
   /** Replaces the delay between a candidate's attempts. */
   waitToRetry(ms: number, signal: AbortSignal | undefined): Promise<void>
@@ -77,11 +77,11 @@ const RULES: Rules<LeaderElectionOptions> = {
  *
  * With the default durations, a leader that cannot renew the Lease gives up 12 seconds after it sent its last
  * successful renewal. Other candidates wait 15 seconds before they take over. If the Lease is deleted, its holder
- * creates it again, and candidates that know that it existed wait 15 seconds too.
+ * creates it again. Candidates that saw the Lease before its deletion still wait 15 seconds.
  *
- * After a long pause of the process, work can resume before its signal aborts. The client therefore checks the deadline
- * before each attempt of a write that has this signal, a reconcile's signal, or one derived from them. For other side
- * effects, check {@link isLeader}.
+ * After a long process pause, your work can resume before its signal aborts. The client therefore checks that
+ * leadership has not expired before each write attempt. This covers writes that use the work's signal, a reconcile's
+ * signal, or a signal derived from either. Before other side effects, check {@link isLeader}.
  *
  * The API server does not reject a former leader's writes, so two leaders can still overlap in these cases:
  *
@@ -183,12 +183,13 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     const { clock, random } = this.#environment
     const { releaseOnCancel, retryPeriodMs } = this.#options
     while (!signal?.aborted) {
-      // With `releaseOnCancel`, let the write finish. If aborted, it could be stored after the release reads the Lease.
+      // With `releaseOnCancel`, never abort the write that acquires the Lease. The server could still store an aborted
+      // write after we have tried to release the Lease, which would leave it held.
       await this.#attempt(signal, releaseOnCancel ? undefined : signal)
       if (this.isLeader) return
       const ms = this.#retryMs ?? retryPeriodMs * (1 + JITTER * random())
       const next = this.#hooks?.waitToRetry(ms, signal) ?? delay(clock, ms, signal)
-      // After a Retry-After, also wait out the full delay, because the hook may resolve early.
+      // The `waitToRetry` hook may resolve early. If the server sent a Retry-After, wait for the full delay anyway.
       const hasRetryAfter = retryAfterOf(this.#lastError, clock.now()) > 0
       await Promise.allSettled([next, hasRetryAfter && delay(clock, ms, signal)])
     }
@@ -228,11 +229,11 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     }
   }
 
-  /** Rejects when the term runs out, another candidate holds the lease, or `stop` aborts. */
+  /** Renews the Lease in a loop. Rejects when leadership expires, another candidate takes over, or `stop` aborts. */
   async #keepRenewing(stop: AbortSignal): Promise<never> {
     const { clock } = this.#environment
     const { name, retryPeriodMs } = this.#options
-    // Check the term explicitly. After a long pause, this loop can resume before the overdue deadline's timer fires.
+    // Check the clock for expired leadership. After a process pause, this loop can run before the timeout fires.
     const checkTerm = (): void => {
       if (!this.isLeader) throw this.#causeOfLoss()
     }
@@ -326,7 +327,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
   }
 }
 
-/** Whether an error is the signal's abort reason, or has it as its cause, as the errors of Node's APIs do. */
+/** Whether `error` is the signal's abort reason, or wraps that reason in `cause` as Node's APIs do. */
 export function isCausedByAbort(error: unknown, { aborted, reason }: AbortSignal): boolean {
   return aborted && (error === reason || fieldsOf(error).cause === reason)
 }

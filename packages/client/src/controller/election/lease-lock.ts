@@ -42,7 +42,7 @@ export interface MemberChange {
 /** Internal lock options that only `runOperator` passes. */
 export interface LockHooks {
   readonly members?: LeaseMembers | undefined
-  /** Whether a missing Lease may have had a holder, although this candidate has never seen it. */
+  /** Whether to assume that a missing Lease was deleted while held, even if this candidate never saw the Lease. */
   readonly mayBeHeld?: (() => boolean) | undefined
   /** Labels to add to the Lease. Its other labels are kept. */
   readonly labels?: Readonly<Record<string, string>> | undefined
@@ -70,7 +70,7 @@ export class LeaseLock {
   #observed: Lease | undefined
   /** When this process last saw the spec change. The Lease's timestamps are ignored, as they come from other clocks. */
   #observedAt = 0
-  /** Whether the Lease had a holder when last seen, or a write has since lost a race with another candidate. */
+  /** True if the Lease had a holder when last seen, or if our write has since failed with a conflict. */
   #mayHaveHolder = false
   /** When a read first found the Lease missing. It is cleared once the Lease is known to exist again. */
   #missingSince: number | undefined
@@ -104,7 +104,8 @@ export class LeaseLock {
       try {
         return await this.#claim(this.#observed, writeSignal)
       } catch (error) {
-        // Stop for a Retry-After. Otherwise read the Lease, to see whether it changed or only the response was lost.
+        // The renewal failed. If the server sent a Retry-After, send no more requests now. Otherwise read the Lease
+        // below, to see whether it has changed or only our response was lost.
         if (retryAfterOf(error, this.#clock.now())) throw error
       }
     }
@@ -183,10 +184,13 @@ export class LeaseLock {
     }
   }
 
-  /** Builds a member's renewal as a JSON patch without a resourceVersion, so that conflicts cannot starve a member. */
+  /**
+   * Builds the JSON patch with which one process renews a shared Lease. The patch has no resourceVersion, so it does
+   * not conflict with the other processes' renewals.
+   */
   #memberRenewal(current: Lease, members: LeaseMembers): object[] {
     const { value, expired } = members.nextChange()
-    // Only ever raise the duration, because other candidates must wait for the member with the longest term.
+    // Never shorten a shared Lease's duration, because another process that shares it may rely on the longer value.
     const isTooShort = (current.spec?.leaseDurationSeconds ?? 0) < this.#durationSeconds
     const labels = this.#updatedLabels(current)
     const pathOf = (annotation: string): string => `/metadata/annotations/${annotation.replace('/', '~1')}`
@@ -241,8 +245,8 @@ export class LeaseLock {
   }
 
   /**
-   * Whether another candidate may still be working under a Lease that is now missing. Anyone could have acquired or
-   * renewed it just before its deletion, so the wait counts from the read that found it missing.
+   * Whether the holder of a deleted Lease may still be acting as leader. It could have renewed just before the
+   * deletion, so this stays true for a full lease duration after we first found the Lease missing.
    */
   #mayOutliveDeletion(): boolean {
     const { leaseDurationMs, mayBeHeld } = this.#options

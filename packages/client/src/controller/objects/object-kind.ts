@@ -9,8 +9,9 @@ interface TypeMeta {
 }
 
 /**
- * The real kinds of metadata-only objects, keyed by their `metadata`. Their `kind` field stays PartialObjectMetadata.
- * Otherwise the server would accept such an object in an update, and erase the stored data.
+ * The real kinds of metadata-only objects, keyed by their `metadata`. The objects keep the `kind`
+ * PartialObjectMetadata, so that the server rejects them in an update. With the real kind, an update would erase the
+ * stored data.
  */
 const resolvedKinds = sharedState('resolvedKinds', () => new WeakMap<object, TypeMeta>())
 

@@ -22,7 +22,7 @@ export function generationChanged(object: KubeObject | undefined, before: KubeOb
 }
 
 /**
- * Passes changes to labels, creations, deletions and the removal of a finalizer.
+ * Accepts a change if the labels differ. Also accepts creations, deletions and the removal of a finalizer.
  *
  * @example
  * ```ts
@@ -34,7 +34,7 @@ export function labelsChanged(object: KubeObject | undefined, before: KubeObject
 }
 
 /**
- * Passes changes to annotations, creations, deletions and the removal of a finalizer.
+ * Accepts a change if the annotations differ. Also accepts creations, deletions and the removal of a finalizer.
  *
  * @example
  * ```ts
@@ -49,7 +49,7 @@ function isLifecycleChange(object: KubeObject | undefined, before: KubeObject | 
   const [current, previous] = [object?.metadata, before?.metadata]
   if (!current || !previous || current.uid !== previous.uid) return true
   if (current.deletionTimestamp && !previous.deletionTimestamp) return true
-  // A removed finalizer counts: the controller may need to restore it, or its clean-up may be waiting for that.
+  // Reconcile when a finalizer is removed. The controller may need to restore its own, or be waiting for another to go.
   return previous.finalizers?.some((finalizer) => !current.finalizers?.includes(finalizer)) ?? false
 }
 

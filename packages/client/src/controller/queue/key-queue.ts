@@ -1,7 +1,10 @@
 /** A first-in, first-out queue of unique keys with values. `add`, `remove` and `shift` take constant time. */
 export class KeyQueue<Value> {
   readonly #entries = new Map<string, Value>()
-  /** `shift` reuses one iterator, as a new one would rescan deleted entries. It never finishes, so it sees new keys. */
+  /**
+   * The iterator that `shift` reuses, because a new iterator would rescan deleted entries. `shift` never reads past the
+   * end, so the iterator stays live and also yields keys that are added later.
+   */
   readonly #cursor = this.#entries.entries()
 
   get size(): number {

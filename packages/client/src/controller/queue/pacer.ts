@@ -8,7 +8,7 @@ const MAX_STEPS = 1000
 /** Runs steps in microtasks, but yields regularly, so that reconciles without I/O cannot starve the event loop. */
 export class Pacer {
   readonly #clock: Clock
-  /** The start time and number of the steps in the current turn of the event loop. */
+  /** When the first step of this event loop turn started, and how many steps have run since. */
   #burst: { readonly startedAt: number; steps: number } | undefined
 
   constructor(clock: Clock) {

@@ -5,8 +5,8 @@ import { KeyQueue } from './key-queue.ts'
 const BURST_SECONDS = 10
 
 /**
- * Releases keys for retry in order, at a limited rate. Only a released key counts against the rate, so a key that is
- * removed early, because its object changed, does not delay the others.
+ * Releases keys for retry in order, at a limited rate. A key counts against the rate only when it is released. A key
+ * that is removed while waiting therefore does not delay the others.
  */
 export class RetryLimiter {
   readonly #clock: Clock

@@ -18,13 +18,14 @@ export interface EventRecorderOptions {
  * Records Events in the background. As in client-go, a repeated Event increases a count, similar ones are combined,
  * and a flood is dropped. A failed write goes to the session's `warn`, and never fails a reconcile.
  *
- * The tenth message for one reason starts a combined Event. An object gets 25 writes per type, and then one every five
- * minutes.
+ * From the tenth different message with the same reason, an object's messages share one Event. Each object is
+ * limited to a burst of 25 writes per type (Normal or Warning), and then one write every five minutes.
  *
  * After a network error, 429, 502, 503 or a gateway's 504, an Event is retried for up to 30 seconds, which keeps the
- * process alive. If that is not enough, the Events behind it get one attempt each. An Event is also dropped if the server
- * rejects it, an attempt takes over 10 seconds, or 50,000 others are waiting. Consecutive failures cause one warning, and
- * {@link dropped} counts them all.
+ * process alive. If it still fails, it is dropped, and the Events queued behind it get only one attempt each.
+ *
+ * An Event is also dropped if the server rejects it, an attempt takes over 10 seconds, or 50,000 others are waiting.
+ * Consecutive failures cause only one warning, but {@link dropped} counts every dropped Event.
  *
  * @example
  * ```ts

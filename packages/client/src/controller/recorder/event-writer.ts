@@ -28,7 +28,7 @@ export interface Occurrence extends EventDetails {
 interface QueuedEvent extends Occurrence {
   readonly series: EventSeries
   readonly count: number
-  /** The writer's outage count when the Event was queued. If the count has grown since, the Event is not retried. */
+  /** The writer's outage count when this Event was queued. An Event that has waited through an outage gets no retry. */
   readonly outages: number
   /** Aborts when a shutdown drops the Event. */
   readonly signal: AbortSignal
@@ -40,7 +40,10 @@ const MAX_CORRELATORS = 4096
 const MAX_PENDING = 50_000
 /** A write that takes longer than this is dropped, because all later Events wait behind it. */
 const WRITE_TIMEOUT_MS = 10_000
-/** Long enough for an API server restart, but below client-go's two minutes, as retries keep the process alive. */
+/**
+ * How long to retry an Event. This covers an API server restart. It is shorter than client-go's two minutes, because
+ * retries keep the process alive.
+ */
 const RETRY_FOR_MS = 30_000
 /** How many of an Event's retries `flush()` runs without their delay. */
 const SKIPPED_BACKOFFS = 5
@@ -78,8 +81,8 @@ export class EventWriter {
   }
 
   /**
-   * For a shutdown: waits for the Events recorded so far through `client` and the clients that share its connections,
-   * whatever their session. When `signal` aborts, it drops the rest with a warning and resolves.
+   * Waits at shutdown for the pending Events of `client`, and of all clients that share its connections, in any
+   * session. If `signal` aborts, it drops the remaining Events with a warning and resolves.
    */
   static async drain(client: KubeSender, signal?: AbortSignal): Promise<void> {
     const writes = new Map(unfinishedWrites(client))
@@ -203,7 +206,7 @@ export class EventWriter {
     }
     const create = (): Promise<boolean> =>
       succeeds(events.create({ ...body, metadata: { name: series.name! } }, call), 409)
-    // A retry keeps the name, so AlreadyExists means that only the earlier response was lost.
+    // Retry a create with the same name. AlreadyExists then means that the earlier attempt succeeded.
     if (event.hasSentCreate) return void (await create())
     if (series.name && (await succeeds(events.patch(series.name, latest, 'merge', call), 404))) return
     event.hasSentCreate = true

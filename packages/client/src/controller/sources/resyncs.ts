@@ -6,7 +6,7 @@ import type { WorkQueue } from '../queue/work-queue.ts'
 /** The resync period varies by up to 10%, as in controller-runtime. */
 const JITTER = 0.1
 
-/** Periodically queues each object that passes the controller's `filter` and `predicate` as a new object. */
+/** Periodically queues each object that `filter` and `predicate` accept. The predicate is called as for a creation. */
 export class Resyncs {
   readonly #settings: ControllerSettings
   readonly #periodMs: number

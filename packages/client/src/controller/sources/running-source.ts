@@ -17,7 +17,7 @@ interface RunningSourceOptions {
   /** Whether the resource may be missing from the cluster. */
   isOptional(): boolean
   onMissed(object: KubeObject): void
-  /** @param warning the text to log if the controller has no `error` listener; omitted if the informer logs its own */
+  /** Reports a failure. `warning` is logged if there is no `error` listener, and is unset if the informer logs. */
   onError(error: unknown, warning?: string): void
 }
 
@@ -48,7 +48,7 @@ export class RunningSource {
     this.#disposers.push(source.followInformers((informer, isMember) => this.#follow(informer, isMember)))
   }
 
-  /** Starts the source, and resolves once it has loaded its objects or is allowed to be missing. */
+  /** Starts the source. Resolves once it has loaded, or once an optional source is found to be unavailable. */
   async start(): Promise<void> {
     const { source } = this
     if (this.#options.waitForSource) await this.waitForSession()
@@ -94,7 +94,10 @@ export class RunningSource {
       }))
   }
 
-  /** Resolves once reads reflect the session's writes. It retries, or a reconcile could repeat writes it cannot see. */
+  /**
+   * Resolves once the source reflects the session's writes. A failed wait is retried, because a reconcile that reads
+   * stale data could repeat those writes.
+   */
   async waitForSession(): Promise<void> {
     const { signal } = this.#removed
     const { resource } = this.source.original
@@ -140,7 +143,7 @@ export class RunningSource {
         this.#removed.signal,
       )
     } catch (error) {
-      // Ignore the error for a view. It means that the cache was closed, which is reported separately.
+      // For a cache view, an error means that the cache was closed. That is reported elsewhere, so ignore it.
       if (!this.source.hasFallback) throw error
     }
   }
@@ -185,7 +188,10 @@ export class RunningSource {
     return this.#options.isOptional() && isNotFound(error)
   }
 
-  /** Reports a refused wait once. Reconciles continue, and only the reads that need the refused request fail. */
+  /**
+   * Reports, once, that the server refused a request to check the source's freshness. Reconciles continue, but any read
+   * that needs the same request fails.
+   */
   #onWaitRefused(error: unknown): void {
     if (this.#isWaitRefused || this.#isExpected(error)) return
     this.#isWaitRefused = true
@@ -208,7 +214,7 @@ export class RunningSource {
     const onConnection = (): void => {
       if (informer.connection !== 'stopped' || !this.#required.has(monitor)) return
       const message = stoppedMessage(this.source.original)
-      // Report in a microtask, so that stopping the source just before aborting the controller is not an error.
+      // Delay the report by a microtask. A program can then stop the source and abort the controller without an error.
       void Promise.resolve().then(() => this.#report(new Error(message), message))
     }
     monitors.add(monitor)

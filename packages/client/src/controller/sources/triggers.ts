@@ -42,8 +42,9 @@ export class Triggers {
   readonly #options: TriggersOptions
   readonly #entries = new Map<Source['original'], Entry>()
   /**
-   * The triggers with an asynchronous `keysOf`, each with the one object that it has already mapped. They are paused
-   * until the sources have synced, because each call could read a view that is still loading, and so query the server.
+   * The triggers that are paused until the sources have synced. A trigger is paused as soon as its `keysOf` returns a
+   * promise, because further calls could read a loading view, and each send a request. Each value is the object that
+   * `keysOf` has already received.
    */
   #paused: Map<Trigger, KubeObject> | undefined = new Map()
 

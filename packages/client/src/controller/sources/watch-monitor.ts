@@ -20,7 +20,7 @@ export class WatchMonitor {
   readonly #status: WatchStatus
   /** Called whenever the informer's state may have changed. */
   readonly #checks = new Set<() => void>()
-  /** The last error, kept until the watch is live. The informer clears its own after a list, before the watch opens. */
+  /** The last error, kept until the watch opens. `informer.lastError` is cleared too early, when a list succeeds. */
   #lastError: unknown
   #reportedMessage: string | undefined
   #isDisposed = false
