@@ -5,9 +5,9 @@
 // 3. The session (`session/`) pins and retries the request, and sends each attempt through an `HttpTransport`.
 // 4. `Transport` returns the body, or throws an error response as a `KubeError` (`kube-error.ts`).
 //
-// `resource/` also has discovery, paging and selectors. `apply/` applies, compares and prunes manifests, `pods/` has
-// logs, exec and eviction, and `access/` checks permissions. `explain/` writes the remedies in errors and warnings.
-// `types/` has the types of the built-in kinds, most of which are generated.
+// `resource/` also has discovery, paging and selectors. `apply/` applies, compares and prunes manifests, and `access/`
+// checks permissions. `explain/` writes the remedies in errors and warnings. `types/` has the types of the built-in
+// kinds, most of which are generated. Logs, exec and eviction are in `../workloads/`.
 import { showingCaller, withCallerStack } from '../lib/caller-stack.ts'
 import type { AxiosLike } from '../adapters/axios-fetch.ts'
 import { currentRequestOptions } from '../compat/options.ts'
@@ -77,9 +77,9 @@ export interface KubeClientOptions {
    * `kubectl --token`, the kubeconfig's impersonation (`as`) still applies. An `Impersonate-User` header replaces only
    * the impersonation.
    *
-   * The values of `Impersonate-*` headers are sent as UTF-8. Only clients from `connect()` and `makeKubeClient()` can
-   * repeat such a header, as several groups require. Give the values as an array of pairs, because a `Headers` instance
-   * joins them into one.
+   * The values of `Impersonate-*` headers are sent as UTF-8. Impersonating several groups needs a repeated header,
+   * which only clients from `connect()` and `makeKubeClient()` can send. Pass repeated headers as an array of pairs,
+   * because a `Headers` instance joins their values.
    */
   readonly headers?: HeaderValues | HeadersProvider
   /**
@@ -92,7 +92,7 @@ export interface KubeClientOptions {
    * that keeps the method, the write is sent again without that option.
    *
    * A browser hides redirects. If a gateway's 303 turns an update, patch or delete into a GET of the object, the write
-   * seems to succeed. With your own `fetch`, so does a 303 that follows a 307.
+   * seems to succeed. With your own `fetch`, this can also happen outside a browser, if the 303 follows a 307.
    */
   readonly fetch?: (url: string, init: RequestInit) => Promise<Response>
   /**
@@ -118,9 +118,8 @@ export interface KubeClientOptions {
    *
    * - The runtime's built-in WebSocket does not report replies to pings. `connect()` avoids this by using the `ws`
    *   package, except when it has to connect through undici's global dispatcher.
-   * - The server does not reply to pings while a pod leaves its input unread. The client therefore ignores a missing
-   *   reply if an exec or port-forward has sent more than 32 KiB in total, including some since the last ping that got
-   *   a reply.
+   * - The server does not reply to pings while a pod leaves its input unread. So once an exec or port-forward has sent
+   *   more than 32 KiB, the client ignores a missing reply if it has sent input since the last successful ping.
    */
   readonly webSocket?: WebSocketFactory
   /**
@@ -140,12 +139,15 @@ export interface KubeClientOptions {
    */
   readonly resilient?: boolean | undefined
   /**
-   * The `timeoutMs` of calls that set none. A call passes `Infinity` to have no limit. Default: no limit, or 120,000 with
-   * `resilient`. For the subresources `log` and `proxy`, that default restarts whenever a successful response delivers data.
+   * The default `timeoutMs` for calls. A call can pass `Infinity` to have no limit. Default: no limit, or 120,000 with
+   * `resilient`.
    *
-   * It limits each request with its retries, so each page of a list has its own limit. It does not limit a wait such as
-   * `waitFor` as a whole. It applies to a watch or a followed log only until the stream opens, including any
-   * `waitForStart`. Informers, caches, exec and port-forward keep their own limits.
+   * - The timeout covers one request and its retries, so each page of a list has its own limit.
+   * - It does not limit the total time of a wait such as `waitFor`.
+   * - For a watch or a followed log, it applies only until the stream opens, including any `waitForStart`.
+   * - Informers, caches, exec and port-forward keep their own limits.
+   * - For the subresources `log` and `proxy`, the default timeout of `resilient` restarts whenever a successful
+   *   response delivers data.
    */
   readonly timeoutMs?: number | undefined
   /**
@@ -272,7 +274,7 @@ export class KubeClient implements KubeSender {
     Object.defineProperty(this, TRANSPORT, { value: transport, configurable: true })
   }
 
-  /** The API server as the session's events name it: its origin and path prefix, or its configured id. */
+  /** The API server's name in session events. This is its origin and path prefix, or its configured id. */
   get server(): string {
     if (this.#server !== undefined) return this.#server
     const { baseURL } = this.#transport.link
@@ -282,8 +284,8 @@ export class KubeClient implements KubeSender {
   }
 
   /**
-   * The cluster that the headers select, if `server` has several. With a `headers` function, the latest request
-   * decides.
+   * The cluster that the request headers select, if `server` routes to several clusters. If `headers` is a function,
+   * this is the cluster of the latest request.
    */
   get cluster(): string | undefined {
     return this.#transport.cluster
@@ -313,8 +315,8 @@ export class KubeClient implements KubeSender {
     /**
      * The default namespace of `kind()`, `apply()` and the pod functions. Default: this client's.
      *
-     * `resource()` does not use it, so its lists cover all namespaces. The client warns once if such a list has another
-     * namespace's object. Call `.in('')` on the resource if you mean that.
+     * `resource()` does not use this default, so its lists cover all namespaces. The client warns once if such a list
+     * has an object from another namespace. To list all namespaces on purpose, call `.in('')` on the resource.
      */
     readonly namespace?: string | undefined
     /**
@@ -346,11 +348,13 @@ export class KubeClient implements KubeSender {
       readonly extra?: Readonly<Record<string, readonly string[]>> | undefined
     }
   }): KubeClient {
-    // Reject a promise, a client or a missing argument. It has no "token", so it would select this client's identity.
+    // Reject a promise, a client or a missing argument. None of them has a "token", so the new client would silently
+    // keep this client's identity.
     if (!isRecord(options) || TRANSPORT in options) {
       throw new TypeError(`KubeClient.with: expected options such as { token }, got ${describeSecret(options)}`)
     }
-    // Reject unknown options even if they are undefined, or a misspelled "token" could select this client's identity.
+    // Reject unknown options even if they are undefined. With a misspelled "token", the new client would silently keep
+    // this client's identity.
     for (const name in options) checkOptionName('KubeClient.with', name, WITH_RULES)
     const { session = this.session, namespace = this.namespace } = validateOptions(
       'KubeClient.with',
@@ -410,10 +414,11 @@ export class KubeClient implements KubeSender {
   /**
    * Returns a client for the resource of a kind, found by discovery. The object type is inferred from the arguments.
    *
-   * The client caches its lookups. It asks the server again for a kind that is not in the cache, so it finds a CRD that
-   * was installed later. It also does so after the server has rejected a request's URL or kind, as it does when a CRD
-   * has been recreated with another scope or name. An existing resource client keeps its old URL, so call this method
-   * again to get a new one.
+   * The client caches its lookups. It asks the server again if a kind is not in the cache, so it finds a CRD that was
+   * installed later.
+   *
+   * If a CRD is recreated with another scope or name, the server rejects the old URL or kind, and the client drops the
+   * cached lookup. An existing resource client keeps its old URL, so call this method again to get a new client.
    *
    * @param options `namespace` defaults to the client's, and `''` means all. Cluster-scoped kinds ignore it
    * @throws KubeError with code 404 if the server has no such kind
@@ -486,17 +491,19 @@ export class KubeClient implements KubeSender {
   }
 
   /**
-   * Closes this client and the clients derived from it, and releases the connections that `connect()` opened. Their
-   * watches, logs, streams, exec sessions, requests in flight and later calls fail with the code `ERR_CLIENT_CLOSED`. A
-   * write in flight may still be applied. Their informers stop, so abort controllers first.
+   * Closes this client and the clients derived from it, and releases the connections that `connect()` opened. Closing a
+   * client twice is harmless.
    *
-   * Closing a client from `with()` leaves its parent, the parent's other clients and their shared connections open.
-   * Such a client needs no closing. Closing a client twice is harmless.
+   * - Watches, logs, streams, exec sessions, requests in flight and later calls fail with the code `ERR_CLIENT_CLOSED`.
+   * - A write in flight may still be applied.
+   * - Informers stop, so abort controllers first.
    *
-   * A client from `new KubeClient()` does not own its connections, so its requests in flight run to their end,
-   * except for watches, logs, streams and calls with `waitForServerMs`.
-   * With your own `fetch` or axios, a stream without a signal or a timeout keeps its
-   * connection until the response begins.
+   * You need not close a client from `with()`. If you do, its parent, its siblings and their shared connections stay
+   * open.
+   *
+   * A client from `new KubeClient()` does not own its connections. It ends watches, logs, streams and calls with
+   * `waitForServerMs`, but lets other requests in flight finish. With your own `fetch` or axios, a stream that has no
+   * signal or timeout stays connected until its response begins.
    */
   close(): Promise<void> {
     return this.#transport.close()
@@ -574,8 +581,8 @@ export class KubeClient implements KubeSender {
    */
   async stream(request: KubeRequest, options: CallOptions = {}): Promise<ByteStream> {
     const current = currentRequestOptions(options, this.session)
-    // Skip the default timeout and error details for an informer, which has its own limits and lists after a failed
-    // watch.
+    // Skip the default timeout and error details for an informer. It has its own limits, and it sends a list request
+    // after a failed watch.
     if (current.background) return this.#transport.stream(request, current)
     try {
       return await this.#transport.stream(request, withDefaultTimeout(this, current))

@@ -49,9 +49,12 @@ export class KubeError extends Error {
   /**
    * The response body, if it is a Kubernetes Status.
    *
-   * The server quotes the object in some errors. For a Secret, `REDACTED` replaces such quotations and the Secret's values
-   * in the message, in `status` and in `response`. Two kinds of value cannot be recognized in a webhook's own wording: one
-   * of fewer than four characters, and a stored one that the request did not contain and that the webhook has decoded.
+   * The server quotes the object in some errors. For a Secret, such quotations and the Secret's values are replaced
+   * with `REDACTED` in the message, in `status` and in `response`.
+   *
+   * A webhook's own message can still reveal a value in two cases:
+   * - The value has fewer than four characters.
+   * - The webhook has decoded a stored value that was not in the request.
    */
   readonly status: Status | undefined
   /** The underlying client's response or error. */
@@ -222,7 +225,8 @@ function detailsOf(error: unknown): Status['details'] {
 }
 
 /**
- * Whether the server does not serve the URL at all. In contrast, a 404 for a missing object or namespace has its name.
+ * Whether an error means that the server does not serve the URL at all. A 404 that names a missing object or namespace
+ * does not count.
  */
 export function isUnknownPath(error: unknown): boolean {
   return isNotFound(error) ? !detailsOf(error)?.name : misaddressedResource(error) !== undefined

@@ -65,7 +65,8 @@ export async function authorize(
 }
 
 /**
- * Like {@link authorize}, but returns a denial's error instead of throwing it. A denied user has been authenticated.
+ * Like {@link authorize}, but returns the error if the review denies the read. A failed review still throws, so a
+ * returned error proves that the server authenticated the user.
  */
 export async function findDenial(
   user: KubeSender,
@@ -78,7 +79,8 @@ export async function findDenial(
   signal?.throwIfAborted()
   let decision: AccessDecision | undefined
   try {
-    // The check, the cache and the review use the same headers, since a `headers` function may serve several users.
+    // Resolve the headers once for the cluster check, the cache key and the review. A `headers` function may return a
+    // different user's credentials on each call.
     decision = await transport.withHeaders(signal, (headers) =>
       isSameCluster(user, headers, owner)
         ? abortable(decide(user, owner, headers, read), signal)

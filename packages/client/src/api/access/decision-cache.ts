@@ -13,8 +13,8 @@ export const ALLOW_TTL_MS = 5000
 export const DENY_TTL_MS = 1000
 
 /**
- * The cache's limit, in characters because tokens and selectors vary in length. About 6,000 decisions with 1 kB tokens
- * fit.
+ * The cache's size limit, in characters. It does not count entries, because tokens and selectors vary in length. With 1
+ * kB tokens, it holds about 6,000 decisions.
  */
 export const MAX_SIZE = 8_000_000
 const ENTRY_OVERHEAD = 300

@@ -36,18 +36,19 @@ import { warnOfUnusedNamespace } from './unused-namespace.ts'
  * UTF-8 or UTF-16. The YAML parser is loaded on first use. Parsing needs more memory than the text: allow a 256 MB heap
  * for 2.7 MB of empty maps.
  *
- * After it has written CRDs, `apply` waits until the server serves them. It also retries the input's objects of an updated
- * CRD if the schema rejects them. These waits share two seconds, or `timeoutMs` if that is less. A dry run does not wait.
+ * After writing CRDs, `apply` waits until the server serves them. If a CRD was just updated and its schema rejects an
+ * object, `apply` retries that object. These waits take at most two seconds in total, or `timeoutMs` if that is less. A
+ * dry run does not wait.
  *
  * If a CRD has been recreated with another scope or name, `apply` looks the kind up again and resends the object.
  *
- * `apply` treats Helm's and Argo CD's hooks like any object, and warns of deletion, rollback and test hooks. It
- * also warns of a Secret's key that neither the manifest nor another manager sets, such as one removed from `stringData`.
+ * `apply` treats Helm's and Argo CD's hooks like any object, and warns of deletion, rollback and test hooks. It also
+ * warns if a Secret keeps a key that no manager sets any more, such as a key that you removed from `stringData`.
  */
 export interface ApplyOptions extends CallOptions {
   /**
-   * The manager of the applied fields. An apply removes the fields that the same manager applied before and the input
-   * omits, so give each program its own. To rename a manager, pass the old name in `takeOverFrom`.
+   * The manager of the applied fields. If this manager applied a field before and the input now omits it, the field is
+   * removed. Give each program its own manager. To rename a manager, pass the old name in `takeOverFrom`.
    *
    * @default 'freshread'
    */
@@ -61,21 +62,22 @@ export interface ApplyOptions extends CallOptions {
   readonly namespace?: string
   readonly dryRun?: 'All'
   /**
-   * Takes over the fields of an earlier client-side `kubectl apply`, as `kubectl apply --server-side` does. The manifest
-   * can then change them, and a field that it omits is removed. So is the `last-applied-configuration` annotation.
-   * Use it only with whole objects.
+   * Takes over the fields of an earlier client-side `kubectl apply`, as `kubectl apply --server-side` does. The
+   * manifest can then change those fields. Any that it omits are removed, along with the `last-applied-configuration`
+   * annotation. Use this option only with complete objects.
    *
    * A field that another manager has changed since, for example with `kubectl scale`, is still a conflict. Unlike in
    * kubectl, a value that the server has defaulted or normalized causes no conflict.
    *
-   * It reads each object first, so it needs the verb `get`. A dry run has to validate the object with both its old and
-   * its new fields. It therefore fails if they exclude each other, such as `value` and `valueFrom`, although the real
-   * call succeeds. `diffManifests` then shows the manifest as written.
+   * A takeover reads each object first, so it needs the verb `get`.
+   *
+   * A dry run validates the old and new fields together. It fails if they are mutually exclusive, such as `value` and
+   * `valueFrom`, even though a real apply would succeed. `diffManifests` then shows the manifest as written.
    *
    * The fields of Helm, server-side kubectl and other tools stay, with a warning. See `takeOverFrom` for those.
    *
-   * If an object has no `managedFields`, only the fields that still have the value in the annotation count as kubectl's.
-   * Changing any other is a conflict, as in kubectl.
+   * If an object has no `managedFields`, a field counts as kubectl's only if its value still matches the annotation.
+   * Changing any other field is a conflict, as in kubectl.
    *
    * @default false
    */
@@ -88,35 +90,40 @@ export interface ApplyOptions extends CallOptions {
   /**
    * Makes the objects the members of an ApplySet (KEP-3659), and deletes the earlier members that the input omits.
    *
-   * Members get the label `applyset.kubernetes.io/part-of`. An object leaves the set if the same field manager
-   * applies it without this option, or with another set. If another manager applies it, it stays until you remove the label.
+   * Members get the label `applyset.kubernetes.io/part-of`. An object leaves the set if the same field manager applies
+   * it without this option, or with another set. After an apply by a different manager, the object remains a member
+   * until you remove the label.
    *
    * The set's parent object records the members' kinds and namespaces. The client needs the verbs `get`, `create` and
    * `patch` for the parent, and `list`, `get` and `delete` for those kinds in those namespaces.
    *
    * - Nothing is deleted unless every object was applied. The first failed deletion ends the call with its error.
-   * - Deleting a Namespace or a CRD also deletes its objects, including those outside the set. It warns if a CRD has
-   *   such objects, or if it may not list them in all namespaces. The client does not wait for finalizers.
-   * - It forgets a recorded kind that is not served and has no CRD. That check needs `list` and `get` for CRDs.
-   * - Calls should not overlap. If their objects have different names, the call that started first fails with a conflict.
-   *   If only the contents differ, it warns. In both cases, apply the right manifest again. The parent records a digest of
-   *   the contents for this. The digest covers only a Secret's name and keys, so calls that differ only in a
-   *   Secret's values are not detected.
-   * - If a document repeats `metadata`, as when two files are joined without `---`, it warns and deletes nothing.
-   *   If that document has a Secret, it throws a `TypeError`, even without this option.
-   * - If it may not list a recorded kind in a namespace, it warns and continues, unless the input has such an object.
+   * - Deleting a Namespace or a CRD also deletes its objects, including those outside the set. The client warns if a
+   *   CRD has such objects, or if listing them in all namespaces is forbidden.
+   * - The client does not wait for finalizers.
+   * - The set forgets a recorded kind that is not served and has no CRD. That check needs `list` and `get` for CRDs.
+   * - Calls should not overlap. If their objects have different names, the call that started first fails with a
+   *   conflict. If only the contents differ, that call warns. In both cases, apply the right manifest again.
+   * - To detect overlaps, the parent records a digest of the contents. The digest covers only a Secret's name and keys,
+   *   so it misses calls that differ only in a Secret's values.
+   * - If a document repeats `metadata`, as when two files are joined without `---`, the call warns and deletes nothing.
+   *   If that document has a Secret, the call throws a `TypeError`, even without this option.
+   * - If listing a recorded kind in a namespace is forbidden, the call warns and continues. It fails instead if the
+   *   input has an object of that kind in that namespace.
    *
-   * It keeps these objects, each with a warning:
+   * Pruning keeps these objects, each with a warning:
    *
-   * - A protected object: one that is stored with the annotation `helm.sh/resource-policy: keep` or `helm.sh/hook`; with
-   *   `Prune` or `Delete` set to `false` or `confirm` in `argocd.argoproj.io/sync-options`; or with the annotation or label
-   *   `kustomize.toolkit.fluxcd.io/prune: disabled`, `reconcile: disabled` or `ssa: Ignore`. A hook other than a CRD is not
-   *   protected if its `helm.sh/hook-delete-policy` has `hook-succeeded`.
+   * - An object protected for Helm: it is stored with the annotation `helm.sh/resource-policy: keep` or `helm.sh/hook`.
+   *   A hook other than a CRD is not protected if its `helm.sh/hook-delete-policy` has `hook-succeeded`.
+   * - An object protected for Argo CD: its stored `argocd.argoproj.io/sync-options` sets `Prune` or `Delete` to
+   *   `false` or `confirm`.
+   * - An object protected for Flux: it is stored with the annotation or label
+   *   `kustomize.toolkit.fluxcd.io/prune: disabled`, `reconcile: disabled` or `ssa: Ignore`.
    * - A `hook-succeeded` hook that is an unfinished Job or Pod, and the hooks that it uses, such as its service account and roles.
-   * - An object whose label no server-side apply has set, such as an operator's copy. A copy counts as a member if it is
-   *   written with a server-side apply, or restored from a backup together with its `managedFields`.
-   * - Without the option `namespace`, the members in namespaces where the input has no object. While one of them has no
-   *   other reason to stay, the cluster-scoped members stay too. The client's default namespace does not count as that option.
+   * - An object that did not get the set's label from a server-side apply, such as an operator's copy of a member. A
+   *   copy does count as a member if it is applied server-side, or restored from a backup with its `managedFields`.
+   * - Members in namespaces that the input does not use, unless you pass the option `namespace`. The client's default
+   *   namespace does not count. If a member is kept for this reason alone, all cluster-scoped members are kept too.
    * - An object with an owner reference to anything but the parent.
    * - The owners of an applied or protected object, and the PersistentVolume of a protected claim. The client cannot know
    *   the owners of an object that it cannot read.
@@ -216,10 +223,12 @@ const MANAGER_NAMES: Rule = {
 export interface ApplyPlan {
   readonly context: ManifestContext
   readonly fields: FieldOptions
-  /** With `prune`, the objects have the set's label. */
+  /** The objects to apply. With `prune`, they already have the ApplySet's `part-of` label. */
   readonly manifests: readonly Manifest[]
   readonly set: ApplySet | undefined
-  /** False if one object of the input has overwritten another. Pruning would delete the overwritten object. */
+  /**
+   * False if parsing lost an object, as when `---` is missing. Pruning is then skipped, or it would delete that object.
+   */
   readonly isComplete: boolean
 }
 
@@ -358,14 +367,16 @@ export async function applyManifests(
   // Warn only with `prune` or `takeOver`. It is normal for a controller to apply an object that is being finalized.
   if (set || fields.takeOver) warnOfDeletions(context, stored)
   if (failures.length) {
-    // Record the applied kinds again if a concurrent call changed the set. Ignore errors, which would hide `failures`.
+    // If a concurrent call changed the set, `assertCurrent` adds this call's kinds back to the parent. Ignore its
+    // errors, which would hide `failures`.
     if (!dryRun && !context.outage) await set?.assertCurrent().catch(() => signal?.throwIfAborted())
     throw new ApplyError(failures, stored)
   }
   if (!set) return stored
 
   const beforeDelete = dryRun ? undefined : options.prune!.beforeDelete
-  // Pruning may not follow, so check now that a concurrent call has not removed the applied kinds from the set.
+  // Check now whether a concurrent call has removed this call's kinds from the set. Pruning checks that too, but it is
+  // skipped if `beforeDelete` throws or the input is incomplete.
   if (beforeDelete || (!isComplete && !dryRun)) await set.assertCurrent()
   await beforeDelete?.(stored)
   if (!isComplete) return stored

@@ -38,7 +38,10 @@ const KINDS = 'applyset.kubernetes.io/contains-group-kinds'
 const NAMESPACES = 'applyset.kubernetes.io/additional-namespaces'
 const INPUT_DIGEST = 'freshread.dev/applyset-input'
 const CONTENTS_DIGEST = 'freshread.dev/applyset-contents'
-/** A superseded call sets this annotation, so that its write changes the parent even if the scope stays the same. */
+/**
+ * An annotation that a call sets on the parent after a concurrent call has superseded it. It makes the parent's
+ * resourceVersion change, even if the recorded scope stays the same.
+ */
 const OVERLAP = 'freshread.dev/applyset-overlap'
 
 /**
@@ -112,8 +115,8 @@ export class ApplySet {
   }
 
   /**
-   * The recorded kinds whose stored CRD serves no version, although the input's CRD does. A diff cannot list their
-   * members.
+   * The recorded kinds that are not served now, but will be once the input's CRDs are applied. A diff cannot list the
+   * members of these kinds.
    */
   get unservedKinds(): readonly string[] {
     return this.#unservedKinds
@@ -142,7 +145,11 @@ export class ApplySet {
     })
   }
 
-  /** @throws KubeError with code 409 if a call with other objects has begun since this one */
+  /**
+   * Checks that no concurrent call has started to apply different objects to the set.
+   *
+   * @throws KubeError with code 409 if such a call has started since `begin`
+   */
   async assertCurrent(): Promise<void> {
     const isCurrent = await this.#retry(async () => {
       const parent = await this.#read()
@@ -157,7 +164,10 @@ export class ApplySet {
     throw new KubeError(409, { kind: 'Status', status: 'Failure', code: 409, reason: 'Conflict', message })
   }
 
-  /** Narrows the scope to `remaining`, unless another call has written the parent and may have added members. */
+  /**
+   * Narrows the recorded scope to `remaining`. If another call has written the parent in the meantime, the scope is
+   * left alone, because that call may have added members.
+   */
   async finish(remaining: Scope): Promise<void> {
     await this.#write(this.#begun, remaining, { [OVERLAP]: null }).catch((error: unknown) => {
       if (!isConflict(error) && !isNotFound(error)) throw error
@@ -166,8 +176,8 @@ export class ApplySet {
   }
 
   /**
-   * Warns if a concurrent call applies the same objects with other contents. Different objects cause a conflict
-   * instead.
+   * Warns if a concurrent call applies the same objects with different contents. If it applies different objects,
+   * `assertCurrent` throws a conflict instead.
    */
   #warnIfOvertaken(parent: KubeObject | undefined, own: Readonly<Record<string, string>> = {}): void {
     if (!parent || this.#isOvertaken || inputDigestOf(parent) !== own[INPUT_DIGEST]) return
@@ -232,7 +242,7 @@ export class ApplySet {
     return { kinds: list(KINDS), namespaces: [...new Set([this.#context.namespace, ...list(NAMESPACES)])] }
   }
 
-  /** The input's objects, with the namespaces in which the objects will be stored. */
+  /** Returns the input's objects, each with `metadata.namespace` set to the namespace where it will be stored. */
   async #resolveNamespaces(): Promise<KubeObject[]> {
     const context = this.#context
     const isNamespaced = new Map<string, boolean>()
@@ -245,7 +255,8 @@ export class ApplySet {
         (await resourceOf(context, { apiVersion, kind, metadata: {} }).then(
           (resource) => resource.namespace !== '',
           () => {
-            // The kind's CRD or API server may be in this input. If it is not, the object's own apply reports the error.
+            // Tolerate the failed lookup, because this input may install the kind's CRD or API server. Otherwise,
+            // applying the object reports the error later.
             context.signal?.throwIfAborted()
             return !this.#definesClusterScoped(object)
           },
@@ -369,7 +380,7 @@ function checkInput({ caller, namespace }: ManifestContext, parent: KubeObject, 
   }
 }
 
-/** Returns the problem and its remedy if this client must not use an existing object as the set's parent. */
+/** Checks whether an existing object can be the set's parent. If not, returns the problem and its remedy. */
 function problemOf({ metadata }: KubeObject, id: string): string | undefined {
   const { labels = {}, annotations = {} } = metadata!
   const tooling = annotations[TOOLING]

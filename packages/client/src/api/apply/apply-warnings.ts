@@ -12,7 +12,10 @@ import { listedValues } from './tool-annotations.ts'
 import { type FieldOptions, entriesToTake, kubectlEntries } from './take-over.ts'
 import { UNTRACKED } from './untracked-fields.ts'
 
-/** The managers that deploy whole objects. Their fields count as leftovers even if the manifest sets none of them. */
+/**
+ * Matches the field managers of tools that deploy whole objects. Their leftover fields cause a warning even if the tool
+ * shares no field with the manifest.
+ */
 const DEPLOYMENT_TOOL = /^(helm|kubectl|(helm|kustomize|argocd)-controller)$/
 
 /** Warns of hooks that Helm or Argo CD would not run during an installation or an upgrade, such as test hooks. */
@@ -55,7 +58,10 @@ export function warnOfLeftovers(
   }
 }
 
-/** Warns if kubectl still owns fields of an object, and this apply was forced or sets some of the same fields. */
+/**
+ * Warns if a client-side `kubectl apply` still owns fields of an object. Without `force`, it warns only if the manifest
+ * sets some of those fields too.
+ */
 function warnOfKubectlFields(
   context: ManifestContext,
   stored: readonly KubeObject[],
@@ -74,12 +80,13 @@ function warnOfKubectlFields(
   )
 }
 
-/** Warns of each manager that deployed the same objects, was not taken over, and owns fields that the manifest omits. */
+/** Warns if another tool has deployed the same objects, and still owns fields that the manifest omits. */
 function warnOfOtherManagers(context: ManifestContext, stored: readonly KubeObject[], fields: FieldOptions): void {
   const affected = new Map<string, Set<KubeObject>>()
   for (const object of stored) {
     const own = applyEntry(object, fields.fieldManager)?.fieldsV1 ?? {}
-    // Skip the managers that the takeover replaces. A diff that was predicted without a dry run still lists them.
+    // Skip the managers that are being taken over. They are still in `managedFields` if the object comes from a diff
+    // that was predicted without a dry run.
     const taken = entriesToTake(object, fields)
     for (const entry of managedFieldsOf(object)) {
       const { manager = '', subresource, fieldsV1 = {} } = entry
@@ -102,8 +109,9 @@ function warnOfOtherManagers(context: ManifestContext, stored: readonly KubeObje
 /**
  * Warns of a Secret's keys that stay although the manifest omits them.
  *
- * The server converts `stringData` to `data` after it has recorded the owners, so no apply ever removes such a key. The
- * key then has no owner. Neither has a key that a webhook added, so warn only if the key had an owner before.
+ * An apply never removes a key that came from `stringData`, because the server records the owners before it converts
+ * `stringData` to `data`. The key is left without an owner. Keys that a webhook added have no owner either, so this
+ * warns only of keys that had an owner before the apply.
  */
 function warnOfSecretKeys(
   context: ManifestContext,
@@ -115,8 +123,8 @@ function warnOfSecretKeys(
   const wanted = secretKeysOf(written)
   const hasKey = ({ fieldsV1 }: ManagedFields, key: string): boolean =>
     !!(fieldsV1?.['f:data']?.[`f:${key}`] ?? fieldsV1?.['f:stringData']?.[`f:${key}`])
-  // A deployment that sets a key of Helm or `kubectl create` replaces that tool, so the tool's other keys are
-  // leftovers. Other applies do not count, because a controller may rotate just one key.
+  // If an apply with `takeOver` or `prune` sets a key that Helm or `kubectl create` owns, treat that tool's other keys
+  // as leftovers. A plain apply does not count, because it may come from a controller that rotates just one key.
   const isDeployment = 'stringData' in written && (fields.takeOver || !!written.metadata!.labels?.[PART_OF])
   const isReplaced = (entry: ManagedFields): boolean =>
     isDeployment && /^(helm|kubectl-create)$/.test(entry.manager ?? '') && wanted.some((key) => hasKey(entry, key))

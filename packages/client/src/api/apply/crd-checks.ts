@@ -14,7 +14,8 @@ export const CRDS = { apiVersion: 'apiextensions.k8s.io/v1', name: 'customresour
 const PAGE_SIZE = 500
 
 /**
- * Explains why a kind that discovery lacks may still have objects. Returns `undefined` if it has no CRD.
+ * Returns the reason why an ApplySet must remember a kind that is missing from discovery. Returns `undefined` if the
+ * kind has no CRD, and so can have no objects.
  *
  * @param kind such as `Widget.example.com`
  */

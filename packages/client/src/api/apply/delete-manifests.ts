@@ -67,8 +67,8 @@ const POLLS: Schedule = { initialMs: 100, maxMs: 1000 }
  * Deletes the objects of a manifest, like `kubectl delete -f --ignore-not-found`. The order is the reverse of
  * `kube.apply()`, so CRDs and Namespaces go last. As in kubectl, `propagationPolicy` is `Background` by default.
  *
- * A kind that the server does not serve is a failure, because its objects may exist in another version. It is ignored if
- * the input also has its CRD, so you can repeat the call.
+ * An object counts as failed if the server does not serve its kind, because it may exist in another API version. That
+ * failure is ignored if the input also has the kind's CRD, so you can repeat the call.
  *
  * It does not delete an ApplySet's parent, or members that the input omits.
  *
@@ -114,7 +114,7 @@ export async function deleteManifests<T extends KubeObject>(
   const kept = keepProtected ? await findProtected(context, manifests, ownKinds) : new Map<Manifest, KubeObject>()
   const selected = inApplyOrder(manifests.filter((manifest) => !kept.has(manifest))).toReversed()
 
-  /** The objects with the namespaces in which they are stored. */
+  /** The object of each manifest, with its namespace resolved. */
   const resolved = new Map(kept)
   const deletions: Deletion[] = []
   const deleting = forEachManifest(context, selected, async (manifest) => {
@@ -159,7 +159,9 @@ function warnIfProtected(context: ManifestContext, { object, marker }: Deletion)
   )
 }
 
-/** Polls, because a watch cannot report that an object is gone once its CRD is gone too. */
+/**
+ * Waits until the deleted objects are gone. It polls, because a watch stops working once the object's CRD is deleted.
+ */
 function waitUntilGone(context: ManifestContext, deletions: readonly Deletion[]): Promise<void> {
   const { client } = context
   const { clock } = client.session.options

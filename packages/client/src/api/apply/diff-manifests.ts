@@ -42,9 +42,10 @@ export interface ManifestDiff {
   /** A unified diff of the object as YAML, or `''` if it is unchanged. */
   readonly diff: string
   /**
-   * Why the server will reject this object, such as a changed selector. It is set only for an object that `takeOver`
-   * has yet to take over. For any other rejected object, `diffManifests` throws. A failed apply deletes nothing, so if
-   * any entry has an error, no entry has the action `prune`.
+   * The reason why the server will reject this object, such as a changed selector. This is set only for an object that
+   * `takeOver` would take over. For any other rejected object, `diffManifests` throws.
+   *
+   * If any entry has an error, no entry has the action `prune`, because a failed apply deletes nothing.
    */
   readonly error?: KubeError
 }
@@ -68,10 +69,12 @@ class StateChanged extends Error {}
  * of admission webhooks. It needs the verbs `get` and `patch`, and `create` for a new object. It leaves out
  * `managedFields`, `resourceVersion` and `generation`.
  *
- * The server cannot check an object that needs a new Namespace, CRD or other object from the same input. Its diff then
- * shows the manifest as written. This also happens, with a warning, if a custom resource may need the input's change to
- * its CRD, or if an object's new fields are incompatible with old fields that `takeOver` would remove. Check each entry's
- * {@link ManifestDiff.error} before you apply.
+ * In three cases, the server cannot check an object, so its diff shows the manifest as written:
+ * - The object needs a new Namespace, CRD or other object from the same input.
+ * - The object may depend on a change that the input makes to its CRD. This logs a warning.
+ * - The object's new fields are incompatible with old fields that `takeOver` would remove. This logs a warning.
+ *
+ * Check each entry's {@link ManifestDiff.error} before you apply.
  *
  * If more than 2,000 lines of an object are added or removed, its diff replaces everything from the first change to the last.
  *
@@ -111,8 +114,8 @@ export async function diffManifests<T extends KubeObject>(
     diffs.set(position, toDiff(change))
     if (change.live) before.set(position, change.live)
   })
-  // Predict the failed dry runs, except during an outage. A prediction needs more requests and the other objects'
-  // diffs.
+  // Now that the other diffs are known, predict a diff for each object whose dry run failed. Skip this during an
+  // outage, because a prediction sends more requests.
   const failures = context.outage
     ? blocked
     : await forEachManifest(context, blocked, async ({ object, position, error }) => {
@@ -155,7 +158,10 @@ function dryRun(context: ManifestContext, object: KubeObject, fields: FieldOptio
   )
 }
 
-/** Predicts the change without the server, if another object of the input or a takeover explains why the dry run failed. */
+/**
+ * Predicts the change to an object whose dry run failed. This is possible if the object depends on another object in
+ * the input, or if a pending takeover explains the failure. Otherwise, it rethrows `error`.
+ */
 async function predict(
   context: ManifestContext,
   object: KubeObject,

@@ -10,10 +10,7 @@ export function groupKindOf({ apiVersion = '', kind = '' }: KubeObject): string 
   return apiVersion.includes('/') ? `${kind}.${apiVersion.split('/')[0]}` : kind
 }
 
-/**
- * Returns a key that identifies an object in all API versions. The object must have the namespace in which it is
- * stored.
- */
+/** Returns a key that identifies an object in all API versions. The caller must resolve its namespace first. */
 export function identityOf(object: KubeObject): string {
   return `${groupKindOf(object)}/${object.metadata?.namespace ?? ''}/${object.metadata?.name}`
 }

@@ -26,7 +26,10 @@ const QUOTED_STRING: ScalarTag = {
   stringify: ({ value }) => quote(value as string),
 }
 
-/** Prints YAML that Kubernetes reads as the same value. It starts from JSON text, which has the exact digits of large integers. */
+/**
+ * Converts JSON text to YAML that Kubernetes reads as the same value. The input is text, so that large integers keep
+ * their exact digits.
+ */
 export function jsonToYaml(json: string, { sortKeys }: { readonly sortKeys: boolean }): string {
   const object = parseExactly(json) as Map<string, unknown>
   // A `toJSON` method may have returned something other than an object.
@@ -78,7 +81,7 @@ function toMap(members: readonly unknown[]): Map<unknown, unknown> {
 function needsQuotes(text: string): boolean {
   return (
     UNSAFE_IN_BLOCK.test(text) ||
-    // The library corrupts a line of one space when it breaks a quoted string into lines.
+    // The YAML library prints such a string as quoted lines, and corrupts any line that is a single space.
     (text.includes('\n \n') && UNFIT_FOR_BLOCK.test(text)) ||
     GO_NUMBER.test(text.replaceAll('_', '')) ||
     text.search(NEEDS_ESCAPE) >= 0 ||

@@ -15,7 +15,7 @@ import { keepMarkerOf } from './tool-annotations.ts'
  * stored objects by manifest.
  *
  * @param ownKinds the kinds of the input's CRDs, which an earlier call may have deleted
- * @throws ApplyError if an object cannot be read, because it may be protected and need any of the others
+ * @throws ApplyError if an object cannot be read. That object may be protected, so no deletion is known to be safe
  */
 export async function findProtected(
   context: ManifestContext,
@@ -32,7 +32,8 @@ export async function findProtected(
       if (current) stored.set(manifest, current)
     } catch (error) {
       if (!isUnknownPath(error) || !ownKinds.has(groupKindOf(object))) throw error
-      // The object may exist in another version, and would be deleted with its CRD.
+      // The manifest's API version is not served, so look for the object in another version. It may be protected, and
+      // deleting its CRD would destroy it.
       discovery ??= await discover(context.client, false, context.call)
       const standIn = withMetadata(object, { ...object.metadata, namespace: namespace || context.namespace })
       stored.set(manifest, (await readInServedVersion(context, standIn, discovery)) ?? standIn)

@@ -47,11 +47,12 @@ export function fieldsAt(fields: FieldSet | undefined, path: readonly string[]):
 export function removeFields(value: unknown, dropped: FieldSet, kept: FieldSet | undefined): void {
   for (const key of childKeys(dropped)) {
     const place = locate(value, key)
-    // Leave a field alone if `kept` owns it as a whole. `dropped` may list its children for another API version.
+    // Skip a field that `kept` owns atomically. `dropped` can still list the field's children, if it was recorded in
+    // another API version.
     const isKeptWhole =
       key.startsWith('f:') && kept?.[key] && childKeys(kept[key]).length === 0 && !isMember(dropped[key])
     if (place === undefined || isKeptWhole) continue
-    // Owning a part of a field keeps the field, but owning a part of a list item does not keep the item.
+    // A named field (`f:`) stays if `kept` owns any part of it. A list item stays only if `kept` owns the item itself.
     const isKept = key.startsWith('f:') ? !!kept?.[key] : isMember(kept?.[key])
     const container = value as Record<string | number, unknown>
     if (isKept || !isMember(dropped[key])) removeFields(container[place], dropped[key]!, kept?.[key])

@@ -37,7 +37,7 @@ export interface ManifestContext {
   readonly signal: AbortSignal | undefined
   /** The namespace for objects that have none. */
   readonly namespace: string
-  /** Whether `namespace` is the call's option, rather than a default. */
+  /** Whether the caller passed `namespace` explicitly. */
   readonly isNamespaceChosen: boolean
   /** The error of a request that gave up waiting for the server. Once it is set, no further request is sent. */
   outage?: unknown
@@ -75,10 +75,12 @@ export async function unlessDown<T>(context: ManifestContext, step: () => Promis
   } catch (error) {
     const { client, call } = context
     const { settings } = senderOf(client, sessionOptions(call), undefined)
-    // A write with an unknown outcome fails without waiting for the server, unless it is idempotent.
+    // Find out whether the request waited for the server. A non-idempotent write fails at once if its outcome is
+    // unknown.
     const hasWaited = budgetOf(settings, undefined).waitForServerMs > 0 && (call.idempotent || !doubtOf(error))
     const failed = failedAttempt(error, settings.clock.now())
-    // A write that waited for the server can fail with a plain timeout. Only its last attempt then shows the outage.
+    // A write that waited for the server may fail with an ordinary timeout error. Check its last attempt to see whether
+    // the server was unavailable.
     const wasHeld =
       failed.status === 0 &&
       !lastFailureOf(error) &&
@@ -90,7 +92,11 @@ export async function unlessDown<T>(context: ManifestContext, step: () => Promis
   }
 }
 
-/** @throws KubeError with code 404 if the server does not serve the object's kind */
+/**
+ * Looks up the resource client for an object's kind and namespace.
+ *
+ * @throws KubeError with code 404 if the server does not serve the object's kind
+ */
 export function resourceOf(
   context: ManifestContext,
   { apiVersion, kind, metadata }: KubeObject,
@@ -122,7 +128,7 @@ export async function withResourceOf<T>(
   }
 }
 
-/** Reads an object consistently. Returns `undefined` if it does not exist, but throws if its resource does not. */
+/** Reads an object consistently, or returns `undefined` if it is missing. Throws if the resource is not served. */
 export async function readCurrent(
   { call }: ManifestContext,
   resource: ResourceClient,
@@ -139,7 +145,7 @@ export async function readCurrent(
 /** Allows for several conflicts in a row, as when a controller keeps updating an object's status. */
 const MAX_ATTEMPTS = 8
 
-/** Repeats a read and the write that depends on it, while another client writes in between. */
+/** Runs a read-modify-write `attempt`, and retries it if another client has changed the object in between. */
 export function retryIfChanged<T>(
   { client, signal }: ManifestContext,
   isOutdated: (error: unknown) => boolean,

@@ -1,4 +1,4 @@
-// The build bundles core's reader into this chunk, so the client has no runtime dependency on core.
+// The build bundles this parser, so the client has no runtime dependency on `@freshread/core`.
 import { scanManifestDocuments } from '@freshread/core/apiserver'
 import { ownError } from '../../lib/caller-stack.ts'
 import { messageOf } from '../../lib/platform.ts'

@@ -59,7 +59,8 @@ export function readManifestText(
   const formerSecrets = new Set<object>()
   const onDuplicate = (map: object, key: string): void => {
     if (key === 'kind' && hasSecretValues(map)) formerSecrets.add(map)
-    // Record a repeated `kind` only if no other key repeats. Some charts repeat it, which is harmless except in a List.
+    // A repeated `metadata` or `items` takes precedence over a repeated `kind`. Some Helm charts repeat `kind`, which
+    // is harmless except in a List.
     if (/^(metadata|items)$/.test(key) || (key === 'kind' && !repeatedKeys.has(map))) repeatedKeys.set(map, key)
   }
   const documents = parse(text, caller, onDuplicate)
@@ -99,7 +100,10 @@ export function withMetadata(object: KubeObject, metadata: ObjectMeta): KubeObje
   return Object.assign(shallowCopy(object as Record<string, unknown>), { metadata })
 }
 
-/** Like kubectl, accepts UTF-16 with a byte order mark, which Windows PowerShell writes. */
+/**
+ * Decodes a file as UTF-8. Like kubectl, it also accepts UTF-16 with a byte order mark, which Windows PowerShell
+ * writes.
+ */
 function decodeFile(bytes: Uint8Array, caller: string): string {
   const encoding = bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8'
   try {

@@ -35,7 +35,8 @@ export function maskSecret(object: KubeObject, other: KubeObject | undefined, su
     if (PUBLIC_FIELDS.has(key)) return [key, value]
     if (!isRecord(value)) return [key, MASK]
     const map = maskMap(value, other?.[key as keyof KubeObject], () => true)
-    // Mask the keys too if they may be lines of a private key. The server has not validated a predicted Secret's keys.
+    // Mask the map's keys too if they may be lines of a private key. That can happen in a predicted diff, which the
+    // server has not validated.
     if (!isSplit && !areKeysSecret(Object.keys(map).filter((name) => /[^\w.-]/.test(name)))) return [key, map]
     return [key, Object.fromEntries(Object.values(map).map((mask, index) => [`${MASK} ${index + 1}`, mask]))]
   })

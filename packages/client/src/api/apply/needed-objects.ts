@@ -18,7 +18,7 @@ export class NeededObjects {
   }
 
   /**
-   * Adds the owners of the kept objects, and the volumes of the claims among them.
+   * Marks the owners of the kept objects as needed, along with the volumes of kept PersistentVolumeClaims.
    *
    * @param known the stored objects that the caller has already read
    * @param candidates the known objects that the caller may delete
@@ -47,7 +47,11 @@ export class NeededObjects {
     for (const object of applied) await this.#addOwners(object, 'an object of the input', byUid, false)
   }
 
-  /** @param readsOthers also follows the owners that are not in `known`, at the cost of one request each */
+  /**
+   * Marks an object's direct and indirect owners as needed.
+   *
+   * @param readsOthers whether to fetch the owners that are not in `known`, at the cost of one request each
+   */
   async #addOwners({ metadata }: KubeObject, dependent: string, known: ByUid, readsOthers: boolean): Promise<void> {
     for (const { apiVersion, kind, name, uid } of metadata?.ownerReferences ?? []) {
       if (this.reasons.has(uid)) continue

@@ -6,7 +6,7 @@
  * - No annotation protects it, and it cannot belong to another environment that shares the set by accident.
  * - It is not a Helm hook that is still running, or that a running hook uses.
  * - It has no owner but the parent, and its deletion would not cascade to an applied object, a protected one or the parent.
- * - No call with other objects had begun just before the DELETE.
+ * - A check just before the DELETE found no concurrent call that applies different objects.
  * - It has not changed since these checks, which the DELETE's preconditions ensure.
  */
 import { messageOf } from '../../lib/platform.ts'
@@ -43,7 +43,10 @@ export class Pruner {
   readonly #appliedObjects: readonly KubeObject[]
   /** The objects that must stay because an applied or kept object depends on them. */
   readonly #needed: NeededObjects
-  /** Whether another environment may share this set, judging by members in namespaces that the input does not use. */
+  /**
+   * Whether another environment may share this set. The evidence is a member in a namespace that the input does not
+   * use.
+   */
   #isShared = false
   /** The kinds and namespaces of the members that were kept, or that could not be listed. */
   #kept: Scope = { kinds: [], namespaces: [] }
@@ -54,7 +57,8 @@ export class Pruner {
     this.#needed = new NeededObjects(context)
     this.#applied = scopeOfObjects(applied)
     this.#appliedObjects = applied
-    // The uid identifies an object that two API groups serve. The name identifies one that has been recreated since.
+    // Match by both uid and name. The uid still matches if a second API group serves the object, and the name still
+    // matches if the object has been recreated.
     this.#identities = new Set(applied.flatMap((object) => [object.metadata?.uid, identityOf(object)]))
   }
 
@@ -88,8 +92,8 @@ export class Pruner {
     const objects = listed.map(({ object }) => object)
     const omitted = objects.filter((object) => this.#isOmitted(object) && this.#isLabeledByApply(object))
     const elsewhere = omitted.filter((object) => this.#isInUnusedNamespace(object))
-    // Protected members, hooks and owned objects are no sign of a second environment, because pruning leaves them
-    // behind.
+    // A member in an unused namespace suggests that another environment shares the set. Ignore protected members, hooks
+    // and owned objects, because earlier pruning may have left them behind.
     this.#isShared = elsewhere.some(
       (object) => !keepMarkerOf(object) && !isHook(object) && !this.#foreignOwnerOf(object),
     )
@@ -147,7 +151,7 @@ export class Pruner {
     }
     const found = resources.find((resource) => groupKindOf(resource) === kind)
     if (!found) {
-      // In a diff, the input's CRD does not exist yet, and the objects of its kind have no uid.
+      // There is nothing to list if this is a diff and the kind's CRD does not exist yet. Its objects then have no uid.
       if (this.#appliedObjects.some((object) => groupKindOf(object) === kind && !object.metadata?.uid)) return []
       const failure = failures.find(({ apiVersion }) => groupKindOf({ apiVersion, kind: kind.split('.')[0]! }) === kind)
       if (failure) this.#skip(kind, failure.error)
@@ -176,7 +180,7 @@ export class Pruner {
     return members
   }
 
-  /** Whether to prune an object. If the input omits it but it has to stay, this records it as kept and warns. */
+  /** Whether to prune an object. An omitted member that must stay is recorded as kept, with a warning. */
   #shouldDelete(object: KubeObject): boolean {
     if (!this.#isOmitted(object)) return false
     // Skip Endpoints without a warning if they have the label only because their controller copied it from a Service.
@@ -204,8 +208,8 @@ export class Pruner {
   }
 
   /**
-   * Whether a member may belong to another environment, because the input does not use its namespace. This applies only
-   * without the option `namespace`, when all environments share one set in the default namespace.
+   * Whether a member is in a namespace that the input does not use, and so may belong to another environment. This is
+   * checked only without the option `namespace`, because all environments then share one set in the default namespace.
    */
   #isInUnusedNamespace({ metadata }: KubeObject): boolean {
     const namespace = metadata!.namespace
@@ -260,8 +264,8 @@ export class Pruner {
   }
 
   /**
-   * Handles a forbidden list. Throws if the input has that kind in that namespace, because pruning would never work.
-   * Otherwise it only warns, because a single failed apply may have recorded the kind.
+   * Handles a 403 from listing a kind in a namespace. If the input has objects of that kind there, this throws, because
+   * they could never be pruned. Otherwise it only warns, because the kind may be left over from one failed apply.
    */
   #onForbidden(kind: string, namespace: string, error: KubeError): void {
     const problem = `${error.status?.message ?? error.message}; grant that permission, or remove the kind or namespace from the annotations of ${this.#set.description}`

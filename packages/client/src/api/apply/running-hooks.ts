@@ -18,7 +18,7 @@ interface Binding extends KubeObject {
   readonly roleRef?: { readonly kind: string; readonly name: string }
 }
 
-/** Whether an object is a hook's Job or Pod that has not finished. It need not have started. */
+/** Whether an object is a Helm hook's Job or Pod that is pending or running. */
 export function isRunningHook(object: JobOrPod): boolean {
   if (!isHook(object)) return false
   if (groupKindOf(object) === 'Pod') return !['Succeeded', 'Failed'].includes(object.status?.phase ?? '')
@@ -28,7 +28,7 @@ export function isRunningHook(object: JobOrPod): boolean {
   )
 }
 
-/** The temporary hooks without which `running` could not finish: its service account, permissions and configuration. */
+/** Returns the temporary hooks that a running hook needs: its service account, permissions and configuration. */
 export function hooksUsedBy(running: JobOrPod, members: readonly Binding[]): KubeObject[] {
   const pod = running.spec?.template?.spec ?? running.spec ?? {}
   const { namespace } = running.metadata!
@@ -47,7 +47,7 @@ export function hooksUsedBy(running: JobOrPod, members: readonly Binding[]): Kub
     ['ServiceAccount', 'ConfigMap', 'Secret', 'PersistentVolumeClaim'].includes(groupKindOf(object)) &&
     object.metadata!.namespace === namespace &&
     JSON.stringify(pod).includes(`:"${object.metadata!.name}"`)
-  // In a namespace that denies traffic by default, a hook needs its own policy to reach the API server.
+  // Keep the namespace's NetworkPolicies. If traffic is denied by default, a hook needs one to reach the API server.
   const mayAllowTraffic = (object: KubeObject): boolean =>
     groupKindOf(object) === 'NetworkPolicy.networking.k8s.io' && object.metadata!.namespace === namespace
   return members

@@ -7,9 +7,11 @@
  * 2. A patch of `managedFields` moves kubectl's fields to our manager.
  * 3. A forced apply changes them, and removes those that the manifest omits, including the annotation.
  *
- * Steps 2 and 3 have a resourceVersion precondition, so they never overwrite a change that step 1 has not seen. The
- * annotation stays until step 3, so the next call completes an interrupted one. kubectl applies before and after step 2
- * instead, which rolls a Deployment out twice. If the server rejects step 3, step 2 is undone.
+ * Steps 2 and 3 have a resourceVersion precondition, so they never overwrite a change that step 1 has not seen. If the
+ * server rejects step 3, step 2 is undone. The annotation stays until step 3, so the next call can finish an
+ * interrupted takeover.
+ *
+ * kubectl's own migration applies both before and after step 2, which rolls a Deployment out twice.
  *
  * The managers in `takeOverFrom` are treated like kubectl's.
  */
@@ -94,7 +96,7 @@ async function takeOver(
   const setManagers = ({ metadata }: KubeObject, value: readonly ManagedFields[]): Promise<KubeObject> => {
     const patch = [
       { op: 'add', path: '/metadata/managedFields', value },
-      // Unlike a failed `test` operation, an outdated version is reported as a conflict.
+      // Use `replace` as the precondition, so that an outdated version causes a conflict. A failed `test` would not.
       { op: 'replace', path: '/metadata/resourceVersion', value: metadata!.resourceVersion },
     ]
     return resource.patch(name, patch, 'json', { ...context.call, fieldManager })
@@ -119,7 +121,8 @@ function withManagers(object: KubeObject, managedFields: readonly ManagedFields[
 }
 
 /**
- * Fills in missing `managedFields` with an empty dry run, because the server starts to track fields only on an apply.
+ * Returns `live` with `managedFields`, if it lacks them and the takeover needs them. The server starts to track fields
+ * only on an apply, so this gets them from a dry run of an empty apply.
  */
 async function withManagedFields(
   context: ManifestContext,
@@ -177,8 +180,8 @@ async function lastAppliedFields(
 }
 
 /**
- * Returns a `managedFields` entry that assigns ownerless annotations to the server's manager for untracked fields. An
- * annotation that admission added has no owner, and would otherwise be removed together with kubectl's annotations.
+ * Returns a `managedFields` entry that assigns ownerless annotations to the manager `before-first-apply`. Annotations
+ * that admission added have no owner. Without this entry, the apply would remove them along with kubectl's annotations.
  */
 function unownedAnnotations(live: KubeObject, object: KubeObject): ManagedFields[] {
   const owned = fieldsOf(managedFieldsOf(live))['f:metadata']?.['f:annotations'] ?? {}
@@ -261,14 +264,14 @@ export function dryRunReplacement(
 ): Promise<KubeObject> {
   const patch = Object.keys({ ...original, ...replacement }).map((key) => {
     const path = `/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`
-    // Adding first makes the removal valid whether or not the stored object has the field.
+    // To remove a field, add it first. A `remove` alone would fail if the stored object lacks the field.
     const add = { op: 'add', path, value: replacement[key] ?? null }
     return key in replacement ? [add] : [add, { op: 'remove', path }]
   })
   return resource.patch(original.metadata!.name!, patch.flat(), 'json', { ...call, dryRun: 'All' })
 }
 
-/** Returns `managedFields` with kubectl's entries merged into that of `fieldManager`. */
+/** Returns `managedFields` with `entries` merged into the apply entry of `fieldManager`. */
 function migrate(live: KubeObject, entries: readonly ManagedFields[], fieldManager: string): ManagedFields[] {
   const own = applyEntry(live, fieldManager)
   const merged = own ? [own, ...entries] : entries
@@ -290,8 +293,8 @@ export function entriesToTake(object: KubeObject, { fieldManager, takeOverFrom }
 }
 
 /**
- * Returns the entries of client-side applies. A custom `--field-manager` is recognized by owning the last-applied
- * annotation.
+ * Returns the `managedFields` entries of client-side `kubectl apply`. Any `Update` manager that owns the last-applied
+ * annotation counts too, because `--field-manager` can change kubectl's name.
  */
 export function kubectlEntries(object: KubeObject): ManagedFields[] {
   const updates = managedFieldsOf(object).filter(isUpdate)

@@ -36,7 +36,9 @@ export function isHook({ metadata }: KubeObject): boolean {
   return listedValues(metadata?.annotations?.[HOOK]).length > 0
 }
 
-/** Whether Helm deletes this hook after it has run. It exempts CRDs, because their objects would be deleted too. */
+/**
+ * Whether Helm deletes this hook once it has succeeded. Helm keeps CRDs, because their objects would be deleted too.
+ */
 export function isTemporaryHook(object: KubeObject): boolean {
   const annotations = object.metadata?.annotations
   if (!isHook(object) || isCrd(object)) return false

@@ -6,7 +6,7 @@ import { type FieldSet, childKeys, isMember } from '../../lib/field-set.ts'
 import { CLIENT_SIDE_APPLY } from '../../protocol/field-conflicts.ts'
 import type { ManagedFields } from './managed-fields.ts'
 
-/** The server's name for the owner of the fields that existed before it tracked an object's managers. */
+/** The manager to which the server assigns all existing fields when it starts to track an object's `managedFields`. */
 export const UNTRACKED = 'before-first-apply'
 
 /** Reassigns the untracked fields that are in `listed` to the manager of a client-side `kubectl apply`. */
@@ -27,11 +27,12 @@ export function listedFields(fields: FieldSet, listed: FieldSet): FieldSet {
 }
 
 /**
- * Returns the paths outside `listed` that need an owner, so that they stay if the manifest omits the enclosing map or
- * list. These are metadata, list items, and the keys of a top-level field such as `data` or `spec`.
+ * Returns the fields that are not in `listed` and need an owner. Without an owner, a field is removed if the manifest
+ * omits the enclosing map or list. The result covers metadata, list items, and the keys of a top-level field such as
+ * `data` or `spec`.
  *
- * Deeper fields get no owner, and stay only as long as their parent does. They include the server's defaults, and
- * keeping the defaults of a removed probe would make the object invalid.
+ * Deeper fields get no owner, so they are removed with their parent. They include the server's defaults, and keeping
+ * the defaults of a removed probe would make the object invalid.
  */
 function unlistedFields(fields: FieldSet, listed: FieldSet, path: readonly string[]): FieldSet {
   const children = childKeys(fields).flatMap((key): [string, FieldSet][] => {

@@ -6,7 +6,7 @@ import { type ManifestContext, warn } from './manifest-context.ts'
  * Warns if the option `namespace` has no effect, because every namespaced object names another namespace. `kubectl -n`
  * would reject such an input.
  *
- * @param resolved objects with the namespace in which they are stored, and none if they are cluster-scoped
+ * @param resolved the objects whose namespace has been resolved. Cluster-scoped objects have no namespace
  * @param unresolved the other manifests. Their scope may be unknown, so they count as namespaced
  */
 export function warnOfUnusedNamespace(

@@ -1,5 +1,6 @@
 /**
- * Whether a library has read a property, as libraries do to inspect objects. Call this directly from a Proxy's trap.
+ * Whether a property is being read by a library, rather than by the application. Call this directly from a Proxy's
+ * trap, because it counts stack frames.
  */
 export function isReadByLibrary(): boolean {
   const { stack } = new Error()

@@ -2,8 +2,8 @@
 const POD_SPECS = ['spec', 'template.spec', 'spec.template.spec', 'spec.jobTemplate.spec.template.spec']
 
 /**
- * The warning for a patch that replaces all containers because it names no patch type. `kubectl patch` would merge
- * them.
+ * The warning for a patch that sets containers without a patch type. The default merge patch replaces all containers,
+ * whereas `kubectl patch` would merge them.
  */
 export function containerPatchWarning(
   { apiVersion, name }: { readonly apiVersion: string; readonly name: string },
@@ -15,8 +15,8 @@ export function containerPatchWarning(
   const hasPrecondition = Boolean(valueAt(body, 'metadata.resourceVersion'))
   const path = POD_SPECS.flatMap((spec) => [`${spec}.containers`, `${spec}.initContainers`]).find((each) => {
     const containers = valueAt(body, each)
-    // Do not warn if the patch writes back containers that were read, and has a resourceVersion. It erases nothing by
-    // accident.
+    // Do not warn if the patch has a resourceVersion and its containers came from the server. Such a read-modify-write
+    // erases nothing by accident.
     return Array.isArray(containers) && !(hasPrecondition && containers.every(wasRead))
   })
   return (

@@ -20,7 +20,7 @@ const GET = ['resourceVersion', 'metadataOnly']
 const WRITE = ['dryRun', 'fieldManager', 'fieldValidation']
 const DELETE = ['dryRun', 'gracePeriodSeconds', 'propagationPolicy', 'preconditions']
 
-/** The options of each method besides `ANY_CALL`, by the subresource or verb of its request. */
+/** Returns the options that each method accepts in addition to `ANY_CALL`, keyed by verb or subresource. */
 function methodOptions(): Readonly<Record<string, readonly string[]>> {
   const collection = [...SELECTORS, ...GET, 'resourceVersionMatch']
   return {
@@ -76,7 +76,7 @@ export function callOptionRemedy(name: string, value: unknown, request: RequestI
   const methods = methodOptions()
   const key = [request?.subresource, request?.verb].find((each = '') => Object.hasOwn(methods, each))
   if (key) return optionRemedy(name, value, [...methods[key]!, ...ANY_CALL])
-  // `kind()` and `apply()` check their options before they have a request.
+  // The method is unknown, so consider all options. `kind()` and `apply()` validate theirs before building a request.
   if (Object.hasOwn(OPTION_REMEDIES, name)) return OPTION_REMEDIES[name]!
   const closest = closestName(name, [
     ...ANY_CALL,
@@ -89,7 +89,7 @@ export function callOptionRemedy(name: string, value: unknown, request: RequestI
   return closest ? optionRemedy(name, value, [closest]) : "remove it, or see the method's doc comment for its options"
 }
 
-/** @param names the options that the function accepts */
+/** The remedy for an unknown option. `names` lists the options that the function accepts. */
 export function optionRemedy(name: string, value: unknown, names: readonly string[]): string {
   if (name === 'namespace') return namespaceOptionRemedy(value)
   if (Object.hasOwn(OPTION_REMEDIES, name)) return OPTION_REMEDIES[name]!

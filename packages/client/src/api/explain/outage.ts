@@ -6,8 +6,8 @@ import { fieldsOf, tryRead } from '../../lib/thrown.ts'
 const REMEDY = 'To outlast a restart of the server, pass "resilient: true", or set the option "waitForServerMs"'
 
 /**
- * Adds the remedy for an outage to an error. A network error without a specific code gets it only in its stack, because
- * libraries such as p-retry recognize that error by its exact message, such as "fetch failed".
+ * Appends advice on surviving outages to an error. For a generic network error, only the stack is changed. Libraries
+ * such as p-retry recognize those errors by their exact message, such as "fetch failed".
  */
 export function withOutageRemedy<E>(error: E): E {
   const { message, code, stack } = fieldsOf(error)

@@ -22,7 +22,8 @@ export function selectorRemedy({
 }
 
 /**
- * The remedy for an unknown field in a field selector. A stray space can cause that, as it counts as part of the name.
+ * The remedy for an unknown field in a field selector. The cause may be a stray space, which the server reads as part
+ * of the field's name.
  */
 export function unknownFieldRemedy({ fieldSelector }: Readonly<Record<string, unknown>>): string {
   return /(?:^|[^\\],)[^=,\s]*\s[^=,]*=/.test(String(fieldSelector))

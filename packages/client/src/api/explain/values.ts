@@ -68,7 +68,8 @@ function secretWarnings(body: unknown, isMerged: boolean): string[] {
 }
 
 /**
- * Warns if `replicas` is null or undefined. An absent key is fine, because the server omits it from a Scale at zero.
+ * Warns if a Scale sets `replicas` to null or undefined. A missing key causes no warning, because the server itself
+ * omits `replicas` when it is zero.
  */
 function scaleWarnings(body: unknown, verb: string): string[] {
   return entriesOf(body, 'spec')

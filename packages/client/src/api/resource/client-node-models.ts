@@ -40,7 +40,10 @@ export function withApiFields(request: KubeRequest, client: KubeSender): KubeReq
   return { ...request, method, path, query, contentType, accept, body: converted } as KubeRequest
 }
 
-/** Restores the API's field names in an edited object. A value under client-node's name is an edit, so it wins. */
+/**
+ * Restores the API's field names in an edited object. If a field has both names, such as `_from` and `from`, the value
+ * under client-node's name wins, because it must come from the edit.
+ */
 export function editWithApiFields<T>(resource: { apiVersion: string; name: string }, edited: T): T {
   const fields = CLIENT_NODE_FIELDS[`${groupOf(resource) ?? ''}/${resource.name}`]
   return convert(edited, fields, undefined) as T
@@ -104,8 +107,9 @@ function fieldOf(fields: Fields, key: string): Field {
 }
 
 /**
- * Whether a field's two names have conflicting values. An empty value under the API's name is no conflict. It is
- * probably a template's default, and keeping an empty `from` would make a NetworkPolicy admit every source.
+ * Whether a field has conflicting values under client-node's name and the API's name. An empty value under the API's
+ * name does not count, because it is probably a template's default. Keeping an empty `from` would make a NetworkPolicy
+ * admit every source.
  */
 function hasConflict(ofModel: unknown, ofApi: unknown): boolean {
   const isEmpty = ofApi === undefined || ofApi === null || isEqualJson(ofApi, [])

@@ -51,7 +51,8 @@ export function createOrUpdate<T extends KubeObject>(
   // Read consistently. A stale object could already match the desired state, and the write would be wrongly skipped.
   const read = (): Promise<T> => resource.get(name, { ...options, consistent: true })
 
-  // Validate the result of `mutate`, because `object` may be a template from another namespace or of another kind.
+  // `object` may be a template from another namespace or of another kind. `mutate` can correct that, so validate its
+  // result instead of `object`.
   const isFromElsewhere = isInOtherNamespace(object, resource)
   const checkNamespace = (wanted: T): void => {
     const namespace = wanted.metadata?.namespace || (source === 'default' ? object.metadata?.namespace : '')
@@ -101,7 +102,7 @@ export function createOrUpdate<T extends KubeObject>(
   })
 }
 
-/** Warns if `mutate` returned a new object without the finalizers or owners that its argument still has. */
+/** Warns if `mutate` returned a new object that omits the existing finalizers or owner references. */
 function warnOfDroppedMetadata<T extends KubeObject>(resource: ReadWrite<T>, argument: T, result: T): void {
   const dropped = (['finalizers', 'ownerReferences'] as const).filter(
     (field) => argument.metadata?.[field]?.length && result.metadata?.[field] === undefined,

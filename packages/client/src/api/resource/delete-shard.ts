@@ -26,9 +26,11 @@ interface ListAndDelete<T> {
 }
 
 /**
- * Lists a shard and deletes its objects one by one, because a server that ignored the selector would delete every
- * shard. Each request is a `deleteCollection` for one name, so the same permissions and checks apply as without a
- * shard.
+ * Lists a shard and deletes its objects one by one. A single request would delete every shard if the server ignored
+ * `shardSelector`.
+ *
+ * Each object is deleted with a `deleteCollection` that selects its name, so that method's usual permissions and checks
+ * apply.
  */
 export function deleteShard<T extends KubeObject>(
   resource: ListAndDelete<T>,

@@ -60,8 +60,8 @@ export class Discovery {
   }
 
   /**
-   * Returns the resources of an API version in `served`, which is `undefined` if they are unknown. Uses the cache if it
-   * contains `name`, or if discovery fails. Discovery is retried for up to `maxMs`.
+   * Looks up the resources of an API version, retrying for up to `maxMs`. It uses the cached resources if they include
+   * `name`, or if discovery fails. `served` is `undefined` if discovery fails and nothing is cached.
    */
   async tryResources(
     apiVersion: string,

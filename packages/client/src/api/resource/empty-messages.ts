@@ -1,7 +1,9 @@
 /*
- * `nextCondition` adds the empty `message` that the standard schema requires. Another schema may reject it: with
- * `minLength`, a pattern or a rule, or because it lacks the field and the write is strict or a server-side apply. Only
- * the server knows the schema, and a rejected write has no effect, so the write is repeated without those messages.
+ * Resends a rejected write without its conditions' empty `message` fields.
+ *
+ * `nextCondition` adds an empty `message`, because the standard schema requires the field. A custom schema may reject
+ * it with `minLength`, a pattern or a rule. If the schema lacks the field, strict writes and server-side applies fail
+ * too. Only the server knows the schema, so the client tries the write first. A rejected write has no effect.
  *
  * This applies to every empty message, because a copied condition does not show whether `nextCondition` created it.
  */
@@ -49,7 +51,10 @@ function warnOfRemovedMessages(client: KubeSender, { method, path }: KubeRequest
   warnOnce(session, 'empty message', message, `${clusterKey(client)} empty message of ${subject}`)
 }
 
-/** Returns a copy of the body without the empty messages that may have caused the error, if it has any. */
+/**
+ * Returns a copy of the body without the empty condition messages that may have caused the error. Returns `undefined`
+ * if there are no such messages.
+ */
 function withoutEmptyMessages({ body, contentType = '' }: KubeRequest, error: KubeError): unknown {
   const fields = rejectedFields(error)
   if (fields.length === 0) return undefined
@@ -68,12 +73,16 @@ function withoutEmptyMessages({ body, contentType = '' }: KubeRequest, error: Ku
   return named.length + below.length > 0 ? copy : undefined
 }
 
-/** Returns the rejected field paths without list indexes, and the error's text. `''` stands for the whole object. */
+/**
+ * Returns the paths of the rejected fields, without list indexes. The path `''` means the whole object. The error's
+ * text is included as an extra entry, because it may name a field.
+ */
 function rejectedFields({ code, status }: KubeError): string[] {
   const text = status?.message ?? ''
   const withoutIndexes = (path: string): string => path.replaceAll(/\[[^[\]]*]/g, '')
   const causes = status?.details?.causes ?? []
-  // Use the causes' paths, because a CEL rule can have any message. It may apply to a condition or any of its parents.
+  // Use the causes' field paths, because a CEL rule's error can have any text. A path may point to a condition or to
+  // any of its parents.
   const fields = causes.map(({ field = '' }) => field.replace('<nil>', ''))
   // Include the text. If strict validation rejects a patch, the cause is just `patch`, and only the text names the
   // field.

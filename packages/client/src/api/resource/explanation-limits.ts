@@ -6,7 +6,7 @@ import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 
 const MAX_EXPLANATION_MS = 5000
 
-/** When the first request to explain each error was sent. */
+/** For each error, the time when the client began to send follow-up requests to explain it. */
 const startTimes = new WeakMap<object, number>()
 
 /** Returns the time left for requests that explain `error`. All such requests for one error share a time limit. */
@@ -17,8 +17,8 @@ export function explanationMs(client: KubeSender, error: object): number {
 }
 
 /**
- * The options of a request that only explains an error. The caller is waiting for that error, so the request is brief and
- * does not wait to retry. If it fails for any reason, the original error must be thrown.
+ * Returns the options for a follow-up request that only adds detail to an error. The caller is waiting, so the request
+ * gets a short timeout and a single attempt. If the request fails, throw the original error.
  */
 export function explanationLimits(client: KubeSender, limits: CallLimits, error: object = {}): CallOptions {
   const { signal, timeoutMs = Infinity } = withDefaultTimeout(client, limits)

@@ -16,7 +16,8 @@ export function warnOfIgnoredStatus(
     if (value === undefined || value === null || isEqualJson(value, previous[key])) return false
     // Do not warn about an empty placeholder such as `conditions: []`, which the server omits.
     if (isEmpty(value) && isEmpty(stored[key])) return false
-    // The server may add defaults to an object, so it counts as ignored only if the stored value is empty or unchanged.
+    // Do not compare objects exactly, because the server may add defaults. An object counts as ignored only if the
+    // stored value is empty or unchanged.
     return typeof value === 'object'
       ? isEmpty(stored[key]) || isEqualJson(stored[key], previous[key])
       : value !== stored[key]

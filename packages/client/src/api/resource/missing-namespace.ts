@@ -16,7 +16,7 @@ export function namespaceRequired(resource: string): string {
   return `A namespace is required for ${resource}: pass { namespace } to kube.resource(), or call .in(namespace)`
 }
 
-/** Returns the server's 404 if the namespace does not exist. Reading it may be forbidden, so other errors are ignored. */
+/** Reads a Namespace, and returns the 404 if it is missing. Other errors are ignored, as the read may be forbidden. */
 export function namespaceNotFound(
   client: KubeSender,
   namespace: string,

@@ -11,9 +11,11 @@ import { isNoSuchRoute } from './wrong-address.ts'
 export type Subresource = 'status' | 'scale'
 
 /**
- * Explains a 404 that is caused by a subresource that the CRD does not enable. The server reports the object as
- * missing, so this checks discovery. The error stays a 404, because programs rely on that status. It also logs a
- * warning, because programs may ignore a 404.
+ * Explains a 404 if the CRD does not enable the subresource. The server sends the same 404 for a missing object, so
+ * this checks discovery.
+ *
+ * The error stays a 404, because programs rely on that status. A warning is logged too, because programs may ignore a
+ * 404.
  */
 export async function explainMissingSubresource(
   error: unknown,

@@ -24,7 +24,10 @@ export function addressOfCollection({ client, apiVersion, name, namespace }: Col
   return { cluster: clusterKey(client), resource: resourceKey({ group, resource: name }), namespace }
 }
 
-/** Records the items of each page in the session, so that a cache can compare itself with them without a request. */
+/**
+ * Returns an observer that records each page's items in the session. A cache can then check its freshness against those
+ * items without a request.
+ */
 export function observeListing<T extends KubeObject>(
   collection: Collection,
   selectors: Selectors,

@@ -9,7 +9,8 @@ import type { Collection } from './observe-listing.ts'
 export const tenantClients: WeakSet<object> = new WeakSet()
 
 /**
- * Returns a check that warns if a page has objects from other namespaces, or `undefined` if the caller expects them.
+ * Returns a function that warns if a page has objects from outside the client's namespace. Returns `undefined` if such
+ * objects are expected.
  */
 export function otherNamespacesCheck(
   resource: Collection,

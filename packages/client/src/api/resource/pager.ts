@@ -24,7 +24,7 @@ type FetchPage<T> = (
 export type PageObserver<T> = (previous: T | undefined) => (page: KubeList<T>) => void
 
 interface PagerOptions<T> {
-  /** The caller's continue token. A list that resumes from one never starts over. */
+  /** The caller's continue token. If it is set, an expired token fails the list instead of restarting it. */
   readonly start?: string | undefined
   readonly signal?: AbortSignal | undefined
   readonly observe?: PageObserver<T> | undefined
@@ -42,7 +42,7 @@ export function paginate<T extends KubeObject>(
   fetchPage: FetchPage<T>,
   options: PagerOptions<T> = {},
 ): Listing<T> {
-  // Link the signals per request, because a caller may abandon the iterator after any page.
+  // Link and release the signals for each request, so that no listener leaks if the caller abandons the iterator.
   const fetchUntil = async (token: string | undefined, left: AbortSignal): ReturnType<FetchPage<T>> => {
     const { signal, release } = linkSignals(options.signal, left)
     try {

@@ -80,9 +80,10 @@ export interface WatchOptions extends GetOptions, Selection {
   readonly sendInitialEvents?: boolean
   readonly allowWatchBookmarks?: boolean
   /**
-   * The server ends the watch after this time. If a stuck proxy keeps the watch open, the client ends it and warns
-   * after five more seconds without an event. If the response never begins, the client waits 30 more seconds. Both
-   * limits use the session's clock.
+   * The server ends the watch after this many seconds.
+   *
+   * In case a proxy is stuck, the client also ends an overdue watch, with a warning. It does so after five more seconds
+   * without an event, or after 30 more seconds if the response never began. Both limits use the session's clock.
    */
   readonly timeoutSeconds?: number
   /** Called once the server has accepted the watch. */
@@ -94,17 +95,19 @@ export interface WatchOptions extends GetOptions, Selection {
  *
  * **Values that JSON loses**
  *
- * JSON turns NaN, an infinity or an invalid `Date` into `null`, and a promise, `Map` or `Set` into `{}`. A write warns of
- * each, and of a function. In `spec.replicas`, an update, patch or apply throws a `TypeError` instead, because it could stop pods.
+ * JSON turns NaN, an infinity or an invalid `Date` into `null`, and a promise, `Map` or `Set` into `{}`. A write warns
+ * if it contains such a value. If the value is in `spec.replicas`, an update, patch or apply throws a `TypeError`
+ * instead, because the write could stop pods. A write also warns of a function, which JSON omits.
  *
  * **Types of writes**
  *
  * Each part of an object literal must have its required fields, except in `apply`.
  *
- * The server accepts a number for a quantity, so writes do too, as in `limits: { cpu: 1 }`. You can therefore pass a
- * part of a custom resource, such as its `jobTemplate.spec`, to `jobs.create()`. The server always returns a string, so
- * named types such as `Deployment` have only `string` there. That also applies to a client with a type argument, and to
- * the object that `createOrUpdate` passes to your function.
+ * Writes accept a number for a quantity, as in `limits: { cpu: 1 }`. You can therefore pass a part of a custom
+ * resource, such as its `jobTemplate.spec`, to `jobs.create()`.
+ *
+ * The server always returns quantities as strings. They therefore have the type `string` in named types such as
+ * `Deployment`, in a client with a type argument, and in the object that `createOrUpdate` passes to your function.
  *
  * **Objects from `@kubernetes/client-node`**
  *
@@ -115,8 +118,10 @@ export interface WatchOptions extends GetOptions, Selection {
  * - Your own keys, custom resources and string bodies are sent as written.
  * - As in client-node, nothing is renamed below a CRD's `items`, `additionalItems`, `additionalProperties` and
  *   `dependencies`. Use the API's names there.
- * - If a field has different values under both names, the client warns and sends both, and the server reads only the
- *   API's name. client-node's name wins over `null` or an empty list, and over the stored value in `createOrUpdate`.
+ * - If a field has different values under both names, the client warns and sends both. The server reads only the API's
+ *   name.
+ * - As an exception, the value under client-node's name replaces `null`, an empty list, or the stored value in
+ *   `createOrUpdate`.
  *
  * **Large integers**
  *
@@ -302,8 +307,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       // Retry later pages here, even if the caller has its own retry loop. That loop would discard the earlier pages.
       const pageCall = { ...call, ...overrides, ...(token && isStep(call) && { maxWaitMs: Infinity }) }
       if (!observe) return this.client.request(request, pageCall)
-      // Send it as a background request, so that `observe` records the items. The session would record only the
-      // version.
+      // Mark the request as `background`, so that `observe` records the page instead of the session. The session would
+      // record only the resourceVersion, without the items.
       const sent = this.client.request<KubeList<T>>(request, { ...pageCall, background: true })
       return Promise.resolve(sent).catch(async (error: unknown) => {
         // Explain the error here, because the client skips that for background lists.
@@ -404,13 +409,14 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
    * })
    * ```
    * @remarks
-   * Prefer changing the argument, because a new object replaces the stored labels, annotations, finalizers and owners. If it
-   * omits the finalizers or owners, the client warns; set the field to `[]` to remove them on purpose.
+   * In `mutate`, prefer changing the argument. Returning a new object replaces the stored labels, annotations,
+   * finalizers and owners. The client warns if the new object omits the finalizers or owners. To remove them on
+   * purpose, set the field to `[]`.
    *
    * To copy an object from another namespace, pass only its name, as in the example. If `object` has another namespace,
    * choose the destination with `in()` or the `namespace` option of `kube.resource()`, or set `metadata.namespace` in `mutate`.
    *
-   * If the server ignores a `status` that was set, it warns: use `status.update` or `status.apply` for that.
+   * The client warns if the server ignores a `status` that you set. Write it with `status.update` or `status.apply`.
    *
    * @param mutate changes its argument or returns a replacement; called once per attempt. If `object` has another
    * namespace or kind, an update may first call it with a copy of `object`, to check the result
@@ -459,9 +465,9 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   }
 
   /**
-   * Applies an object server-side. The server removes fields that the same `fieldManager` applied before and that
-   * `object` now omits. Give each program its own `fieldManager`; the default is `freshread`. `force` takes over fields
-   * that other managers own.
+   * Applies an object server-side. If the same `fieldManager` applied a field before and `object` now omits it, the
+   * server removes the field. Give each program its own `fieldManager`; the default is `freshread`. `force` takes over
+   * fields that other managers own.
    */
   apply(
     object: Applicable<T, Input>,
@@ -480,8 +486,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   }
 
   /**
-   * Deletes the selected objects and returns them. Without a selector, it deletes all. It warns if that is because a
-   * selector is empty or `undefined`.
+   * Deletes the selected objects and returns them. Without a selector, it deletes every object. If you pass only empty
+   * or `undefined` selectors, it also deletes every object, with a warning.
    *
    * With `shardSelector`, it lists the shard and sends one request per object, so it also needs the verb `list`. This
    * protects the other shards on a server that ignores the selector.
@@ -575,7 +581,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     options: WriteOptions,
     contentType?: string,
   ): Promise<O> {
-    // Apply patches and custom resources, whose groups contain a dot, need an explicit kind.
+    // Look up a missing kind if the server requires it: for a server-side apply, or for a custom resource (a dotted
+    // group).
     if (!object.kind && (contentType === PATCH_TYPES.apply || /\..*\//.test(this.apiVersion))) {
       const { signal, timeoutMs } = options
       this.#kind ??= await this.client.kindOf(this.apiVersion, this.name, { signal, timeoutMs })
@@ -638,7 +645,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
   }
 
   /**
-   * Calls `write` with the client's namespace, or else the object's. A cluster-scoped resource ignores the object's.
+   * Calls `write` with the client's namespace. If the client has none and the resource is namespaced, uses the object's
+   * namespace.
    */
   #inNamespaceOf<R>(object: KubeObject, write: (namespace: string) => Promise<R>): Promise<R> {
     if (object === undefined || object === null) throw new TypeError(`Expected an object to write, got ${object}`)

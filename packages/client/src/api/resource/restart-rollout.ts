@@ -9,7 +9,7 @@ interface Restartable extends KubeObject {
 
 const ANNOTATION = 'kubectl.kubernetes.io/restartedAt'
 const RESOURCES = ['deployments', 'statefulsets', 'daemonsets']
-/** A previous restart time that is further than this in the future is considered wrong, and is ignored. */
+/** How far in the future an existing `restartedAt` may be. A later time is considered wrong, and is ignored. */
 const MAX_CLOCK_SKEW_MS = 60_000
 
 /**
@@ -32,7 +32,7 @@ export function restartRollout<T extends KubeObject>(
   name: string,
   options?: WriteOptions,
 ): Promise<T>
-/** Accepts a union of different kinds, as `KubeObject`. */
+/** This overload accepts a union of clients for different kinds, and returns a `KubeObject`. */
 export function restartRollout(resource: ResourceClient, name: string, options?: WriteOptions): Promise<KubeObject>
 export async function restartRollout(
   resource: ResourceClient,

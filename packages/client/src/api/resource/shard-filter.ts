@@ -22,7 +22,7 @@ export class ShardFilter {
   }
 
   page<T extends KubeObject>(page: KubeList<T>): KubeList<T> {
-    // Drop `remainingItemCount`. Only a server that ignores the selector sends it, so it counts all shards.
+    // Drop `remainingItemCount`, which would count all shards. A server sends it only if it has ignored the selector.
     const { remainingItemCount: _, ...metadata } = page.metadata
     return { ...page, metadata, items: page.items.filter((item) => this.#admits(item)) }
   }

@@ -4,7 +4,7 @@ import type { RequestEvent } from '../../session/session-events.ts'
 
 /** Extra time for the response to begin, because the server may queue a watch before its timeout starts. */
 const OPENING_GRACE_MS = 30_000
-/** After its timeout has passed, a watch is ended once it has had no event for this long. */
+/** How long a watch may stay silent after its `timeoutSeconds` have passed, before the client ends it. */
 const GRACE_MS = 5000
 
 const ATTEMPT_EVENTS = ['try', 'retry', 'wait'] as const
@@ -23,7 +23,10 @@ export class WatchDeadline {
     this.#timeoutSeconds = timeoutSeconds
   }
 
-  /** Settles like `pending`, or rejects with a {@link WatchOverdue}. The first call is for the response, the others for events. */
+  /**
+   * Awaits `pending`, but rejects with a {@link WatchOverdue} at the deadline. Call it first to await the response, and
+   * then for each read of events.
+   */
   readonly limit = async <T>(pending: Promise<T>): Promise<T> => {
     const session = this.#session
     const { clock } = session.options
@@ -38,8 +41,8 @@ export class WatchDeadline {
         cancelTimer = startWatchdog(clock, expire, ms)
       }
     })
-    // Restart the timer for each attempt. Attempts are matched by `timeoutSeconds`, so other watches can restart it
-    // too.
+    // Restart the timer whenever the session retries the watch. The watch is recognized only by its `timeoutSeconds`,
+    // so another watch with the same value also restarts the timer.
     const inFlight = new Set<object>()
     const onAttempt = ({ request, delayMs }: RequestEvent & { readonly delayMs?: number }): void => {
       if (this.#endsAt !== undefined || Number(request.query.get('timeoutSeconds')) !== this.#timeoutSeconds) return

@@ -17,10 +17,13 @@ const NO_SUCH_ROUTE = /could not find the requested resource|404 page not found/
 /** The time limit for discovery that a write depends on. It equals kube-apiserver's request timeout. */
 const MAX_LOOKUP_MS = 60_000
 
-/** For each client, the collection paths of pending writes that will be repeated if the resource is cluster-scoped. */
+/** The collection paths of each client's pending writes that {@link seekScope} has registered. */
 const scopeSeekers = new WeakMap<object, Set<{ readonly path: string }>>()
 
-/** Gives discovery more time while `write` to `path` is pending, because the write may need the resource's scope. */
+/**
+ * Registers a pending write that must be resent without a namespace if its resource is cluster-scoped. Only discovery
+ * can reveal the scope, so discovery gets a longer timeout until the write settles.
+ */
 export function seekScope<R>(client: KubeSender, path: string, write: Promise<R>): Promise<R> {
   const seeker = { path }
   const seekers = scopeSeekers.get(client) ?? new Set()
@@ -31,11 +34,14 @@ export function seekScope<R>(client: KubeSender, path: string, write: Promise<R>
 }
 
 /**
- * Explains the generic error for a URL that the server does not have.
+ * Explains the server's generic error for an unknown URL.
  *
- * If the URL lacks a namespace, has one although the resource is cluster-scoped, or has a kind in place of the plural, a
- * 404 becomes a 400. A caller would otherwise conclude that the object is gone. For a resource that the server does not
- * serve, and whenever discovery fails, the error only gains a remedy.
+ * These mistakes turn a 404 into a 400, so that the caller does not conclude that the object is gone:
+ * - The URL lacks a required namespace.
+ * - The URL has a namespace, but the resource is cluster-scoped.
+ * - The URL has a kind in place of the plural.
+ *
+ * If the resource is not served, or discovery fails, the error keeps its code and only gains a remedy.
  */
 export async function explainAddress(
   error: unknown,
@@ -48,7 +54,7 @@ export async function explainAddress(
   if (!request) return error
   const { resource, namespace } = request
   const apiVersion = apiVersionOf(request)
-  // Skip discovery for an informer, or polling for a CRD that is not installed yet would double its requests.
+  // Skip discovery for a namespaced informer. It may be polling for a missing CRD, and would send twice the requests.
   if (!mayHaveWrongScope(request, error) || (namespace && background)) return explainUnknown(error, request, client)
   const isNeeded = [...(scopeSeekers.get(client) ?? [])].some(({ path }) => sent.path.startsWith(path))
   const lookup = isNeeded ? { maxMs: MAX_LOOKUP_MS } : { maxMs: explanationMs(client, error), accept: OPTIONAL_ACCEPT }
@@ -88,7 +94,8 @@ function explainUnknown(
 ): KubeError {
   const { resource, subresource, verb } = request
   const apiVersion = apiVersionOf(request)
-  // Without discovery, the 404 may be about the scope or the subresource, or come from an application behind `proxy`.
+  // Add no remedy if the resource may exist. The 404 may then be about the scope or the subresource, or come from an
+  // application behind `proxy`.
   const mayExist = served
     ? served.some(({ name }) => name === resource)
     : subresource !== '' || isBuiltIn(apiVersion, resource)

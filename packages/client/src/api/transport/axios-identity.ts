@@ -9,8 +9,9 @@ interface AxiosCredentials {
 }
 
 /**
- * Returns a view of an axios instance that sends every request as `identity`. It replaces the credentials after the
- * interceptors have run, because defaults and interceptors may set their own, even when they resend after a 401.
+ * Returns a view of an axios instance that sends every request as `identity`. The credentials are replaced last,
+ * because defaults and interceptors may set their own. This also covers a request that an interceptor resends after a
+ * 401.
  *
  * @throws TypeError if the instance has credentials that take precedence over a token and cannot be removed
  */

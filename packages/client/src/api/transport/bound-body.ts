@@ -1,11 +1,12 @@
-// Ends a streamed body when its client closes. The body outlives its call, and its transport may have no abort signal.
+// Ends a streamed response body when the client closes. The body is still being read after the call has returned, and
+// the request may have been sent without an abort signal.
 import { ownIfFromNetwork } from '../../adapters/network-error.ts'
 import type { NodeStream } from '../../adapters/streams.ts'
 import { onAbort } from '../../lib/signal.ts'
 import type { ChunkReader } from '../../protocol/json-lines.ts'
 import { type BoundCall, isClientClosed } from './lifetime.ts'
 
-/** Returns a reader that fails with the reason of the call's signal, and that releases the call when the body ends. */
+/** Wraps a reader so that it throws the abort reason if the call aborts. The call is released when the body ends. */
 export function bindReader(reader: ChunkReader, { signal, release, end }: BoundCall): ChunkReader {
   // Cancel the body and any pending read when the client closes. The transport itself handles the caller's abort.
   onAbort(signal, () => void (isClientClosed(signal.reason) && cancel(signal.reason).catch(() => {})))

@@ -18,7 +18,9 @@ export function sessionOptions(options: CallOptions, request?: KubeRequest): Req
   return checkRequestOptions({ ...(timeoutMs !== undefined && timeoutMs >= 0 && { maxWaitMs: timeoutMs }), ...rest })
 }
 
-/** Warns of unknown options. Functions that have always ignored them use this, because throwing would break programs. */
+/**
+ * Warns of unknown options. This is for functions that have always ignored them, where throwing would break programs.
+ */
 export function warnOfUnknownOptions(
   owner: string,
   options: object,

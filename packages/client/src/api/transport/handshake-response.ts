@@ -47,8 +47,8 @@ export function onUpgrade(socket: object, listener: (connection: object) => void
 }
 
 /**
- * Accepts a handshake as v4 if only v4 was offered, but the server selected v5 or no protocol. The server has already
- * started the command, so a second handshake would repeat it. This is safe, because v5 only adds a client message.
+ * Makes `ws` accept a server that selects v5 or no subprotocol, although the client offered only v4. The connection is
+ * treated as v4, which is safe because v5 only adds a client message. Reconnecting instead would run the command twice.
  */
 export function acceptAsV4(socket: object, offered: readonly string[]): void {
   if (!offered.includes(PROTOCOL_V4) || offered.includes(PROTOCOL_V5)) return

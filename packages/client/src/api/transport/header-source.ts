@@ -15,9 +15,9 @@ export type HeadersProvider = (context: {
 }) => HeaderValues | Promise<HeaderValues>
 
 /**
- * The `headers` option of a client whose kubeconfig may impersonate. As with `kubectl --token`, an `Authorization`
- * header replaces the kubeconfig's credentials and keeps its impersonation. The impersonation headers are added here
- * rather than by the transport, so that `with({ token })` can remove them.
+ * Pairs a client's `headers` option with its kubeconfig's impersonation headers. As with `kubectl --token`, an
+ * `Authorization` header replaces the kubeconfig's credentials but not its impersonation. The impersonation headers are
+ * kept out of the transport, so that `with({ token })` can remove them.
  */
 export class KubeconfigHeaders {
   readonly given: HeaderValues | HeadersProvider
@@ -86,10 +86,7 @@ export class HeaderSource {
     return this.#latest
   }
 
-  /**
-   * Normalizes static headers, which the application may change at any time. This is slow, so unchanged ones are
-   * cached.
-   */
+  /** Normalizes static headers. Normalizing is slow, so the result is reused until the application changes them. */
   #normalize(values: HeaderValues): Record<string, string> {
     const entries = entriesOf(values)
     const known = this.#latestEntries

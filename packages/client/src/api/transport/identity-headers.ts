@@ -63,7 +63,10 @@ export function valuesOf(name: string, value: string): string | string[] {
   return isRepeated(name, value) ? value.split(VALUE_SEPARATOR) : value
 }
 
-/** Throws if a header has several values. Use it for a transport that would join them, and so change the user's groups. */
+/**
+ * Throws if a header has several values. Call this for transports that join values with commas, because the server
+ * would read several groups as one.
+ */
 export function refuseRepeatedHeaders(headers: Readonly<Record<string, string>>, transport: string): void {
   const name = Object.keys(headers).find((one) => isRepeated(one, headers[one]!))
   if (!name) return

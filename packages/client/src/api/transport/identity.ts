@@ -19,8 +19,8 @@ export class Identity {
   }
 
   /**
-   * The identity that results from the options of `with()`. An option that is present must be valid, even if it is
-   * `undefined`: a failed lookup of a user's token must not select the parent's identity.
+   * Returns the identity for the options of `with()`. An explicit `undefined` for `token` or `impersonate` throws.
+   * Otherwise, a failed lookup of a user's token would silently select the parent's identity.
    */
   static derive(parent: Identity | undefined, options: IdentityOptions): Identity | undefined {
     if (!('token' in options || 'impersonate' in options)) return parent
@@ -59,7 +59,8 @@ interface IdentityOptions {
 }
 
 /**
- * Returns a token without surrounding white space. The server ignores an empty token, and everything after a space.
+ * Trims and validates a bearer token. It must not be empty or contain a space, because the server ignores an empty
+ * token and anything after a space.
  *
  * @param describe completes the error's message
  */

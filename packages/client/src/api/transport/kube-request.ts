@@ -30,11 +30,11 @@ export function requestInfo({ method = 'GET', path }: KubeRequest): RequestInfo 
 /** The part of a {@link KubeClient} that resource clients use. */
 export interface KubeSender {
   readonly session: FreshReadSession
-  /** The API server as the session's events name it: its origin and path prefix, or its configured id. */
+  /** The API server's name in session events. This is its origin and path prefix, or its configured id. */
   readonly server: string
   /**
-   * The cluster that the headers select, if `server` has several. With a `headers` function, the latest request
-   * decides.
+   * The cluster that the request headers select, if `server` routes to several clusters. If `headers` is a function,
+   * this is the cluster of the latest request.
    */
   readonly cluster?: string | undefined
   /** The default namespace, if one is configured. */

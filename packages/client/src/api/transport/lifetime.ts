@@ -4,7 +4,10 @@ import { inheritDeadline } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 
-/** A call that ends when its client closes. It has no `abort` method, because earlier releases do not provide one. */
+/**
+ * A call that ends when its client closes. It has no `abort` method, because an older installed copy of this package
+ * may have created it.
+ */
 export interface BoundCall {
   /** Aborts with the caller's signal or when the client closes, until `release` is called. */
   readonly signal: AbortSignal
@@ -16,8 +19,7 @@ export interface BoundCall {
 /** Whether a client is open. Closing a client also closes the clients derived from it, but not its parent. */
 export class Lifetime {
   /**
-   * This lifetime and its ancestors. A parent holds no reference to its children, so they can be dropped without
-   * closing.
+   * This lifetime and its ancestors. A parent does not reference its children, so unclosed children can be collected.
    */
   readonly #chain: readonly Lifetime[]
   /** The abort functions of the open calls of this client and of the clients derived from it. */
@@ -41,7 +43,11 @@ export class Lifetime {
     if (this.#isEnded) throw closedError()
   }
 
-  /** @param onRelease is called when the call aborts or is released, possibly more than once */
+  /**
+   * Registers a call. The returned signal aborts when `callerSignal` aborts or the client closes.
+   *
+   * @param onRelease is called when the call aborts or is released, possibly more than once
+   */
   follow(callerSignal: AbortSignal | undefined, onRelease?: () => void): BoundCall & LinkedSignal {
     const controller = new AbortController()
     const given = standardSignal(callerSignal)

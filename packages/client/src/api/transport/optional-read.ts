@@ -1,20 +1,22 @@
 /**
- * The query that marks a read as optional, because it only adds detail to an error or a warning. The API server ignores
- * it. The mock server's `rbacRules` and readers of an audit log can see that the program needs no permission for the
- * read.
+ * A query parameter that marks a read as optional: the read only adds detail to an error or a warning. The API server
+ * ignores the parameter. It shows the mock server's `rbacRules`, and anyone who reads an audit log, that the program
+ * works without this permission.
  */
 export const OPTIONAL_READ = { freshread: 'optional' } as const
 
 /**
- * An `Accept` header that marks a read as optional without changing the URL that stubs expect. It needs no CORS
- * preflight. The mock server's `failNext` skips the read, as with {@link OPTIONAL_READ}, but `rbacRules` grants its
- * permission.
+ * An `Accept` header that marks a read as optional. It leaves the URL unchanged for test stubs, and needs no CORS
+ * preflight.
+ *
+ * The mock server's `failNext` skips such a read. Unlike with {@link OPTIONAL_READ}, `rbacRules` still includes the
+ * read's permission.
  */
 export const OPTIONAL_ACCEPT = 'application/json;freshread=optional'
 
 /**
- * The query that hides a request from the mock server's schedules and faults, so that stored schedules keep their
- * meaning.
+ * A query parameter that exempts a request from the mock server's schedules and faults. A schedule that was stored
+ * before the client sent this request then still replays the same way.
  */
 export const PROBE = { freshread: 'probe' } as const
 

@@ -6,7 +6,7 @@ import type { CallOptions, KubeSender } from './kube-request.ts'
 import { isStarting } from './readiness.ts'
 import { bindToClient, findTransport } from './transport.ts'
 
-/** The request that an operation repeats, and for how long. */
+/** Describes the request that {@link outlast} retries, and how long to keep retrying. */
 export interface Operation extends Pick<Attempts<Result>, 'method' | 'path' | 'signal' | 'forMs' | 'onDelay'> {
   /** The options that the caller has passed. */
   readonly options?: RequestOptions
@@ -23,7 +23,10 @@ interface Returned<T> extends Result {
 /** Settings for an operation that retries transient failures until its caller aborts. */
 export const ENDLESS: Pick<Operation, 'forMs' | 'usesResilientRules'> = { forMs: Infinity, usesResilientRules: true }
 
-/** Runs single attempts of `call` in the session's retry loop. `call` must be safe to repeat. */
+/**
+ * Retries `call` in the session's retry loop. `call` receives the options for a single attempt, and must be safe to
+ * repeat.
+ */
 export async function outlast<T>(
   client: KubeSender,
   { options = {}, usesResilientRules, signal, ...operation }: Operation,
@@ -46,8 +49,8 @@ export async function outlast<T>(
   }).finally(bound.release)
   if (outcome.kind === 'ok') return value as T
   signal?.throwIfAborted()
-  // A custom `KubeSender` may hide a transient error in its own. Repeat the call normally, so its inner client can
-  // retry.
+  // A custom `KubeSender` may have replaced a transient error with an unrecognizable one. Call it once more with
+  // retries enabled, so that the client that it wraps can retry.
   if (status === 0 && outcome.kind === 'failed' && !findTransport(client)) return call({ signal })
   throw outcome.kind === 'unavailable' && !waitForServerMs ? withOutageRemedy(error) : error
 }
@@ -63,7 +66,10 @@ export function senderOf(
   return { session, settings, server, cluster, isStarting: () => isStarting(client, signal) }
 }
 
-/** Returns how long a wait retries. Without a timeout, `maxWaitMs` applies, so that a lasting outage causes an error. */
+/**
+ * Returns how long a function such as `waitFor` retries failed requests. If it has no timeout, the limit is
+ * `maxWaitMs`, so that a lasting outage causes an error.
+ */
 export function timeOfWait({ session }: KubeSender, timeoutMs: number | undefined): number {
   return timeoutMs === undefined ? session.options.maxWaitMs : Infinity
 }

@@ -1,8 +1,9 @@
 // Detects a dead WebSocket by its missing pongs.
 //
-// Kubernetes reads a WebSocket's frames in order, and stops while the pod does not read its input. A ping behind such
-// input gets no reply although the connection works, so it has no deadline. Each ping carries the amount of input sent
-// before it, and its pong shows that the server has read that much.
+// Kubernetes reads a WebSocket's frames in order, and stops reading while the pod leaves its input unread. A ping that
+// is queued behind that input gets no pong, even on a healthy connection. Such pings therefore have no deadline.
+//
+// Each ping carries the number of input bytes sent so far. Its pong confirms that the server has read those bytes.
 import { systemClock } from '../../lib/clock.ts'
 import { startReplyTimer } from '../../lib/reply-timer.ts'
 

@@ -21,10 +21,12 @@ export interface RawRequest {
 const UNSAFE_PATH = /^(?!\/)|[\\#\s\p{Cc}]|\/(\.|%2e){1,2}(\/|$)/iu
 
 /**
- * Sends a request as a client's user, and returns the server's response, whatever its status. It bypasses the session,
- * so it is neither pinned nor retried, except once after a 401 if the credentials can be refreshed. Redirects are not
- * followed, unless the client uses axios. As with `fetch`, the body is decompressed but `Content-Encoding` and
- * `Content-Length` remain.
+ * Sends a request with a client's credentials, and returns the response, whatever its status.
+ *
+ * - The request bypasses the session, so it is neither pinned nor retried.
+ * - After a 401, it is resent once if the credentials can be refreshed.
+ * - Redirects are not followed, unless the client uses axios.
+ * - As with `fetch`, the body is decompressed but `Content-Encoding` and `Content-Length` remain.
  *
  * @throws TypeError for a path that leaves `baseURL`, or a header that authenticates or impersonates
  */

@@ -6,7 +6,10 @@ import { OPTIONAL_ACCEPT } from './optional-read.ts'
 
 const TIMEOUT_MS = 5000
 
-/** Whether the server says that it is not ready. Every user may read `/readyz`, once the RBAC rules have loaded. */
+/**
+ * Asks `/readyz` whether the server is still starting. A 403 can also mean that it is, because every user may read that
+ * path once the RBAC rules have loaded.
+ */
 export async function isStarting(
   client: Pick<KubeSender, 'stream'>,
   signal: AbortSignal | undefined,

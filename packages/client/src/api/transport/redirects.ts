@@ -18,7 +18,10 @@ export function explainRedirect(response: TransportResponse, method: string, url
   return target && turnsIntoGet(response.status, method) ? describeLostWrite(method, target.href) : undefined
 }
 
-/** Whether a redirect may turn this write into a GET. An application behind `proxy` may redirect to a write's result. */
+/**
+ * Whether a redirect is allowed to turn this write into a GET. Only the `proxy` subresource allows that, because an
+ * application may redirect to the result of a write.
+ */
 export function mayBecomeGet(request: KubeRequest): boolean {
   return isWrite(request.method) && resourceOf(request)?.subresource === 'proxy'
 }

@@ -31,7 +31,7 @@ export interface Reading {
 
 export interface Reply extends Reading {
   readonly response: TransportResponse
-  /** The body, if the session has read it. `stream()` and errors also need its bytes, which may not be text. */
+  /** The body, if the session has buffered it. For `stream()` and error responses, the raw bytes are kept too. */
   buffered?: Content & { readonly bytes?: Uint8Array<ArrayBuffer> }
   /** Passes the body of a list or a watch to the session, which needs to observe it. */
   readonly listener?: Listener
@@ -127,7 +127,7 @@ async function readContent(reply: Reply): Promise<NonNullable<Reply['buffered']>
   throw notAnObject(request, content.text, { cause })
 }
 
-/** Reports the start of a body, and each of its chunks. */
+/** Wraps a body so that `onProgress` is called when reading starts, and for each chunk. */
 export function withProgress(body: ByteStream, onProgress: (() => void) | undefined): ByteStream {
   return onProgress ? reportChunks(body, onProgress) : body
 }

@@ -8,7 +8,7 @@ import { bindNodeStream, bindReader } from './bound-body.ts'
 import type { BoundCall } from './lifetime.ts'
 import { type Reply, fetchResponseOf, hasType, notAnObject, refuseDeclaredSize, withProgress } from './reply-content.ts'
 
-/** The responses behind the streams that {@link streamOf} has returned, with the reader that feeds each. */
+/** Maps each stream from {@link streamOf} to its response and its underlying reader. */
 const origins = new WeakMap<ByteStream, Reply & { readonly reader?: ChunkReader }>()
 
 /** Stands in for the request in error messages, if an override of `stream()` has replaced the original stream. */
@@ -17,8 +17,8 @@ const UNKNOWN_REQUEST = { method: 'GET', path: 'of a watch' }
 const NO_LISTENER: Listener = { transform() {}, flush() {} }
 
 /**
- * The body for the caller, as a stream of the kind that the transport's `fetch` would return. It fails when the call's
- * signal aborts, and releases the call when it ends.
+ * Returns the response body as the same type of stream that the transport's `fetch` would return. The stream fails if
+ * the call aborts. The call is released when the stream ends.
  */
 export function streamOf(reply: Reply, call: BoundCall): ByteStream {
   const { response, buffered, listener } = reply

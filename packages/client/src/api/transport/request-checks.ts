@@ -51,7 +51,8 @@ export function stringifyBody(session: WarningSession, request: KubeRequest): En
   const info = requestInfo(request)
   const warn = (message: string, key: string): void =>
     warnOnce(session, 'request body', `FreshRead: in ${method} ${path}, ${message}`, `${info?.resource} ${key}`)
-  // A value that becomes null can scale down: the server reads null as zero replicas in a Scale, and one in a workload.
+  // A value such as NaN is sent as null. The server reads `replicas: null` as 0 in a Scale and as 1 in a workload, so
+  // such a write could scale down.
   const canScale = /^(update|patch)$/.test(info?.verb ?? '') && /^(|scale)$/.test(info!.subresource)
   const onLost: OnLostValue = (keys, value) => {
     const field = fieldAt(body, keys)
@@ -59,7 +60,7 @@ export function stringifyBody(session: WarningSession, request: KubeRequest): En
     if (canScale && field === 'spec.replicas' && typeof value !== 'function') {
       throw ownError(new TypeError(`${method} ${path} was not sent, because it could scale down: ${message}`))
     }
-    // Omit list indexes and the last key from the warning's key, so that a whole list or map causes only one warning.
+    // Deduplicate by the path without its list indexes and last segment, so that a list or map causes only one warning.
     warn(message, lostValueMessage(field.replaceAll(/\.\d+\b|\.[^.]*$/g, ''), value))
   }
   const json = stringifyJson(body, undefined, onLost)

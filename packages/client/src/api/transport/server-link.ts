@@ -15,7 +15,7 @@ export const NODE_TRANSPORT: unique symbol = Symbol('NodeTransport')
 
 /** Describes this package's own HTTP client for Node, which can send a header several times. */
 export interface NodeTransport {
-  /** The transport behind the `fetch` option, unless that has been wrapped. */
+  /** The transport that implements the `fetch` option. It is absent if that `fetch` has been wrapped. */
   readonly http?: HttpTransport
   /** Opens WebSockets, which also support repeated headers. */
   readonly webSocket: WebSocketFactory
@@ -43,7 +43,7 @@ interface LinkOptions {
   readonly maxResponseBytes?: number | undefined
 }
 
-/** How a client reaches its API server. All clients that `with()` derives from it share this. */
+/** The connection settings for an API server. A client shares them with all clients that `with()` derives from it. */
 export class ServerLink {
   readonly baseURL: string
   /** The original client's session, whose retry budget the derived clients use. */
@@ -120,7 +120,7 @@ export class ServerLink {
     return this.transportFor(identity)?.fetch
   }
 
-  /** Throws a TypeError if the transport would change the identity in these headers. */
+  /** Throws a TypeError if the transport would join repeated impersonation headers, which would change the identity. */
   checkHeaders(headers: Readonly<Record<string, string>>): void {
     if (this.#joiningTransport) refuseRepeatedHeaders(headers, this.#joiningTransport)
   }

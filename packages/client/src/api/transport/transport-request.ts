@@ -21,8 +21,9 @@ export function toTransportRequest(
 }
 
 /**
- * Whether to give the transport an abort signal. A custom `fetch` gets one only if the call has a signal or a timeout,
- * because it may add its own signal when it receives none. Its response bodies are then cancelled directly.
+ * Whether to pass an abort signal to the transport. A custom `fetch` may add its own signal when it receives none, so
+ * it gets a signal only if the call has a signal or a timeout. Without a signal, the client cancels response bodies
+ * directly.
  */
 export function mayPassSignal(link: ServerLink, http: HttpTransport, options: CallOptions): boolean {
   const isOurTransport = link.ownsConnections || http.fetch === globalFetch

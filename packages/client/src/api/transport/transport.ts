@@ -51,7 +51,10 @@ export function transportOf(client: KubeSender): Transport {
   throw new TypeError(`Expected a KubeClient, such as kube.with({ token }), got ${describeSecret(client)}`)
 }
 
-/** Returns a client's default call settings. The transport of an earlier release has no `settings`, so they are derived. */
+/**
+ * Returns a client's default call settings. If an older copy of this package created the client, its transport has no
+ * `settings`, so they are computed from its options.
+ */
 export function settingsOf(client: KubeSender): Settings {
   const transport = findTransport(client)
   return transport?.settings ?? { ...client.session.options, ...transport?.link.defaults }
@@ -115,7 +118,7 @@ export class Transport {
     return { retryBudget, ...(inheritsResilient && { resilient }), ...defaults, ...options }
   }
 
-  /** Calls `send` with this client's headers, and once more if it throws a 401 and they can be refreshed. */
+  /** Calls `send` with this client's headers. After a 401, refreshes the credentials if possible and calls it again. */
   withHeaders<T>(signal: AbortSignal | undefined, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
     const { link, identity, lifetime } = this
     lifetime.throwIfClosed()

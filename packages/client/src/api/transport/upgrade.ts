@@ -53,7 +53,8 @@ export async function upgrade(
   const { clock, waitForServerMs } = sender.settings
   const waits = waitForServerMs > 0
   const open = (): Promise<Opening> => openOnce(transport, { ...given, signal })
-  // Check the server with `/version` first. A failed handshake can rarely be retried, as the command may have started.
+  // Request `/version` first, to check that the server is up. That request is safe to retry. A failed handshake usually
+  // is not, because the command may have started.
   const openIfAvailable = async (): Promise<Opening> => {
     const failure = await transport
       .request({ method: 'GET', path: '/version', accept: OPTIONAL_ACCEPT }, { signal })
@@ -67,7 +68,8 @@ export async function upgrade(
   try {
     const attempt = waits ? openIfAvailable : open
     const result = await retryAttempts({ ...sender, path: given.request.path, signal, hasEffect: true, attempt })
-    // The loop has already waited out any start-up, so a 403 only means that `/version` is forbidden. Connect anyway.
+    // Connect even if `/version` returned 403. The retry loop has already waited for a starting server, so the user
+    // simply lacks access to that path.
     const { connection, error, outcome } = result.isVersionCheck && result.status === 403 ? await open() : result
     if (!connection) throw !waits && outcome.kind === 'unavailable' ? withOutageRemedy(error) : error
     connection.socket.addEventListener('close', release)
@@ -120,9 +122,11 @@ function openOnce(transport: Transport, { request, protocols, signal }: Upgrade)
 }
 
 /**
- * Returns the handshake's response if it concerns the node, which a plain request never reaches. The API server
- * forwards a kubelet's refusal as plain text, and reports an unreachable node in a Status. Other responses come from a
- * proxy.
+ * Returns the refused handshake's response if it reports a problem with the node. Repeating the request without the
+ * upgrade cannot reveal such a problem, because that request never reaches the node.
+ *
+ * A kubelet's refusal arrives as plain text, and an unreachable node is reported in a Status. Any other response comes
+ * from a proxy.
  */
 function nodeResponse({ refusal }: HandshakeError): Response | undefined {
   if (!refusal || NOT_UPGRADED.test(refusal.text)) return undefined

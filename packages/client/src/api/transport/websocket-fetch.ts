@@ -13,13 +13,15 @@ import {
 } from './websocket.ts'
 
 /**
- * This subprotocol selects raw bytes for a log. A watch offers it too, as the server never echoes the token's
- * subprotocol.
+ * This subprotocol selects raw bytes for a log. Watches offer it too, so that the server has a subprotocol to select.
+ * The server never selects the one that carries the bearer token.
  */
 const PROTOCOLS = ['binary.k8s.io']
 const NEWLINE = 0x0a
 
-/** @param httpFetch repeats a failed handshake as a plain request, to learn the server's status */
+/**
+ * Returns a `fetch` that runs watches over WebSocket. After a failed handshake, `httpFetch` gets the server's error.
+ */
 export function webSocketWatchFetch(create: WebSocketFactory, httpFetch: Fetch, clock: Clock): Fetch {
   return async (input, init = {}) => {
     // Send other requests over HTTP. A session may check the cache with a list before it sends the watch.
@@ -37,7 +39,7 @@ export function webSocketWatchFetch(create: WebSocketFactory, httpFetch: Fetch, 
   }
 }
 
-/** @param httpFetch returns the server's error if no WebSocket opens, or else follows the log over HTTP */
+/** Returns a `fetch` that follows logs over WebSocket. If the socket does not open, it falls back to `httpFetch`. */
 export function webSocketLogFetch(create: WebSocketFactory, httpFetch: Fetch, clock: Clock): Fetch {
   return async (input, init = {}) => {
     try {
@@ -50,13 +52,19 @@ export function webSocketLogFetch(create: WebSocketFactory, httpFetch: Fetch, cl
   }
 }
 
-/** Returns a refused handshake's response if it has a Retry-After, which an immediate plain request would violate. */
+/**
+ * Returns the response to a refused handshake if it has a Retry-After. The caller must then wait, instead of repeating
+ * the request over HTTP at once.
+ */
 function delayingResponse(error: unknown): Response | undefined {
   const { refusal } = Object(error) as Partial<HandshakeError>
   return refusal?.retryAfter && refusal.status >= 400 && refusal.status < 600 ? toResponse(refusal) : undefined
 }
 
-/** Sends a plain request to learn why a handshake failed. If that fails without a code, the handshake's error is thrown. */
+/**
+ * Sends a plain HTTP request to learn why a handshake failed. If that request throws an error without a `code`, the
+ * handshake's error is thrown instead.
+ */
 export async function explainHandshake(
   error: HandshakeError,
   signal: AbortSignal | null | undefined,

@@ -10,7 +10,7 @@ export interface WebSocketLike {
   binaryType: string
   readonly protocol: string
   readonly bufferedAmount: number
-  // This is `Uint8Array<ArrayBuffer>`, which does not compile before TypeScript 5.7.
+  // The parameter's type equals `Uint8Array<ArrayBuffer>`, but that syntax needs TypeScript 5.7.
   send(data: ReturnType<typeof Uint8Array.of>): void
   close(): void
   addEventListener(type: 'open' | 'message' | 'error' | 'close', listener: (event: object) => void): void

@@ -34,7 +34,10 @@ const NORMAL_CLOSE_CODES = [1000, 1005]
 /** Headers that are safe to drop if a browser's WebSocket cannot send them. */
 const OPTIONAL_HEADERS = ['accept', 'origin']
 
-/** Uses the global `WebSocket`. A browser's cannot send headers, so a bearer token travels as a subprotocol. */
+/**
+ * Creates a socket with the global `WebSocket`. Browsers cannot set its headers, so a bearer token is sent as a
+ * subprotocol.
+ */
 export const globalWebSocket: WebSocketFactory = (url, protocols, headers) => {
   if (typeof WebSocket === 'undefined') {
     throw ownError(new TypeError('KubeClient: this runtime has no global WebSocket; pass the "webSocket" option'))
@@ -76,7 +79,7 @@ type AbortableFactory = (
 
 const abortableFactories = new WeakSet<WebSocketFactory>()
 
-/** Makes a factory receive the caller's signal too. An application's own factory gets only its three arguments. */
+/** Marks a factory as accepting the caller's signal as a fourth argument. An application's factory gets no signal. */
 export function withHandshakeSignal(create: AbortableFactory): WebSocketFactory {
   abortableFactories.add(create)
   return create

@@ -1,5 +1,6 @@
-// If a command exits before it has read its input, the server sends the result and resets the connection. Node destroys
-// a socket at its first failed write, and with it the result that is waiting in the kernel's buffer.
+// Preserves an exec's result if the command exits before it has read its input. The server then sends the result and
+// resets the connection. Node would destroy the socket at the next failed write, and lose the result that is still in
+// the kernel's buffer.
 
 type Done = (error?: { readonly code?: string } | null) => void
 type Write = (...args: unknown[]) => void

@@ -1,4 +1,4 @@
-// The kinds of metrics.k8s.io. metrics-server serves them, so the API server's data does not describe them.
+// The kinds of metrics.k8s.io. They are not generated, because metrics-server serves them instead of the API server.
 import type { ObjectMeta } from './objects.generated.ts'
 
 /** Quantities, such as `{ cpu: '1203442n', memory: '9840Ki' }`. The memory is the working set. */

@@ -2,8 +2,12 @@
 export const MICRO_TIME = 0
 
 /**
- * The fields of a client-node model that differ from the API's JSON, or that contain such fields. A string is the
- * field's name in the API. A function refers to a recursive model. The key `*` stands for each item of a list or map.
+ * Describes how a client-node model's fields differ from the API's JSON. The key `*` matches each item of a list or
+ * map.
+ *
+ * - A string value is the field's name in the API.
+ * - An object describes nested fields.
+ * - A function returns the fields of a recursive model.
  */
 export interface Fields {
   readonly [name: string]: string | typeof MICRO_TIME | Fields | (() => Fields)

@@ -51,5 +51,5 @@ type UnsetTime<Key, Value> = Key extends 'creationTimestamp' | 'deletionTimestam
 
 type CreationTimestamp<T> = T extends { metadata?: { creationTimestamp?: infer Time } } ? Time : unknown
 
-/** `Value` if `T` claims that timestamps are Dates, as client-node's models do, and otherwise `never`. */
+/** Resolves to `Value` if `T` declares timestamps as Dates, as client-node's models do. Otherwise it is `never`. */
 export type IfDateModel<T, Value> = [CreationTimestamp<T>] extends [Date | undefined] ? Value : never
