@@ -36,9 +36,9 @@ import { warnOfUnusedNamespace } from './unused-namespace.ts'
  * UTF-8 or UTF-16. The YAML parser is loaded on first use. Parsing needs more memory than the text: allow a 256 MB heap
  * for 2.7 MB of empty maps.
  *
- * After writing CRDs, `apply` waits until the server serves them. If a CRD was just updated and its schema rejects an
- * object, `apply` retries that object. These waits take at most two seconds in total, or `timeoutMs` if that is less. A
- * dry run does not wait.
+ * After it has written CRDs, `apply` waits until the server's watch cache and discovery have them. If the schema of an
+ * updated CRD rejects one of the input's objects, that object is retried after the others. These waits share two seconds,
+ * or `timeoutMs` if that is less. A dry run does not wait. A busy server can still use the old schema a moment longer.
  *
  * If a CRD has been recreated with another scope or name, `apply` looks the kind up again and resends the object.
  *
@@ -317,14 +317,17 @@ export async function applyManifests(
   let catchUp: CrdCatchUp | undefined
   const startCatchUp = (): CrdCatchUp => (catchUp ??= new CrdCatchUp(context, [...established.values()]))
 
+  // A CRD in its first generation has no previous schema, so its objects only need to retry a 404.
+  const hasUpdatedCrd = (object: KubeObject): boolean => {
+    const crd = established.get(groupKindOf(object))
+    return !!crd && crd.metadata?.generation !== 1
+  }
   const apply = async (manifest: Manifest): Promise<void> => {
     const { object } = manifest
-    const crd = established.get(groupKindOf(object))
+    if (hasUpdatedCrd(object)) await startCatchUp().served
     const send = (): Promise<KubeObject> =>
       withResourceOf(context, object, (resource) => applyObject(context, resource, object, fields))
-    // A CRD in its first generation has no previous schema, so its objects only need to retry a 404.
-    const write = crd?.metadata?.generation === 1 ? send : () => startCatchUp().write(send)
-    applied.set(manifest, await (crd ? retryNotFound(context, write) : send()))
+    applied.set(manifest, await (established.has(groupKindOf(object)) ? retryNotFound(context, send) : send()))
   }
   const establish = async (manifest: Manifest): Promise<void> => {
     const crd = applied.get(manifest) as CustomResourceDefinition | undefined
@@ -356,7 +359,12 @@ export async function applyManifests(
   if (!dryRun && !context.outage) await runPhase(isCrd, establish)
   try {
     await runPhase((object) => !isNamespace(object) && !isCrd(object), apply)
-    if (established.size > 0 && !context.outage) await startCatchUp().finish()
+    if (established.size > 0 && !context.outage)
+      failures = await startCatchUp().finish(
+        failures,
+        manifests.filter(({ object }) => hasUpdatedCrd(object)),
+        apply,
+      )
   } finally {
     catchUp?.end()
   }

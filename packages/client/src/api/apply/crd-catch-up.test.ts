@@ -124,6 +124,17 @@ describe('on the mock server', () => {
     )
   })
 
+  it("an invalid object delays no other object, and keeps its error after a signal's timeout", async () => {
+    const { kube, clock } = await start()
+    const controller = new AbortController()
+    clock.setTimeout(() => controller.abort(new DOMException('', 'TimeoutError')), 1000)
+    const input = [CHANGES.field[0], WIDGET, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'later' } }]
+    await expect(settle(clock, kube.apply(input, { signal: controller.signal }))).rejects.toMatchObject({
+      failures: [{ position: 2, error: { code: 500 } }],
+      applied: [{ kind: 'CustomResourceDefinition' }, { kind: 'ConfigMap' }],
+    })
+  })
+
   it('an invalid object of a new CRD is sent once', async () => {
     const { kube, sent } = await start()
     const [crd, gadget] = CHANGES.kind
@@ -250,6 +261,12 @@ describe('on a stub', () => {
     const controller = new AbortController()
     clock.setTimeout(() => controller.abort(new DOMException('', 'TimeoutError')), 100)
     expect(await apply([crdOf({ kind: 'Gadget' }), WIDGET], { signal: controller.signal })).toEqual({ ms: 100 })
+  })
+
+  it('retries rejected objects once if the time is already up', async () => {
+    const rejections = [undeclared(), undeclared()]
+    const { apply } = start({ get: silence, write: () => rejections.shift() ?? Response.json(WIDGET) })
+    expect(await apply([crdOf(), WIDGET, { ...WIDGET, metadata: { name: 'x' } }])).toEqual({ ms: 2000 })
   })
 
   it('polls the served versions concurrently', async () => {

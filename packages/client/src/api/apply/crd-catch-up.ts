@@ -16,17 +16,21 @@ import { bindToClient } from '../transport/transport.ts'
 import { CRDS } from './crd-checks.ts'
 import type { CustomResourceDefinition } from './crd-established.ts'
 import type { ManifestContext } from './manifest-context.ts'
+import type { Manifest } from './manifests.ts'
 
 const TIME_LIMIT_MS = 2000
+
+type Failure = Manifest & { readonly error: unknown }
 
 /** Waits for the server to catch up with the CRDs of one apply. All waits share one time limit, which starts now. */
 export class CrdCatchUp {
   /** Ends the waits, and releases the timers. */
   readonly end: () => void
+  /** Resolves when the server has the CRDs, or when the waits end. */
+  readonly served: Promise<void>
   readonly #context: ManifestContext
   readonly #signal: AbortSignal
   readonly #endsAt: number
-  readonly #served: Promise<void>
 
   constructor(context: ManifestContext, crds: readonly CustomResourceDefinition[]) {
     const { client, call, signal } = context
@@ -42,29 +46,40 @@ export class CrdCatchUp {
     this.#context = context
     this.#signal = bound.signal
     this.#endsAt = monotonicNow(clock) + limitMs
-    this.#served = this.#waitUntilServed(crds)
+    this.served = this.#waitUntilServed(crds)
   }
 
-  /** Writes an object of an updated CRD. Repeats the write while the server may be using the CRD's previous schema. */
-  async write(send: () => Promise<KubeObject>): Promise<KubeObject> {
-    await this.#served
-    const backoff = this.#backoff()
-    for (;;) {
-      this.#context.signal?.throwIfAborted()
-      try {
-        return await send()
-      } catch (error) {
-        if (!isSchemaError(error) || !(await this.#pause(backoff))) throw error
-      }
-    }
-  }
-
-  /** Waits after the last write, so that the caller's next request can use the CRDs. */
-  async finish(): Promise<void> {
-    await this.#served
+  /**
+   * Runs after every object has been sent once. Waits for the CRDs, and retries the objects that a previous schema may
+   * have rejected. Returns the failures that remain.
+   *
+   * @param candidates the objects whose CRD has been updated
+   */
+  async finish(
+    failures: readonly Failure[],
+    candidates: readonly Manifest[],
+    apply: (manifest: Manifest) => Promise<void>,
+  ): Promise<Failure[]> {
+    await this.served
     const { signal } = this.#context
-    // The writes have finished in time, so a timeout only ends this wait. Any other abort is thrown.
+    const remaining = new Map(failures.map((failure) => [failure.position, failure]))
+    const isRejected = ({ position }: Manifest): boolean => isSchemaError(remaining.get(position)?.error)
+    const backoff = this.#backoff()
+    // Writing the other objects may have used up the time, so the first round always starts.
+    do {
+      for (const manifest of candidates.filter(isRejected)) {
+        try {
+          await apply(manifest)
+          remaining.delete(manifest.position)
+        } catch (error) {
+          if (!signal?.aborted) remaining.set(manifest.position, { ...manifest, error })
+          if (this.#signal.aborted) break
+        }
+      }
+    } while (candidates.some(isRejected) && (await this.#pause(backoff)))
+    // Every object already has a result, so a timeout only ends the waits. Any other abort is thrown.
     if (fieldsOf(signal?.reason).name !== 'TimeoutError') signal?.throwIfAborted()
+    return [...remaining.values()]
   }
 
   /** Waits until the watch cache has the CRDs, and discovery lists their served versions. Never rejects. */
