@@ -43,7 +43,8 @@ interface Reviews {
 }
 
 /**
- * Keyed by the `ServerLink` that derived clients share, because a service derives a client for each incoming request.
+ * The session and cached decisions for access reviews. A service derives a new client for each incoming request, so a
+ * cache per client would never be reused. The key is therefore the `ServerLink`, which derived clients share.
  */
 const reviewsByLink = sharedState('accessReviews', () => new WeakMap<ServerLink, Reviews>())
 

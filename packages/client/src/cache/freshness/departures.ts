@@ -174,8 +174,11 @@ export class Departures<T extends KubeObject> {
   }
 
   /**
-   * Searches the running informers for an object that left a selection. Returns its new state if a store has it, or
-   * `undefined` if it cannot match this informer's selector. Otherwise returns a fact that only says that it changed.
+   * Searches the running informers for an object that stopped matching a selector. Returns:
+   *
+   * - the object's new state, if an informer has stored it
+   * - `undefined`, if the object cannot match this informer's selector either
+   * - otherwise `departure.fact`, which records that the object changed, but not how
    */
   #byWatches(departure: Departure, judges: readonly Judge[]): Fact | undefined {
     const { fact, seen } = departure

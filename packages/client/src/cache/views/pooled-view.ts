@@ -213,7 +213,8 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
 
   async #review(user: KubeSender, parts: readonly Part<T>[], signal: AbortSignal | undefined): Promise<void> {
     const { client } = this.resource
-    // A view without namespaces needs no permission, but it still authenticates the user.
+    // A view with an empty list of namespaces returns no objects, so it needs no permission. Run an access review
+    // anyway to authenticate the user, and ignore a denial.
     if (parts.length === 0) await findDenial(user, client, readAttributes(this, { namespace: '', name: '' }), signal)
     await Promise.all(parts.map(([, scope]) => authorize(user, client, readAttributes(this, scope), signal)))
   }

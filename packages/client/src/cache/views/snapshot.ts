@@ -30,7 +30,8 @@ export class Snapshots<T extends KubeObject> {
     collections: readonly (CachedCollection<T> | undefined)[],
     shown: typeof collections = collections,
   ): ViewSnapshot<T> {
-    // Turn on freezing before the stores load. Freezing a whole loaded store at once would block the event loop.
+    // Call `exposeObjects()` before the stores load, so that each object is frozen as it arrives. Freezing all objects
+    // at once would block the event loop.
     for (const each of collections) each?.store.exposeObjects()
     const parts = shown.map((each) => (each?.informer.synced ? each.store.snapshot() : undefined))
     const hasChanged = parts.length !== this.#parts.length || parts.some((part, index) => part !== this.#parts[index])

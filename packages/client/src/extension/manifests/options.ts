@@ -49,12 +49,12 @@ export interface OperatorManifestsOptions {
    * webhook is ignored.
    *
    * Each name gets a placeholder entry, without rules, in the webhook configuration. For a future webhook, this lets
-   * cert-manager inject its CA before the first call. For a removed webhook, it keeps an entry that server-side apply
-   * could not remove, because cert-manager partly owns it.
+   * cert-manager inject its CA before the first call. A removed webhook needs a placeholder because server-side apply
+   * cannot delete an entry that cert-manager partly owns.
    *
-   * If the operator has any webhook, the default names for `resources` are included automatically, such as
-   * `mutate.widgets.v1.example.com`. They cover each major version with its `alpha1` and `beta1`. When you remove
-   * another version, such as `v1alpha2`, list the default names that contained that version.
+   * If the operator has any webhook, the default webhook names for `resources` get placeholders automatically, such as
+   * `mutate.widgets.v1.example.com`. This covers `v1alpha1`, `v1beta1`, `v1`, `v2alpha1` and so on, up to the CRD's
+   * newest version. When you remove any other version, such as `v1alpha2`, list its default webhook names here.
    */
   readonly inactiveWebhooks?: Readonly<Partial<Record<'mutating' | 'validating', readonly string[]>>> | undefined
   /**

@@ -157,8 +157,9 @@ export function createConverter(
     const context = { report, warn: (message: string) => warn(message, given, session), now: undefined }
     const [from, to] = [nameOf(given.apiVersion), nameOf(toApiVersion)]
     const opened = await unpacked(given, from === storage, context.warn)
-    // A replica on FreshRead 0.2.0 does not restore compressed fields, so a client may write them back still
-    // compressed. Do not decompress them in that case, or the conversion would discard them as outdated.
+    // Keep the saved-fields annotation compressed if it holds fields of the object's own version. Otherwise the
+    // conversion would discard those fields as outdated. This happens when a client writes back an object that it read
+    // through a replica on FreshRead 0.2.0, which cannot decompress the annotation.
     const isUnrestored =
       from !== storage && PACKED in savedAnnotations(given) && versionsWithSavedFields(opened).includes(from)
     const object = isUnrestored ? given : opened

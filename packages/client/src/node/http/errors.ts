@@ -18,7 +18,7 @@ const DIAGNOSES: readonly Diagnosis[] = [
     'set "certificate-authority" in the kubeconfig to the CA of this server, or pass "ca" with "server"',
     ['ca'],
   ],
-  // EPROTO can also mean a TLS alert, so the client certificate is a possible cause.
+  // `keyPair` is listed as a possible cause, because a server that rejects the client certificate can cause EPROTO too.
   [/WRONG_VERSION|PACKET_LENGTH|EPROTO/, 'check the port, and use http:// if it does not serve TLS', ['keyPair']],
   [
     /OSSL|BORINGSSL/,

@@ -183,8 +183,10 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   }
 
   /**
-   * Waits for a turn in the probe queue, and sends a probe. Resolves to `undefined` if the write's time runs out first.
-   * If no probe has failed by then, one is sent anyway, because the caller needs an error.
+   * Waits for a turn in the probe queue, and sends a probe. If the write runs out of time while waiting:
+   *
+   * - After an earlier probe has failed, resolves to `undefined`.
+   * - Otherwise sends the probe out of turn, because the caller has no error to report yet.
    */
   async #probeInTurn(scope: Doubt, signal: AbortSignal): Promise<Received<A> | undefined> {
     const { request, settings } = this.#write
