@@ -29,8 +29,9 @@ export type Session = FreshReadSession
 export const attachFreshRead: typeof attachToAxios = attachToAxios
 
 /**
- * Declares members that were required in some releases but not in others. They are optional and typed `any`, so code
- * may omit them, or call them without a check. Implementations are still checked against the intersected real type.
+ * Declares members that were required in some releases but not in others. They are optional, so code may omit them.
+ * They are typed `any`, so code may call them without checking that they exist. Intersect this type with the real
+ * interface, so that implementations are still type-checked.
  */
 // oxlint-disable-next-line typescript/no-explicit-any
 type UsableIfPresent<Name extends string> = { [Member in Name]?: any }

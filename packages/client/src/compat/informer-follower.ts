@@ -164,8 +164,8 @@ class InformerFollower<T extends KubeObject> {
   }
 
   #update(query: Query): void {
-    // Check again whether the query matches the informer. With a `headers` function, the expected query key may have
-    // changed since the query was added.
+    // A query that did not match the informer when it was added may match now, so try to follow it again. The client's
+    // `headers` function can change the informer's query key.
     if (!this.#followed.has(query)) this.#follow(query)
     const followed = this.#followed.get(query)
     if (!followed) return
@@ -177,7 +177,8 @@ class InformerFollower<T extends KubeObject> {
     if (followed.isList || status === 'success') {
       if (this.#hasReached(shown)) this.#write(query, stored, followed)
     } else if (status === 'error' && fetchStatus === 'idle') {
-      // Refetch a failed query. A 404 has no version, so we cannot determine whether the stored object is newer.
+      // Refetch a failed query instead of using the informer's object. A 404 has no resource version, so we cannot tell
+      // whether that object is newer than the 404.
       this.#refetch(query)
     }
   }

@@ -65,7 +65,7 @@ export async function sendLegacyExchange<A>(
     copy: (wrapped) => ({ ...wrapped, isShared: true }),
     isBroken: (error) => legacy.isBroken?.(error) ?? true,
   })
-  // Request two copies and use the second. The first may be the original, which other callers still need.
+  // A shared response must be copied. Ask `share` for two and use the second, because the first may be the original.
   const response = reply.isShared ? (await legacy.share!(reply.original, 2)).at(-1)! : reply.original
   inheritHistory(response, reply)
   return response

@@ -52,11 +52,11 @@ interface Hooks {
   plan(call: LegacyCall, needed?: string): LegacyPlan
 }
 
-/** The core of a session subclass. It routes calls through the overrides of the deprecated `run` and `plan`. */
+/** The `SessionCore` for subclassed sessions. It calls the subclass's overrides of the deprecated `run` and `plan`. */
 export class HookedCore extends SessionCore {
   readonly knowledge: LegacyKnowledge
   readonly #session: Hooks
-  /** The requests that reached `super.run()`. That method records a write, so `handle` must not record it again. */
+  /** The requests that went through `super.run()`, which records writes itself. `handle` must not record them again. */
   readonly #sent = new WeakSet<RequestInfo>()
   #overridden: readonly string[] | undefined
 

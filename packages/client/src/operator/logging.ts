@@ -8,8 +8,9 @@ import type { SessionEvents } from '../session/session-events.ts'
 export const LOG_LEVELS = ['debug', 'info', 'warn', 'error'] as const
 
 /**
- * Wraps a logger and its children so that they never throw. The logger's first failure goes to the session's `warn`
- * function. That function is captured now, because `redirectWarnings` later points it at the logger.
+ * Wraps a logger and its children so that they never throw. The logger's first failure is reported through the
+ * session's original `warn` function. The options are copied now, before `redirectWarnings` routes `warn` to the
+ * logger.
  */
 export function guardLogger(root: Logger, session: WarningSession): Logger {
   const fallback = { options: { ...session.options } }
@@ -59,7 +60,8 @@ export function redirectWarnings(session: FreshReadSession, logger: Logger): () 
   const options: { warn(message: string): void } = session.options
   const original = options.warn
   let isActive = true
-  // An elector or another operator may keep this function after the redirect ends. It then calls the original `warn`.
+  // Fall back to the original `warn` after the redirect ends. An elector or another operator may still hold this
+  // wrapper.
   const warn = (message: string): void => (isActive ? logger.warn({}, message) : original(message))
   const onServerWarning: SessionEvents['warning'] = ({ request: { verb, resource }, message }) => {
     const withFields = { options: { warn: (line: string) => logger.warn({ verb, resource }, line) } }

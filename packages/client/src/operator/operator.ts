@@ -180,7 +180,7 @@ export class Operator {
       const log = controllerLog(name, this.#settings.logger)
       const supervision = { defaults: CONTROLLER_DEFAULTS, observer, log, shutdown: signal, admit, transitions }
       const run = controller[SUPERVISE](supervision, this.#runsEnded.signal)
-      // Track denied keys only if the probes are served, which is when `metrics` exists.
+      // Only the probes use `DeniedKeys`. Probes and metrics share a server, so without `metrics` there are no probes.
       const deniedKeys = metrics && new DeniedKeys({ controller, kube: this.#kube, isOurs })
       run.ended.catch((error: unknown) => this.#fail(error))
       this.#runs.set(name, run)

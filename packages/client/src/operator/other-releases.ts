@@ -35,7 +35,7 @@ type Registered = ServedWebhook & { readonly registration: { readonly type: stri
 export class OtherReleases {
   readonly #settings: OperatorSettings
   readonly #kube: KubeClient
-  /** The webhook last chosen for each configuration entry. The API server briefly keeps calling a removed entry. */
+  /** The webhook last chosen for each entry. It is remembered because the API server briefly calls removed entries. */
   readonly #matches = new Map<string, ServedWebhook>()
 
   constructor(settings: OperatorSettings, kube: KubeClient) {

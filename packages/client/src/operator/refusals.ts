@@ -30,14 +30,16 @@ export async function isAllowedAgain(kube: KubeClient, error: KubeError, signal:
   return error.code === 401 || review.status?.allowed === true
 }
 
-/** Whether the error is a 401 or 403 for another identity than that of `kube`, such as an impersonated user. */
+/** Whether the error is a 401 or 403 for someone other than `kube`'s user, such as an impersonated user. */
 export function isRefusalOfOther(error: unknown, kube: KubeClient): boolean {
   if (!isRefusal(error)) return false
   const [sender, own] = [senderOf(error), findTransport(kube)]
   return sender !== undefined && own !== undefined && !isDeepStrictEqual(userOf(sender), userOf(own))
 }
 
-/** Identifies a client's cluster and credentials. Compare results deeply, which works across `connect()` calls. */
+/**
+ * Returns a value that is deeply equal for clients with the same cluster and credentials, even if connected separately.
+ */
 function userOf({ link, identity, cluster }: Sender): unknown {
   const headers = Object.entries(link.headerSource.current).filter(([name]) => isIdentityHeader(name))
   return [link.baseURL, cluster, link.user, Object.fromEntries(headers), identity?.key]

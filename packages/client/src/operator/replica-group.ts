@@ -5,8 +5,8 @@ import { type Clock, monotonicNow } from '../lib/clock.ts'
 /** Each replica has an annotation with a counter, which it increases whenever it renews the Lease. */
 const PREFIX = 'replica.freshread.dev/'
 /**
- * A replica adds this prefix to its renewal counter while it shuts down. Replicas of earlier releases ignore the
- * prefix, so they merely take over its shards later.
+ * A replica adds this prefix to its renewal counter while it shuts down, so that the others take over its shards.
+ * Replicas of earlier releases ignore the prefix, which only delays the takeover.
  */
 const LEAVING = 'leaving-'
 /** After a replica misses this many renewals, the others try to acquire its shards. Each shard's Lease prevents overlap. */
@@ -58,9 +58,7 @@ export class ReplicaGroup implements LeaseMembers {
     return [this.#options.self, ...others.map(([name]) => name.slice(PREFIX.length))]
   }
 
-  /**
-   * Offers this replica's shards to the others. It still renews the shared Lease, so that the group does not lose it.
-   */
+  /** Offers this replica's shards to the other replicas. This replica keeps renewing the shared Lease for the group. */
   leave(): void {
     this.#isLeaving = true
   }
@@ -72,8 +70,8 @@ export class ReplicaGroup implements LeaseMembers {
     const annotations = lease.metadata?.annotations ?? {}
     this.#leaseUid = leaseUid
     for (const [name, member] of this.#others) {
-      // A missing annotation normally means that its replica has left. A recreated Lease has lost all annotations,
-      // though, so in that case remember the replica until its last renewal expires.
+      // Forget a replica whose annotation is gone. The exception is a recreated Lease, which starts without
+      // annotations: the replica may still be running, so wait until its last renewal expires.
       const isGone = member.leaseUid === leaseUid || this.#hasExpired(member)
       if (isGone && !(name in annotations)) this.#others.delete(name)
     }

@@ -1,5 +1,5 @@
-// Warns at start-up if this release cannot convert a version in which objects are stored. The API server refuses a CRD
-// that drops a stored version, but the Deployment in the same manifests is still applied.
+// Warns at start-up if objects are stored in a version that this release of the operator has dropped. Such a release
+// can still be deployed: the API server rejects its CRD, but accepts its Deployment.
 import type { KubeClient } from '../api/kube-client.ts'
 import { isNotFound, isRefusal } from '../api/kube-error.ts'
 import { OPTIONAL_READ } from '../api/transport/optional-read.ts'

@@ -6,7 +6,7 @@ import { findTracker } from '../session/tracker/version-tracker.ts'
 import type { Rounds } from './rounds.ts'
 import { shardOf } from './shard-assignment.ts'
 
-/** How long newly acquired shards wait for other Lease requests in flight, before their batch starts anyway. */
+/** The longest time that a batch waits for pending Lease requests, which may add more shards to it. */
 const MAX_GATHER_MS = 2000
 
 export interface TakeoverOptions {
@@ -16,12 +16,12 @@ export interface TakeoverOptions {
   readonly rounds: Rounds
 }
 
-/** Maps each shard to a function that enables its reconciles, or returns false if the shard has been given up. */
+/** Maps each shard to a function that enables its reconciles. The function returns false if the shard was given up. */
 type Admissions = Map<number, () => boolean>
 
 /**
- * Starts the work on newly acquired shards. Shards that are acquired together form a batch, because each start costs a
- * list of every source and a pass over all keys.
+ * Starts reconciling newly acquired shards. Each start sends a list request for every source and scans all keys, so
+ * shards that are acquired at about the same time start as one batch.
  */
 export class Takeovers {
   readonly #options: TakeoverOptions

@@ -28,7 +28,7 @@ import { ServingCertificate } from './serving-certificate.ts'
 const KEEP_ALIVE_MS = 120_000
 /** The grace period for reviews after the operator fails. The process must exit before another leader starts. */
 const FAILURE_GRACE_MS = 1000
-/** A review needs about ten times its size in memory. Without this limit, one large list would end the process. */
+/** The largest review to accept. A review needs about ten times its size in memory, and could exhaust the heap. */
 const MAX_BODY_BYTES = Math.floor(getHeapStatistics().heap_size_limit * 0.04)
 /** Reviews above this size run one at a time, to limit memory use. */
 const LARGE_BODY_BYTES = 2 ** 20
@@ -82,8 +82,8 @@ export class WebhookServer {
 
   /**
    * Closes the port after the shutdown delay, and lets the reviews in flight finish.
-   * @param hasFailed skips the delay. The delay waits for the removal of the pod's endpoint, which a failure does not
-   * start
+   * @param hasFailed skips the delay. The delay gives Kubernetes time to remove a terminating pod from the Service,
+   * but a pod whose operator has failed is not terminating
    */
   async close(hasFailed: boolean): Promise<void> {
     const { clock, gracePeriodMs, session } = this.#options

@@ -13,8 +13,8 @@
 //   `operatorManifests` sets it in the Deployment. `operator/other-releases.ts` reads it, to recognize the paths of
 //   another release.
 
-// After a process pause, a leader's work can resume before the timer that ends its leadership term fires. Each write
-// therefore checks for expired terms first. It checks every term, because a write's signal does not identify its term.
+// If the process is paused, a leadership term can expire, and the leader's work can resume before the expiry timer
+// fires. Each write therefore first checks for expired terms. It checks all terms, as it cannot tell which is its own.
 import { sharedState } from '../lib/shared-state.ts'
 
 const checks = sharedState('termChecks', () => new Set<() => void>())

@@ -119,7 +119,7 @@ export function checkOptions(given: OperatorManifestsOptions): void {
   const options = validateOptions(OWNER, given, optionRules())
   requireOptions(OWNER, options, ['name', 'namespace', 'image'])
   for (const name of ['resources', 'webhooks', 'rules'] as const) {
-    // Turn undefined into null, which checkOption rejects. A resource's conversionWebhook may be undefined.
+    // Reject undefined items, such as a missing `conversionWebhook`. `checkOption` allows undefined, so pass null.
     options[name]?.forEach((item, index) => checkOption(OWNER, `${name}[${index}]`, item ?? null, ITEM_RULES[name]))
   }
   validateOptions(`${OWNER}: inactiveWebhooks`, options.inactiveWebhooks, {

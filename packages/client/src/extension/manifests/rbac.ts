@@ -4,7 +4,7 @@ import { type OperatorManifestsOptions, usesWebhooks } from './options.ts'
 
 const RBAC_GROUP = 'rbac.authorization.k8s.io'
 const LEASE_GROUP = 'coordination.k8s.io'
-/** The Lease verbs for leader election. Only sharding uses `patch`, but it permits no more than `update` does. */
+/** The Lease verbs for leader election. Only sharding needs `patch`, but granting it is harmless beside `update`. */
 const ELECTION_VERBS = ['get', 'create', 'update', 'patch']
 
 /** The ServiceAccount, a Role for leader election, and a ClusterRole if any other rules remain. */

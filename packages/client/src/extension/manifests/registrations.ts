@@ -26,10 +26,12 @@ export function crdOf(operator: OperatorManifestsOptions, original: CustomResour
     spec.versions.length === 1 &&
     (usesWebhooks(operator) || !/^v1(?!\d)/.test(spec.versions[0]!.name))
   ) {
-    // Configure a conversion webhook even for a single version. A CRD that once had more versions still has an injected
-    // caBundle. An apply cannot remove that caBundle, and the server rejects it with the strategy None. The webhook is
-    // never called, so its Service need not exist.
-    // This is skipped for a v1 CRD if the operator has no webhooks, because such a CRD probably never had a caBundle.
+    // Give a CRD with one version a conversion webhook too. The webhook is never called, so its Service need not exist.
+    //
+    // If the CRD once had more versions, it still has the caBundle that cert-manager injected. An apply cannot remove
+    // that field, and the server rejects a caBundle if the conversion strategy is None.
+    //
+    // The condition above excludes a v1 CRD whose operator has no webhooks, because it probably never had a caBundle.
     const clientConfig = clientConfigOf(operator, `/convert/${name}`)
     spec.conversion = { strategy: 'Webhook', webhook: { conversionReviewVersions: ['v1'], clientConfig } }
     return crd

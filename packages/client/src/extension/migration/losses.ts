@@ -10,9 +10,11 @@ import { unknownFields } from './owned-part.ts'
 import { type MigratedResource, schemaOf } from './resource.ts'
 
 /**
- * Returns an error message if rewriting the object could erase hidden fields. The server hides a stored field that is
- * missing from its version's schema, so only `managedFields` reveals the field. This happens if an old version is given
- * the storage version's schema instead of conversion functions.
+ * Returns an error message if rewriting the object could erase stored fields that the server hides.
+ *
+ * The server hides any stored field that the version's schema lacks. That happens if a user replaces an old version's
+ * schema instead of writing conversion functions. The hidden fields are found in `managedFields`, which still lists
+ * them.
  */
 export function hiddenFieldsProblem(resource: MigratedResource, { metadata }: KubeObject): string | undefined {
   for (const { apiVersion = '', fieldsV1 } of (metadata as ObjectMeta | undefined)?.managedFields ?? []) {

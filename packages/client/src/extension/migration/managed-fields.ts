@@ -49,7 +49,7 @@ export async function movedManagedFields(
   return [{ ...entries[0], apiVersion, fieldsV1: { 'f:metadata': { 'f:name': {} } } }]
 }
 
-/** Returns the fields that a `managedFields` entry owns, plus the fields they convert to in the object's version. */
+/** Returns the fields that a `managedFields` entry owns, together with their equivalents in the version of `object`. */
 async function withConverted(
   entry: ManagedFieldsEntry,
   object: KubeObject,
@@ -69,12 +69,12 @@ async function withConverted(
     const { spec, status } = (await toVersion({ ...part, apiVersion, kind: view.kind! }, object.apiVersion!)) as Parts
     return { spec, status }
   }
-  // Convert an empty object to find the values that every conversion returns. The field manager does not own them.
+  // The field manager must not own values that the conversion adds by itself. Find them by converting an empty object.
   const unowned = await convertPart(fields['f:status'] ? { 'f:status': {} } : {})
   return union(fields, fieldsOf(await convertPart(fields), unowned, schemaOf(resource, resource.storage)!) ?? {})
 }
 
-/** The part of `fields` that exists in `value`, if any. */
+/** Filters a FieldsV1 set down to the fields that `value` has. Returns `undefined` if none remain. */
 function present(fields: FieldSet | undefined, value: unknown): FieldSet | undefined {
   const children = Object.entries(fields ?? {}).flatMap(([key, below]): [string, FieldSet][] => {
     const child = key === '.' ? value : childOf(value, key)

@@ -118,8 +118,8 @@ function checkCrd({ metadata, spec, status }: CustomResourceDefinition, { storag
     )
   }
   if (!current.served) throw new Error(`${subject} does not serve its storage version ${storage}; serve it first`)
-  // Find an unserved version that may have stored objects but has no conversion functions. If it was given the storage
-  // version's schema, the server hides its original fields.
+  // Refuse to migrate from an unserved version that has no conversion functions. Its schema may have been replaced by
+  // the storage version's. The server would then hide the original fields, and a rewrite would erase them.
   const unconverted = spec.versions.find(
     ({ name, served }) =>
       !served &&
@@ -189,8 +189,8 @@ async function rewriteAll(migration: Migration): Promise<void> {
       }
     } catch (cause) {
       if (!isKubeError(cause) && !(cause instanceof ObjectProblem)) throw cause
-      // A 404 means that the object is deleted only if the error names the object's resource. If the namespace was
-      // force-deleted, the server also returns 404, but the object is still stored.
+      // Ignore a 404 for the object itself, which has been deleted. A 404 for its namespace is a failure, because the
+      // objects of a force-deleted namespace are still stored.
       const isDeleted = isKubeError(cause) && isNotFound(cause) && cause.status?.details?.kind === names.plural
       if (!isDeleted) failures.push(new Error(`${key}: ${messageOf(cause)}`, { cause }))
       if (failures.length === MAX_FAILURES) break

@@ -36,7 +36,10 @@ export function ownedPart(fields: FieldSet, value: unknown, schema: Node): unkno
   )
 }
 
-/** Returns the FieldsV1 set of the values in `part` that differ from `unowned`. Nulls mean "unknown" and are skipped. */
+/**
+ * Lists the fields of `part` in FieldsV1 format. Skips fields that have the same value in `unowned`. Also skips nulls,
+ * which a conversion returns for values that it cannot determine.
+ */
 export function fieldsOf(part: unknown, unowned: unknown, schema: Node): FieldSet | undefined {
   if (part === undefined || part === null || deepEqual(part, unowned)) return undefined
   if (!hasParts(part, schema)) return {}

@@ -164,8 +164,8 @@ export function createConverter(
       from !== storage && PACKED in savedAnnotations(given) && versionsWithSavedFields(opened).includes(from)
     const object = isUnrestored ? given : opened
     let stored = await runStep(object, storage, { ...context, now })
-    // Convert to each version that has fields saved in annotations, and back. If the storage version has changed since
-    // they were saved, this can move their values into real fields.
+    // The annotations may hold fields that an earlier storage version lacked, but that the current one has. To move
+    // those values into real fields, convert to each version that has saved fields, and back.
     const third = from === storage ? [] : versionsWithSavedFields(object)
     for (const name of third.filter((one) => names.includes(one) && one !== storage)) {
       stored = await runStep(await runStep(stored, name, context), storage, context)

@@ -23,8 +23,8 @@ export function buildCrd(resource: ValidResource): DefinedResource['crd'] {
 }
 
 /**
- * Warns about unserved versions without conversion functions. It does not throw, because such a version may be
- * harmless. That depends on the version's earlier schema and stored objects, which only the cluster knows.
+ * Warns about unserved versions that have no conversion functions. This is not an error, because only the cluster knows
+ * whether any stored object would lose fields.
  */
 function warnOfUnconverted({ kind, storage, versions }: ValidResource): void {
   for (const [name, version] of Object.entries(versions)) {

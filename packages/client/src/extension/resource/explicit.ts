@@ -36,8 +36,8 @@ async function convert(source: KubeObject, functions: Functions, step: Step): Pr
   try {
     return await call(source, functions, step, values, read)
   } catch (cause) {
-    // A client may have edited a kept value, so retry without the values that the function read. This applies to
-    // `toStorage` too: after the storage version has changed, reads also call it, and reads must not fail.
+    // The function may have thrown because a client edited a `kept` annotation. Retry without the kept values that it
+    // read, so that the object stays readable. Even `toStorage` runs during reads, if the storage version has changed.
     const suspects = [...read].filter((key) => values.get(key))
     if (suspects.length === 0) throw cause
     const others = new Map([...values].filter(([key]) => !suspects.includes(key)))
@@ -85,7 +85,7 @@ async function call(
   return withAnnotations(result, annotationChanges(source, values, read, written, step))
 }
 
-/** The new text of each annotation that changes, or `undefined` to remove it. */
+/** Returns the changes to the `kept` annotations: each key maps to its new text, or to `undefined` for a removal. */
 function annotationChanges(
   source: KubeObject,
   values: ReadonlyMap<string, KeptValue | undefined>,
@@ -101,8 +101,8 @@ function annotationChanges(
     if (isConsumed || isBackInOwnVersion) changes[key] = undefined
   }
   const discarded = Object.keys(changes).find((key) => !read.has(key))
-  // Warn about an unread value only if the object is complete. A server-side apply converts partial objects, for which
-  // the conversion function may have no reason to read the value.
+  // Warn if the conversion function ignored a kept value, but only for a complete object. A server-side apply also
+  // converts partial objects, and the function may not need the value for those.
   if (discarded && isAtStorage(source)) warn(`${from.label} did not read the value in ${discarded}, so it is dropped`)
   for (const [key, kept] of written) {
     const unread = key in changes ? undefined : values.get(key)
@@ -134,9 +134,9 @@ type WriteCase =
   /** Overwrites a different value, which no conversion function has read. */
   | 'replace'
   | 'clear'
-  /** Removes an annotation that a client copied into the storage version, where the real field takes precedence. */
+  /** Removes the annotation, because a client wrote it through the storage version, which has a real field for it. */
   | 'clear-client-copy'
-  /** Keeps the annotation for a later `kept.get`. A replica without the `convert` option left its value unrestored. */
+  /** Keeps the annotation for a later `kept.get`, because a replica without `convert` could not restore its value. */
   | 'keep-unrestored'
   /** Keeps an annotation that belongs to neither of the two versions being converted. */
   | 'keep-third-version'

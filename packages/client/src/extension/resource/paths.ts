@@ -32,7 +32,9 @@ export function withSortedKeys<T>(value: T): T {
   return Object.fromEntries(names.map((name) => [name, withSortedKeys(valueAt(value, [name]))])) as T
 }
 
-/** Returns an object's field names or a list's indexes. A list with non-object items is a leaf, and returns `[]`. */
+/**
+ * Returns an object's field names or a list's indexes. Returns `[]` for a leaf, which includes a list of non-objects.
+ */
 export function stepsOf(value: unknown): Path {
   if (Array.isArray(value)) return value.every(isRecord) ? [...value.keys()] : []
   return isRecord(value) ? Object.keys(value).filter((name) => valueAt(value, [name]) !== undefined) : []

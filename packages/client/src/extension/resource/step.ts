@@ -11,13 +11,13 @@ export interface StepVersion {
   readonly name: string
   readonly apiVersion: string
   readonly schema: Node
-  /** The version names to look for in saved-field annotations: this version, and any with the same schemas. */
+  /** The version names under which this version's fields may be saved: its own, and those with identical schemas. */
   readonly savedAs: readonly string[]
   /** The function that converts an object of this version to the other one. */
   readonly direction: 'toStorage' | 'fromStorage'
   /** The conversion function's name in error messages, such as "v1's toStorage". */
   readonly label: string
-  /** Describes the values of an object that its schema library rejects. */
+  /** Validates an object with this version's schema library, and returns a message for each invalid value. */
   readonly problemsOf: (object: KubeObject) => Promise<string[]>
 }
 
@@ -31,15 +31,16 @@ export interface Step {
   readonly warn: (message: string) => void
   /** Leaves values of the wrong type in the result. Set when the result is only validated, and never returned. */
   readonly keepsWrongTypes: boolean
-  /** The current time, if the API server has asked for the conversion and may store its result. */
+  /** The current time. It is set only for a conversion that the API server requested and whose result it may store. */
   readonly now: number | undefined
 }
 
 export type ErrorHandler = (error: Error, mayFail: boolean) => void
 
 /**
- * Returns a handler for conversion errors. It may throw in a conversion to the storage version, because a refused write
- * loses no data. In the other direction it only logs, because one unreadable object would fail every list.
+ * Returns a handler for conversion errors. When converting to the storage version, the handler throws if `mayFail` is
+ * true, because rejecting a write loses no data. When converting from the storage version, it only logs, because one
+ * unreadable object would fail every list request.
  */
 export function errorHandlerFor({ isToStorage, report }: Step): ErrorHandler {
   return (error, mayFail) => {
@@ -67,11 +68,11 @@ export function checkAndPrune(
   const inResult = misfitsOf(converted, to)
   if (inResult.length === 0) return converted
   let result = converted
-  // Ignore mismatches that the source already had. It may come from a newer CRD, or may not have been validated yet.
+  // Ignore mismatches that the source object already had. That object may follow a newer CRD, or be unvalidated so far.
   const inSource = new Set(misfitsOf(source, from).map(describe))
   for (const misfit of inResult.filter((found) => !inSource.has(describe(found)))) {
     const problem = `the result of ${from.label} does not fit ${to.name}: ${describe(misfit)}`
-    // A function that spreads `...rest` also copies the fields that exist only in the source version.
+    // Detect an unknown field that was copied unchanged from the source, as `...rest` does. That is usually harmless.
     const isCopy = !misfit.type && deepEqual(valueAt(result, misfit.path), valueAt(source, misfit.path))
     const isHarmless = isCopy && (!lacksRequired(result, to) || lacksRequired(source, from))
     onError(new TypeError(`${problem}; convert that field, or leave it out`), !isHarmless)

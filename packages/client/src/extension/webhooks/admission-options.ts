@@ -89,10 +89,10 @@ type Callback<T, Result, Context = AdmissionContext<T>> = (object: T, context: C
 type Method<T, Context> = { method(object: T, context: Context): void | Promise<void> }['method']
 
 /**
- * The type of `mutate`. It allows two assignments:
- * - A function that uses `deny` fits options whose type omits `deny`. That is safe, as the webhook always passes it.
- * - A function fits the options of a wider target, because this alias makes TypeScript compare `T` and `Extras`
- *   separately.
+ * The type of `mutate`. It is deliberately loose in two ways:
+ * - A function may use `deny` even if the options' type omits it. That is safe, as the webhook always passes `deny`.
+ * - A function for a specific kind is assignable to options for a more general object type. This works because
+ *   TypeScript compares the alias's `T` and `Extras` separately.
  */
 type Mutate<T, Extras> = Method<T, AdmissionContext<T> & Extras>
 

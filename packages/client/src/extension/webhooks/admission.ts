@@ -137,7 +137,8 @@ async function runValidate(review: Review, given: AdmissionContext): Promise<Out
   const problems = checkProblems(await validate(object ?? oldObject!, context))
   if (problems.length === 0 || !onlyRemovesFinalizers(request)) return { problems }
   const oldProblems = checkProblems(await validate(copyJSON(oldObject!), { ...context, warn: () => {} }))
-  // Ignore problems that the old object also had. A problem without a field stays, as it may be about the requester.
+  // The update only removes finalizers, so ignore invalid fields that were already invalid in the old object. Keep the
+  // problems that name no field, because they may be about the requesting user.
   return {
     problems: problems.filter((problem) => !problem.field || !oldProblems.some((old) => deepEqual(old, problem))),
   }
@@ -169,7 +170,8 @@ async function runMutate(review: Review, context: AdmissionContext): Promise<Out
     const patched = await convert(review, edited, request.object!.apiVersion)
     return { problems: await problemsHiddenBy(review, patched), patch: jsonPatch(request.object, patched) }
   } catch (error) {
-    // The API server validates after it mutates, so a function may have failed because the object is invalid.
+    // `mutate` may have thrown because the object is invalid: the API server has not validated it yet. If so, report
+    // the invalid fields instead of the error.
     const problems = denials.length > 0 ? denials : await schemaProblems(review)
     if (problems.length === 0) throw error
     return { problems }
@@ -208,8 +210,8 @@ function onlyRemovesFinalizers({ object, oldObject }: AdmissionRequest): boolean
 }
 
 /**
- * Builds the Status of a denied request: 422 if every problem has a field, and otherwise 403. A 422 needs the fields
- * because kubectl prints its per-field causes instead of its message.
+ * Builds the Status of a denied request: 422 if every problem names a field, and otherwise 403. For a 422, kubectl
+ * prints only the per-field causes, so that status does not suit a problem without a field.
  */
 function denial(problems: readonly AdmissionProblem[], kind: string | undefined, name: string): Status {
   const message = problems.map((problem) => [problem.field, problem.message].filter(Boolean).join(': ')).join('; ')

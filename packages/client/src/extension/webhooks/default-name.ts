@@ -18,7 +18,10 @@ export function defaultName(verb: Verb, { group, version, resource }: Address): 
   return [verb, subresource, plural, version, group || 'core'].filter(Boolean).join('.')
 }
 
-/** Returns the default names that a webhook would have with other storage versions, or `[]` if it has a custom name. */
+/**
+ * A webhook's default name contains the storage version. Returns the corresponding name for each of the other
+ * `versions`, or `[]` if the webhook has a custom name.
+ */
 export function namesInVersions(
   verb: Verb,
   { name, rules = [] }: { readonly name: string; readonly rules?: readonly RuleWithOperations[] | undefined },

@@ -20,7 +20,7 @@ export interface ReviewContext {
   readonly session: WarningSession
 }
 
-/** `runOperator` also passes its session. */
+/** The options that a server passes to a webhook's `fetch`, plus the session that `runOperator` adds. */
 type Host = WebhookHost & { readonly [HOST_SESSION]?: WarningSession }
 
 interface ReviewHandler<ReviewRequest> {
@@ -60,8 +60,8 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
         headers: { 'content-type': 'application/json' },
       })
     try {
-      // With `isStream`, the signal can still abort after the response. A webhook may have passed it to background
-      // work.
+      // Set `isStream` so that the signal can still abort after the response is sent. The webhook may have started
+      // background work that uses the signal.
       const limits = { signal: request.signal, timeoutMs: timeoutOf(request, handler.timeoutSeconds), isStream: true }
       return await withDeadline(clock, limits, async (signal) => {
         deadline = ownSignal(signal!)

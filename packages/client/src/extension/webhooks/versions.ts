@@ -107,8 +107,9 @@ async function keptValueProblems(review: Review, object: KubeObject): Promise<Pr
 }
 
 /**
- * Finds schema violations in the client's object that validating webhooks would no longer see after the mutation.
- * `patched` is the result of `mutate`. Other violations are not reported, because a later webhook may fix them.
+ * Returns the schema violations in the client's object that a mutation would hide. They must be reported now, because
+ * validating webhooks see only `patched`, the result of `mutate`. Violations that remain visible are not returned,
+ * because a later webhook may fix them.
  */
 export async function problemsHiddenBy(review: Review, patched: KubeObject): Promise<Problems> {
   const { request } = review
@@ -124,7 +125,7 @@ export async function problemsHiddenBy(review: Review, patched: KubeObject): Pro
   }
   // Report invalid values that the conversion replaced. `mutate` never saw them, so it cannot have meant to fix them.
   const replaced = await onlyIn(request.object!, withoutSavedFields(request.object!))
-  // Also report a required field that the client omitted, if the reviewed version's defaults would fill it in.
+  // Otherwise, report required fields that the client omitted, if the defaults of `patched` would hide the omission.
   return replaced.length > 0 ? replaced : onlyIn(patched, conversion.withDefaults(patched))
 }
 

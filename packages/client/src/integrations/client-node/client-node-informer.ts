@@ -68,7 +68,10 @@ export function makeInformer<T extends KubernetesObject>(
   return withClientNodeInterface(informer)
 }
 
-/** A client that keeps the path's prefix, and the query parameters that the informer does not set itself. */
+/**
+ * Creates a client for the path that was passed to `makeInformer`. Every request gets that path's prefix and query
+ * parameters, except for the parameters that the informer sets itself.
+ */
 function clientFor(kubeConfig: KubeConfig, request: RequestInfo, session: FreshReadSession | undefined): KubeClient {
   const options = connectionOptions(kubeConfig, session ? { session } : {})
   const extraParams = [...request.query].filter(

@@ -41,7 +41,10 @@ const WARN_AT_COPIES = 10
 const seenFunctions = new WeakSet<object>()
 const copiesBySource = new Map<string, number>()
 
-/** Returns how many distinct functions have had the source text of `option`, or `undefined` if `option` is not new. */
+/**
+ * Counts how often a function has been recreated. Returns the number of functions seen with the same source text as
+ * `option`, or `undefined` if this exact function has already been counted.
+ */
 function countCopy(option: object): number | undefined {
   if (seenFunctions.has(option)) return undefined
   seenFunctions.add(option)

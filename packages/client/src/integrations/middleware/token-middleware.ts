@@ -121,8 +121,8 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
     let known = tokens[0] ?? emptyToken
     for (const token of tokens) {
       try {
-        // Decode the token, because frameworks that rewrite cookies percent-encode them. It may lack the caller's
-        // latest write, because overlapping responses overwrite each other's token.
+        // Decode the token, because some frameworks percent-encode cookies. Set `mayBeOutdated`, because a slow
+        // response may have overwritten the caller's newest token with an older one.
         session.fromToken(decodeURIComponent(token), { mayBeOutdated: true })
         if (token === tokens[0] && isEmpty) known = session.toToken()
       } catch (error) {
@@ -140,7 +140,7 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
     const token = session.toToken()
     const { write, rewind } = session.stats()
     const hasWritten = write > 0 || rewind > 0 || refusedSessions.has(session)
-    // After a write, renew the cookie even if the token is unchanged, which can happen at the token's size limit.
+    // After a write, renew the cookie even if the token is unchanged. A token at its size limit may not change.
     if (token === known && (!hasWritten || token === emptyToken)) return {}
     // Only writes set the cookie. Otherwise, a slow read's response could overwrite the cookie of a later write.
     return hasWritten ? { token, setCookie: `${cookie}=${token}; ${COOKIE_ATTRIBUTES}` } : { token }
@@ -185,14 +185,17 @@ function isValidToken(token: string): boolean {
   }
 }
 
-/** Sessions in which a write returned 404 or 409, which the caller's next read must reflect. */
+/**
+ * Sessions in which a write returned 404 or 409. They set the cookie as if they had written, so that the caller's next
+ * read shows the change that caused the error.
+ */
 const refusedSessions = new WeakSet<FreshReadSession>()
 
 function noteRefusal(this: FreshReadSession, { request, status }: ResponseEvent): void {
   if (!isRead(request) && (status === 404 || status === 409)) refusedSessions.add(this)
 }
 
-/** A browser sends one value for each matching domain and path, and values may be quoted (RFC 6265). */
+/** Returns every value of a cookie, without quotes. A browser sends one per matching domain and path (RFC 6265). */
 function cookieValues(header: string, name: string): string[] {
   return header
     .split(/[;,]/)

@@ -52,7 +52,7 @@ export async function forward(
   return new Response(response.body && relay(response.body, signal), { status, headers: responseHeaders })
 }
 
-/** Whether a response may be a stream. Only API objects and logs without `follow` are known not to be streams. */
+/** Whether a response may be a stream. Returns false only for API objects, and for logs requested without `follow`. */
 function mayBeStream(target: string, { headers }: Response): boolean {
   if (asksForStream(target)) return true
   return !target.split('?')[0]!.endsWith('/log') && !headers.get('content-type')?.startsWith('application/')

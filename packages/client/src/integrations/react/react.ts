@@ -177,8 +177,9 @@ export function usePodLogs<T extends KubeObject>(
 }
 
 /**
- * Returns `initial` instead of the live objects until the view has caught up with the API server. Comparing versions
- * would not be enough: `initial` has no list resourceVersion, so the view might still hold objects deleted before it.
+ * Returns the server-rendered `initial` objects until the view has caught up with the API server, and then the live
+ * objects. Comparing the objects' versions cannot replace the catch-up, because it would not reveal that the view still
+ * holds a deleted object.
  *
  * @param selectKey identifies the part of the view that is selected
  */

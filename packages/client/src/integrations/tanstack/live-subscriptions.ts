@@ -38,7 +38,8 @@ function onQueryEvent(queryClient: QueryClient, event: QueryCacheNotifyEvent): v
     const subscription = subscriptions.get(query)
     if (subscription && event.action.type === 'success' && !event.action.manual)
       subscription.received = query.state.data
-    // Publish the data again after a cancelled fetch. Early TanStack Query 5.x reverts to the data it had at the start.
+    // When a fetch is cancelled, early TanStack Query 5.x restores the data from before the fetch. Publish the view's
+    // data again to undo that.
     const mayHaveReverted = event.action.type === 'error' || event.action.type === 'setState'
     if (mayHaveReverted && query.state.status !== 'error') publish(queryClient, query)
   } else if (event.type === 'removed' || (event.type === 'observerRemoved' && !query.isActive())) {

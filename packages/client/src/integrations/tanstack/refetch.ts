@@ -29,7 +29,7 @@ export function only(query: Query): QueryFilters {
 
 async function fetchAgain(queryClient: QueryClient, query: Query): Promise<void> {
   if (isSettling(query)) await untilFetched(queryClient, query)
-  // Cancel a fetch only if the query has data and an observer. Otherwise, a pending `fetchQuery` could reject.
+  // Cancelling a fetch can make a pending `fetchQuery` reject, so cancel only if the query has data and an observer.
   const mayCancel = query.state.data !== undefined && query.isActive()
   const isRestarted = query.state.fetchStatus === 'fetching' && !mayCancel && restartRead(query)
   const retry = retryUnless(isNotFound, query.options.retry)

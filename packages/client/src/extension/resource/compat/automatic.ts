@@ -32,7 +32,10 @@ import { convertIncomplete } from './incomplete.ts'
 import type { Side } from './probes.ts'
 import { markUnsaved, restoreSaved, save, withoutSaved } from './round-trip.ts'
 
-/** An object with a timestamp this recent may be in a write. This covers the longest request plus clock skew. */
+/**
+ * A conversion is assumed to be part of a write if the object has a timestamp this recent. The window allows for the
+ * longest request plus clock skew.
+ */
 const WRITE_WINDOW_MS = 120_000
 
 export function createAutomaticStep(version: Version): (given: KubeObject, step: Step) => Promise<KubeObject> {
@@ -52,8 +55,8 @@ export function createAutomaticStep(version: Version): (given: KubeObject, step:
     const { isToStorage, report, warn } = step
     const [from, to] = [sideOf(step.from, step.to), sideOf(step.to, step.from)]
     const source = withoutSaved(withoutNulls({ metadata: {}, ...given }, from.schema) as KubeObject, from.savedAs)
-    // Guess from the timestamps whether this is a write. The direction does not show it: after the storage version has
-    // changed, reading an old object also converts it to the storage version.
+    // Use the object's timestamps to guess whether the server is storing it. `isToStorage` is not enough, because
+    // reading an object that was stored in an older version also converts it to the storage version.
     const isStoring = version.served !== false && isAtStorage(source) && isRecent(source, step)
     if (isToStorage && (isStoring || !isAtStorage(source))) refuseKeptValues(source, to)
     // Sort the keys as the API server does. Their order matters if a function turns a map into a list.
@@ -64,8 +67,8 @@ export function createAutomaticStep(version: Version): (given: KubeObject, step:
     const result = await restoreSaved(converted, source, step, convertBack)
 
     const back = await convertBack(result).catch((cause: unknown) => {
-      // The result cannot be converted back. Throw only if it is about to be stored. At an earlier stage, an admission
-      // webhook may still repair the object or reject it with a better message.
+      // The result cannot be converted back. Throw only if the server is about to store the object. Earlier in the
+      // write, an admission webhook may still repair the object or reject it with a better message.
       if (!isToStorage || !isStoring || lacksRequired(source, from)) return undefined
       throw new Error(`${to.label} rejects the result, so it could not be read again: ${messageOf(cause)}`, { cause })
     })

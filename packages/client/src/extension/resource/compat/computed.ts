@@ -15,12 +15,12 @@ import { type Side, byField, schemaName, variations, withStandIns } from './prob
 const MAX_SAMPLES = 1000
 
 /**
- * Detects the fields that `fromStorage` computes from other fields. A client's value for a computed field is discarded.
- * If `fromStorage` only supplies a fallback for a field, the client's value must be saved instead.
+ * Detects the fields that `fromStorage` computes from other fields. A client's value for such a field is discarded
+ * instead of saved. A field that merely gets a fallback value does not count as computed.
  *
- * Detection varies the inputs, which rarely flips a comparison such as `phase === 'Running'`. A boolean in the status
- * is therefore also tested with a status remembered from an earlier conversion. An update or a patch provides such a
- * status, because the server converts the stored object first.
+ * The test is to change the stored values and see whether the field changes. Arbitrary values rarely flip a boolean
+ * such as `phase === 'Running'`, so status booleans are also tested with a real status from an earlier conversion.
+ * Every update or patch supplies a real status, because the server first converts the stored object.
  */
 export class ComputedFields {
   /** Maps a boolean result, such as `status.ready=true`, to the last stored status that produced it. */
@@ -37,8 +37,8 @@ export class ComputedFields {
   }
 
   /**
-   * Replaces the computed fields of `written` with their values in `back`, the result of `fromStorage(stored)`.
-   * Optional fields that `written` lacks are also copied from `back`.
+   * Returns the client's object, `written`, with its computed fields recomputed. The new values come from `back`, which
+   * is `fromStorage(stored)`. Optional fields that the client omitted are also copied from `back`.
    *
    * @param onDropped called with the name of each replaced list, object, or field of a list item
    */
@@ -82,8 +82,10 @@ function sampleKey(object: KubeObject, path: Path, schema: Node): string {
 }
 
 /**
- * Whether a field is computed, meaning that changing it does not affect the result of `toStorage`. If `storage` is
- * given, this also checks that `fromStorage` derives the field from stored values.
+ * Whether `field` is computed. There are two tests:
+ *
+ * - Changing the field must not change the result of `toStorage`.
+ * - If `storage` is given, changing the stored object must change the field in the result of `fromStorage`.
  */
 async function isComputed(
   written: KubeObject,
@@ -102,7 +104,8 @@ async function isComputed(
     for await (const other of variations(stored, [[part]], storage)) {
       const value = valueAt(other, field[0]!)
       if (value === undefined || deepEqual(value, shown)) continue
-      // For a list, check that `toStorage` also ignores this new value, because it may read only certain items.
+      // A list needs one more test: `toStorage` must ignore the changed list too. The first test can miss a function
+      // that reads only certain items.
       return !Array.isArray(value) || deepEqual(await version.convert(withValue(complete, field[0]!, value)), converted)
     }
   }

@@ -49,7 +49,8 @@ export async function convertIncomplete(source: KubeObject, from: Side, to: Side
   try {
     converted = await from.convert(complete)
   } catch (cause) {
-    // Return only the metadata. An object lacks its spec when a server-side apply is replacing the whole spec.
+    // A missing spec is not an error, so return just the metadata. The server sends an object without a spec when a
+    // server-side apply replaces the whole spec.
     if (lacksSpec) return { metadata: source.metadata! }
     const real = await from.convert(source).catch(() => undefined)
     if (real) return real
@@ -138,8 +139,8 @@ function isListKey(path: Path, schema: Node): boolean {
 }
 
 /**
- * Removes the value at `path`, or sets it to null if `isUnknown`. If that leaves the parent object empty, the parent is
- * cleared too, unless `source` has it.
+ * Removes the value at `path`, or sets it to null if `isUnknown`. A parent object that becomes empty is also removed or
+ * set to null, unless that parent exists in `source`.
  */
 function without(result: KubeObject, path: Path, isUnknown: boolean, source: KubeObject, schema: Node): KubeObject {
   const { type, nullable, 'x-kubernetes-int-or-string': isIntOrString } = schemaAt(schema, path)

@@ -1,4 +1,4 @@
-// Carries the saved parts of a list over to an edited copy of that list.
+// Restores saved values in a list that a client has edited since they were saved.
 import { deepEqual } from '@freshread/core/apiserver'
 import { isRecord } from '../../../lib/validate.ts'
 import { valueAt } from '../paths.ts'
@@ -68,7 +68,7 @@ function mergeLists(saved: List, converted: List, current: List, itemSchema: Nod
   return [...merged, ...saved.filter(isLeftOut)]
 }
 
-/** For each item of a list without keys, finds its index in an earlier state of the list, or -1. */
+/** Returns the index that each of `items` had in `before`, an earlier state of the list. Unmatched items get -1. */
 function originsOf(items: List, before: List, keepsPositions: boolean): number[] {
   const origins = items.map(() => -1)
   const match = (isSame: (index: number, at: number, taken: ReadonlySet<number>) => boolean): void => {
@@ -80,7 +80,7 @@ function originsOf(items: List, before: List, keepsPositions: boolean): number[]
   }
   match((index, at) => deepEqual(items[index], before[at]))
   match((index, at) => nameOf(items[index]) !== undefined && nameOf(items[index]) === nameOf(before[at]))
-  // Treat unnamed items at the same index in both lists as one item, if neither has an equally good match elsewhere.
+  // Match unnamed items by position. Skip a pair if either item is at least as similar to another unmatched item.
   match((index, at, taken) => {
     if (index !== at || nameOf(items[index]) !== undefined) return false
     const score = equalFields(items[index], before[at])

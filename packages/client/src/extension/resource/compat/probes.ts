@@ -23,7 +23,7 @@ export function schemaName(path: Path, schema: Node): string {
   return fieldName(path.map((step, at) => (schemaAt(schema, path.slice(0, at)).additionalProperties ? 0 : step)))
 }
 
-/** Groups paths that differ only in list indexes or map keys, so that a long list needs no extra conversions. */
+/** Groups paths that differ only in list indexes or map keys, so that all items of a list can be probed together. */
 export function byField(paths: readonly Path[], schema: Node): Map<string, Path[]> {
   const groups = new Map<string, Path[]>()
   for (const path of paths) {

@@ -156,7 +156,7 @@ function schemaOfSteps(root: Node, steps: readonly Step[]): Node {
   )
 }
 
-/** Marks an object that would lose values if it were converted back. */
+/** Records in an annotation why the fields of `version` could not be saved. Converting back would lose them. */
 export function markUnsaved(result: KubeObject, version: SavedVersion, reason: string): KubeObject {
   return withAnnotations(result, { [keyOf(version)]: stringifyJSON({ format: FORMAT, unsaved: reason.slice(0, 500) }) })
 }
@@ -244,8 +244,8 @@ async function restore(
   }
   const savedOf = ({ path, value }: SavedField): unknown =>
     retain(value, schemaOfSteps(version.schema, path), path, isMarked)
-  // Skip an edit that changes nothing or has a value of the wrong type. An unknown field is allowed, because a newer
-  // CRD may have it. If the CRD does not, the server prunes the field.
+  // Skip an edit that changes nothing or has a value of the wrong type. Allow fields that this schema lacks, because
+  // the installed CRD may be newer. The server prunes them if the CRD lacks them too.
   const isUseful = ({ path, value }: Edit, object: KubeObject): boolean =>
     !deepEqual(value, valueAt(object, path)) &&
     (step.keepsWrongTypes || !misfits(value, schemaAt(version.schema, path), path).some(({ type }) => type))
@@ -263,7 +263,8 @@ async function restore(
     .flatMap((field) => tryRestore(fieldName(field.path), () => editsFor(field)))
     .filter((edit) => isUseful(edit, result))
 
-  // Restore changed fields first, then lost fields. Only a lost field may add to what the client's version shows.
+  // First restore the fields that the conversion changed, then the fields that it lost. Restoring a lost field may make
+  // new fields appear in the client's version (`mayAdd`). Restoring a changed field may not.
   const [changed, lost] = [edits.filter(({ isLost }) => !isLost), edits.filter(({ isLost }) => isLost)]
   let restored = await applyInvisible(result, changed, { source, convertBack, mayAdd: false })
   restored = await applyInvisible(restored, lost, { source, convertBack, mayAdd: true })
@@ -360,8 +361,8 @@ function droppedParts(
 }
 
 /**
- * Applies the edits that are invisible in the version of `source`. An edit is skipped if the edited object no longer
- * converts back to `source`. With `mayAdd`, an edit may add fields that `source` lacks.
+ * Applies `edits` to the converted `object`, skipping any edit that would change the client's view of it. To test this,
+ * the edited object is converted back and compared with `source`. With `mayAdd`, additional fields are allowed.
  */
 async function applyInvisible(
   object: KubeObject,
@@ -379,7 +380,8 @@ async function applyInvisible(
       !(mayAdd && valueAt(source, path) === undefined)
     if (back && !differences(back, shown).some(isVisible)) return edited
     if (some.length === 1) return base
-    // Bisect to find the edits to skip. Testing them one by one would separate neighbours that depend on each other.
+    // Some edit must be skipped, so retry each half. Bisecting keeps adjacent edits together, which matters because an
+    // edit may pass only in combination with its neighbour.
     const half = Math.ceil(some.length / 2)
     return attempt(await attempt(base, some.slice(0, half)), some.slice(half))
   }
@@ -453,7 +455,7 @@ type Locate = (object: KubeObject, steps: readonly Step[], mayCreate?: boolean) 
 function createLocator(schema: Node): Locate {
   const indexes = new Map<string, WeakMap<object, Map<string, Part> | undefined>>()
   const indexOf = (list: unknown[], path: Path, step: Step): Part['at'] | undefined => {
-    // Cache by field too, because a conversion may return the same array for two fields with different list keys.
+    // The cache key includes the field name. Two fields may share one array, yet identify its items by different keys.
     const field = fieldName(path)
     if (!indexes.has(field)) indexes.set(field, new WeakMap())
     const byList = indexes.get(field)!

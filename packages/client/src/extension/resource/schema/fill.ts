@@ -24,8 +24,8 @@ export function fill(value: unknown, schema: Node, valueFor: (field: Node, isReq
 }
 
 /**
- * Whether `value` equals the default that the server would give this field. Returns false for a map entry or an object
- * with no default of its own. Only a user can have created those, even if they contain only defaults.
+ * Whether `value` equals the default that the server would give this field. An object without its own default never
+ * counts, even if all its fields have default values, because a user must have created it. Nor does a map entry.
  */
 export function isDefaultField(parent: Node, name: string | number, value: unknown): boolean {
   const schema = parent.properties?.[name] ?? {}

@@ -18,7 +18,8 @@ export function finish(converted: Node, path: string): Node {
   const node = converted.additionalProperties === false ? omit(converted, ['additionalProperties']) : converted
   const finished = mapChildren(nullSafe(node, node.nullable), (child, step) => finish(child, path + step))
   if (!('default' in node)) return finished
-  // Add the nested fields' defaults to this default. The server does not add them before it checks the CEL rules.
+  // Complete this node's default with the defaults of its nested fields. The server checks the default against the CEL
+  // rules exactly as written, so a missing field could fail a rule.
   return { ...finished, default: fill(node.default, finished, (field) => field.default) }
 }
 

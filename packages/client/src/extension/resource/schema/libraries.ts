@@ -32,7 +32,7 @@ function defaultProblem(getDefault: () => unknown, schema: Validator): string | 
   return 'the default does not satisfy its schema; correct it, or make the field optional'
 }
 
-/** Detects a default such as `Date.now`. Comparing two calls would miss it, as they usually return the same time. */
+/** Whether a default is the current time. Calling `Date.now` twice usually gives equal values, so it looks constant. */
 function isCurrentTime(value: unknown): boolean {
   const time = typeof value === 'string' ? Date.parse(value) : value
   // Ignore small numbers: a fake clock may start at 0, which is also an ordinary default.
@@ -89,7 +89,7 @@ function markZod({ zodSchema, jsonSchema }: { zodSchema: ZodNode; jsonSchema: Js
     if (problem) jsonSchema[UNSUPPORTED] = problem
     if (part.check === 'string_format') adjustZodFormat(part, jsonSchema)
   }
-  // Collect the CEL rules of every layer, because the metadata of a wrapper such as .optional() hides the inner rules.
+  // A wrapper such as .optional() overwrites the inner schema's CEL rules with its own, so collect the rules of both.
   const rules = definition.innerType ? celRulesOf(zodSchema) : []
   if (rules.length > 1) jsonSchema[VALIDATIONS] = rules
 }
@@ -170,7 +170,7 @@ function markValibotSchema({
 
 function valibotProblem(schema: ValibotNode, errors: readonly string[] | undefined): string | undefined {
   const { type, default: value, wrapped } = schema
-  // A fallback is a transform. So is the default of v.nullable() or v.nullish(), because it replaces null.
+  // Reject v.fallback() as a transform. Also reject a default in v.nullable() or v.nullish(), which transforms null.
   if ('fallback' in schema || (value !== undefined && type.startsWith('null'))) return TRANSFORM
   if (value !== undefined) return defaultProblem(() => (typeof value === 'function' ? value() : value), wrapped!)
   // Ignore the converter's errors for two types. A custom schema is only a refinement, which a CRD omits. A record's

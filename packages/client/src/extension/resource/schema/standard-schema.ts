@@ -55,6 +55,6 @@ export function readSchema(schema: StandardJSONSchema, path: string): { input: J
 
 /** Asks the library whether a schema accepts `undefined`, because JSON Schema cannot mark its root as optional. */
 export function isOptional(schema: StandardJSONSchema): boolean {
-  // A schema that accepts anything, such as `builtIn`, does not count as optional. Detect it by testing a symbol.
+  // A schema that accepts even a symbol accepts anything, as `builtIn` does. Such a schema does not count as optional.
   return verdictOf(schema, undefined) === true && !verdictOf(schema, Symbol())
 }

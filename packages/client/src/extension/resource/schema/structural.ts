@@ -57,7 +57,7 @@ const REFUSED: ReadonlyMap<string, string> = new Map([
   ['uniqueItems', "a CRD cannot use uniqueItems; use the metadata { 'x-kubernetes-list-type': 'set' }"],
 ])
 
-/** A node of the library's schema, and the references that lead to it. */
+/** A node of the library's JSON Schema, and the `$ref`s that were followed to reach it. */
 interface Part {
   readonly node: JsonNode
   readonly refs: readonly string[]

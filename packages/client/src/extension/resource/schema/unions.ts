@@ -27,7 +27,8 @@ export function mergeUnion(alternatives: readonly Node[], keyword: 'anyOf' | 'on
   }
   const shape = commonShape(alternatives, path)
   const branches = alternatives.map((node) => constraintsBeyond(shape, node, path))
-  // The branches are redundant if one of them adds no constraint to the common shape, or if all are plain enums.
+  // Check whether `shape` alone describes the union. It does if some branch adds no constraint to it, or if every
+  // branch adds only an `enum`.
   const isCovered = branches.some(isEmpty) || branches.every((branch) => isEmpty(omit(branch, ['enum'])))
   return isCovered && (keyword === 'anyOf' || isDisjointEnum(alternatives, shape))
     ? shape
@@ -39,8 +40,8 @@ function isDisjointEnum(alternatives: readonly Node[], shape: Node): boolean {
 }
 
 /**
- * Merges an integer schema and a string schema into an int-or-string. The server applies bounds only to numbers and
- * patterns only to strings, but applies `enum` to both.
+ * Merges an integer schema and a string schema into one int-or-string node. Bounds and patterns can share the node,
+ * because the server applies each only to its own type. An `enum` needs care, because it applies to both types.
  */
 function intOrString(integer: Node, string: Node, path: string): Node {
   const isPlain = (node: Node): boolean => isEmpty(pick(node, ['anyOf', 'oneOf']))
