@@ -80,8 +80,8 @@ export interface InformerOptions<T> extends Selection {
 }
 
 /**
- * An internal option, set for informers that a `KubeCache` creates. Their stored objects share equal nested values, and
- * their `transform` cannot remove labels.
+ * An internal option that marks an informer as created by a `KubeCache`. Such an informer deduplicates equal nested
+ * values to save memory, and restores any labels that `transform` removes.
  */
 export const IS_VIEW: unique symbol = Symbol('isView')
 

@@ -48,7 +48,7 @@ export interface InformerEvents<T> {
   /** The store is complete, initially or after the informer had to start over. */
   synced: (resourceVersion: string) => void
   /**
-   * A request failed and will be retried, or an index function failed. In the latter case, the object is missing from
+   * A request or an index function failed, and will be retried. If an index function failed, the object is missing from
    * that index until a retry succeeds. Without a listener, persistent errors go to the session's `warn`.
    */
   error: (error: unknown) => void
@@ -176,8 +176,8 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       stopReason: () => this.#stopReason,
       hasReached: (resourceVersion) => this.hasReached(resourceVersion),
     })
-    // Callers can read `informer.store` at any time, so record each change as seen by the session. A cache view does
-    // this only while it has subscribers.
+    // Callers can read `informer.store` at any time, so the session must assume that they have seen every change. A
+    // cache view calls `observe()` itself when it gets a subscriber.
     if (!isView) this.#freshness.observe()
     this.#syncWaiters = new Waiters(this.#clock)
     internals().set(this, {
@@ -290,9 +290,10 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
    * Resolves once the store reflects `resourceVersion` and the handlers have run, even if no selected object changed.
    * Rejects on abort or timeout, when the informer stops, or when the server is restored to an older state.
    *
-   * If the watch has not reached the version after 200 ms, the informer lists the collection's metadata. If an expected
-   * event is three seconds late, this and the other waits reload the collection. Above 3,000 stored objects, that
-   * threshold is 1 ms per object.
+   * If the watch has not reached the version after 200 ms, the informer lists the collection's metadata.
+   *
+   * Every `waitFor…` method reloads the collection if an expected event is three seconds late. A store with more than
+   * 3,000 objects waits longer before it reloads: 1 ms per object.
    */
   async waitForFresh(resourceVersion: string, limits: CallLimits = {}): Promise<void> {
     if (!isComparable(resourceVersion)) {

@@ -83,7 +83,7 @@ export class ControllerRun implements SupervisedRun {
     const settings = { ...supervision?.defaults, ...state.settings }
     this.concurrency = settings.concurrency ?? 1
     this.#state = state
-    // Mark the stop signal as having no timeout. Reads otherwise assume that a caller's signal may time out.
+    // Mark this signal as having no timeout. Without the mark, reads assume that any signal may time out.
     this.#signal = ownSignal(signal)
     this.#supervision = supervision
     this.#clock = state.session.options.clock
@@ -259,8 +259,8 @@ export class ControllerRun implements SupervisedRun {
 
   async #process(key: string): Promise<void> {
     const { queue, reconciles, settings, onProgress } = this.#state
-    // Normalize the key now, and check below that it belongs to this replica. Keys from `enqueue()` and timers have had
-    // neither check, and both results can change while a key is queued.
+    // Keys from `enqueue()` and timers have not passed through `#normalize` and `#admit`, so call both here. Other keys
+    // need this too, because the results can change while a key is queued.
     const canonicalKey = this.#normalize(key)
     if (canonicalKey !== key) {
       queue.add(canonicalKey)

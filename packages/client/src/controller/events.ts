@@ -32,9 +32,13 @@ export interface ControllerEvents {
   /** A reconcile succeeded. */
   reconciled: (key: string) => void
   /**
-   * A reconcile failed and will be retried, a predicate or mapping threw for the object `key`, or a source is failing.
-   * For a source, `key` is `''`. Without a listener, the error goes to the session's `warn`. Under `runOperator`, it
-   * goes to the operator's `logger` instead, if there is one.
+   * Emitted in these cases:
+   * - A reconcile of `key` failed, and will be retried.
+   * - A predicate or mapping function threw for the object `key`.
+   * - A source is failing. `key` is then `''`.
+   *
+   * Without a listener, the error goes to the session's `warn`. If `runOperator` has a `logger`, the error goes there
+   * instead.
    */
   error: (error: unknown, key: string) => void
   /** A reconcile succeeded or failed. */

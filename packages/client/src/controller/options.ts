@@ -129,8 +129,8 @@ export interface ControllerSettings extends Omit<CommonControllerOptions<KubeObj
   /** Whether `reconcileKey` looks up an object by its key. Otherwise keys are opaque, and are not normalized. */
   readonly readsObjects?: boolean
   /**
-   * How long a reconcile waits for the sources to reflect writes from other keys or other code. The wait for the same
-   * key's earlier writes has no limit.
+   * How long a reconcile waits for the sources to reflect writes made by other keys' reconciles, or by other code. A
+   * reconcile always waits without a limit for the writes of its own key.
    */
   readonly waitForOthersMs: number
 }

@@ -36,7 +36,7 @@ export interface Source {
   followInformers(attach: InformerListener): (() => void) | undefined
   /** Reports the existing objects and each later change. Returns a function that unsubscribes. */
   onChange(listener: ChangeListener): () => void
-  /** Wraps a user's predicate, filter or mapping, so that it receives copies of objects that share nested values. */
+  /** Wraps a user's predicate, filter or mapping. For a cache view, the wrapper passes frozen copies of the objects. */
   protect<Callback>(callback: Callback): Callback
   /** Returns a copy of the object `namespace/name`. */
   get(key: string, signal: AbortSignal): Promise<KubeObject | undefined>
@@ -116,8 +116,8 @@ function viewSource(view: CacheView): Source {
 }
 
 /**
- * Wraps a callback so that it receives frozen copies, because a view's unfrozen objects share nested values. The
- * built-in predicates need no copies, as they keep no reference to their arguments.
+ * Wraps a callback so that it receives frozen copies. A view's stored objects share nested values to save memory, so
+ * application code must not keep them. The built-in predicates keep nothing, and are not wrapped.
  */
 function withCopies<Callback>(callback: Callback): Callback {
   const ours: readonly unknown[] = [generationChanged, labelsChanged, annotationsChanged]

@@ -5,7 +5,10 @@ import type { WarningSession } from '../lib/warnings.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { Priority, QueueObserver } from './queue/work-queue.ts'
 
-/** The key of the hidden method that `runOperator` calls to start a controller. Copies of one build share it. */
+/**
+ * The key of the hidden method that `runOperator` calls to start a controller. Installed copies of this package share
+ * the symbol if they are the same build.
+ */
 export const SUPERVISE: unique symbol = /* @__PURE__ */ Symbol.for(`freshread.supervise.${BUILD_ID}`)
 
 export type Probe = 'livez' | 'healthz' | 'readyz'

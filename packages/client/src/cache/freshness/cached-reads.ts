@@ -29,8 +29,8 @@ export interface ReadContext {
   /** Additional facts that the read must reflect, beyond those that the sessions have recorded. */
   readonly facts?: readonly Fact[] | undefined
   /**
-   * A callback that receives the read's result instead of the reader's session. It is set if the reader may have fewer
-   * permissions than the informer.
+   * If set, the read's result goes to this callback and is not recorded in the reader's session. This is for readers
+   * that may have fewer permissions than the informer.
    */
   readonly onShown?: ShownListener | undefined
 }
@@ -146,7 +146,8 @@ export class CachedReads<T extends KubeObject> {
     if (repair.isStalled) return 'stalled'
     if (read.waitedMs < read.limitMs && !(await this.#timesOut(read))) return undefined
     if (!goals.isLoaded) return 'loading'
-    // Leave out facts from session tokens (`isHashed`), because a forged token must not mark the watch as stalled.
+    // Only changes that the server has reported may mark the watch as stalled. Facts from a session token (`isHashed`)
+    // are left out, because a token can be forged.
     const trusted = goal.facts.filter((fact) => !fact.isHashed)
     if (goals.isDue(trusted, goal.scope)) {
       repair.expectEvent(policy.waitMs, read.waitedMs)
@@ -191,8 +192,8 @@ export class CachedReads<T extends KubeObject> {
       if (isDecided) return undefined
       const plan = lookups.plan(goal)
       if (!goal.scope.name && (repair.isStalled || connection.state === 'reconnecting')) return 'lookup'
-      // If the read covers only part of the view, or is for another session, let the server serve it with one request.
-      // Checking the store's freshness first could cost a request, a wait, and then a second request.
+      // Let the server serve this read directly, which takes one request. Checking the store's freshness first could
+      // take a request, a wait, and then a second request.
       if ((goal.scope.name || plan.needsListOfItsOwn()) && !plan.isWorthListing()) {
         plan.countFallback()
         return 'lookup'

@@ -50,8 +50,8 @@ export class Departures<T extends KubeObject> {
   }
 
   /**
-   * Finds the objects that the reader saw leave another selection, and that may have moved into this view. Returns one
-   * fact per object, which the read must also reflect.
+   * Finds objects that may have moved into this view, because the reader saw them stop matching another selector.
+   * Returns one fact per object. The read's result must reflect these changes too.
    */
   factsFor(read: Read): Fact[] {
     // An informer without selectors already watches every object, so no object can start to match it.
@@ -106,7 +106,7 @@ export class Departures<T extends KubeObject> {
     const position = judge.store.resourceVersion
     if (state.source) {
       const history = state.source as ViewHistory
-      // Also check the other view's relists, which can skip the events of an object that matched only briefly.
+      // The other view may have skipped removal events when it relisted, so search its lists for missing objects too.
       const skipped = history.listsBetween(position, state.version).flatMap((list) => this.#shownBy(list, read))
       return [...history.departuresBetween(position, state.version, scope), ...skipped]
     }
@@ -136,7 +136,8 @@ export class Departures<T extends KubeObject> {
       if (isNewest && isUnlisted(subject)) newest.set(keyOf(subject), { subject, seen, departure })
     }
     const judges = this.#judges()
-    // Start with the departures that watches have reported, to reuse their records and avoid duplicates.
+    // Consider the removals that watches have reported first. They already have `Departure` records, which can be
+    // reused.
     for (const departure of judges.flatMap(({ history }) => history.departuresBetween('', state.version, within))) {
       consider(departure.fact, departure.seen, departure)
     }
@@ -158,7 +159,8 @@ export class Departures<T extends KubeObject> {
       .filter(({ seen }) => !deletedUids.has(seen.uid ?? ''))
       .filter(({ subject, seen }) => selector.matches(subject, seen.attributes, seen.uid) !== false)
       .map(({ subject, seen, departure }) => {
-        // Key the record by the object's last seen version. All later lists that lack the object then share one GET.
+        // Several lists may lack the same object. Use the object's last seen version as the key, so that those lists
+        // share one record and the object is fetched only once.
         const cause = `${seen.version} ${state.selectorId}`
         return departure ?? this.#feed.departure(cause, subject, state.version, { seen, selector })
       })
@@ -192,15 +194,17 @@ export class Departures<T extends KubeObject> {
     return fact
   }
 
-  /** Whether this informer's selector rules out the object, given that the object does not match `selector`. */
+  /**
+   * Takes an object that does not match `selector`. Returns true if it cannot match this informer's selector either.
+   */
   #excludes(selector: Selector, subject: Subject, { uid }: ObjectState): boolean {
     // Pass no attributes, so that only terms on immutable fields, such as the name or uid, are evaluated.
     return selector.without(this.#feed.judge.selector).matches(subject, undefined, uid) === true
   }
 
   /**
-   * Returns the `Judge` of each loaded informer for this resource and cluster, in any namespace. Do not filter by
-   * namespace: the departures found in these stores are cached in `missingFrom`, which all informers share.
+   * Returns the `Judge` of each loaded informer for this resource and cluster. Informers of other namespaces are
+   * included, because the search results are cached in `missingFrom` and reused for every namespace.
    */
   #judges(): Judge[] {
     const { group, address } = this.#feed
@@ -209,7 +213,7 @@ export class Departures<T extends KubeObject> {
   }
 }
 
-/** Whether `known` shows what became of an object after it left a selection. */
+/** Whether `known` explains why an object stopped matching a selector, by showing its deletion or its new state. */
 function explains(known: Fact, { fact, seen, selector }: Departure): boolean {
   const { state } = known
   if (state.kind === 'gone') {

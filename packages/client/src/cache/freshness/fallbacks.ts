@@ -7,7 +7,7 @@ import type { Goal } from './goal.ts'
 import type { Parts } from './parts.ts'
 import type { FallbackReason } from './read-trace.ts'
 
-/** The work already done on one server response. Several reads can share a response, and need not repeat it. */
+/** Remembers how a server response has been processed, so that reads that share the response process it only once. */
 interface ResultUse<T> {
   readonly reportedTo: Set<VersionTracker>
   isDue?: boolean

@@ -98,8 +98,8 @@ export class Freshness<T extends KubeObject> {
   }
 
   /**
-   * Records each store change as seen by the session. This is for callers that access the store without a cached read,
-   * such as subscribers. Returns a disposer.
+   * Starts recording each change of the store in the session, so that later reads are at least as new. Subscribers need
+   * this, because they see changes without calling `read`. Returns a function that stops the recording.
    */
   observe(): () => void {
     return this.#parts.reporter.observe()

@@ -12,7 +12,7 @@ export interface Goal {
   readonly facts: readonly Fact[]
   /** The tracker of the session in which the result is recorded. */
   readonly tracker: VersionTracker
-  /** Whether the store must also stay fresh afterwards. True for `waitFor…` calls, whose callers read it later. */
+  /** True for `waitFor…` calls. Their callers read the store later, so the store must stay fresh after the wait. */
   readonly isLasting: boolean
   /** The sequence number at which the read or wait started. */
   readonly startedAt: number
@@ -29,8 +29,8 @@ export interface Goal {
 export type ShownListener = (fact: Fact, objects?: readonly unknown[]) => void
 
 /**
- * The result of checking one fact against the store. If a request was needed to decide, `basis` is its response.
- * Otherwise `basis` is the same as `fact`.
+ * The result of checking one fact against the store. `basis` is the evidence for the verdict: either a later server
+ * response, or `fact` itself.
  */
 export interface Finding {
   readonly fact: Fact
@@ -49,8 +49,8 @@ export interface Judgement {
 export const DUE: Judgement = { verdict: 'due', findings: [] }
 
 /**
- * Limits the remembered 404 responses, which every read must compare with the store. They accumulate, because no watch
- * event confirms a 404. Above this limit, the informer lists the collection once and forgets them.
+ * The most 404 responses to remember. No watch event confirms a 404, so they accumulate, and every read has to recheck
+ * them. Above this limit, the informer lists the collection once and forgets them.
  */
 export const MAX_RECHECKED = 1000
 
@@ -60,7 +60,7 @@ type Access = Pick<Goal, 'scope' | 'isLasting'>
 export class GoalJudge {
   /** The sequence number at which the store was last known to match the server, or 0 before the first load. */
   currentAt = 0
-  /** Facts that need no further check, because the store ignores the late events that could contradict them. */
+  /** The facts that `exclude()` has handled. Late watch events cannot undo them, so they need no further check. */
   readonly #excluded = new WeakSet<Fact>()
   readonly #judge: Judge
   readonly #results: () => LookupResults
@@ -83,8 +83,8 @@ export class GoalJudge {
 
   /** Checks whether the store is fresh enough for a goal. The result is valid only until the caller's next `await`. */
   judge(goal: Goal): Judgement {
-    // The store hides objects that the session knows to be outdated. A cached read waits for the watch to remove such
-    // an object, but only if the session knew of the change before the read began.
+    // The store hides an outdated object until the watch delivers its removal. If the object was known to be outdated
+    // before this read began, the read must wait for that removal.
     const hiding = goal.isLasting ? [] : this.#judge.store.exclusions.hiding(goal.scope)
     if (!this.isLoaded || hiding.some(({ sequence }) => sequence < goal.startedAt)) return DUE
     const findings: Finding[] = []
@@ -133,14 +133,16 @@ export class GoalJudge {
   }
 
   /**
-   * Makes the store ignore late events of an object, so that it keeps reflecting `fact`. Returns false if it cannot.
+   * Makes the store ignore late watch events that would undo `fact`. Returns false if `basis` lacks the object's name
+   * or version.
    */
   exclude(fact: Fact, basis: Fact): boolean {
     const { state } = basis
     const { store } = this.#judge
     const version = state.kind === 'gone' ? this.#judge.lastVersionOf(basis, state) : state.version
     if (!basis.name || !version) return false
-    // An object that is in the list needs no exclusion: the store has that version, and later events are newer.
+    // Add no exclusion if the list contains the object. The store already has the listed version, so any further event
+    // is newer.
     if (!(state.kind === 'listing' && state.items?.has(keyOf(basis)))) {
       store.exclusions.add(basis, version, state.kind === 'gone' && state.uid ? uidHash(basis, state.uid) : undefined)
     }
@@ -159,8 +161,9 @@ export class GoalJudge {
     const { state } = fact
     if (state.kind === 'listing') {
       if (fact.name) return this.#judge.isWithin(state) ? verdict : 'undecided'
-      // A `waitFor…` call needs the store to reach the list's version. If the informer requested this list itself, wait
-      // (`due`): the store adopts the version once their objects match. Otherwise request such a list (`undecided`).
+      // The store must reach the list's version, but the watch may never report that version. The store can also take
+      // its version from a list that the informer requested. If `fact` is such a list, wait (`due`). Otherwise request
+      // one (`undecided`).
       return fact === cause ? 'undecided' : 'due'
     }
     if (state.kind !== 'gone') return verdict

@@ -68,7 +68,7 @@ interface JudgeOptions {
   describe(object: KubeObject): Attributes | undefined
 }
 
-/** The selector terms that only the store has (`ours`), and that only a list has (`theirs`). */
+/** The difference between two selectors. `ours` has the terms that are in the store's selector but not a list's. */
 interface SelectorDifference {
   readonly ours: Selector
   /** The terms that only the listing has, or `undefined` if only a hash of its selector is known. */
@@ -109,7 +109,7 @@ export class Judge {
     this.history = new ViewHistory(this.subject, this.#options.selectors)
   }
 
-  /** Remembers a list's namespace and selector, so that their hashes in a session token can be resolved locally. */
+  /** Remembers a list's namespace and selector by their hashes, because a session token contains only the hashes. */
   rememberScope(scope: ReadScope): void {
     this.#readScopes.set(selectionKey(scope, selectorIdOf(selectorsOf(scope, this.#options.selectors))), scope)
   }
@@ -169,8 +169,8 @@ export class Judge {
 
   #judgeChange(fact: Fact, { isAddition }: ChangedState, scope: Subject): Verdict {
     if (!mayApply(fact, scope)) return 'met'
-    // If the change added an object and the store has that name, the read may proceed. Later reads must check again,
-    // because the stored object may be a predecessor whose deletion has not arrived yet.
+    // The change added an object, and the store has an object of that name, so the read may proceed. That could still
+    // be an older object whose deletion is in flight, so later reads check again (`met-for-now`).
     return isAddition && this.store.find(fact.name ? fact : scope) ? 'met-for-now' : 'undecided'
   }
 
@@ -211,8 +211,8 @@ export class Judge {
     const stored = this.store.find(subject)
     const item = state.items?.get(keyOf(stored ? subjectOf(stored) : subject))
     if (item) return this.#judgeObject(subject, item, this.#differenceFrom(state).ours)
-    // Another watch's DELETED event is recorded as an empty listing with `newest` set. We still store that object, so
-    // our watch will receive an event for it too.
+    // An empty listing with `newest` set means that another watch received a DELETED event for this object. Our store
+    // still has the object, so wait for our own watch's event.
     if (stored && state.items?.size === 0 && state.newest) return 'due'
     return stored ? this.#judgeUnlisted(stored, state) : 'met-for-now'
   }
@@ -323,8 +323,8 @@ export function overlaps({ namespace, name, isHashed }: Subject, scope: Subject)
 }
 
 /**
- * Whether a fact may concern an object in `scope`. A fact that summarizes several objects can carry their hashes
- * (`fingerprints`), which rule out other objects.
+ * Whether a fact may concern an object in `scope`. If the fact has `fingerprints`, it concerns only the objects whose
+ * hashes are in that list.
  */
 export function mayApply(fact: Fact, scope: Subject): boolean {
   const { fingerprints } = fact.state as ChangedState

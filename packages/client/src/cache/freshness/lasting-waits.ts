@@ -19,7 +19,10 @@ export function isAwaited({ state, name, isWrite }: Fact): boolean {
   return Boolean(isWrite || (name && (state.kind === 'object' ? state.attributes : state.version === undefined)))
 }
 
-/** Implements an informer's `waitFor…` methods. They cannot fall back to the server, as callers read the store. */
+/**
+ * Implements an informer's `waitFor…` methods. Their callers read the store afterwards, so the store itself must catch
+ * up.
+ */
 export class LastingWaits<T extends KubeObject> {
   readonly #parts: Parts<T>
 

@@ -14,7 +14,7 @@ import type { RequestNeeds, ServerReads } from './server-reads.ts'
 import type { SessionFeed } from './session-feed.ts'
 import type { Sighting } from './view-group.ts'
 
-/** Up to this many objects are looked up one by one, however small the store is. */
+/** This many GETs are always preferred to one list request, even if the collection is small. */
 const FEW_LOOKUPS = 8
 const MAX_CONCURRENT_LOOKUPS = 32
 const MAX_LOOKUPS = 500
@@ -58,7 +58,7 @@ export class LookupPlan<T extends KubeObject> {
     return store.size <= SMALL_STORE && server.canJoin(subject, needs)
   }
 
-  /** Adds the cost of this read's fallback request to the running total of each undecided fact. */
+  /** Adds this read's request to the cost of each unconfirmed change. At a high cost, `isWorthListing` returns true. */
   countFallback(): void {
     const { namespace, labelSelector } = this.goal.scope
     const scansAll = labelSelector && namespace === this.#sources.feed.judge.subject.namespace
@@ -91,7 +91,7 @@ export class LookupPlan<T extends KubeObject> {
     )
   }
 
-  /** Sends one request. Informers on the same client share a GET in flight, because a GET has no selectors. */
+  /** Sends one request, or joins an identical GET that another informer of the same client has in flight. */
   #request(scope: ReadScope, needs: RequestNeeds, signal: AbortSignal | undefined): Promise<unknown> {
     const { feed, server } = this.#sources
     const siblings = scope.name && !needs.needsVersion ? feed.siblings().map((sibling) => sibling.server) : []
@@ -110,8 +110,8 @@ export class LookupPlan<T extends KubeObject> {
       lookups.set(keyOf(scope), { scope, needsVersion })
     }
     const { size } = feed.judge.store
-    // Choose how many GETs to allow before listing instead. One concurrent batch is fine if it fetches fewer objects
-    // than a list would. Further batches add latency, so allow them only for up to a tenth of the store.
+    // Above `limit` objects, one list is cheaper than separate GETs. Allow one concurrent batch of GETs if it is
+    // smaller than the store. Further batches add latency, so allow them only for up to a tenth of the store.
     const limit = Math.max(FEW_LOOKUPS, Math.min(MAX_CONCURRENT_LOOKUPS, size - 1), Math.min(MAX_LOOKUPS, size / 10))
     return lookups.size > limit ? undefined : [...lookups.values()]
   }

@@ -15,9 +15,9 @@ const MAX_AHEAD_OF_STORE = 3 * MAX_LISTED_SCOPES
 type KeptListing = Fact<ListingState> & { state: ListingState }
 
 /**
- * Caches the responses to an informer's consistent requests, so that no fact is checked with the server twice. A
- * response covers every fact that was known before its request was sent. A read that needs none of those facts ignores
- * the response.
+ * Caches the responses to an informer's consistent requests, so that no change is checked with the server twice. A
+ * response reflects every change that was known when its request was sent. Only reads that depend on one of those
+ * changes use the response.
  */
 export class LookupResults {
   readonly #judge: Judge
@@ -25,7 +25,9 @@ export class LookupResults {
   readonly #follower: Follower
   /** List results by scope. Unlike GET results, they depend on the selectors, so informers do not share them. */
   readonly #listings = new LruMap<readonly Fact[]>(MAX_LISTED_SCOPES)
-  /** The list results that are newer than the store, and so still need their items. Each maps to its scope's key. */
+  /**
+   * Maps each list result that is newer than the store to its key in `#listings`. Only these results keep their items.
+   */
   readonly #aheadOfStore = new Map<KeptListing, string>()
 
   constructor(judge: Judge, group: ViewGroup<Follower>, follower: Follower) {
@@ -34,7 +36,9 @@ export class LookupResults {
     this.#follower = follower
   }
 
-  /** Returns when this process first saw a fact. Unlike `fact.sequence`, this survives importing a token again. */
+  /**
+   * Returns when this process first saw a fact. `fact.sequence` cannot show that, as each import of a token renews it.
+   */
   sighting(fact: Fact): Sighting {
     const { sightings } = this.#group
     const key = `${this.#follower.address.cluster} ${idOf(fact)}`

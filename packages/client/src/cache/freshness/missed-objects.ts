@@ -7,9 +7,8 @@ import { storeKey, subjectOf } from '../store/object-key.ts'
 import type { Store } from '../store/store.ts'
 
 /**
- * Finds objects that the session wrote or read, but that never entered the store. The store can miss both the creation
- * and the deletion of a short-lived object, when it reloads, skips to a list's version or excludes old versions. The
- * controller that created the object must still learn that it is gone.
+ * Finds objects that the session wrote or read, but that never entered the store. For example, an object may be created
+ * and deleted between two relists. The controller that created the object must still learn that it is gone.
  */
 export class MissedObjects {
   /** The listeners receive each missed object as the session saw it. Without a listener, nothing is tracked. */

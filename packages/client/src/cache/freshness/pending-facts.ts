@@ -2,7 +2,7 @@ import { type Fact, type Subject, foldFacts, keyOf, mergeFact, slotOf } from '..
 import { SweepSchedule, itemBytes, overBudget } from '../../session/tracker/item-budget.ts'
 
 export const MAX_PENDING_OBJECTS = 10_000
-/** The most facts to keep about collections or hashed names. The limit is low because every read checks all of them. */
+/** The size limit of `PendingFacts.#others`. It is low because every read checks all of those entries. */
 const MAX_PENDING_OTHERS = 1000
 
 interface StoreState {

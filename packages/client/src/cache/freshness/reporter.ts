@@ -29,7 +29,7 @@ export class Reporter<T extends KubeObject> {
     if (this.#observers > 0) this.#reportLatest()
   }
 
-  /** Records in the reader's session what a read of the store is about to return. */
+  /** Records a cached read's result in the reader's session, so that later reads cannot return an older state. */
   onRead({ scope, tracker, guest }: Goal, findings: readonly Finding[]): void {
     const feed = this.#feed
     const { judge } = feed

@@ -64,8 +64,10 @@ export class ServerReads<T extends KubeObject> {
   }
 
   /**
-   * Sends a request, or joins the request in flight for this scope. If the request in flight does not meet `needs`,
-   * waits for it and returns `undefined`, because its result may make another request unnecessary.
+   * Sends a request, or joins the request in flight for this scope.
+   *
+   * If the request in flight does not meet `needs`, this waits for it to end and returns `undefined`. The caller should
+   * then check whether it still needs a request.
    */
   async read(
     scope: ReadScope,

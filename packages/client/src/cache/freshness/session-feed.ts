@@ -49,7 +49,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
   group: ViewGroup<Sibling> = new ViewGroup()
   pending: PendingFacts
   results: LookupResults
-  /** The newest object state that matched the selector. It is kept even if that object later stops matching. */
+  /** The newest matching object that the session has written or read. It stays set if the object stops matching. */
   newestSelected: Fact | undefined
   hasSeenNamespace = false
   /** The sequence number at which the store last received a list or watch events. */
@@ -117,7 +117,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
     return { ...details, fact }
   }
 
-  /** Forces the next read or wait to list the collection. The pending facts and exclusions can then be discarded. */
+  /** Makes the next read or wait list the collection, by recording a write to an unknown object. */
   requireList(): void {
     this.pending.add(createFact({}, CHANGED, { isWrite: true }))
   }
@@ -137,8 +137,8 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
     if (isSelected && isNewer(version, this.newestSelected?.state.version)) this.newestSelected = fact
     if (isSelected === undefined || !store.resourceVersion || !store.hasReached(version)) return
     if ((fact.sentAt ?? 0) < this.progressAt || !fact.sentAt) return
-    // If the store has passed this version but disagrees with the response, storage may have been restored. List the
-    // collection to check.
+    // The store has already reached the response's version, so both should show the same object. If they differ, etcd
+    // may have been restored from a backup. List the collection to check.
     if (store.find(fact)?.metadata?.resourceVersion !== (isSelected ? version : undefined)) this.requireList()
   }
 
@@ -149,8 +149,8 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
       const subject: Subject = subjectOf(object)
       const seen = state.kind === 'listing' ? state.items?.get(keyOf(subject)) : state
       if (seen?.kind !== 'object' || !seen.attributes || !this.judge.concerns(subject, this.judge.subject)) continue
-      // Expect a watch event if the object is newer than the store. After a write, always expect one: the store may
-      // have skipped that event before the write's response arrived.
+      // Track the object if it is newer than the store. Track a written object in any case, because a relist may have
+      // skipped its event before the write's response arrived.
       const isAhead = !this.judge.store.hasReached(seen.version) || fact.isWrite
       if (isAhead && this.judge.selector.matches(subject, seen.attributes, seen.uid))
         this.#options.missed.expect(object)

@@ -20,7 +20,7 @@ import { isFresh } from './verdict.ts'
 /** Handles a store's loads, events and lookup results. It records the store's history, and wakes waiting callers. */
 export class StoreProgress<T extends KubeObject> {
   readonly #parts: Parts<T>
-  /** The sequence number up to which the load in progress covers the session's facts. Unset between loads. */
+  /** The load in progress reflects every change that was known before this sequence number. Unset between loads. */
   #loadingAt: number | undefined
 
   constructor(parts: Parts<T>) {
@@ -37,8 +37,8 @@ export class StoreProgress<T extends KubeObject> {
   onList({ metadata: { resourceVersion }, items }: KubeList<T>): void {
     if (!isComparable(resourceVersion)) return
     const { feed, judge, goals, store, selection, reporter } = this.#parts
-    // Keep the list's items in only two cases. Other informers need them to compare with their own stores, and a view
-    // of a single object records its item in the session.
+    // Keep the list's items only if they will be used. Other informers of this resource compare the items with their
+    // own stores. A view of a single object records its item in the session.
     const needsItems = feed.siblings().length > 0 || judge.subject.name
     const listing = {
       ...stateOfListing(resourceVersion, selection, needsItems ? items : [], judge.describe),
@@ -103,8 +103,8 @@ export class StoreProgress<T extends KubeObject> {
   /** Requests the server's current version. The session emits `rewind` if that is older than the store's. */
   currentVersion(signal: AbortSignal): Promise<string | undefined> {
     const { feed, store, listWatch } = this.#parts
-    // Give the session the store's version first. After `session.clear()`, the session has no version to compare the
-    // response with, and could not detect that storage was restored from a backup.
+    // The session detects a restored backup by comparing the response with a version that it already knows. Record the
+    // store's version first, because the session knows none after `session.clear()`.
     if (isComparable(store.resourceVersion)) feed.tracker.recordPosition(feed.address, store.resourceVersion)
     return listWatch.currentVersion(signal)
   }
@@ -132,7 +132,10 @@ export class StoreProgress<T extends KubeObject> {
     if (this.#parts.goals.isLoaded) this.#parts.missed.check()
   }
 
-  /** If the store's contents match a newer full list, adopts that list's version, which the watch may never report. */
+  /**
+   * Advances the store's resourceVersion to that of a newer full list, if both have the same objects. The watch alone
+   * may never report that version.
+   */
   #passCheckpoints(): void {
     const { goals, judge, store } = this.#parts
     // Do not advance the version during a load. The loaded state could be older, and would move the store backwards.

@@ -6,7 +6,7 @@ import type { Departure } from './departure.ts'
 
 /** When this process first saw a fact, and what checking it has cost. All copies of a fact share one record. */
 export interface Sighting {
-  /** The fact was true before this sequence number, so any later consistent request covers it. */
+  /** The sequence number at which the fact was first seen. Any consistent request sent later reflects the fact. */
   readonly seenAt: number
   /** The total cost of the fallback requests that the fact has caused, where a GET costs 1. */
   cost: number

@@ -41,7 +41,9 @@ export class ViewHistory {
   #entries: Entry[] = []
   /** The lists among the entries. */
   #lists: Fact[] = []
-  /** The objects that left the selection during these entries. The keys are hashed, because tokens have only hashes. */
+  /**
+   * The objects that stopped matching the selector. The keys are hashed names, as session tokens contain only hashes.
+   */
   readonly #departures = new Map<string, Departure[]>()
   #droppedUpTo: string | undefined
 
@@ -61,7 +63,7 @@ export class ViewHistory {
     const fact = createFact(this.#subject, listing)
     this.#entries.push({ fact, version, from })
     this.#lists.push(fact)
-    // If the list's items were not kept, other views cannot see what it changed, so drop the whole history.
+    // Other views cannot tell what changed from a list without items. The history then has a gap, so discard all of it.
     if (!listing.items) this.trim(() => true)
     // Drop lists that exceed the memory budget. Otherwise one lagging informer would keep every list in memory.
     for (const { state } of overBudget(this.#lists, count)) this.trim((each) => !isNewer(each, state.version))

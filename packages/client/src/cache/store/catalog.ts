@@ -5,7 +5,9 @@ import { type Range, SortedMap, concat } from './sorted-map.ts'
 
 /** Limits the label indexes, as selectors may come from user input. Each index uses memory and slows every change. */
 export const MAX_LABEL_INDEXES = 16
-/** The most terms of one selector to index. It is below `MAX_LABEL_INDEXES`, so they cannot evict each other. */
+/**
+ * The most terms to index per selector. It is below `MAX_LABEL_INDEXES`, so that a selector's indexes all fit at once.
+ */
 const MAX_INDEXED_TERMS = 8
 
 const EQUALITY_OPERATORS: ReadonlySet<string> = new Set(['=', '==', 'in'])

@@ -80,7 +80,9 @@ export class Exclusions {
     this.#hidden.clear()
   }
 
-  /** Forgets the exclusions from before `sequence`, which no event can match any more. */
+  /**
+   * Drops the exclusions recorded before `sequence`. After a newer list, their outdated events can no longer arrive.
+   */
   dropBefore(sequence: number): void {
     for (const [key, exclusion] of this.#byKey) if (exclusion.fact.sequence < sequence) this.#byKey.delete(key)
   }

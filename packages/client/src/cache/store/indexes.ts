@@ -23,7 +23,7 @@ interface Index<T extends KubeObject> {
   readonly failed: Map<string, T>
   /** The objects for which a retry has failed too, least recently retried first. */
   readonly failedAgain: Map<string, T>
-  /** Each object's index values, so that its entries can be removed even if a handler has mutated it. */
+  /** The values under which each object was indexed. They cannot be recomputed, as a handler may mutate the object. */
   readonly values: WeakMap<T, readonly string[]>
 }
 

@@ -12,10 +12,13 @@ import { copyJson, isUnsafeInteger } from '../../protocol/json.ts'
 
 type Container = Record<string | number, unknown>
 
-/** Deeper values are not shared, because the server accepts nesting that would overflow the stack here. */
+/** The depth at which deduplication stops. The server accepts objects that are deep enough to overflow the stack. */
 const MAX_DEPTH = 100
 
-/** Values that a transform has added. They are never shared: they may not be plain data, or may still be in use. */
+/**
+ * The values that a `transform` has added. They are never deduplicated, because they may not be plain data, and the
+ * application may still use them.
+ */
 const additions = new WeakSet<object>()
 
 /**
@@ -42,7 +45,8 @@ function share(value: Container, first: unknown, second: unknown, depth: number)
   for (let index = 0; index < length; index++) {
     const key = keys ? keys[index]! : index
     let member = value[key]
-    // Do not compare `__proto__`, which may be inherited, or large integers, which may be equal only after rounding.
+    // Treat `__proto__` and unsafe integers as unequal. Reading `__proto__` may return an inherited value, and two
+    // different integers may have been rounded to the same number.
     if (key === '__proto__' || isUnsafeInteger(member)) {
       equalsA = equalsB = false
       continue

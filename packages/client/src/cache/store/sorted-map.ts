@@ -25,7 +25,8 @@ export class SortedMap<V> {
 
   set(key: string, value: V): void {
     if (this.isEmpty) {
-      // Use array literals, which allocate no spare capacity. A label index may have one map for each object.
+      // Array literals allocate no spare capacity. That saves memory, because a label index can have many one-entry
+      // maps.
       this.#chunks = [{ keys: [key], values: [value] }]
       return
     }

@@ -25,13 +25,16 @@ export interface ReadonlyStore<T> {
 
 export type StoreEvent<T> = Exclude<WatchEvent<T>, { type: 'ERROR' }>
 
-/** How many deleted objects to remember. A read may have to check up to `MAX_PENDING_OBJECTS` deletions. */
+/** How many deleted objects to remember. It equals `MAX_PENDING_OBJECTS`, the most deletions that a read checks. */
 const REMEMBERED_REMOVALS = 10_000
 
 interface StoreOptions<T> {
   readonly namespace: string
   readonly indexes: Readonly<Record<string, IndexFunction<T>>>
-  /** Whether objects share equal nested values. Callers must then receive only copies, until `exposeObjects()`. */
+  /**
+   * Whether to save memory by sharing equal nested values between objects. While values are shared, callers must
+   * receive copies. `exposeObjects()` ends the sharing.
+   */
   readonly isCompact: boolean
   onAdd(object: T): void
   onUpdate(object: T, before: T): void
@@ -117,7 +120,10 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
     return this.#removed.get(uidHash)
   }
 
-  /** Returns a sorted superset of the objects in `namespace` (`''` for all) that meet `requirements`. */
+  /**
+   * Uses the indexes to narrow a search by namespace (`''` for all) and labels. The result is sorted, and may include
+   * objects that do not meet all `requirements`.
+   */
   candidates(namespace: string, requirements: readonly LabelRequirement[] = []): T[] {
     return this.#ordered().candidates(namespace, requirements)
   }
@@ -219,7 +225,7 @@ export class Store<T extends KubeObject> implements ReadonlyStore<T> {
       this.#delete(key, before)
       return this.#set(key, object, signal)
     }
-    // Expose the object here too, because `exposeObjects()` may have been called since it was prepared.
+    // If `exposeObjects()` was called after `#prepare` handled this object, the object still has to be frozen.
     this.#objects.set(key, this.#isExposed ? expose(object) : object)
     if (!before) this.#keysByHash?.set(hashedKeyOf(subjectOf(object)), key)
     this.#onChange(key, before, object)

@@ -62,8 +62,8 @@ export interface CacheView<T extends KubeObject = KubeObject> {
    */
   readonly subscribe: (listener: () => void) => () => void
   /**
-   * Keeps the view running, and calls `listener` for each existing object and each change. `before` is `undefined` for
-   * an added object and `object` for a deleted one. Both are frozen. Returns a function that unsubscribes.
+   * Keeps the view running, and calls `listener` for each existing object and each change. For an addition, `before` is
+   * `undefined`. For a deletion, `object` is `undefined`. The objects are frozen. Returns a function that unsubscribes.
    */
   onChange(listener: (object: T | undefined, before: T | undefined) => void): () => void
 }

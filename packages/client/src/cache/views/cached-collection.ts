@@ -25,7 +25,7 @@ export const DISCOVERY_LIMITS: CallOptions = { maxWaitMs: 0, timeoutMs: 1000 }
 export class CachedCollection<T extends KubeObject> {
   readonly informer: Informer<T>
   readonly store: Store<T>
-  /** Whether `get` or `list` has been called. A collection that only subscribers have used stops sooner. */
+  /** Whether `get` or `list` has been called. If not, the informer stops soon after its last subscriber leaves. */
   hasBeenRead = false
   readonly #freshness: Freshness<T>
   readonly #policy: ReadPolicy

@@ -15,7 +15,7 @@ export interface CollectionSpec<T extends KubeObject> {
   readonly id: string
   /** With `namespaceSelector`, the id of the collection that watches the matching Namespaces. */
   readonly namespacesId: string | undefined
-  /** A resourceVersion at which the Namespace matched the selector. It may be ahead of the Namespace watch. */
+  /** A resourceVersion at which the Namespace matched the selector. The Namespace watch may not have reached it yet. */
   readonly matchedAt: string | undefined
   readonly resource: ResourceClient<T>
   readonly options: InformerOptions<T>
@@ -147,7 +147,7 @@ export class CollectionPool {
   /** Whether a collection's namespace no longer matches its view's `namespaceSelector`. */
   #hasNamespaceLeft({ spec: { namespacesId, resource }, matchedAt }: Entry<KubeObject>): boolean {
     const informer = namespacesId ? this.#entry(namespacesId)?.collection.informer : undefined
-    // Trust the Namespace store only if its watch is live and has caught up. Otherwise it may lack a new match.
+    // Require a live watch that has caught up, because a lagging store may lack a Namespace that does match.
     return informer?.connection === 'live' && informer.hasReached(matchedAt) && !informer.store.get(resource.namespace)
   }
 

@@ -70,8 +70,8 @@ export interface KubeCacheOptions {
    */
   readonly maxDisconnectedMs?: number
   /**
-   * Milliseconds after its last use until an informer stops. One that only subscribers have used stops within a
-   * second. `Infinity` keeps every informer until `close()`.
+   * Milliseconds for which an unused informer keeps running. If an informer had subscribers but no reads, the limit is
+   * at most one second. `Infinity` keeps every informer until `close()`.
    * @default 300000
    */
   readonly idleMs?: number

@@ -1,7 +1,9 @@
-// After a session writes or reads an object, a view with `namespaceSelector` must know whether that object's Namespace
-// matches. The Namespace watch may be behind, and miss a label that was just added. This file therefore turns each fact
-// about an object into a fact that its Namespace may have changed, which makes the read check that Namespace. The check
-// needs no request if the store already holds the Namespace.
+// A view with `namespaceSelector` shows an object only if its Namespace matches. If the Namespace has just been
+// labelled, the Namespace watch may not show that yet. A read could then miss an object that the session has already
+// seen.
+//
+// To prevent that, this file marks the Namespace of each such object as possibly changed. The read then checks that
+// Namespace, which needs no request if the store already holds it.
 import { isNewer } from '../../protocol/resource-version.ts'
 import {
   type ChangedState,
@@ -28,7 +30,7 @@ interface Context {
   hasReached(version: string): boolean
 }
 
-/** Derives facts about Namespaces from facts about their objects. */
+/** Takes the objects that a session has seen, and marks their Namespaces as possibly changed, so a read checks them. */
 export function namespaceFacts(facts: readonly Fact[], context: Context): Fact[] {
   const mayBeHidden = (fact: Fact): boolean => {
     const { state } = fact
@@ -51,8 +53,8 @@ function expandListing(fact: Fact, { scope, siblings, hasReached }: Context): Fa
   if (state.count === 0) return []
   const id = idOf(fact)
   if (state.items) return [...state.items].map(([key, item]) => ({ ...fact, ...subjectOfKey(key), id, state: item }))
-  // The list's items were not recorded, so get them from the informer that served it. Skip this if the current read is
-  // a list and the fact names a namespace, because that namespace is all that the read needs.
+  // The list's items were not recorded, so find the informer that served the list, and use its objects. A list read
+  // needs only the objects' namespaces, so it skips this step if `fact` already names the namespace.
   const source = fact.namespace && !scope.name ? undefined : siblings.find(({ history }) => history === state.source)
   if (!source) return [{ ...fact, state: { kind: 'changed', version: state.newest ?? state.version } }]
   // Cap each version at the listing's, because the store may have advanced since the listing was served.

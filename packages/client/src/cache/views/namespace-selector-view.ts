@@ -1,5 +1,6 @@
-// A view with `namespaceSelector` combines two views. One watches the metadata of the matching Namespaces, and the
-// other watches the resource in each of them. Every read and wait uses both in that order, with their usual guarantees.
+// A view with `namespaceSelector` combines two views. The first watches the metadata of the matching Namespaces. The
+// second watches the resource in each of those namespaces. Every read and wait uses the first view and then the second,
+// each with its usual guarantees.
 import { showingCaller } from '../../lib/caller-stack.ts'
 import { anySignal } from '../../lib/any-signal.ts'
 import { authorize, findDenial } from '../../api/access/access-review.ts'
@@ -221,7 +222,8 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
       const facts = this.#namespaceFacts(collection.informer, scope, tracker)
       let context: ReadContext = { ...given, facts }
       if (isForUser && tracker) {
-        // Keep these facts out of the user's token, because the user may have no permission to see Namespaces.
+        // Record the Namespaces that were read under a private address, which session tokens omit. The user may have no
+        // permission to see Namespaces.
         const address = privateAddress({ ...addressOfCollection(this.#namespaces.resource), ...subject })
         facts.push(...tracker.scopes.factsAbout(address))
         context = { ...context, onShown: (fact) => tracker.recordFact(address, fact) }
@@ -233,7 +235,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     })
   }
 
-  /** Derives facts about Namespaces from the objects that the view's session and the reader's have seen. */
+  /** Marks a Namespace as possibly changed if the view's session or the reader's session has seen an object in it. */
   #namespaceFacts(
     namespaces: Pick<Informer, 'hasReached'>,
     scope: Subject,
@@ -306,7 +308,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
       // The listener may have unsubscribed while `onJoin` replayed the namespace's existing objects.
       if (!isActive) leave(name, false)
     }
-    // This call resets `#hasLoaded` if a watch has stopped. It must run before the subscription restarts the watches.
+    // `#running()` resets `#hasLoaded` if a watch has stopped. Call it now, because subscribing restarts the watches.
     this.#running()
     const unsubscribe = this.#namespaces.onChange((namespace, before) => {
       try {
@@ -341,8 +343,8 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
   }
 
   /**
-   * Returns the running per-namespace watches that a wait must cover. This includes a watch that is still open although
-   * its namespace has stopped matching, because snapshots reuse its store if the namespace matches again.
+   * Returns the specs of the running per-namespace watches, even if their namespaces no longer match. A wait must cover
+   * those too: if a namespace matches again, snapshots reuse its store.
    */
   #runningSpecs(): CollectionSpec<T>[] {
     const { specs } = this.#viewOf(this.#pool.namespacesFollowing(this.#namespaces.specs[0]!.id))

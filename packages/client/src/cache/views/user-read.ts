@@ -36,9 +36,11 @@ export class UserRead<T extends KubeObject> {
   }
 
   /**
-   * Records an empty result, but only if the user's session has already seen an object in this namespace. The record
-   * then keeps later reads from showing that object again. Recording every empty result would reveal which namespaces
-   * match the `namespaceSelector`.
+   * Records an empty result only if the user's session has already seen an object in this namespace. Without the
+   * record, a later read could show that object again.
+   *
+   * Other empty results are not recorded, because the user's token would reveal which namespaces match the
+   * `namespaceSelector`.
    */
   recordEmptyResult(): void {
     const isSighting = (fact: Fact): boolean =>

@@ -13,8 +13,8 @@ export type ChangeListener<T = KubeObject> = (object: T | undefined, before: T |
 const ACCEPTS_SHARED_PARTS = Symbol.for('freshread.acceptsSharedParts')
 
 /**
- * Marks an internal `onChange` listener that copies objects before application code sees them. Unlike other listeners,
- * it does not stop the view from sharing nested values between objects.
+ * Marks an `onChange` listener as internal. Adding a listener normally turns off the view's deduplication of nested
+ * values. A marked listener leaves it on, so it must copy each object before application code sees it.
  */
 export function acceptingSharedParts<T>(listener: ChangeListener<T>): ChangeListener<T> {
   const marked: ChangeListener<T> = (object, before) => listener(object, before)

@@ -135,7 +135,7 @@ export interface CachedListOptions extends CachedReadOptions {
    * without an `=` or `in` term cannot use an index, so it tests every object in the namespace.
    */
   readonly labelSelector?: string | undefined
-  /** Narrows the view's selection in memory. If the read goes to the server, it still requests the view's whole shard. */
+  /** Filters the view's objects by shard, in memory. This selector is not sent if the read falls back to the server. */
   readonly shardSelector?: string | undefined
 }
 

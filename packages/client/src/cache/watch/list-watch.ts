@@ -13,9 +13,9 @@ import type { StoreEvent } from '../store/store.ts'
 /** client-go's page size. */
 const PAGE_SIZE = 500
 /**
- * The largest collection to relist at a resourceVersion without paging. Paging makes older servers read etcd instead of
- * their cache. Larger collections are paged anyway, because one huge response would block the event loop and double the
- * memory use.
+ * A relist at a resourceVersion uses no paging up to this many objects, because older servers serve pages from etcd
+ * instead of their cache. Larger collections are paged, because one huge response would block the event loop and double
+ * the memory use.
  */
 const MAX_UNPAGED = 2000
 /** The timeout per page. It allows for kube-apiserver's one-minute limit, plus the session's waits before sending. */

@@ -55,7 +55,7 @@ const HISTORY_MS = 300_000
 const WATCH_GRACE_MS = 30_000
 /** A watch counts as stalled once a change is this late. The API server waits equally long for its own watch cache. */
 export const STALLED_MS = 3000
-/** A successful read ends the watch's backoff early, but only after the backoff has lasted this long. */
+/** Once a backoff after an outage has lasted this long, a successful read makes the watch reconnect at once. */
 const MIN_RETRY_INTERVAL_MS = 1000
 /** The annotation on the bookmark that ends the initial events. */
 const INITIAL_EVENTS_END = 'k8s.io/initial-events-end'
@@ -113,7 +113,9 @@ export class Reflector<T extends KubeObject> {
   readonly #stopped = new AbortController()
   readonly #reconnects: Backoff
   readonly #briefFailures: BriefFailures
-  /** Turns off the session's retries. The reflector must see each failure, or it would stay `live` during an outage. */
+  /**
+   * Turns off the session's own retries. They would hide failures, so the watch would appear `live` during an outage.
+   */
   readonly #request: RetriedRequest
   #state!: State<T>
   #useWatchList: boolean
@@ -126,8 +128,8 @@ export class Reflector<T extends KubeObject> {
   /** Ends the delay before the next connection. It is set only during that delay. */
   #backoff: AbortController | undefined
   /**
-   * When the current backoff began, if an outage caused it. Only then may `onServerReached` end it early. It stays
-   * unset if the server refused the request or sent a Retry-After.
+   * When the current backoff began. It is set only after an outage, and lets `onServerReached` end the backoff early. A
+   * refused request or a Retry-After does not count as an outage.
    */
   #outageAt: number | undefined
   /** The Retry-After that the backoff includes. */
@@ -236,8 +238,9 @@ export class Reflector<T extends KubeObject> {
   }
 
   /**
-   * Helps a slow wait for the version `wanted`, if the server has reached that version and the store has not. Reloads
-   * if the watch is stalled. Otherwise calls `compare`, which checks the store against a list.
+   * Tries to advance the store to the version `wanted` when the watch is slow. If the watch has stalled, this reloads
+   * the collection. Otherwise it calls `compare`, which checks the store against a list. It does neither if the server
+   * has not reached `wanted`.
    */
   async catchUp(wanted: string, waitedMs: number, compare: () => Promise<void>): Promise<void> {
     const { clock } = this.#options.settings
@@ -274,7 +277,8 @@ export class Reflector<T extends KubeObject> {
     const connection = (this.#connection = new AbortController())
     const { signal } = connection
     const startedAt = monotonicNow(clock)
-    // Use the wall clock, the only one that node:test's fake timers advance. A clock jump at worst skips one delay.
+    // Use the wall clock, because node:test's fake timers do not advance the monotonic clock. If the wall clock jumps,
+    // at worst one reconnect delay is skipped.
     const expiresAt = clock.now() + MIN_TIMEOUT_SECONDS * 1000
     const state = this.#state
     let failure: unknown
@@ -332,8 +336,8 @@ export class Reflector<T extends KubeObject> {
   async #list(notOlderThan: string, signal: AbortSignal): Promise<void> {
     // Never list below the store's version, which may have advanced since this list was scheduled.
     const version = notOlderThan && (newerOf(notOlderThan, this.#store.resourceVersion) ?? notOlderThan)
-    // Skip `onLoading` if this list is a retry at the resourceVersion that a 429 response named. That version dates
-    // from the first attempt, so the list may lack the session's later writes.
+    // `onLoading(true)` declares that the list includes all of the session's writes so far. A retry that uses the
+    // resourceVersion from a 429 response (`named`) may lack the latest writes, so skip the call.
     if (!this.#request.named) this.#options.onLoading(version === MOST_RECENT)
     let previous: T | undefined
     const prepare = (object: T): T => (previous = this.#store.prepareListed(object, previous))

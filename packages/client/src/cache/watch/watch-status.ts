@@ -38,7 +38,7 @@ export class WatchStatus {
   #state: ConnectionState = 'stopped'
   /** When the store was last known to be current. `undefined` while the watch is open. */
   #downSince: number | undefined = -Infinity
-  /** When the store was last current before a process pause. It is cleared by a reload, or when the next watch ends. */
+  /** When the downtime around a process pause began. It is cleared by a reload, or when the next watch ends. */
   #pausedAt: number | undefined
 
   constructor(clock: Clock, listener: StatusListener) {

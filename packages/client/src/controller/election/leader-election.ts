@@ -31,7 +31,8 @@ export interface LeaderElectionOptions {
   /** Milliseconds that other candidates wait after the last renewal. Default 15,000. */
   readonly leaseDurationMs?: number
   /**
-   * Milliseconds for which the leader retries a renewal or release. Each request may take half of it. Default 10,000.
+   * Milliseconds for which the leader keeps trying to renew or release the Lease. A single request times out after half
+   * of this time. Default 10,000.
    */
   readonly renewDeadlineMs?: number
   /** Milliseconds between attempts. Default 2,000. */
@@ -277,7 +278,8 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       const outcome = this.#lock.retried.outcomeOf(failed.outcome)
       const briefMs = this.#briefFailures.next(error, outcome)
       const askedMs = outcome.hintMs || undefined
-      // A leader prefers the exact Retry-After, because a delay with added jitter could outlast its term.
+      // A leader waits exactly as long as Retry-After says. `briefMs` adds jitter, so leadership could expire during
+      // that delay.
       this.#retryMs = this.isLeader ? (askedMs ?? briefMs) : (briefMs ?? askedMs)
       this.#lock.retried.retryAfter({ ...failed, outcome }, briefMs && this.#retryMs)
       if (briefMs) return void (this.#lastError = error)

@@ -42,7 +42,10 @@ export interface MemberChange {
 /** Internal lock options that only `runOperator` passes. */
 export interface LockHooks {
   readonly members?: LeaseMembers | undefined
-  /** Whether to assume that a missing Lease was deleted while held, even if this candidate never saw the Lease. */
+  /**
+   * Whether another process may be leading although the Lease is missing. If so, this candidate waits for one lease
+   * duration before creating the Lease.
+   */
   readonly mayBeHeld?: (() => boolean) | undefined
   /** Labels to add to the Lease. Its other labels are kept. */
   readonly labels?: Readonly<Record<string, string>> | undefined
@@ -74,7 +77,7 @@ export class LeaseLock {
   #mayHaveHolder = false
   /** When a read first found the Lease missing. It is cleared once the Lease is known to exist again. */
   #missingSince: number | undefined
-  /** Whether this candidate has sent a claim. The server may have stored it even if the request failed. */
+  /** Whether this candidate has sent a write to acquire the Lease. Even a failed write may have been stored. */
   #mayHold = false
 
   constructor(leases: ResourceClient<Lease>, options: LeaseLockOptions) {

@@ -71,7 +71,8 @@ export function nextCondition<C extends StatusCondition>(
   const current = findCondition(object, condition.type)
   const since = current?.status === condition.status ? current.lastTransitionTime : undefined
   const lastTransitionTime = since || toTimestamp(condition.lastTransitionTime) || timestamp(now)
-  // `metav1.Condition` requires a message. A condition without a reason has another schema, so it gets no default.
+  // Default the message to `''`, because `metav1.Condition` requires the field. That schema also requires a reason, so
+  // a condition without a reason must use another schema and gets no default.
   const message = condition.message ?? (condition.reason ? '' : undefined)
   const next = { ...condition, ...(message !== undefined && { message }), lastTransitionTime }
   if (!next.observedGeneration) Reflect.deleteProperty(next, 'observedGeneration')

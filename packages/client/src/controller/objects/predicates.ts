@@ -1,6 +1,6 @@
 import type { KubeObject } from '../../protocol/kube-types.ts'
 
-/** Decides whether a change is reconciled. `before` is undefined for a new object, and `object` for a deleted one. */
+/** Decides whether a change is reconciled. On creation, `before` is undefined. On deletion, `object` is undefined. */
 export type Predicate<T = KubeObject> = {
   // Declared as a method, so that options for pods are assignable to options for any object.
   test(object: T | undefined, before: T | undefined): boolean
@@ -49,7 +49,8 @@ function isLifecycleChange(object: KubeObject | undefined, before: KubeObject | 
   const [current, previous] = [object?.metadata, before?.metadata]
   if (!current || !previous || current.uid !== previous.uid) return true
   if (current.deletionTimestamp && !previous.deletionTimestamp) return true
-  // Reconcile when a finalizer is removed. The controller may need to restore its own, or be waiting for another to go.
+  // Reconcile when a finalizer is removed. The controller may need to add its own finalizer again, or it may be waiting
+  // for another controller's clean-up.
   return previous.finalizers?.some((finalizer) => !current.finalizers?.includes(finalizer)) ?? false
 }
 

@@ -28,7 +28,9 @@ export interface Occurrence extends EventDetails {
 interface QueuedEvent extends Occurrence {
   readonly series: EventSeries
   readonly count: number
-  /** The writer's outage count when this Event was queued. An Event that has waited through an outage gets no retry. */
+  /**
+   * The writer's `#outages` count when this Event was queued. If the count has grown since, the Event is not retried.
+   */
   readonly outages: number
   /** Aborts when a shutdown drops the Event. */
   readonly signal: AbortSignal

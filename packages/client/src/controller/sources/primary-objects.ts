@@ -42,8 +42,8 @@ export class PrimaryObjects {
   }
 
   /**
-   * Returns the key of the object that controls `child`. The uid need not match, because a recreated owner must be
-   * reconciled when its predecessor's child is deleted.
+   * Returns the key of the object that controls `child`, even if the owner reference has another uid. An owner may have
+   * been recreated, and must still be reconciled when a child of the old owner is deleted.
    */
   ownerKeys(child: KubeObject): readonly string[] | Promise<readonly string[]> {
     const reference = controllerOf(child)

@@ -17,7 +17,10 @@ interface RunningSourceOptions {
   /** Whether the resource may be missing from the cluster. */
   isOptional(): boolean
   onMissed(object: KubeObject): void
-  /** Reports a failure. `warning` is logged if there is no `error` listener, and is unset if the informer logs. */
+  /**
+   * Reports a failure. Without an `error` listener, `warning` is logged. Omit `warning` if the informer already logs
+   * the failure.
+   */
   onError(error: unknown, warning?: string): void
 }
 

@@ -1,6 +1,6 @@
 import type { PrimaryObjects } from './primary-objects.ts'
 
-/** How many keys without an object to keep. The keys of deleted objects would otherwise accumulate. */
+/** How many keys to keep whose objects do not exist. Without a limit, the keys of deleted objects would accumulate. */
 const KEPT_WITHOUT_OBJECT = 10_000
 
 /** Remembers the keys that this replica has seen, so that it can reconcile them if it takes over their shard. */

@@ -42,9 +42,10 @@ export class Triggers {
   readonly #options: TriggersOptions
   readonly #entries = new Map<Source['original'], Entry>()
   /**
-   * The triggers that are paused until the sources have synced. A trigger is paused as soon as its `keysOf` returns a
-   * promise, because further calls could read a loading view, and each send a request. Each value is the object that
-   * `keysOf` has already received.
+   * The triggers that are paused until the sources have synced. Each maps to the last object passed to its `keysOf`.
+   *
+   * A trigger is paused when `keysOf` first returns a promise. An asynchronous `keysOf` may read a view that is still
+   * loading, which could cost one request per object.
    */
   #paused: Map<Trigger, KubeObject> | undefined = new Map()
 
