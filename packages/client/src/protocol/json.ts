@@ -21,7 +21,10 @@ const WHOLE_INTEGER_AT_END = /(?<=[\s:,[])-?[1-9]\d{15,18}$/
 /** The length of the longest int64 in JSON text: a preceding delimiter, a sign and nineteen digits. */
 const MAX_INTEGER_LENGTH = 21
 
-/** Stops YAML aliases from expanding a body until memory runs out. kube-apiserver accepts only 3 MiB anyway. */
+/**
+ * The maximum length of a serialized body. Without a limit, an object parsed from YAML with nested aliases could expand
+ * until memory runs out. kube-apiserver accepts only 3 MiB anyway.
+ */
 const MAX_BODY_LENGTH = 64 * 2 ** 20
 
 /** An object nested deeper than this is assumed to contain a cycle. The server allows half this depth. */

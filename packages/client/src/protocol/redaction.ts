@@ -58,8 +58,10 @@ const PRIVATE_KEY_HEADER = /^\s*["']?-----BEGIN [A-Z ]*PRIVATE KEY-----\s*$/
 const MAX_HEADER_LENGTH = 100
 
 /**
- * Whether a value is only a private key's BEGIN line, as text or in base64. If so, the private key's other lines have
- * probably become key names in the Secret. Checking the names is not enough, because JSON omits names without a value.
+ * Whether a value is only the BEGIN line of a private key, as text or in base64. Such a value suggests that a PEM block
+ * was split into lines, and that its other lines became key names in the Secret.
+ *
+ * Looking at the key names alone can miss this case, because JSON omits entries whose value is undefined.
  */
 export function isPrivateKeyHeader(value: unknown): boolean {
   if (typeof value !== 'string' || value.length > MAX_HEADER_LENGTH) return false
@@ -85,7 +87,8 @@ export function secretRedactor(request: RequestInfo | undefined, body: unknown):
   const ownName = request?.name || (Object(json) as { metadata?: { name?: unknown } }).metadata?.name
   const address = [request?.namespace, ownName].filter((name) => typeof name === 'string')
   const keys = entries.map(([key]) => key)
-  // Ignore entries without a key. They are the lines of an intact multi-line private key in YAML.
+  // Check whether a PEM private key was split across several entries. Skip entries with an empty name, which are the
+  // lines of an intact multi-line YAML value.
   const isSplit = entries.some(([key, value]) => key !== '' && isPrivateKeyHeader(value))
   const [hiddenKeys, publicKeys] = isSplit || areKeysSecret(keys) ? [keys, []] : [[], keys]
   const names = new Set([request?.resource, ...address, ...publicKeys])

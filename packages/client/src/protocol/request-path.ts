@@ -32,8 +32,8 @@ export interface RequestInfo {
 }
 
 /**
- * Matches the start of an API path. It requires a version such as `v1`, or a group with a dot. This avoids false
- * matches in a server's path prefix (`/apis/kube/prod/api/v1`) and at an object named "api".
+ * Matches the start of an API path. The path must have a version such as `v1`, or a group that contains a dot.
+ * Otherwise, the pattern would also match a server's prefix such as `/apis/kube/prod/`, or an object named "api".
  */
 const API_PATH = /\/(?:(?:api|apis\/[^/]+)\/v\d\w*|apis\/[^/]+\.[^/]+\/[^/]+)\//
 
@@ -120,8 +120,8 @@ export function serverBehindProxy(baseURL: string, url: string): string | undefi
   const [base, address] = [addressOf(baseURL).replace(/\/+$/, ''), addressOf(url)]
   if (!address.startsWith(`${base}/`)) return undefined
   const inner = serversBehind(address, nextServer(address, resolveUrl(url).origin.length) ?? address)
-  // Choose the longest server URL that fits within the base URL, because an axios base URL may continue with `/api/v1`.
-  // A candidate that ends in `/namespaces` is a false match, caused by a namespace named "apis".
+  // An axios base URL may include the start of the API path, such as `/api/v1`, so choose the longest candidate that is
+  // a prefix of the base URL. Skip a candidate that ends in `/namespaces`, which comes from a namespace named "apis".
   return inner.findLast((server) => server.length <= base.length && !server.endsWith('/namespaces'))
 }
 
