@@ -28,8 +28,8 @@ export interface Environment {
 }
 
 /**
- * The longest delay during an outage. It lets a watch resume within three seconds of a recovery, even with jitter. That
- * can take two delays, because a restarted server first returns 410.
+ * The longest delay during an outage. A watch may need two attempts to resume, because a restarted server first returns
+ * 410. Two of these delays, with jitter, still take less than three seconds.
  */
 const OUTAGE_MAX_MS = 800
 
@@ -79,8 +79,8 @@ const BRIEF_OUTAGE_MS = 1750
  */
 export class BriefFailures {
   /**
-   * How long the skipped quick retries would have taken. They are skipped when the retry budget is empty. The caller's
-   * loop adds this time to its own delay, so it sends only the last attempt of each series of retries.
+   * Extra time that the caller must add to its own backoff delay. When the retry budget is empty, the quick retries are
+   * skipped, and this is the time that they would have taken.
    */
   skippedMs = 0
   readonly #settings: Environment & { readonly maxWaitMs: number }
@@ -90,7 +90,10 @@ export class BriefFailures {
   /** The failure has already outlasted one series of quick retries. */
   #isLasting = false
 
-  /** @param trySpend spends a token of the retry budget. After the first series, each quick retry requires a token */
+  /**
+   * @param trySpend spends a token of the retry budget, or returns false if none is left. Until a failure has been
+   * reported, quick retries continue even without a token
+   */
   constructor(settings: Environment & { readonly maxWaitMs: number }, trySpend = (): boolean => true) {
     this.#trySpend = trySpend
     this.#settings = settings
@@ -104,7 +107,8 @@ export class BriefFailures {
     const isRetryRequested = kind === 'throttled' || hintMs !== undefined
     const limitMs = Math.min(maxWaitMs, isRetryRequested ? Infinity : kind === 'unavailable' ? BRIEF_OUTAGE_MS : 0)
     const leftMs = (this.#since ??= now) + limitMs - now
-    // Quick retries cost no budget token if `isOutage` is set, because the caller's loop would retry just as often.
+    // Only an `unavailable` outcome without Retry-After costs a budget token. Even that retry is free if `isOutage` is
+    // set, because the caller's own loop would then retry just as often.
     const isFree = isRetryRequested || kind !== 'unavailable' || isOutage
     if (isFree) this.skippedMs = 0
     if ((hintMs ?? 0) < leftMs && !this.skippedMs) {

@@ -56,7 +56,8 @@ export class CallTime {
   }
 
   /**
-   * Whether the `waitForServerMs` option is set. `budget.waitForServerMs` can be positive without it, due to `forMs`.
+   * Whether the `waitForServerMs` option is set. Testing `budget.waitForServerMs` is not equivalent, because the
+   * constructor's `forMs` also raises that value.
    */
   get hasWaitOption(): boolean {
     return !!this.#options.waitForServerMs
@@ -111,7 +112,8 @@ export function budgetOf(options: TimeOptions, signal: AbortSignal | undefined, 
     extendsAboveMs: hasDefaultMaxWait ? 0 : Infinity,
     pinTimeoutMs,
     resilient: options.resilient,
-    // If the caller's timeout comes first, do not limit the wait. The call then fails with the timeout error.
+    // If the caller's timeout is no longer than the wait for the server, keep waiting until the timeout aborts the
+    // call.
     waitForServerMs: serverMs > 0 && serverMs >= timeoutMs ? Infinity : Math.max(serverMs, forMs ?? 0),
   }
 }

@@ -111,7 +111,10 @@ export function isStorageFailure(failure: StatusLike | undefined): boolean {
   return isFromStorage && !mentions(failure, SIZE_OR_SPACE)
 }
 
-/** Makes the API server's own 504 retryable. As with a lost response, the write may or may not have been applied. */
+/**
+ * Reclassifies the API server's own 504 as retryable. The write may already have been applied, so this is safe only for
+ * an idempotent write.
+ */
 export function forIdempotentWrite(outcome: Outcome, status: number): Outcome {
   return outcome.kind === 'failed' && status === 504 ? { kind: 'unavailable' } : outcome
 }
@@ -216,8 +219,8 @@ export function isVersionTooLarge(body: unknown): boolean {
 }
 
 /**
- * Whether a 429 may mean that the watch cache is initializing. Any YAML, protobuf or CBOR body is assumed to say so,
- * because the 429 for ordinary throttling is plain text.
+ * Whether a 429 may mean that the watch cache is initializing. For a YAML, protobuf or CBOR body, returns true without
+ * parsing it, because ordinary throttling would have a plain-text body.
  */
 export function mayBeInitializing(body: unknown, headers: HeaderLookup = new Map()): boolean {
   return (

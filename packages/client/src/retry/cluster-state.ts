@@ -55,7 +55,10 @@ export class ClusterState {
     this.#unreachableAt = isReachable ? -Infinity : now
   }
 
-  /** Whether the server has only just become reachable again, or `ask` finds that it is not ready. */
+  /**
+   * Whether the server may still be starting. This is assumed for `START_UP_MS` after it becomes reachable again. At
+   * other times, `ask` is called to check with the server.
+   */
   async isStarting(now: number, ask: (() => Promise<boolean>) | undefined): Promise<boolean> {
     if (now - this.#returnedAt >= START_UP_MS && (await ask?.())) this.#returnedAt = now
     return now - this.#returnedAt < START_UP_MS
@@ -72,7 +75,10 @@ export class ClusterState {
     return isDue
   }
 
-  /** Ends the outage, unless the failing resource is a different one. An aggregated API can stay down by itself. */
+  /**
+   * Ends the recorded outage after a successful request. If only one resource was failing, the success must be for that
+   * resource, because an aggregated API can be down while the rest of the cluster is up.
+   */
   recordSuccess(resource: string): void {
     if ((this.#failures?.resource ?? resource) === resource) this.#failures = undefined
   }

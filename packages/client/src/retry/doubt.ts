@@ -27,15 +27,16 @@ export class Doubt {
   /** An error that describes the latest failure. Other callers receive it, so it contains no request data. */
   lastError: unknown
   /**
-   * When the countdown to the next trial write began (see `held-write.ts`). Each trial or failed request restarts the
-   * countdown. A failed probe does not, if the outage was already confirmed.
+   * The start of the countdown after which a held write is sent to test the server (see `held-write.ts`). Each such
+   * write and each failed request restarts the countdown. A failed probe restarts it only if the outage was
+   * unconfirmed.
    */
   triedAt: number = -Infinity
   /** When a held write's probe last failed or got no response. */
   probedAt: number = -Infinity
   /**
-   * The sequence number of the latest probe failure. Probes sent before it, unlike other requests, cannot prove a
-   * recovery.
+   * The sequence number of the latest probe failure. A successful probe is ignored if it was sent before this failure.
+   * That rule does not apply to ordinary requests.
    */
   probeFailure = 0
   #probes: ProbeQueue | undefined
@@ -101,7 +102,8 @@ export class Doubt {
     if (this.#failure === 0) this.lastError = undefined
     this.#hasTimedOut = false
     this.#answeredAt = now
-    // Forget the other overdue requests, or each would make the server look unavailable again a second later.
+    // Stop tracking requests that are already overdue. Otherwise, they would mark the server as down again after
+    // `SILENCE_MS`.
     for (const other of this.#unanswered) {
       if (now - other.at < SILENCE_MS) break
       this.#unanswered.delete(other)

@@ -150,7 +150,8 @@ function retryLater(
 /**
  * Returns the next step for a call that waits for an unavailable server.
  *
- * @param usual the step that would apply without `waitForServerMs`. The option never removes such a retry
+ * @param usual the step that would apply without `waitForServerMs`. If it is a retry, the call still gets that retry
+ * after `waitForServerMs` has run out
  */
 function waitForServer(usual: Step, retryAfterMs: number | undefined, earlier: number, timing: Timing): Step {
   const maxWaitMs = timing.budget.waitForServerMs

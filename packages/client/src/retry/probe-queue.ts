@@ -5,10 +5,11 @@ const PROBES_PER_SECOND = 4
 /** Each success releases two more retries, which doubles the rate with each round trip, like TCP slow start. */
 const RELEASES_PER_SUCCESS = 2
 /**
- * How many probes the next round gains when a probe succeeds although an earlier probe in its round failed.
+ * If a probe succeeds after an earlier probe in the same round failed, the next round gets this many more probes.
  *
- * That order suggests that the server rejects requests at random, because a server at its limit would reject the last
- * probes. If most requests fail at random, `RELEASES_PER_SUCCESS` alone would never raise the rate.
+ * A success after a failure suggests that the server rejects requests at random. A server at its rate limit would
+ * accept the first probes and reject the rest. If most requests fail at random, `RELEASES_PER_SUCCESS` alone would
+ * never raise the rate.
  */
 const PROBES_PER_SUCCESS = 10
 

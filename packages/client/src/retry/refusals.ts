@@ -62,7 +62,10 @@ export function isPartialDeletion({ verb }: RequestInfo, { body }: Failure): boo
   return verb === 'deletecollection' && /denied (the )?request/.test(asStatus(body)?.message ?? '')
 }
 
-/** Whether the status shows that the whole write was rejected. A collection delete can also fail partway through. */
+/**
+ * Whether the status shows that the whole write was rejected. For a collection delete, only a few statuses show this,
+ * because other errors can occur after some objects have been deleted.
+ */
 export function isRefused({ verb }: RequestInfo, status: number): boolean {
   if (verb === 'deletecollection') return [401, 404, 405, 429].includes(status)
   return status >= 400 && status < 500

@@ -4,7 +4,10 @@
 import { turnsIntoGet } from '../protocol/redirect.ts'
 import { markConnectError, nodeChannels, wasUnsent } from './unsent.ts'
 
-/** Why a transport may send a second request. The cases in which the first most likely applied the write come first. */
+/**
+ * The reasons why a transport may send a second request. They are sorted by the likelihood that the first request
+ * applied the write, highest first.
+ */
 const REPEATS = ['redirect', 'lost-response', 'server-error'] as const
 export type Repeat = (typeof REPEATS)[number]
 
@@ -29,7 +32,7 @@ interface Traffic {
   watchers: number
   started: number
   readonly numbers: WeakMap<Request, number>
-  /** For each `Repeat` case, such as a redirect, the number of the newest request that ended in that case. */
+  /** The numbers of the newest requests that ended in a redirect, a lost response and a server error. */
   readonly ended: Partial<Record<Repeat, number>>
   /** A copy of `ended`, taken when the latest request started. These requests may therefore have been resent. */
   followed: Partial<Record<Repeat, number>>

@@ -4,14 +4,17 @@ import { deadlineOf } from '../lib/deadline.ts'
 export const SERVER_WAIT_MS = 3000
 /** How long any attempt may take while the cache is stalled, with a second for the network and other work. */
 export const STALLED_ATTEMPT_MS: number = SERVER_WAIT_MS + 1000
-/** A watch cache that takes this long counts as slow. The value must fit into a read with only one second to spare. */
+/** A watch cache that takes this long counts as slow. Keep it below a second, as some reads cannot wait longer. */
 export const SLOW_MS = 800
 /** A request with no response for this long may be stuck. An abort before then counts as an ordinary cancellation. */
 export const MAYBE_STUCK_MS = 400
 
 /**
- * Returns the time until a signal's deadline, so that a read can stop waiting for a watch and ask the server instead.
- * Returns `Infinity` if the deadline is unknown, or if the timeout is too short for a consistent list anyway.
+ * Returns the time until a signal's deadline. A read uses it to decide when to stop waiting for a watch and send a
+ * consistent list instead.
+ *
+ * Returns `Infinity` if the deadline is unknown. It also does so for a timeout of at most `SERVER_WAIT_MS`, which is
+ * too short for that list anyway.
  */
 export function timeLeftMs(signal: AbortSignal | undefined): number {
   const deadline = deadlineOf(signal)

@@ -47,7 +47,7 @@ export class TrafficControl {
   readonly #grace = new StartUpGrace()
   /** The latest attempt got a 403 from a server that may still be starting. */
   #isStartUpDenial = false
-  /** The readiness check has failed for this impersonating caller. That result is not shared with other calls. */
+  /** This call uses impersonation, and its check of the server's readiness failed. Other calls ignore that result. */
   #isUnreadyForCaller = false
 
   constructor(destination: Destination, time: CallTime) {
@@ -137,8 +137,8 @@ export class TrafficControl {
   ): Promise<boolean> {
     const { maxWaitMs, timeoutMs, waitForServerMs } = this.#time.budget
     if (pacing === 'outage') {
-      // If the API server itself responded, a retry that does not depend on `waitForServerMs` skips the outage queue.
-      // The queued calls may be waiting for something unrelated, such as a dead pod.
+      // If the error came from the API server itself, let the call's default retries skip the outage queue. The server
+      // is reachable, and the queued calls may be waiting for something unrelated, such as a dead pod.
       const skipsQueue =
         isDefaultRetry &&
         this.#time.hasWaitOption &&

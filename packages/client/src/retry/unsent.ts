@@ -22,8 +22,8 @@ interface ErrorLike {
 
 const verdicts = /* @__PURE__ */ sharedState('unsentErrors', () => new WeakMap<object, boolean>())
 /**
- * Errors that undici reported while connecting. The error alone does not show whether a connection was reset during the
- * TLS handshake or after the request was sent.
+ * Errors that undici reported while connecting. They must be remembered, because a connection reset looks the same
+ * during the TLS handshake as after the request was sent.
  */
 const connectErrors = /* @__PURE__ */ new WeakSet<object>()
 
@@ -39,7 +39,11 @@ function causesOf(error: unknown, limit: number = MAX_CAUSES): ErrorLike[] {
   return [error, ...causesOf(causeOf(error), limit - 1)]
 }
 
-/** @param mayBeRepeated the transport may have sent a request before the one that failed */
+/**
+ * Whether a network error proves that the request never reached the server.
+ *
+ * @param mayBeRepeated the transport may have sent a request before the one that failed
+ */
 export function wasUnsent(error: unknown, mayBeRepeated = false): boolean {
   const causes = causesOf(error)
   const verdict = causes.map((cause) => verdicts.get(cause)).find((each) => each !== undefined)
