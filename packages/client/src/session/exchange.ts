@@ -30,8 +30,8 @@ export interface ExchangeRequest<A> {
    */
   readonly identity?: unknown
   /**
-   * Promises that `identity` and `options` will not change. The session then reads them only if another read of the
-   * same URL overlaps this one.
+   * Set this if `identity` and `options` never change. The session can then delay inspecting them until there is a
+   * concurrent read of the same URL.
    */
   readonly hasFixedIdentity?: boolean | undefined
   /** The transport may add credentials that `identity` does not show, so reads are shared only with `share: true`. */
@@ -78,7 +78,10 @@ export interface OwnExchange<A extends Answered> extends Exchange<A> {
   readonly earlierRetries?: number | undefined
   /** Asks the server whether it is still starting. */
   readonly isStarting?: (() => Promise<boolean>) | undefined
-  /** Returns false if changing the URL would lose a `Request`'s dispatcher. The first call may use Node's inspector. */
+  /**
+   * Whether the request can be sent to a different URL without losing the undici dispatcher of its `Request`. The first
+   * call may use Node's inspector to find the dispatcher.
+   */
   canChangeUrl?(): boolean
   /** Converts a failed response, whose body has been read, into the error that the caller would receive. */
   errorOf?(reply: A): unknown
@@ -145,8 +148,9 @@ export function triesAtAbort(tries: readonly Try[], isInFlight: boolean, resourc
 }
 
 /**
- * Attaches a call's attempt history to an abort reason. Several calls may share one reason. If any of them has no
- * history, nothing is attached, because its caller would mistake the other calls' attempts for its own.
+ * Attaches a call's attempt history to an abort reason. If one signal aborts several calls, their histories are
+ * concatenated. If any of those calls has no history, the reason gets none either. Otherwise, that caller would see
+ * attempts that it never made.
  */
 export function rememberAbort(reason: unknown, tries: readonly Try[] | undefined): void {
   if (typeof reason !== 'object' || reason === null) return

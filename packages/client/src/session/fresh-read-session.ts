@@ -147,13 +147,13 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
 
   /**
    * Makes this session and `other` share their knowledge of the server's watch caches from now on. Use it with many
-   * short-lived sessions, so that only one has to wait to discover a lagging cache. Each server warning is also logged
-   * only once. Pins are not shared.
+   * short-lived sessions: once one session has found a lagging cache, the others need not wait for that cache. Each
+   * server warning is also logged only once. Pins are not shared.
    *
    * The sessions share:
    * - The cache lag that they see after their own writes.
-   * - The clusters in which a cache has failed to reach a list's version. If the version came from a token, it could be
-   *   forged, so the failure is shared only after storage has confirmed the version.
+   * - Which clusters have a watch cache that failed to catch up with the resource version of an earlier list. A version
+   *   from a token could be forged, so it counts only after a consistent read has confirmed it.
    */
   shareCapabilitiesWith(other: FreshReadSession): this {
     this.#tracker.health.shareWith(trackerOf(other).health)

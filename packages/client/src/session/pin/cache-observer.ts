@@ -48,7 +48,8 @@ export class CacheObserver {
   recordMiss(sent: Sent, at: number): void {
     const version = sent.plan.pin!
     this.#failed = { version, waitedMs: at - sent.sentAt }
-    // If the cache may only be idle, do not open the circuit breaker. It can still serve the session's own writes.
+    // An idle cache can fail to reach a list's version, yet still serve the session's own writes. If the cache may be
+    // idle, suspend only the pins that come from lists, instead of opening the circuit breaker.
     if (this.report(version).mayBeIdle) this.#tracker.health.recordFailedPin(this.#address, version, at)
     else this.record('missed', sent, at)
   }
@@ -60,7 +61,7 @@ export class CacheObserver {
     if (outcome.kind !== 'behind') return
     this.hasReceived504 ||= status === 504
     this.record('missed', failed, this.#now, outcome.hintMs)
-    // A failed pin may indicate an idle cache. Ignore a 429, which means that the cache is initializing instead.
+    // Record the failed pin as a sign of an idle cache, except after a 429. A 429 means that the cache is initializing.
     if (status !== 429) this.#tracker.health.recordFailedPin(this.#address, plan.pin, this.#now)
   }
 
@@ -75,7 +76,8 @@ export class CacheObserver {
    * Records that an attempt failed or was aborted before any response. Returns whether the pin is the likely cause,
    * rather than a slow server.
    *
-   * An abort after `MAYBE_STUCK_MS` counts as a timeout, because a timer that calls `abort()` gives no reason.
+   * Any abort after `MAYBE_STUCK_MS` is treated as a timeout, because applications often implement timeouts with a
+   * plain `abort()`.
    */
   recordSilence(sent: Sent, reason: unknown): boolean {
     if (!this.waitsForCache(sent.plan) || sent.respondedAt !== undefined) return false
@@ -95,8 +97,9 @@ export class CacheObserver {
     if (isUsualTime) this.#tracker.health.recordListTime(this.#address, query, responseMs)
     if (!this.waitsForCache(plan)) return
     const evidence = this.#evidenceOfSuccess(plan, responseMs)
-    // If a slow get succeeded only after the pin's time limit, record a miss. The next get then skips its pin instead
-    // of being sent twice. Lists are exempt, because they may be even slower from etcd.
+    // Count a slow get as a failed pin if it succeeded only after the pin's time limit. The next get then bypasses the
+    // cache, instead of sending both a pinned and a consistent request. Do not do this for a list, which may be even
+    // slower from etcd.
     this.record(isLate && verb === 'get' && evidence === 'served-slowly' ? 'missed' : evidence, {
       plan,
       sentAt: this.#startedAt,
@@ -110,10 +113,11 @@ export class CacheObserver {
   }
 
   /**
-   * Detects the idle watch cache of a server before Kubernetes 1.31: the cache did not reach an earlier list's version,
-   * yet a consistent list was fast. On a newer server, the consistent list would have waited for the cache too.
+   * Whether this read shows that the watch cache is idle rather than stalled. Before Kubernetes 1.31, an idle cache
+   * never reaches a list's version. The sign is that such a pin fails, and the consistent list that follows is fast. On
+   * a newer server, the consistent list would wait for the cache too.
    *
-   * @param found the consistent list's version, which shows whether the missed one was forged
+   * @param found the consistent list's version. A pin that is newer than this may be forged, and is ignored
    */
   showsIdleCache({ plan, sentAt, respondedAt = this.#now }: Sent, found: unknown): boolean {
     if (!this.#failed || !this.#mayBeLarge || plan.resourceVersion) return false

@@ -12,7 +12,7 @@ import { pinMsLeft } from './pin-time.ts'
 
 /** How long a probe runs before a consistent read is also sent. A nearby, healthy server responds sooner. */
 const PROBE_HEAD_START_MS = 10
-/** How far a hedged attempt may exceed the usual response time before a consistent read is also sent. */
+/** In the `hedged` state, a consistent read starts once the pinned attempt has taken this much longer than usual. */
 const HEDGE_HEAD_START_MS = 250
 /** The Retry-After of kube-apiserver's 504. */
 const USUAL_RETRY_AFTER_MS = 1000
@@ -43,8 +43,8 @@ export type DropReason =
 
 interface KeptPin {
   /**
-   * `probing` tests a cache that was stalled, and `hedged` guards against a possible stall. In both states, a
-   * consistent read is also sent unless the pinned attempt responds quickly.
+   * In `probing` and `hedged`, a consistent read is sent in parallel if the pinned attempt is slow. A read is `probing`
+   * if the cache is known to have stalled, and `hedged` if a stall is only suspected.
    */
   readonly name: 'pinned' | 'probing' | 'hedged'
   readonly failures: number
@@ -70,7 +70,7 @@ export interface Situation extends Timing {
   readonly verb: Verb
   /** Whether a consistent read may replace the pinned one. It is false for a watch, and with `fallback: 'error'`. */
   readonly mayBypass: boolean
-  /** This call, or another that shares its request, may have a timeout whose length the session cannot see. */
+  /** Whether any caller that waits for this request may have a timeout of unknown length. */
   readonly hasHiddenTimeout: boolean
   readonly cache: CacheReport
 }
@@ -95,7 +95,8 @@ export function nextPin(pin: Pin, observation: Observation, situation: Situation
 
 function beforeAttempt(pin: KeptPin, situation: Situation): Pin {
   const { verb, mayBypass, hasHiddenTimeout, cache } = situation
-  // An idle cache may never reach the pin. If the read cannot fall back to a consistent one later, drop the pin now.
+  // Drop a suspended pin. Also drop the pin if the cache may be idle and the read cannot fall back to a consistent
+  // read, because an idle cache may never reach the pin.
   if (cache.isSuspended || (cache.mayBeIdle && !mayBypass)) return dropped('suspended')
   if (!mayBypass) return pin
   if (pinMsLeft(verb, situation) <= 0 || (hasHiddenTimeout && pin.misses > 0)) return dropped('out-of-time')
@@ -103,8 +104,9 @@ function beforeAttempt(pin: KeptPin, situation: Situation): Pin {
   if (pin.misses > 0) return pin
   if (cache.admission === 'bypass') return dropped('known-lag')
   if (cache.admission === 'probe') return { ...pin, name: 'probing' }
-  // Hedge if the cache recently failed to reach a pin. The probe that then succeeded may have reached another replica.
-  // Also hedge a pin from a token. Sessions do not share such a pin's failures, so a stall may be unknown to this one.
+  // Hedge if the cache may be idle. If the caller has a timeout of unknown length, also hedge in these cases:
+  // - A pin failed recently. One API server replica may still be stalled, even if a probe has succeeded since.
+  // - The pin comes from a token. Sessions do not share the failures of such pins, so a stall may have gone unnoticed.
   const mayStall = cache.mayBeIdle || (hasHiddenTimeout && (cache.hasMissedRecently || cache.isImported))
   return { ...pin, name: mayStall ? 'hedged' : 'pinned' }
 }

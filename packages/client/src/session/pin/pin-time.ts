@@ -11,8 +11,8 @@ export function pinMsLeft(verb: Verb, { budget, elapsedMs, random }: Timing, del
   const { timeoutMs, pinTimeoutMs } = budget
   const startMs = elapsedMs + delayMs
   const canAwait504 = startMs + STALLED_ATTEMPT_MS <= timeoutMs / 2
-  // `briefWaitMs` reserves time for a consistent list, which also waits for the cache. A consistent get does not wait,
-  // so with `resilient`, no time is reserved for it.
+  // `briefWaitMs` leaves time for the fallback read to wait for the cache, as a consistent list does. A consistent get
+  // does not wait for the cache, so a `resilient` get may spend that time on its pinned attempt.
   const briefMs = verb === 'get' && budget.resilient ? Math.min(SLOW_MS, timeoutMs / 2) : briefWaitMs(timeoutMs)
   const endMs = Math.min(pinTimeoutMs, canAwait504 ? timeoutMs - STALLED_ATTEMPT_MS : briefMs)
   return endMs - spreadMs(verb, random, endMs / 2) - startMs

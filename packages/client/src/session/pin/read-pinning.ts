@@ -46,7 +46,7 @@ export interface AbandonedAttemptListener {
 
 export class ReadPinning {
   readonly observer: CacheObserver
-  /** This call, or another that shares its request, may have a timeout whose length the session cannot see. */
+  /** Whether any caller that waits for this request may have a timeout of unknown length. */
   hasHiddenTimeout: boolean
   readonly #input: PinningInput
   readonly #address: Address
@@ -106,7 +106,10 @@ export class ReadPinning {
     return this.dropReason === 'slow-probe' ? { onLoss, onCloseSecond: () => this.afterSuccess(sent) } : { onLoss }
   }
 
-  /** Records a failed attempt. If the failure drops the pin, it may return a step to use instead of `retry`. */
+  /**
+   * Records a failed attempt, which may drop the pin. Returns the next step, or `undefined` to keep the step that the
+   * policy proposed in `retry`.
+   */
   afterFailure(failed: Failure, retry: Step, timing: Timing): NextStep | undefined {
     const before = this.dropReason
     const observation = this.#observationOf(failed, retry)
@@ -170,9 +173,9 @@ export class ReadPinning {
       return { action: 'give-up', reason: why === 'cannot-wait' ? 'deadline' : 'policy' }
     if (status !== 429) return { action: 'fall-back', ms: why === 'missed' ? fallbackDelayMs(request.verb, timing) : 0 }
 
-    // Wait for a 429's Retry-After before the consistent read, because throttling also applies to unpinned requests. If
-    // the caller has a known deadline, the wait may exceed `maxWaitMs`. With `resilient` it may not, because that
-    // option gives every call a deadline.
+    // Wait for the 429's Retry-After before the consistent read, because unpinned requests are throttled too. The limit
+    // for this wait is the caller's timeout if known, and otherwise `maxWaitMs`. A `resilient` call always uses
+    // `maxWaitMs`, because its timeout may only be that option's default.
     const { budget } = timing
     const maxWaitMs = budget.timeoutMs < Infinity && !settings.resilient ? budget.timeoutMs : budget.maxWaitMs
     const step = waitFor(hintMs ?? 0, { ...timing, budget: { ...budget, maxWaitMs } })

@@ -31,8 +31,8 @@ export function planRead(input: PlanInput, required: ReadRequirement): Plan {
   const given = request.query.get('resourceVersion') || undefined
   const chosen = canChangeVersion(request, given) ? chooseVersion(input, given, required) : given
   if (chosen === given) return { url, resourceVersion: given }
-  // Without `resourceVersionMatch`, a list with a limit would read the exact version. `sendInitialEvents` always
-  // requires that parameter.
+  // Add `resourceVersionMatch=NotOlderThan` to a pinned list, because a list with a `limit` defaults to an exact match.
+  // Add it to a watch too, because `sendInitialEvents` requires it.
   const needsMatch = request.verb === 'watch' || (request.verb === 'list' && chosen && chosen !== ANY_VERSION)
   const match = needsMatch ? 'NotOlderThan' : undefined
   const unpaged = given === ANY_VERSION && !input.settings.consistent && isLimitIgnoredAtAnyVersion(request)
@@ -49,8 +49,8 @@ function isLimitIgnoredAtAnyVersion(request: RequestInfo): boolean {
 }
 
 /**
- * Whether the plan has removed `limit` from a list that has no selectors. While the watch cache initializes, the server
- * rejects such a list. With `limit`, it would serve the list from etcd.
+ * Whether the plan has removed a `limit` that the list needs while the watch cache initializes. During that time, the
+ * server serves a list from etcd if it has a `limit` and no selectors, and otherwise rejects it.
  */
 export function lacksLimit({ url }: Plan, request: RequestInfo): boolean {
   const hasSelector = request.query.get('labelSelector') || request.query.get('fieldSelector')

@@ -57,7 +57,7 @@ export async function receive<A extends Answered>(
   pending: Promise<A>,
   isIdempotentWrite = false,
 ): Promise<Received<A>> {
-  // A watch does not count as pinned: it had a resourceVersion anyway, so the pin cannot cause a rejection.
+  // Never blame a watch's error on its pin, because the caller's original URL had a resourceVersion too.
   const isPinned = plan.pin !== undefined && request.verb !== 'watch'
   const classified = ({ status, headers }: AnswerView, body: unknown): Received<A> => {
     const outcome = classify(status, headers, body, clock.now(), isPinned || plan.isNamed)
@@ -77,7 +77,8 @@ export async function receive<A extends Answered>(
     const thrown = responseIn(error)
     if (thrown) return { ...classified(thrown, jsonOf(thrown.body)), error }
     const isNetworkFailure = !exchange.signal?.aborted && exchange.isBroken(error)
-    // Allow the caller's stack trace to be added only to network errors. Other errors may be the application's own.
+    // Mark a network error as ours, so that the caller's stack trace can be added to it. Other errors may belong to the
+    // application, and must not be modified.
     if (isNetworkFailure) ownError(error)
     return { status: 0, error, outcome: { kind: isNetworkFailure ? 'unavailable' : 'failed' } }
   }

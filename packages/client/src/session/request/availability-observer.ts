@@ -25,7 +25,7 @@ export class AvailabilityObserver {
     this.#call = call
   }
 
-  /** The scope that may be down: the cluster, or else the API group. It is `undefined` if both are up. */
+  /** Returns the cluster's state if it may be down, else the API group's state if it may be down, else `undefined`. */
   get scopeInDoubt(): Doubt | undefined {
     const now = this.#now
     return [this.#cluster, this.#group].find((scope) => !scope.isUp(now))
@@ -59,8 +59,8 @@ export class AvailabilityObserver {
   observeProbe(scope: Doubt): (result: Received<unknown>) => void {
     const sendTime = this.#sendTimeNow()
     return (result) => {
-      // Count a failed probe only if an outage is suspected but not yet confirmed. Behind some gateways every probe
-      // fails, and those failures must not override the successes of other requests.
+      // A failed probe may confirm a suspected outage, but must not start or prolong one. Behind some gateways, every
+      // probe fails even though other requests succeed.
       const hasFailed = isInterruption(result) && scope.isUnconfirmed(this.#now) && !mayBeCorsError(result)
       if (hasFailed) for (const each of [scope, this.#group]) each.triedAt = this.#now
       const evidence = isFromStorage(result, false) ? 'proof' : hasFailed ? 'failure' : 'none'
@@ -101,8 +101,8 @@ export class AvailabilityObserver {
 }
 
 /**
- * Whether a failure suggests an outage. The API server's own timeout (504) counts too. During an outage, the next write
- * would probably fail with an unknown outcome.
+ * Whether a failure suggests an outage. This includes the API server's own timeout (504), because the next write would
+ * probably also time out, with an unknown outcome.
  */
 export function isInterruption(result: Received<unknown>): boolean {
   const { status, outcome } = result
@@ -119,8 +119,8 @@ function mayBeCorsError(result: Received<unknown>): boolean {
 }
 
 /**
- * Whether a response proves that the server has reached storage. A read counts only if it returns a version, which
- * excludes APIs without storage, such as metrics. A 404 counts only if it names an object, which excludes gateways.
+ * Whether a response proves that the API server can reach its storage. A successful read must contain a resource
+ * version, because APIs such as metrics have no storage. A 404 must name an object, or it could come from a gateway.
  */
 function isFromStorage({ status, body }: Received<unknown>, isWrite: boolean): boolean {
   // A lagging cache's 429 names the revision that the server has just read from storage.

@@ -15,7 +15,7 @@ import type { Received } from './attempt.ts'
 
 const ABANDONED = 'The pinned read ran out of time; a consistent read follows'
 
-/** Maps each `give-up` event to the option whose time ran out. The event's `reason` says only `deadline`. */
+/** Maps a `give-up` event to the time limit that expired, such as `maxWaitMs`. The event says only `deadline`. */
 export const exhaustedLimits: WeakMap<object, TimeLimit> = /* @__PURE__ */ sharedState(
   'exhaustedLimits',
   () => new WeakMap(),
@@ -69,14 +69,16 @@ export class CallLog {
     return ++this.#attempt
   }
 
-  /** Emits `unpin` for the next attempt. A suspended pin emits nothing, because an earlier read reported the cause. */
+  /**
+   * Emits `unpin` for the next attempt, unless `why` is `suspended`. An earlier read has already reported that case.
+   */
   bypassed(why: DropReason): void {
     if (why === 'suspended') return
     const event = { request: this.request, attempt: this.#attempt + 1, reason: reasonOf(why), delayMs: 0 }
     this.#outputs.events.emit('unpin', event)
   }
 
-  /** Reports that the next attempt waits until the server is up, which takes an unknown time. */
+  /** Emits `wait` for a write that is held until the server is up. `delayMs` is 0, because the delay is unknown. */
   held(): void {
     this.#outputs.events.emit('wait', {
       request: this.request,

@@ -22,13 +22,14 @@ const MIN_WAIT_MS = 1000
 
 export interface NamedVersion<A> {
   readonly version: string
-  /** The attempt that got the 429. A result at `version` is only as fresh as that attempt. */
+  /** The attempt that got the 429. A read at `version` may miss writes made after this attempt was sent. */
   readonly attempt: Attempt<A>
   readonly receivedAt: Instant
   readonly epoch: number
   /**
-   * `due` means that the next attempt omits `version`, to check for a storage restore. It is set if the cache's version
-   * has decreased since the 429. Later attempts use `version` again, as the older cache may be another replica's.
+   * Tracks a one-time check for a storage restore:
+   * - `due`: the cache's version has decreased since the 429, so the next attempt is sent without `version`.
+   * - `done`: attempts use `version` again, because the lower version may have come from another replica.
    */
   readonly recheck?: 'due' | 'done'
 }

@@ -17,8 +17,8 @@ export class DoubtfulWrites {
   /** Records a failed call. Returns whether it, or an identical one shortly before, may have been applied. */
   record({ exchange, settings }: Call<Answered>, isInDoubt: boolean): boolean {
     const { method, url, body, isOutermost } = exchange
-    // A `KubeClient` resends a write only after a refusal, such as a 401. An earlier attempt can then have been applied
-    // only if the write is idempotent. The key omits the body, because the client may edit it before resending.
+    // Track a `KubeClient`'s write only if it is idempotent. The client never resends any other write that may have
+    // been applied. The key omits a `KubeClient`'s body, because the client may edit the body before resending it.
     if (isOutermost && !settings.idempotent) return isInDoubt
     const key = digest(`${method} ${url} ${typeof body === 'string' && !isOutermost ? body : ''}`)
     const now = monotonicNow(settings.clock)

@@ -30,8 +30,8 @@ export class Cancellation {
   readonly #linked: LinkedSignal | undefined
 
   constructor(callerSignal: AbortSignal | undefined) {
-    // Do not pass the controller's signal to `anySignal`. The caller's signal would then keep the call in memory,
-    // through the listener in `attach`.
+    // Link only the caller's signal. The controller's abort listener (see `attach`) references the call, so linking the
+    // controller too would keep the call in memory for as long as the caller's signal lives.
     this.#linked = callerSignal && anySignal([callerSignal])
     this.signal = (this.#linked ?? this.#controller).signal
   }
@@ -40,8 +40,9 @@ export class Cancellation {
   attach<A extends Answered>(call: AttemptInput<A>, reply: Promise<A>): AbortController {
     const linked = this.#linked
     const { signal } = this.#controller
-    // Keep the signals linked while the body is read, so that the caller can still abort it. For a list, unlink them
-    // when `call` is garbage-collected, because the list's observer holds `call`. Other streams have no such observer.
+    // The caller must be able to abort while reading the body, so the signals stay linked after the response arrives.
+    // For a finite body, unlink them when `call` is garbage-collected. That is safe because a list's observer
+    // references `call` during the read. Other streams have no such observer.
     if (linked) reply.then(({ response }) => hasFiniteBody(response) && releaseWith(call, linked)).catch(linked.release)
     onAbort(signal, () => {
       linked?.abort(signal.reason)
@@ -131,8 +132,8 @@ export class AbandonedAttempt<A extends Answered> {
       return this.attempt
     }
     this.isOutrun = await isFinal
-    // If this attempt is a probe, give it as much extra time as the winner took. Latency varies, so a probe that
-    // narrowly loses still shows a healthy cache.
+    // Cancel this attempt if it lost the race. If it is a probe, first let it run for as long as the winner took,
+    // because a slightly later response still shows that the cache is healthy.
     if (this.isOutrun)
       this.#cancelAfter(this.#listener.onCloseSecond ? monotonicNow(this.#clock) - current.sentAs.sentAt : 0)
     return current

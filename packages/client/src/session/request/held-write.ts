@@ -54,7 +54,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   #failure: Received<A> | undefined
   /** The error from the last probe that hit the transport's own timeout. */
   #transportError: unknown
-  /** The write may be sent although the server may be down, because its probe was refused or it is the trial write. */
+  /** Lets the write be sent during a suspected outage: after a refused probe, or as a test of the server. */
   #isReleased = false
   /** Ends the current step of the wait. */
   #step: AbortController | undefined
@@ -140,8 +140,8 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
 
   #isTrialDue(scope: Doubt): boolean {
     const afterMs = Math.max(TRIAL_AFTER_MS, this.#write.settings.waitForServerMs)
-    // A write whose time has run out is normally not sent as a trial. The exception is a probe error that may hide a
-    // response, such as a CORS error.
+    // Send a write as a trial only if it has time left. Ignore its time limit if the probe's error may hide a response,
+    // as a CORS error does, because the server may then be up.
     return (this.#leftMs > 0 || mayHideResponse(this.#failure)) && scope.untriedMs(this.#now) >= afterMs
   }
 
@@ -171,7 +171,8 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
         return void scope.probesOn(this.#write.settings.clock).recordSuccess()
       }
       const now = this.#now
-      // After a minute without probes, this may be a new outage, so restart the countdown to the trial write.
+      // If nothing has tested the server for a minute, this failure may belong to a new outage. Restart the countdown
+      // after which a held write is sent as a trial.
       const wasIdle = Math.min(scope.untriedMs(now), now - scope.probedAt) >= TRIAL_AFTER_MS
       if (wasIdle && !mayHideResponse(result)) scope.triedAt = now
       scope.probedAt = now
@@ -228,7 +229,8 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
       if (isTimeout(result.error)) this.#transportError = result.error
       return result
     }
-    // Let one probe run until the transport's own timeout, because the caller expects that timeout's error.
+    // If the transport has its own timeout, give one probe no other time limit. If the server never responds, the
+    // caller can then receive the transport's usual timeout error.
     const timeoutMs = exchange.hasTimeout && this.#probes.size === 0 ? Infinity : PROBE_TIMEOUT_MS
     const limits = { signal: this.#ended.signal, timeoutMs }
     const failed = (error: unknown): Received<A> => ({ status: 0, error, outcome: { kind: 'failed' } })

@@ -17,8 +17,8 @@ export interface Outgoing extends Message {
 }
 
 /**
- * The requests that outer adapters have in flight. The array is emptied after the response, because sockets and timers
- * keep their async context for longer.
+ * The requests that outer adapters have in flight. Sockets and timers can keep this async context alive after a request
+ * ends, so the array is emptied when the response arrives.
  */
 type Context = Outgoing[]
 

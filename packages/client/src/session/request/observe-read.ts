@@ -84,7 +84,7 @@ class ReadObserver {
 
   watchListener(): Listener {
     const { request } = this.#call
-    // Record the initial events as a list only at their closing bookmark. Until then, absent objects are unknown.
+    // The initial events are equivalent to a list. Record that list only once a bookmark shows that it is complete.
     let isListing = isTrue(request.query.get('sendInitialEvents'))
     const isRaisable = isListing && request.query.get('resourceVersion') === ANY_VERSION
     const onError = (status: unknown): void => {

@@ -132,7 +132,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   /**
    * Reads an attempt's result, and emits the `response` event.
    *
-   * @param timed the attempt whose duration is reported, even if an abandoned attempt supplied the response
+   * @param timed the attempt from whose start the event's `durationMs` is measured
    */
   async #receive({ sentAs, reply }: InFlight<A>, event: AttemptEvent, timed = sentAs): Promise<Attempt<A>> {
     if (sentAs === this.abandoned?.attempt.sentAs || this.abandoned?.isOutrun) this.abandoned = undefined
@@ -144,7 +144,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     return attempt
   }
 
-  /** Records what an attempt shows about the watch cache. `overrideStep` does that for an error response. */
+  /** Updates the watch cache's health after a success or a missing response. `overrideStep` handles HTTP errors. */
   #recordCacheHealth(attempt: Attempt<A>): Attempt<A> {
     if (attempt.outcome.kind === 'ok') this.pinning.afterSuccess(attempt)
     else if (attempt.status === 0) this.pinning.observer.recordSilence(attempt, attempt.error)

@@ -30,13 +30,18 @@ export function reportTimeout(call: Read<Answered>, reason: unknown): void {
   const isDueToPin = isTimeout(reason)
     ? hasReceived504 || wasSilent || dropReason === 'slow-hedge'
     : hasSeenLag && pinning.hasHiddenTimeout
-  // Do not suggest `pinTimeoutMs` if the read hit a known deadline. The session already limits the pin's time for it.
+  // Skip the warning if the read ran into a deadline that the session knew. The warning suggests `pinTimeoutMs`, but
+  // the session has already shortened the pin's wait to fit that deadline.
   const wasPlanned = (deadlineOf(signal)?.remainingMs() ?? Infinity) < TIMER_SLACK_MS
   if (!isDueToPin || settings.fallback === 'error' || wasPlanned) return
   warnOnce(session, 'pin', TIMED_OUT, 'pinTimeoutMs')
 }
 
-/** Warns once if lists at `resourceVersion=0` must bypass an idle cache. `found` is the consistent list's version. */
+/**
+ * Warns once if a list at `resourceVersion=0` became a consistent list because an idle cache did not reach its pin.
+ *
+ * @param found the resource version that the consistent list returned
+ */
 export function reportIdleCache({ session, pinning, lastAttempt }: Read<Answered>, found: unknown): void {
   const hasMissed = pinning.wasMissed || pinning.dropReason === 'out-of-time' || pinning.dropReason === 'slow-hedge'
   if (!hasMissed || !pinning.observer.showsIdleCache(lastAttempt!, found)) return

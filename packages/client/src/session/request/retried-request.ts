@@ -34,7 +34,8 @@ export class RetriedRequest {
   }
 
   /**
-   * The version that an earlier 429 named, for the retry to use. It expires, as restored storage may never reach it.
+   * The resource version from the message of an earlier 429, at which the read is retried. It expires after
+   * `maxWaitMs`, because storage that was restored from a backup may never reach that version.
    */
   get named(): NamedVersion<Answered> | undefined {
     const { clock, maxWaitMs } = this.#settings
@@ -55,8 +56,10 @@ export class RetriedRequest {
   }
 
   /**
-   * Returns the outcome for the retry policy, which is normally `ofError`. A `ConsistentRetry` that fails again throws
-   * its original 429, whose Retry-After is outdated. In that case, the latest attempt's outcome is returned.
+   * Returns the outcome to pass to the retry policy. This is normally `ofError`, the outcome of the thrown error.
+   *
+   * A failed `ConsistentRetry` rethrows its first 429, whose Retry-After is outdated. In that case, this method returns
+   * the outcome of the latest attempt instead.
    */
   outcomeOf(ofError: Outcome): Outcome {
     const attempt = this.#latest?.lastAttempt

@@ -9,8 +9,8 @@ import type { VersionTracker } from '../tracker/version-tracker.ts'
 
 export function suggestsRewind({ request, pinning, log }: Read<Answered>, last: Attempt<Answered>): boolean {
   if (!last.reply || request.verb !== 'get' || log.giveUpReason) return false
-  // If the read got only one 504, check for a storage restore only if it ended in a 404. An existing object's version
-  // would reveal the restore by itself.
+  // Suspect a storage restore if the read gave up on a pin that the server had not reached. Also suspect one if a 504
+  // was followed by an unpinned 404. Unlike an object, a 404 has no version that would reveal the restore.
   return pinning.wasMissed || (pinning.observer.hasReceived504 && last.status === 404 && !last.plan.pin)
 }
 

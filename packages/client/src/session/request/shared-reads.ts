@@ -64,7 +64,7 @@ export class SharedReads {
       flight.result.then(resolve, reject)
     })) as CallResult<A>
     if (!isEndless(result)) return leader.hasFollowers ? copyFor(call, result) : result
-    // An endless body is not shared, so this caller's abort may cancel the request.
+    // Only the leader receives a body that may never end. No follower depends on it, so let the leader abort it.
     if (call.sharedSignal) onAbort(call.signal, () => flight.abort(call.signal?.reason))
     return result
   }
@@ -75,17 +75,18 @@ export class SharedReads {
     flight.leader.hasFollowers = true
     call.leader = leader
     leader.pinning.hasHiddenTimeout ||= call.pinning.hasHiddenTimeout
-    // Further attempts must also respect this caller's pin window.
+    // Use the later start time, so that the leader's next attempts stay within `pinWindowMs` for both callers.
     leader.calledAt = laterOf(leader.calledAt, call.calledAt)!
     this.#onJoin()
-    // A follower with a time limit cannot afford to start over, so keep retrying even if the leader's caller aborts.
+    // If this follower has a time limit, keep the request running even if the leader's caller aborts. The follower may
+    // not have time to start over.
     if ((call.pinning.isTimed || call.pinning.hasHiddenTimeout) && !leader.sharedSignal) {
       leader.sharedSignal = flight.signal
       flight.join(leader.signal).catch(flight.leader.reject!)
     }
     const shared = await flight.join(call.signal).catch(() => void call.signal?.throwIfAborted())
-    // If the leader's 429 named a version, reuse it. It is fresh enough, as this call joined before the attempt was
-    // sent.
+    // If the leader got a 429 that names a resource version, let this call retry at that version too. The version is
+    // fresh enough, because this call started before the leader sent that request.
     call.consistentRetry.named = leader.consistentRetry.named
     // Start over if the leader was aborted, or gave up while this call still has time or attempts left.
     const wasAborted = leader.exchange.signal?.aborted && !(leader.sharedSignal && shared?.reply)
@@ -104,11 +105,12 @@ function canJoin(leader: Read<Answered>, call: Read<Answered>): boolean {
   const sentAt = leader.inFlight?.baseline.sentAt
   // Do not join a slow request, which may be hanging on a dead connection.
   if (sentAt && elapsedMs(sentAt, instantNow(leader.settings.clock)) >= MAYBE_STUCK_MS) return false
-  // A leader that retries at the version from an earlier 429 may miss writes made since that 429.
+  // Do not join a leader that retries at the version from an earlier 429. It may miss writes made since then.
   if (leader.consistentRetry.named !== call.consistentRetry.named) return false
-  // The leader's result may come from an abandoned attempt, whose pin can be too old for this caller.
+  // Do not join while the leader's abandoned attempt can still win. Its pin may be too old for this caller.
   if (leader.abandoned?.isAlive) return false
-  // The leader's retry delay may outlast this caller's timeout, even if the server has already recovered.
+  // A caller with a timeout does not join a leader that is waiting to retry. The delay could outlast the timeout, even
+  // if the server has already recovered.
   const isWaitingToRetry = !leader.inFlight && leader.log.tries.length > 0
   if (isWaitingToRetry && (call.pinning.hasHiddenTimeout || deadlineOf(call.signal))) return false
   const { resourceVersion: offered, pin } = leader.inFlight?.plan ?? leader.plan()

@@ -19,7 +19,8 @@ export function refusalOf(
 ): RequestState['refusal'] {
   if (failed.isUnsent) return 'unsent'
   if (failed.status === 0) return hadNoEffect(request, failed) ? 'unsent' : undefined
-  // After a redirect, the refusal may be for a GET that followed the applied write. Browsers do not show the method.
+  // An error after a redirect proves nothing. The write may have been applied, and the error may belong to the GET that
+  // followed the redirect. Browsers do not reveal the final request's method.
   if (wasRedirected(failed)) return undefined
   if (isNotServing(request, failed)) return 'not-serving'
   if (waitsForAdmission(settings) && isAdmissionUnavailable(request, failed)) return 'admission'
@@ -27,8 +28,11 @@ export function refusalOf(
 }
 
 /**
- * Whether the write may have had an effect although its response asks for a retry. Only strong signs that the transport
- * resent the write count. Overlapping writes produce the weaker signs whenever a server is starting or overloaded.
+ * Whether a write may already have had an effect, even though its response looks safe to retry. This happens if the
+ * transport sent a second request after a redirect or a lost response.
+ *
+ * Weaker signs of a second request, such as an earlier 5xx, are ignored. Concurrent writes produce those signs whenever
+ * a server is starting or overloaded.
  */
 export function hidesEffect(request: RequestInfo, failed: Attempt<Answered>): boolean {
   const { status, repeat } = failed

@@ -48,7 +48,10 @@ export interface Pin {
 /** A wildcard pin that marks every resource as changed. It replaces pins that were dropped for lack of space. */
 export const EVERYTHING_CHANGED: Pin = { cluster: '*', resource: '*', needsConsistentRead: true }
 
-/** Matches `version!mark@time`. A release that cannot parse the mark treats the whole resource as changed. */
+/**
+ * Matches `version!mark@time`, in which each part is optional. If a release of this package does not understand the
+ * mark, it treats the whole resource as changed.
+ */
 const PIN_SYNTAX = /^(?<version>[1-9]\d*)?(?<mark>![\w.,-]*)?(?:@(?<time>-?\d{1,16}))?$/
 
 export function collectPins({ scopes }: VersionTracker): Pin[] {
@@ -66,7 +69,8 @@ export function collectPins({ scopes }: VersionTracker): Pin[] {
 
 /** Merges pins into a tracker, keeping the newer version of each. */
 export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: Instant, options?: ImportOptions): void {
-  // Without pins, the exporting session has seen nothing that a cached read could contradict, so record no fact.
+  // Without pins, mark all clusters as changed, but only for reads from the server. Cached reads need no check, because
+  // the exporting session has seen nothing that they could contradict.
   if (pins.length === 0) return tracker.scopes.markClustersChanged(new Set())
   const named = new Set(pins.map((pin) => pin.cluster))
   const isIncomplete = named.has(EVERYTHING_CHANGED.cluster)
@@ -86,8 +90,8 @@ export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: In
 }
 
 /**
- * Returns one id for all the pins' facts. Returns `undefined` if any pin has no facts, because the id might then stay
- * the same after another delete.
+ * Hashes the ids of all the pins' facts into one id. Returns `undefined` if any pin lacks facts, because the hash would
+ * not reflect that resource's changes, such as a new delete.
  */
 function combinedId(pins: readonly Pin[]): string | undefined {
   const ids = pins.flatMap(({ facts }) => facts?.map((fact) => fact.id) ?? [undefined])

@@ -34,13 +34,16 @@ import {
 } from '../tracker/facts.ts'
 
 const PAIR = new RegExp(`(.{${ATTRIBUTE_HASH_LENGTH}})(.{${ATTRIBUTE_HASH_LENGTH}})`, 'g')
-/** The limit on one object's attributes in a shortened token. This many already fill almost half of a token. */
+/** The maximum number of attributes per object in a shortened token. 32 attributes fill almost half of a token. */
 const MAX_ATTRIBUTES = 32
 const FINGERPRINT = new RegExp(`.{${FINGERPRINT_LENGTH}}`, 'g')
-/** The limit on fingerprints per resource. This many need as much space as the facts of two objects. */
+/** The maximum number of fingerprints per resource. 64 fingerprints are as long as the facts of two objects. */
 const MAX_FINGERPRINTS = 64
 
-/** Hashes and merges facts, and sorts the least important first. A token that is too long summarizes those first. */
+/**
+ * Hashes and merges facts, and sorts them from least to most important. If a token is too long, the least important
+ * facts are summarized first.
+ */
 export function factsForToken(facts: readonly Fact[]): Fact[] {
   const rank = (fact: Fact): number => (versionOf(fact) && fact.state.kind !== 'listing' ? 0 : 1)
   return mergeFacts(facts.map(hashFact)).sort((a, b) => rank(a) - rank(b) || a.sequence - b.sequence)
@@ -67,8 +70,8 @@ export function encodeFacts(facts: readonly Fact[], kept: number): string {
 /**
  * Summarizes facts by namespace. The `count` most recent namespaces get their own summaries, and the rest share one.
  *
- * An idle watch never reaches a summary's version, so a cached read that the summary covers must ask the server. To
- * cover fewer reads, a summary lists fingerprints of the objects that have changed.
+ * Each summary lists fingerprints of the changed objects, so that cached reads of other objects can ignore it. Without
+ * fingerprints, those reads would need a request, because an idle watch never reaches the summary's version.
  */
 function foldByNamespace(facts: readonly Fact[], count: number): Fact[] {
   const separate = [...new Set(facts.map(({ namespace }) => namespace).toReversed())].filter(Boolean).slice(0, count)

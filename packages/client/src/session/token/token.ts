@@ -20,8 +20,8 @@ const MAX_READ_LENGTH = 512 * 1024
 /** Base64 encodes three characters as four. */
 const MAX_JSON_LENGTH = Math.floor((MAX_WRITTEN_LENGTH - PREFIX.length) / 4) * 3
 /**
- * The space that a shortened token leaves free, so that the next writes fit without summarizing facts again. Each new
- * summary has a new id, which can cost each replica a request.
+ * The space that a shortened token leaves free for the next writes. Without it, each write would force a new summary of
+ * the older facts, and each replica might need a request to check that summary.
  */
 const RESERVED_JSON_LENGTH = 240
 
@@ -63,7 +63,7 @@ function shorten(pins: readonly Pin[]): string | undefined {
     for (const [pin, facts] of growing) {
       const text = encodeFacts(facts, kept)
       const growth = formatEntry(pin, text).length - formatEntry(pin, encoded.get(pin)).length
-      // A resource's summary and its last fact may use the reserved space. Further facts may not.
+      // The reserved space is available only for a resource's summary (`kept` is 0) and one full fact (`kept` is 1).
       const fits = growth <= room - (kept > 1 ? RESERVED_JSON_LENGTH : 0)
       if (fits) {
         encoded.set(pin, text)

@@ -32,12 +32,16 @@ export interface CacheReport {
   /** The pin comes from a token. */
   readonly isImported: boolean
   /**
-   * The pin is a list's version, newer than every object seen. Before Kubernetes 1.31, an idle cache never reaches it.
+   * The pin comes from a list, and is newer than every object that the session has seen. Before Kubernetes 1.31, a
+   * watch cache reaches such a version only when an object changes.
    */
   readonly isListVersion: boolean
   /** The pin is a list's version, and a watch cache in this cluster has failed to reach such a version before. */
   readonly mayBeIdle: boolean
-  /** Skip the pin: a cache recently failed to reach a list's version, or the server rejected this resource's pin. */
+  /**
+   * The read should skip its pin, because a similar pin failed within `SUSPENSION_MS`. Either a cache did not reach a
+   * list's version, or the server rejected a pinned read of this resource.
+   */
   readonly isSuspended: boolean
   /** How long the read may take without any lag. */
   readonly usualMs: number
@@ -46,7 +50,8 @@ export interface CacheReport {
 export class CacheHealth {
   readonly #scopes: ScopeTree
   /**
-   * When each cluster's cache last failed to reach a list version known not to be forged. Sessions may share this map.
+   * For each cluster, when a watch cache last failed to reach a list's version. Sessions may share this map, so it
+   * excludes unconfirmed versions from tokens.
    */
   #idleAt = new LruMap<number>(MAX_ENTRIES)
   /**
@@ -74,7 +79,8 @@ export class CacheHealth {
     const { cluster } = address
     const { resource } = this.#scopes.resolve(address)
     const shared = this.#sharedLags?.get(keyOf(address)) ?? HEALTHY
-    // Only a read at a trusted version may probe for the shared circuit breaker, because no other read can close it.
+    // A read at an untrusted version obeys the shared circuit breaker only if the breaker says to bypass the cache.
+    // Such a read must not become the breaker's probe, because its result cannot close the breaker.
     const usesSharedBreaker = isTrusted(resource, version) || admissionOf(shared, version, now) === 'bypass'
     const lag = usesSharedBreaker && !isOpen(resource.lag) ? shared : resource.lag
     const isList = isListVersion(resource, version)
@@ -115,8 +121,8 @@ export class CacheHealth {
   }
 
   /**
-   * Records that storage is at `found`. If the cache failed to reach a token's version that storage has reached, the
-   * version was not forged, and the cache is marked as idle.
+   * Checks the cluster's entry in `#unconfirmed` against `found`, the current version of storage. If storage has
+   * reached the entry's version, the token was not forged, so the cache is marked as idle.
    */
   recordStorageVersion(cluster: string, found: string): void {
     const missed = this.#unconfirmed.get(cluster)
@@ -138,7 +144,10 @@ function isListVersion(resource: ResourceScope, version: string): boolean {
   return isNewer(version, resource.newestObjectVersion)
 }
 
-/** Whether a failure to reach `version` proves lag. List versions and versions that may come from a token do not. */
+/**
+ * Whether a cache that fails to reach `version` is certainly lagging. This is false for a list's version, which an idle
+ * cache may never reach. It is also false if the version may come from a token, which could be forged.
+ */
 function isTrusted(resource: ResourceScope, version: string): boolean {
   return !isListVersion(resource, version) && isNewer(version, resource.importedVersion)
 }

@@ -2,10 +2,13 @@
 // It is pure, and its times are monotonic. docs/internals/pinned-read.md has a diagram.
 import { isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
 
-/** The delay before the next probe, if the previous probe does not show whether the cache has recovered. */
+/** How long to wait before probing the cache again if the last probe was inconclusive. */
 const PROBE_TIMEOUT_MS = 5000
 const MAX_PROBE_INTERVAL_MS = 60_000
-/** After this long without a failed pin, a fast read counts as a recovery even if its version is not recent. */
+/**
+ * Normally, only a fast read of a recent write proves that the cache has recovered. Once no pin has failed for this
+ * long, a fast read of an older write is enough.
+ */
 const QUIET_MS = 60_000
 
 interface History {
@@ -23,8 +26,8 @@ interface Closed extends History {
 }
 
 /**
- * The circuit breaker is open, so only probes use the cache. A slow success can close a `stalled` breaker, but not a
- * `lagging` one.
+ * The circuit breaker is open, so only probes use the cache. In the `stalled` state, even a slow successful read can
+ * close the breaker. In the `lagging` state, the read must be fast.
  */
 interface Open extends History {
   readonly name: 'stalled' | 'lagging'
@@ -76,8 +79,8 @@ export function nextLag(lag: Lag, evidence: Evidence, now: number): Lag {
       if (isQuiet && isBehind(lag, version)) return { ...history, name: hasBeenSlow ? 'suspect' : 'healthy' }
       return { ...lag, ...history }
     case 'caught-up':
-      // Stay open if the version is below the one that the cache missed. After `QUIET_MS`, close anyway, because a new
-      // write with such a low version means that storage was restored.
+      // Keep the breaker open if this version is older than the version that the cache failed to reach. After
+      // `QUIET_MS`, close it anyway: if new writes still get such low versions, storage must have been restored.
       if (isOpen(lag) && !isBehind(lag, version) && !isQuiet) return { ...lag, ...history }
       return { ...history, name: 'healthy' }
   }

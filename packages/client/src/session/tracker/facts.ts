@@ -44,7 +44,7 @@ export interface ChangedState {
   readonly version?: string | undefined
   /** For a collection: only its members with these fingerprints may have changed. See {@link fingerprintOf}. */
   readonly fingerprints?: readonly string[] | undefined
-  /** The change matters only if it added the object to a view, so a store that has the object is fresh enough. */
+  /** Only the addition of the object matters. If a store already contains the object, the store is fresh enough. */
   readonly isAddition?: boolean | undefined
 }
 
@@ -83,8 +83,11 @@ export interface Fact<S extends State = State> extends Subject, Provenance {
   /** The sequence number at which the session learned the fact. */
   readonly sequence: number
   /**
-   * An upper bound for a change whose version is unknown, such as a delete. The bound is the version of the session's
-   * next create or conditional update in the same resource. It saves a request whenever a token summarizes a delete.
+   * An upper bound for the version of a change, such as a delete, whose exact version is unknown. It is the version of
+   * the session's next create or conditional update in the same resource.
+   *
+   * A store that has reached this bound must reflect the change. That saves a request if a token has only a summary of
+   * the change.
    */
   precedes?: string | undefined
   /** The fact only repeats an imported pin, so a token can omit it. */
@@ -164,7 +167,8 @@ const MAX_FACTS_PER_SLOT = 8
 
 /** Merges a fact into the existing facts of its slot. Returns the same array if the fact adds nothing. */
 export function mergeFact(facts: readonly Fact[], added: Fact): readonly Fact[] {
-  // Keep a fact from a consistent response even if its version is not new, because it replaces unversioned facts.
+  // Skip a fact that an existing fact implies, unless it comes from a consistent response (`sentAt` is set). Such a
+  // fact is still useful, because it can replace earlier facts that have no version.
   if (facts.some((fact) => fact === added || (added.sentAt === undefined && implies(fact, added)))) return facts
   const kept: Fact[] = []
   let merged = added
@@ -210,14 +214,14 @@ export function foldGroup(facts: readonly Fact[]): Fact {
 }
 
 /**
- * Whether `a` makes `b` redundant. A store that reflects `a` must then also reflect `b`, and checking `a` must need no
- * extra request.
+ * Whether fact `a` makes fact `b` redundant. That requires two things: every store that reflects `a` also reflects `b`,
+ * and checking `a` instead of `b` costs no extra request.
  */
 function implies(a: Fact, b: Fact): boolean {
   if (a.id !== undefined && a.id === b.id) return true
   if ((a.state as ChangedState).fingerprints) return false
-  // If a watch cannot confirm `a`, `waitForSession()` may skip it, so it must not replace a stronger fact. Keep `b` if
-  // a watch can confirm it, or if only `b` comes from a write.
+  // `waitForSession()` may skip a fact that a watch cannot confirm. If `a` is such a fact, keep `b` in two cases: a
+  // watch can confirm `b`, or `b` comes from a write and `a` does not.
   if (!isDecidable(a.state) && (isDecidable(b.state) || (b.isWrite && !a.isWrite))) return false
   if (a.state.kind === 'listing' || b.state.kind === 'listing') {
     return a.state.kind === 'listing' && b.state.kind === 'listing' && includesListing(a.state, b.state)
@@ -232,8 +236,8 @@ function isDecidable(state: State): boolean {
 }
 
 /**
- * Whether listing `a` makes listing `b` redundant. `b` is still needed if one of its objects no longer matches the
- * selectors, because views with other selectors must reflect that object's version.
+ * Whether listing `a` makes listing `b` redundant. For lists with selectors, `a` must contain every object in `b`. A
+ * missing object may only have stopped matching, and views with other selectors still need its version from `b`.
  */
 function includesListing(a: ListingState, b: ListingState): boolean {
   if (!isLaterListing(a, b) || (b.items && !a.items)) return false

@@ -27,7 +27,7 @@ export function privateAddress(address: Address): Address {
   return { ...address, resource: PRIVATE_PREFIX + address.resource }
 }
 
-/** A version that the session wrote. A read pinned at it reflects every change to its scope before `at`. */
+/** A version that the session wrote. A read pinned to `version` sees all changes made in the scope before time `at`. */
 export interface OwnWrite {
   readonly version: string
   readonly at: Instant
@@ -50,16 +50,22 @@ export class Scope {
   currentAt: Instant | undefined
   /** The tick of the last change whose version is unknown, such as a delete. */
   changedTick = 0
-  /** When the last consistent read was sent. It supplied a version that covers all earlier changes. */
+  /** The tick at which the last consistent read was sent. That read's version covers all changes with earlier ticks. */
   confirmedTick = 0
-  /** When this scope was last emptied. Earlier requests may return versions from before a storage restore. */
+  /**
+   * The tick at which this scope was last emptied. Versions from requests sent before this tick are ignored, because
+   * they may predate a storage restore.
+   */
   resetTick = 0
 }
 
 export class ResourceScope extends Scope {
   /** The newest version seen anywhere in this resource. */
   pin: string | undefined
-  /** The newest version seen on an object. Every healthy cache reaches it, which is not true of a list's version. */
+  /**
+   * The newest version seen on an object. Every healthy watch cache reaches this version, whereas an idle cache may
+   * never reach a list's version.
+   */
   newestObjectVersion: string | undefined
   /** The newest version of a list that this session has received. Unlike a token's version, it cannot be forged. */
   listedVersion: string | undefined
@@ -150,7 +156,10 @@ export class ScopeTree {
     return isNew
   }
 
-  /** Records that unversioned facts from before a write's `sentAt` are no newer than the write's `version`. */
+  /**
+   * Uses a write's `version` as the upper bound (`precedes`) of facts that have no version. This applies only to facts
+   * that were learned before the write was sent, at `sentAt`.
+   */
   boundFacts(resource: ResourceScope, version: string, sentAt: number): void {
     if (!resource.hasUnversionedFact) return
     resource.hasUnversionedFact = false
@@ -219,8 +228,8 @@ export class ScopeTree {
       this.#dropChildren(resource)
     }
     if (this.#size > this.#maxObjects / 2 + FREE_SCOPES) return this.#startOver()
-    // Keep the newest `maxObjects / 8` facts. At two scopes each, they fill up to a quarter of the tree. Up to half is
-    // already in use, so a quarter stays free.
+    // Keep the newest `maxObjects / 8` facts. Each needs up to two scopes, so they use at most a quarter of
+    // `maxObjects`. The remaining scopes use at most half, which leaves a quarter free.
     const newest = new Set(
       facts
         .flat()
@@ -283,7 +292,10 @@ function isSummary({ state }: Fact): boolean {
 
 export const CORE_GROUP = ''
 
-/** Returns the API group whose storage holds a resource. Events are not core, as they often have their own etcd. */
+/**
+ * Returns a resource's API group, which is assumed to identify its storage. Core Events map to `events.k8s.io`, because
+ * they often have their own etcd.
+ */
 export function storageGroup(resource: string): string {
   if (resource === 'events') return 'events.k8s.io'
   const dot = resource.indexOf('.')

@@ -61,7 +61,10 @@ export interface ResponseSource {
   readonly objects?: readonly unknown[]
 }
 
-/** An informer of the session's own client. It receives each fact directly, so `maxObjects` does not affect it. */
+/**
+ * An informer that subscribes to the session's new facts. It receives each fact as it is recorded, so it loses nothing
+ * when the tracker discards facts to stay within `maxObjects`.
+ */
 export interface Follower {
   readonly address: Address
   onFact(fact: Fact, objects?: readonly unknown[]): void
@@ -151,7 +154,8 @@ export class VersionTracker {
   }
 
   /**
-   * Records a version that a watch has reached. If a consistent list is then older, storage must have been restored.
+   * Raises the resource's pin to a version that a watch has reached. This lets the session detect a storage restore if
+   * a later consistent list returns an older version.
    */
   recordPosition(address: Address, version: string): void {
     this.#raisePin(address, this.scopes.resolve(address), version)
@@ -210,8 +214,9 @@ export class VersionTracker {
     recordObject(path, version, metadata.uid, baseline)
     recordOwnWrite(target, version, baseline.sentAt)
 
-    // For lists, start the pin window at the latest time that is known to precede the returned version. That is not
-    // always the send time, because a no-op write returns an old version.
+    // Update `currentAt`, from which `pinWindowMs` is measured for lists. Use the send time only if the write certainly
+    // changed the object. A no-op write returns an old version, so otherwise use the time at which the object's
+    // previous version was known to be current.
     if (isEffective) resource.currentAt = laterOf(resource.currentAt, baseline.sentAt)
     else if (isNewer(version, baseline.version)) resource.currentAt = laterOf(resource.currentAt, baseline.currentAt)
     if (!isOlder(version, resource.pin)) recordOwnWrite(resource, version, resource.currentAt)
@@ -219,7 +224,10 @@ export class VersionTracker {
     this.#raisePin(address, path, version)
   }
 
-  /** Records a cached read that another session's client served, so that later reads from the server are no older. */
+  /**
+   * Records a read that was served from another session's cache. Later reads from the server will not return an older
+   * state.
+   */
   recordCachedRead(address: Address, state: State): void {
     if (!isComparable(state.version)) return this.recordChange(address)
     const path = this.scopes.resolve(address)
@@ -238,15 +246,17 @@ export class VersionTracker {
     resource.importedVersion = newerOf(resource.importedVersion, version)
     if (writtenAt) resource.newestObjectVersion = newerOf(resource.newestObjectVersion, version)
     if (mayBeOutdated) resource.outdatedVersion = newerOf(resource.outdatedVersion, version)
-    // Do not restart the pin window if the same version is imported again. For a token without times, `writtenAt` is
-    // the time of each import.
+    // Do not restart `pinWindowMs` if the same version is imported again. For a token without write times, `writtenAt`
+    // is the import time, so each import would otherwise extend the window.
     else if (resource.ownWrite?.version !== version) recordOwnWrite(resource, version, writtenAt)
     this.#raisePin(address, path, version)
   }
 
   /**
-   * Detects a storage restore: a consistent read has `found` an older version than the session had already seen. If so,
-   * drops the pins and returns true. Other code that suspects a restore only sends a consistent list to trigger this.
+   * Detects a storage restore, in which case it drops the pins and returns true. Storage was restored if `found`, the
+   * version from a consistent read, is older than a version that the session had already seen.
+   *
+   * Other code that suspects a restore sends a consistent list, and leaves the decision to this method.
    */
   detectRewind(request: RequestInfo, { version: expected }: Baseline, found: string): boolean {
     const address = addressOf(request)
@@ -294,7 +304,7 @@ function withFewItems(fact: Fact): Fact {
 function recordObject({ resource, target }: ScopePath, version: string, uid: unknown, baseline?: Baseline): void {
   if (baseline?.isConsistent) target.currentAt = laterOf(target.currentAt, baseline.sentAt)
   resource.newestObjectVersion = newerOf(resource.newestObjectVersion, version)
-  // The same version does not rule out a pending change, because a write that timed out may still be applied.
+  // If the version is not newer, leave any pending change unconfirmed. A write that timed out may still be applied.
   if (!isNewer(version, target.version)) return
   target.version = version
   target.uid = uid
