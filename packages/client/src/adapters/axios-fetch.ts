@@ -94,7 +94,8 @@ export function axiosTransport(
 async function requestRaw(instance: AxiosLike, config: object, limit: number, guard?: Guard): Promise<AxiosResponse> {
   let last: AxiosResponse | undefined
   const transformResponse = (body: unknown, headers: AxiosResponse['headers'], status: number): unknown => {
-    // Drain a streamed error body now. If an interceptor resent the request, the unread body would hold a connection.
+    // Drain a streamed error body now. An interceptor may retry without reading the body, which would leak the
+    // connection.
     const data = status >= 400 && isStream(body) ? textOf(body as ByteStream, limit).catch(() => '') : body
     if (status) last = { status, headers, data }
     return jsonOf(data) ?? data

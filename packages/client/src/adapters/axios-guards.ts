@@ -49,8 +49,8 @@ export function lengthGuard(limit: number): Guard {
   const guard: Guard = {
     transformRequest(data) {
       const { signal, onDownloadProgress } = this
-      // Skip the guard for a custom adapter if the config has no signal. Adding our signal could stop the adapter from
-      // setting its own.
+      // Skip the size check if the request has a custom adapter and no signal. The check sets `config.signal`, and the
+      // adapter might then not install its own signal.
       if (!signal && typeof this.adapter === 'function') return data
       const controller = new AbortController()
       guard.release?.()

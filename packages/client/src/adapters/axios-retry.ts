@@ -11,8 +11,9 @@ export interface AxiosRetryState {
 }
 
 /**
- * Adds the session's retries to axios-retry's `retryCount`. The program may rely on axios-retry's delays to outlast an
- * outage. A retry therefore counts only if the session's waits have covered axios-retry's delay for that retry.
+ * Adds the session's retries to axios-retry's `retryCount`. A retry counts only if the session has waited at least as
+ * long as axios-retry would have. Otherwise quick retries would use up the limit, and the program would give up earlier
+ * in an outage.
  */
 export function withSessionRetries(state: AxiosRetryState, tries: readonly Try[], error: unknown): AxiosRetryState {
   if (tries.length < 2) return state
@@ -30,8 +31,8 @@ function delayOf(state: AxiosRetryState, retryCount: number, error: unknown): nu
   try {
     return state.retryDelay?.(retryCount, error) ?? 0
   } catch {
-    // Leave the retry uncounted. The application's `retryDelay` may not expect an error that it never retries. If
-    // axios-retry does retry this error, it calls `retryDelay` again and reports the exception.
+    // The application's `retryDelay` threw, perhaps because it does not expect this error. Return Infinity so that the
+    // retry is not counted. If axios-retry later makes the same call, it reports the exception.
     return Infinity
   }
 }

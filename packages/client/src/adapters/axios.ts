@@ -36,7 +36,10 @@ interface BareInstance {
 
 const UNSUPPORTED = 'attachFreshRead: not an axios 1 instance; install axios 1.0 or later and pass axios.create()'
 
-/** Matches a pod, service or node proxy URL. An `/api/v1` after it is usually another API, such as Prometheus's. */
+/**
+ * Matches the proxy URL of a pod, service or node. Such a URL usually leads to an application such as Prometheus, whose
+ * `/api/v1` must not be mistaken for the Kubernetes API.
+ */
 const APPLICATION_PROXY = /\/(pods|services|nodes)\/[^/]+\/proxy(\/|$)/
 
 const attached = sharedState('attachedAxios', () => new WeakSet<object>())
@@ -135,7 +138,8 @@ async function enterSession(config: Config, bare: BareInstance, session: Request
   const url = urlOf(config, bare)
   if (config.baseURL && !APPLICATION_PROXY.test(config.baseURL)) rememberServer(session, config.baseURL, url)
   const { pinTimeoutMs = Infinity } = config.freshRead || {}
-  // Let the session warn of a short timeout. Skip this during axios-retry's retries, which each shorten the timeout.
+  // Let the session warn if the timeout is too short. Skip the check when axios-retry resends a request, because
+  // axios-retry reduces the timeout on every retry.
   if (!(pinTimeoutMs < config.timeout!) && !retry?.retryCount) session.checkTimeout(config.timeout)
   // Ignore a signal without `addEventListener`. axios accepts an object that only has `aborted`.
   const callerSignal = signal?.addEventListener && (signal as AbortSignal)
@@ -181,8 +185,8 @@ async function enterSession(config: Config, bare: BareInstance, session: Request
 async function callAxios(config: Config, bare: BareInstance): Promise<AxiosResult> {
   // Skip the transforms, which the caller's instance runs. Pass plain headers, as axios before 1.2 requires.
   const attempt = { ...config, headers: { ...config.headers }, transformRequest: [], transformResponse: [] }
-  // If another session wraps fetch, bypass that session explicitly. In a browser, a session cannot detect a nested
-  // request after an `await`, and axios' fetch adapter awaits before it calls fetch.
+  // fetch may be wrapped by another session, so pass `freshRead: false` to bypass that session. Browsers need this
+  // flag: axios awaits before it calls fetch, and there a session cannot detect nesting across an `await`.
   if ([config.adapter].flat()[0] === 'fetch') attempt.fetchOptions = { ...config.fetchOptions, freshRead: false }
   try {
     return { response: await bare.request(attempt) }

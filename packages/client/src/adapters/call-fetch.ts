@@ -4,11 +4,11 @@ import type { FetchResult } from './fetch-response.ts'
 import { ownIfFromNetwork } from './network-error.ts'
 
 /**
- * Calls `fetch`. If `fetch` rejects the signal's class, which it does before sending, retries with a native Node
- * signal.
+ * Calls `fetch`. If it fails because the signal is not Node's own AbortSignal, converts the signal and calls it again.
+ * The failed call has sent nothing.
  *
- * This happens from Node 24 in the jsdom environment of vitest 3 and older, which replaces `AbortController` but not
- * `fetch`. The signal is not converted in advance, because an undici that was loaded under jsdom expects jsdom's class.
+ * This happens on Node 24+ with vitest 3 or older, whose jsdom environment replaces `AbortController` but not `fetch`.
+ * Converting every signal would break an undici that was loaded under jsdom, because it expects jsdom's class.
  */
 export async function callFetch<Input>(
   fetch: (input: Input, init?: RequestInit) => Promise<Response>,

@@ -56,8 +56,8 @@ export class FetchRequest {
   }
 
   /**
-   * A value that must be equal for two reads of one URL to share a request. `false` prevents sharing. That applies to
-   * calls with a body, and to Request objects, whose private state cannot be compared.
+   * Two reads of the same URL can share a request only if their identities are equal. The identity is `false` (never
+   * share) if the call has a body. It is also `false` for a Request object, whose private state cannot be compared.
    */
   get identity(): unknown {
     const { body, signal: _, ...init } = this.init

@@ -137,8 +137,8 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
  */
 function keepDispatcher(request: FetchRequest, session: Requester & Partial<WarningSession>): RequestOptions {
   const version = /[?&]resourceVersion=([^&#]+)/.exec(request.url)?.[1]
-  // A read without a resourceVersion is already consistent, so send it unchanged. The Request is copied only if a 429
-  // names a version to retry at.
+  // A read without a resourceVersion is already consistent, so send it unchanged. Its URL changes only if a 429
+  // response supplies a resourceVersion for the retry.
   if (!version) return { consistent: true }
   if (version !== '0' || request.canChangeUrl) return {}
   if (session.options && isNewWarning(session, 'hidden dispatcher')) {

@@ -31,12 +31,12 @@ const ORIGIN_HEADERS = /^(authorization|cookie|host|proxy-authorization)$/
 const followed = new WeakMap<Incoming, string>()
 
 /**
- * Sends a request and follows its redirects. A redirect that would turn a write into a GET is returned instead. `send`
- * must support fetch's `redirect` option.
+ * Sends a request and follows its redirects. If a redirect would turn a write into a GET, returns the redirect response
+ * instead. `send` must support fetch's `redirect` option.
  *
- * @param isPlainFetch whether `send` is the plain global fetch. A custom `send` may refuse redirects, rewrite URLs or
- * add credentials. After a safe redirect, it is therefore called again with the original request, to handle the
- * redirect itself
+ * @param isPlainFetch whether `send` is the plain global fetch. If false, this function only checks the first redirect,
+ * and then resends the request so that `send` follows it. A custom `send` may have its own rules for redirects, URLs
+ * and credentials
  */
 export async function sendKeepingMethod<Q extends Outgoing, R extends Incoming>(
   send: (url: string, request: Q) => Promise<R>,

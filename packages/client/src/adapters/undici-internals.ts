@@ -74,7 +74,7 @@ export async function findTcpSocket(
         const socket = candidates.findLast(({ localPort }) => localPort && localPort === address?.port)
         if (websocket === webSocket) found = socket
         if (websocket) return
-        // Older undici versions omit `websocket`. The socket then belongs to the next WebSocket that emits `open`.
+        // Older undici versions do not say which WebSocket opened. Keep the socket for the `open` event that follows.
         justOpened = socket
         queueMicrotask(() => (justOpened = undefined))
       },

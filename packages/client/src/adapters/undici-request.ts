@@ -35,8 +35,8 @@ export class UndiciRequest {
   }
 
   /**
-   * Whether the caller may have a timeout. This is always true for fetch, because an interceptor cannot see fetch's
-   * signal. The `Sec-Fetch-Mode` header identifies a request from fetch.
+   * Whether the caller may have set a timeout. An interceptor cannot see fetch's signal, so every request from fetch is
+   * assumed to have a timeout. Such requests are recognized by their `Sec-Fetch-Mode` header.
    */
   get mayTimeOut(): boolean {
     const { signal, headersTimeout } = this.options
@@ -47,7 +47,10 @@ export class UndiciRequest {
     return this.#headers.find(([key]) => key.toLowerCase() === name)?.[1]?.toString()
   }
 
-  /** Returns an attempt's options without waiting for the body to buffer, as the dispatcher may close meanwhile. */
+  /**
+   * Returns the dispatch options for one attempt. If the body is still being buffered, it is passed as a stream,
+   * because the dispatcher could close while we waited for it.
+   */
   optionsFor(path: string): DispatchOptions {
     return { ...this.options, path, body: this.#buffered && isStream(this.body) ? streamOf(this.#buffered) : this.body }
   }

@@ -100,9 +100,10 @@ class SessionDispatcher {
   }
 
   /**
-   * Sends the first request, and learns the dispatcher's origin from where it goes. Only recent versions of undici 8
-   * pass the origin to an interceptor. The session needs the origin, so the request is dispatched before the session
-   * sees it. If the session then chooses another URL, the early request is cancelled.
+   * Sends the first request when the dispatcher's origin is unknown, as it is before recent versions of undici 8.
+   *
+   * The session needs the origin. This method therefore dispatches the request first, observes where it goes, and only
+   * then passes it to the session. If the session changes the URL, the dispatched request is cancelled.
    */
   async #sendAndLearnOrigin(request: UndiciRequest, signal: AbortSignal): Promise<UndiciResult> {
     const { method, path: firstPath } = request.options

@@ -132,8 +132,8 @@ class AuthenticatedClient {
   }
 
   /**
-   * Discards the credentials that got a 401. It also moves new requests to new connections, because a replica that was
-   * removed from the cluster can reject valid credentials. Open requests finish on the old connections.
+   * Discards the credentials that got a 401, and reconnects. Reconnecting helps if the 401 came from an API server
+   * replica that has been removed from the cluster. Open requests finish on the old connections.
    */
   refresh(): void {
     for (const credentials of this.#rejected.splice(0)) credentials.invalidate?.()
@@ -167,8 +167,8 @@ class AuthenticatedClient {
   }
 
   /**
-   * Loads the credentials for a request. A request with its own Authorization header gets none, because the server
-   * would prefer a client certificate to that header.
+   * Loads the credentials for a request. If the request has its own Authorization header, the user's credentials are
+   * left out. Otherwise the server would authenticate the client certificate and ignore the header.
    */
   #credentialsFor(own: TransportRequest['headers'], signal: AbortSignal | undefined): Promise<Credentials> {
     return 'authorization' in own ? this.#source.loadAnonymous() : this.#source.load(signal)

@@ -184,8 +184,8 @@ export function checkConnectOptions(options: ConnectOptions): void {
 }
 
 /**
- * Rejects conflicting, misplaced or `undefined` credential options. Ignoring them would select the environment's
- * identity, which is often more privileged.
+ * Rejects conflicting, misplaced or `undefined` credential options. If they were ignored, the client would fall back to
+ * the default kubeconfig or service account, which often has more privileges.
  */
 export function checkSource(owner: string, options: KubeconfigOptions & ServerOptions): void {
   const given = (...names: (keyof typeof options)[]): string[] => names.filter((name) => options[name] !== undefined)

@@ -103,8 +103,8 @@ export class KubeconfigCredentials implements CredentialSource {
   }
 
   /**
-   * Reloads the cluster's CA from the kubeconfig, if the new CA is valid. Any unverified peer can trigger this by
-   * failing a handshake, so the reload must not relax TLS or change the user.
+   * Reloads the cluster's CA from the kubeconfig, if the new CA is valid. The user and the other TLS settings are not
+   * reloaded, because an untrusted server can trigger this method just by failing a handshake.
    */
   #reloadAuthority(): void {
     const version = filesVersion(this.#source.files ?? [])

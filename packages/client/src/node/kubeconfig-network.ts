@@ -14,10 +14,7 @@ const MAX_AGE_SECONDS = 1
 interface Authority {
   readonly context: ResolvedContext
   readonly ca: string | undefined
-  /**
-   * When the CA was read, as `process.uptime()`. A fake clock could be frozen, so that the cached CA would never
-   * expire.
-   */
+  /** The `process.uptime()` at which the CA was read. Real time lets the cache expire even under a fake clock. */
   readAt: number
 }
 

@@ -50,8 +50,8 @@ const CHANNEL = { data: 0, error: 1 } as const
 /** The size of the port number that the server sends first on each channel. */
 const PREFIX_BYTES = 2
 /**
- * After the local input ends, the connection closes once the pod is quiet for this long. The protocol has no
- * half-close.
+ * The port-forward protocol cannot tell the pod that the local client has finished sending. Instead, the connection is
+ * closed once the pod has also sent nothing for this long.
  */
 const LINGER_MS = 1000
 

@@ -65,8 +65,8 @@ export function makeApi<T>(
   checkKubeConfig('makeApi', kubeConfig)
   checkSession('makeApi', session)
   const client = createClient(kubeConfig, api, session)
-  // KubernetesObjectApi's static factory sets the default namespace on the client that it gets from a KubeConfig. Call
-  // the factory with a KubeConfig that returns our client.
+  // Let `KubernetesObjectApi.makeApiClient` set our client's default namespace. That method gets its client from a
+  // KubeConfig, so pass it a KubeConfig that returns our client.
   const returningClient = Object.create(kubeConfig, { makeApiClient: { value: () => client } }) as KubeConfig
   objectApiClass(api)?.makeApiClient(returningClient)
   return client
@@ -96,9 +96,8 @@ function createClient<T>(kubeConfig: KubeConfig, api: ApiClass<T>, session: Requ
 }
 
 /**
- * Makes a call use the session even if it passes its own configuration, whose `httpApi` replaces the client's.
- * Generated methods forward that configuration to an inner API object, so this function intercepts the inner object's
- * methods and wraps the `httpApi` of their last argument.
+ * Keeps per-call options from bypassing the session. An API method's last argument can have an `httpApi`, which
+ * overrides the client's HTTP library. This function intercepts each call, and wraps that `httpApi` in the session.
  */
 function interceptCallOptions(client: object, session: Requester): object {
   proxyInnerApi(client, {

@@ -12,8 +12,8 @@ export async function cloudCredential(userName: string, config: ProviderConfig):
   if (stored && Date.now() < expiresAt) return { token: stored, expiresAt }
   try {
     if (!command) throw new Error('it has expired, and there is no "cmd-path"')
-    // Copy the environment now, because the command starts asynchronously. Its token is cached under the current
-    // variables, so it must not see later changes.
+    // Copy `process.env` now, because it could change before the command starts. The token's cache key includes the
+    // current environment, so the command must run with the same values.
     const output = jsonOf(await runPlugin(`"${command}" ${args}`, [], { shell: true, env: { ...process.env } }))
     const token = select(output, config['token-key'] ?? '{.access_token}')
     if (!token) throw new Error(`the output of "cmd-path" has no value at "token-key"`)

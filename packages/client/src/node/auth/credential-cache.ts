@@ -44,8 +44,8 @@ export class CredentialCache {
   #state: CacheState = {}
 
   /**
-   * @param findSharedState is called whenever a new credential is needed, in the same event loop turn as `provider`.
-   * Caches that get the same state share their credential
+   * @param findSharedState returns a state object through which several caches share one credential. It is called
+   * whenever a new credential is needed, synchronously before `provider`
    */
   constructor(provider: CredentialProvider, findSharedState?: () => CacheState) {
     this.#provider = provider

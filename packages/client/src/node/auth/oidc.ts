@@ -15,7 +15,7 @@ const refreshes = sharedState('oidcRefreshes', () => new Map<string, Promise<Pro
 
 /** The `oidc` auth provider. As kubectl does, it writes refreshed tokens back to a kubeconfig file. */
 export function oidcProvider(user: Entry<User>, warn: Warn): CredentialProvider {
-  // Share the tokens in memory too. If the kubeconfig is read-only, other clients cannot read the new ones from it.
+  // Share refreshed tokens with other clients in memory, because they cannot be saved to a read-only kubeconfig.
   const login = sharedLogin<{ config: ProviderConfig }>(['oidc', user])
   return async (): Promise<Credential> => {
     let config: ProviderConfig = login.config ?? user.value['auth-provider']?.config ?? {}

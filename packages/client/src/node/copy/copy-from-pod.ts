@@ -12,7 +12,7 @@ const MAX_LINKS = 8
 /** The lines that GNU and BusyBox tar print for a file that grows, shrinks or is removed. */
 const CHANGE_MESSAGE =
   /: (file changed as we read it|File shrank by \d+ bytes?; padding with zeros|(File|Directory) removed before we read it|No such file or directory)$/
-/** The lines of tar's stderr that do not report a failure of their own. */
+/** Matches tar messages that can be ignored: a skipped socket, and the closing summary of earlier errors. */
 const OTHER_MESSAGE = /: (socket ignored|(error exit delayed from|Exiting with failure status due to) previous errors)$/
 
 /**
@@ -105,8 +105,8 @@ async function download(container: Container, args: readonly string[], extractio
 }
 
 /**
- * Whether tar failed only because files changed while it read them. GNU tar's messages may be translated, so its exit
- * code 1, which means "files changed", also counts.
+ * Whether tar failed only because files changed while it read them. This checks tar's messages first. GNU tar may print
+ * them in another language, so its exit code 1 ("files changed") is accepted too.
  */
 async function reportsOnlyChanges(container: Container, { exitCode, stderr }: ExecResult): Promise<boolean> {
   const lines = stderr

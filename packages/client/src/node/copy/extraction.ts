@@ -132,8 +132,8 @@ export class Extraction {
 }
 
 /**
- * Returns the mode for an overwritten file. It keeps the existing mode, but becomes private or executable if the source
- * file is.
+ * Returns the mode for an overwritten file, based on its existing mode. An executable source adds execute permission.
+ * If the source gives no access to the group or to others, their access is removed.
  */
 function modeOfReplacement(existing: number, source: number): number {
   const allowed = 0o700 | (source & 0o070 ? 0o070 : 0) | (source & 0o007 ? 0o007 : 0)

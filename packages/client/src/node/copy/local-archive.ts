@@ -13,8 +13,8 @@ const RECORD_BYTES = 10_240
 
 const HEADER_BYTES = 512
 /**
- * Uploads up to this size skip the extra commands that guard against a lost tar error. A node can lose that error if
- * tar exits with unread input, but rarely does with so little input.
+ * If tar exits with unread input, the node can lose tar's error. Uploads above this size run extra commands to detect
+ * such a failure. Smaller uploads skip those commands, because they are rarely affected.
  */
 export const SMALL_FILE_BYTES = 16_384
 
@@ -45,7 +45,11 @@ export class LocalArchive {
     return this.#bytes <= HEADER_BYTES + SMALL_FILE_BYTES
   }
 
-  /** @param needsClosingEntry decides whether the archive ends with a hard link from `.` to itself */
+  /**
+   * Yields the archive's bytes.
+   *
+   * @param needsClosingEntry decides whether to append a dummy entry, which is needed for BusyBox (see `isBusyBox`)
+   */
   async *chunks(needsClosingEntry: () => Promise<boolean>): AsyncGenerator<Uint8Array> {
     const { createTarPacker } = await import('modern-tar')
     const { readable, controller } = createTarPacker()
@@ -76,8 +80,8 @@ export class LocalArchive {
         linkname: (await readlink(path)).replaceAll(sep, '/'),
       }).close()
     } else if (stats.isDirectory()) {
-      // As in kubectl, only an empty directory gets its own entry. An entry makes tar set the directory's mode, which
-      // fails on a mount point.
+      // As in kubectl, write a directory entry only if the directory is empty. tar runs chmod for each directory entry,
+      // and chmod fails on a mount point.
       const hasEntries = await this.#addChildren(tar, path, name)
       if (!hasEntries && name !== '.')
         await this.#startEntry(tar, { ...header, type: 'directory', name: `${name}/` }).close()

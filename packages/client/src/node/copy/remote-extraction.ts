@@ -15,8 +15,8 @@ const BSD_ENTRY = /^x /gm
 const BSD_ENTRY_WITHOUT_ERROR = /^x [^:\n]*\n/gm
 
 /**
- * Matches tar's write errors. The listing alone proves nothing, because GNU tar also lists entries that it cannot
- * write.
+ * Matches tar's write errors. The output of `tar -v` does not prove success, because GNU tar also lists files that it
+ * failed to write.
  */
 const ERROR_MESSAGE = /^tar: .*\b(can't|cannot|write error|short write)/im
 

@@ -10,10 +10,10 @@ import { networkClock } from './event-loop.ts'
 const ATTEMPT_DELAY_MS = 300
 
 /**
- * Connects to the first of a host's addresses that accepts, and destroys the other sockets.
+ * Races connections to a host's IP addresses. Keeps the first socket that connects, and destroys the others.
  *
- * @param open starts a connection that uses the given `lookup`. Only the first attempt resolves the name, so a library
- * that mocks sockets sees the name and prevents the DNS query.
+ * @param open starts a connection with the given `lookup`. The DNS query runs inside the first connection attempt, so a
+ * library that mocks sockets sees the host name and can prevent the query.
  * @param onConnect receives the connected socket before that socket emits another event
  */
 export function raceAddresses<T>(

@@ -1,5 +1,5 @@
-// HTTP/1.1 has no ping, so a reused connection counts as dead when a request gets no response in time. New connections
-// have no such limit, which lets the retry of a slow read succeed.
+// Detects dead HTTP/1.1 connections with a response timeout, because HTTP/1.1 has no ping. The timeout applies only to
+// reused connections. A read that was merely slow can therefore succeed when it is retried on a new connection.
 import type { Clock } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { startReplyTimer } from '../../lib/reply-timer.ts'
@@ -8,7 +8,7 @@ import { parseRequest } from '../../protocol/request-path.ts'
 const READ_TIMEOUT_MS = 25_000
 /** The response timeout for writes. It exceeds the API server's own 34 s limit, because a write cannot be retried. */
 const WRITE_TIMEOUT_MS = 40_000
-/** Longer than the 60 seconds that the API server allows for deleting a collection. */
+/** The response timeout for deleting a collection. It exceeds the API server's own 60 s limit. */
 const DELETE_COLLECTION_TIMEOUT_MS = 65_000
 
 /** Starts a response timer that calls `onDead` when it expires. Returns a function that cancels the timer. */

@@ -35,9 +35,11 @@ export function exceeds(size: HeaderSize, limit: HeaderSize): boolean {
 }
 
 /**
- * Raises the safe header sizes to those of a request that the server has accepted. Otherwise, a large token would make
- * every request count as oversized. The URL limit is not raised: a gateway measures the compressed URL, so another URL
- * of the same length may still be too large.
+ * Raises the header limits after the server has accepted a larger request. Otherwise, a large token would make every
+ * request count as oversized.
+ *
+ * The URL limit stays the same. Gateways measure a URL after compression, so one accepted URL does not prove that
+ * others of its length will fit.
  */
 export function raiseLimit(limit: HeaderSize, accepted: HeaderSize): HeaderSize {
   return {

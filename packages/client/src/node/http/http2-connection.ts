@@ -24,7 +24,10 @@ const TOO_LARGE = { codes: [NGHTTP2_ENHANCE_YOUR_CALM, NGHTTP2_COMPRESSION_ERROR
 /** The flow-control window that Go uses. With HTTP/2's default of 64 KiB, a large list needs many round trips. */
 const CONNECTION_WINDOW_BYTES = 2 ** 30
 
-/** Node resets new streams while a session buffers more than this. Its default fits only three large objects. */
+/**
+ * The memory limit of an HTTP/2 session, above which Node resets new streams. Node's default has room for only three
+ * large Kubernetes objects.
+ */
 const MAX_SESSION_MEMORY_MB = 4096
 
 /** Node reports this value for a server that announces no limit for headers. */
@@ -51,7 +54,8 @@ export class Http2Connection {
   readonly #listener: ConnectionListener
   readonly #streams = new Set<ClientHttp2Stream>()
   /**
-   * The server's limit of concurrent streams. It is 0 until SETTINGS arrive, which blocks all but the first request.
+   * The server's limit on concurrent streams. It is 0 until the server's SETTINGS frame arrives, so only the request
+   * that opened the connection can be sent before then.
    */
   #maxStreams = 0
   #lastStreamId = 0
@@ -125,9 +129,9 @@ export class Http2Connection {
   }
 
   /**
-   * Sends the request that opened the connection. A write first waits for the server's SETTINGS frame, because nginx
-   * may refuse a body until the client has acknowledged that frame. Node's `peerMaxConcurrentStreams: 0` has the same
-   * effect, but Bun and Deno ignore it.
+   * Sends the connection's first request. A write waits for the server's SETTINGS frame, because nginx may refuse a
+   * body until the client has acknowledged that frame. The option `peerMaxConcurrentStreams: 0` cannot replace this
+   * wait, because Bun and Deno ignore it.
    */
   async sendFirst(request: HttpRequest): Promise<HttpResponse | undefined> {
     if (!isWrite(request.method)) return this.send(request)
@@ -186,7 +190,7 @@ export class Http2Connection {
 
   /** Closes the connection once its requests have finished. */
   close(): void {
-    // Avoid `session.close()`, after which Node would send no more pings for the open watches.
+    // Do not call `session.close()`. It disables pings, which open watches still need to detect a dead connection.
     this.#isClosing = true
     this.#releaseIfUnused()
   }
@@ -231,7 +235,10 @@ export class Http2Connection {
     })
   }
 
-  /** Fails the unsent requests after the server has lowered its stream limit. Node would hold them until a watch ends. */
+  /**
+   * Fails the requests that Node has queued because the server lowered its stream limit. They could otherwise wait
+   * indefinitely, since watches may occupy all streams.
+   */
   #failQueuedStreams(): void {
     for (const stream of this.#streams) {
       if (isQueued(stream)) stream.destroy(streamLimitError(this.#maxStreams))
@@ -244,7 +251,8 @@ export class Http2Connection {
    */
   #canResend({ id = 0, rstCode }: ClientHttp2Stream, method: string): boolean {
     if (this.#goaway && id > this.#goaway.lastStreamId) return true
-    // Distrust a REFUSED_STREAM that came from a GOAWAY. Node copies that code even to streams that were processed.
+    // Resend a refused read, unless a GOAWAY also had the code REFUSED_STREAM. Node copies a GOAWAY's code to the open
+    // streams, including streams that the server has processed.
     return !isWrite(method) && rstCode === NGHTTP2_REFUSED_STREAM && this.#goaway?.code !== NGHTTP2_REFUSED_STREAM
   }
 

@@ -15,12 +15,12 @@ const MIN_PAUSE_MS = 4000
  * which leaves room for a retry within `maxWaitMs`.
  */
 const PING_INTERVAL_TICKS = 12
-/** New requests avoid a connection that stays silent for this many ticks, despite a waiting request and a ping. */
+/** If a request and a ping are pending and no data arrives for this many ticks, new requests avoid the connection. */
 const SUSPECT_AFTER_TICKS = 2
 /** How long a request waits for a silent connection to reply to a ping, before it opens a new connection. */
 const VERIFY_WAIT_MS = 500
 
-/** The socket's `bytesRead` at the last sign of life, and the ticks since then. */
+/** A period without incoming data: the socket's `bytesRead` when the period began, and its length in timer ticks. */
 interface Silence {
   readonly bytesRead: number
   ticks: number
@@ -50,7 +50,10 @@ export class Http2Health {
   readonly #waiting = new Set<ClientHttp2Stream>()
   /** How long the connection has been silent while requests wait. Unset if no request was waiting at the last tick. */
   #waitingSilence: Silence | undefined
-  /** Limits a slow request to one extra ping, because servers close a connection that sends too many. */
+  /**
+   * Whether a request has started since the last ping. This flag keeps one slow request from triggering repeated pings,
+   * because servers disconnect a client that pings too often.
+   */
   #hasRequestSincePing = false
   #state: State = { kind: 'healthy' }
   /** How long the connection has been silent during the current ping. Unset if that ping has no deadline. */

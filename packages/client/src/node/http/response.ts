@@ -17,9 +17,10 @@ const LARGE_CHUNK_BYTES = 256 * 2 ** 10
 const LARGE_START_BYTES = 2000
 
 /**
- * Returns the zlib options for a response. For a JSON document, they tolerate truncated compressed data, and enlarge
- * the buffer if the body is large. A watch or a log keeps the defaults, because it would hold a large buffer for as
- * long as it is open.
+ * Returns the zlib options for a response.
+ *
+ * - For a JSON document, zlib ignores truncation, which the JSON parser detects. A large document gets a larger buffer.
+ * - A watch or log uses the defaults, so that a long-lived stream does not hold a large buffer.
  */
 function optionsFor(isDocument: boolean, first: Uint8Array, finishFlush: number): object {
   if (!isDocument) return {}
@@ -28,7 +29,10 @@ function optionsFor(isDocument: boolean, first: Uint8Array, finishFlush: number)
 
 const unzip: CreateDecoder = (isDocument, first) => zlib.createUnzip(optionsFor(isDocument, first, Z_SYNC_FLUSH))
 
-/** Decodes `deflate`. Some servers omit the zlib header, whose first byte ends in 8, and others send gzip instead. */
+/**
+ * Decodes a `deflate` body. Servers send three formats under this name, and the first byte identifies them: zlib (the
+ * low four bits are 8), gzip (0x1f), or otherwise raw deflate.
+ */
 const inflate: CreateDecoder = (isDocument, first) =>
   (first[0]! & 0x0f) === 8 || first[0] === 0x1f
     ? unzip(isDocument, first)

@@ -27,8 +27,9 @@ const IDLE_TIMEOUT_MS = 4000
 const MAX_ATTEMPTS = 30
 
 /**
- * After this many shared connections have refused a request, it opens its own connection. The API server closes an
- * HTTP/2 connection after any user's 401, so only a connection's first request is sure to be processed.
+ * A request gets a new connection after this many shared connections have refused it. Shared connections can fail
+ * repeatedly, because the API server closes an HTTP/2 connection whenever any request on it gets a 401. The first
+ * request on a new connection is always processed.
  */
 const MAX_LOST_CONNECTIONS = 2
 
@@ -74,7 +75,8 @@ export class SocketPool implements Pool {
   }
 
   async send(request: HttpRequest): Promise<HttpResponse> {
-    // Process pending socket events first, to notice closed connections. A write sent on one could not be retried.
+    // Process pending socket events first, so that a closed connection is not reused. A write that failed on a closed
+    // connection could not safely be retried.
     if (this.#http2.size > 0 || this.#idleSockets().length > 0) await pollNetwork()
     let lostConnections = 0
     let failedNegotiations = 0
@@ -91,8 +93,8 @@ export class SocketPool implements Pool {
           if (request.signal?.aborted) this.#negotiation = undefined
           // Another request's connection failed. Try once more, because a load balancer may choose a healthy replica.
           else if (++failedNegotiations === 1) return
-          // This request was never sent, so mark its error as unsent. Copy the error first, because it also belongs to
-          // the request that opened the connection, which may have been sent.
+          // This request only waited for a connection, so mark its error as unsent. Mark a copy: the request that
+          // opened the connection gets the same error object, and that request may have been sent.
           throw request.signal?.aborted ? error : markUnsent(ownError(copyError(error as Error)))
         })
         continue

@@ -17,7 +17,10 @@ export const CONFIG_RULE: Rule = {
   test: (value) => typeof value === 'string' || isUint8Array(value) || isRecord(value),
 }
 
-/** How each kubeconfig field accesses this machine. Every field is required, so that a new field cannot be overlooked. */
+/**
+ * Maps each kubeconfig field to its effect on this machine, or to `null` if it has none. All keys are required, so a
+ * new field causes a type error until it is classified.
+ */
 type Effects<T> = Readonly<Record<keyof T, 'reads a file' | 'runs a program' | 'runs an auth provider' | null>>
 
 const CLUSTER_EFFECTS: Effects<Cluster> = {

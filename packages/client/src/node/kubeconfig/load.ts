@@ -41,7 +41,7 @@ function homeKubeconfig(): string[] {
   return path ? [path] : []
 }
 
-/** Merges the files and selects a context, or else the pod's service account. */
+/** Merges the kubeconfig files and resolves a context. May fall back to the pod's service account (see `profile`). */
 export function loadContext(
   files: readonly string[],
   contextName: string | undefined,

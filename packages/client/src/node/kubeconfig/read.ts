@@ -19,7 +19,7 @@ export function describePath(path: string): string {
   return CONTENT.test(path) ? "<a file's content instead of its path>" : path
 }
 
-/** Reads one file and makes its paths absolute. As in kubectl, an incomplete entry matters only once it is used. */
+/** Reads a kubeconfig and makes its paths absolute. As in kubectl, unused entries may be incomplete. */
 export function readKubeconfig(file: string): Kubeconfig {
   try {
     return parseKubeconfig(readFile(file), file)

@@ -5,7 +5,10 @@ import { parseKubeconfig } from './read.ts'
 import type { Entry, ProviderConfig, User } from './types.ts'
 import { decodeText, parseYaml } from './yaml.ts'
 
-/** With these errors, the write proceeds without a lock file. A writable kubeconfig may be in a read-only directory. */
+/**
+ * If creating the lock file fails with one of these codes, the kubeconfig is written without a lock. The file may be
+ * writable even though its directory is read-only.
+ */
 const READ_ONLY_DIRECTORY = ['EACCES', 'EPERM', 'EROFS']
 
 /** Identifies the issuer and client that a user's OIDC tokens belong to. */

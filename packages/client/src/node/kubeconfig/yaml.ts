@@ -22,7 +22,7 @@ export function parseYaml(text: string, isTrusted = true): unknown {
   if (!isTrusted) limitAliases(document)
   if (!error) return withKubectlScalars(document, text).toJS({ maxAliasCount: 10_000 })
   try {
-    // Go's parser accepts some invalid YAML, such as unindented continuation lines.
+    // Retry with the lenient manifest parser. kubectl accepts some invalid YAML, such as unindented continuation lines.
     return parseManifestText(text)[0]?.value
   } catch {
     const { line, col } = error.linePos![0]
@@ -54,8 +54,8 @@ function withKubectlScalars(document: Document, text: string): Document {
     Collection: (_, { anchor }) => void anchors.add(anchor),
     Scalar(_, scalar, ancestors) {
       anchors.add(scalar.anchor)
-      // Convert bytes and dates to strings. A kubeconfig has neither, and builds of `yaml` use different classes for
-      // bytes.
+      // Convert `!!binary` and `!!timestamp` values to strings, because no kubeconfig field has those types. Decode
+      // binary values from the source text, since their parsed class differs between builds of `yaml`.
       if (scalar.tag === `${TAG_PREFIX}binary`) scalar.value = Buffer.from(scalar.source!, 'base64').toString()
       if (scalar.tag === `${TAG_PREFIX}timestamp`) scalar.value = scalar.source
       const keys = ancestors.filter(isPair).map(({ key }) => (isScalar(key) ? key.value : undefined))

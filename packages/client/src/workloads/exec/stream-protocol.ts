@@ -16,8 +16,8 @@ import { PROTOCOL_V4, PROTOCOL_V5 } from '../../api/transport/subprotocols.ts'
 /** The statuses with which WebSocket servers reject a subprotocol. */
 const REFUSALS = [400, 403, 406, 426]
 /**
- * Statuses that never mean a refused subprotocol. They report an authentication failure, throttling or a gateway's
- * timeout. After a timeout, the command may have started.
+ * HTTP statuses for authentication failures, throttling and gateway timeouts. They never cause a retry with another
+ * subprotocol. After a timeout, such a retry could run the command twice.
  */
 const UNRELATED = [401, 407, 408, 429, 499]
 
@@ -35,7 +35,10 @@ export async function openWithBestProtocol(query: URLSearchParams, open: Open): 
   return open(query, [PROTOCOL_V5, PROTOCOL_V4])
 }
 
-/** Whether the server refused protocol v4. A lost response is no refusal: a retry could run the command twice. */
+/**
+ * Whether the server refused protocol v4. Returns false if the response was lost, because the command may have started,
+ * and a retry with v5 would run it twice.
+ */
 async function refusesV4(error: unknown, query: URLSearchParams, open: Open): Promise<boolean> {
   const failure = handshakeFailureOf(error)
   if (failure?.refusal) return refusesProtocol(failure.refusal)
@@ -43,8 +46,9 @@ async function refusesV4(error: unknown, query: URLSearchParams, open: Open): Pr
 }
 
 /**
- * Whether a handshake response rejects the subprotocol. A Status body must mention the protocol. Otherwise most 4xx
- * codes count, because WebSocket servers often give no reason.
+ * Whether a failed handshake means that the server rejects the subprotocol. If the body is a Kubernetes Status, it must
+ * mention the protocol. For other bodies, most 4xx codes count as a rejection, because WebSocket servers often give no
+ * reason.
  */
 function refusesProtocol({ status, text }: HandshakeResponse): boolean {
   // Exclude statuses above 500, because the server behind a gateway may have started the command.
@@ -54,7 +58,10 @@ function refusesProtocol({ status, text }: HandshakeResponse): boolean {
   return status >= 400 && status < 500 && !UNRELATED.includes(status) && !text.includes('pod does not exist')
 }
 
-/** Tests with a harmless command whether v5 opens and v4 is refused. A standard WebSocket hides why it failed. */
+/**
+ * Checks whether the server accepts v5 but refuses v4, by running the command `true` with each protocol. This is needed
+ * because a standard WebSocket does not report why its handshake failed.
+ */
 async function probe(query: URLSearchParams, open: Open): Promise<boolean> {
   const harmless = new URLSearchParams(query)
   if (query.has('command')) harmless.set('command', 'true')

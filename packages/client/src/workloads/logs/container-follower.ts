@@ -46,7 +46,8 @@ export class ContainerFollower {
       const output = new RunOutput(log, cursor, run === this.#initialRun ? context.options.tailLines : undefined)
       const result = await new RunReader(log, output, earlierRecord).read()
       const loss = result.kind === 'gone' ? result.loss : undefined
-      // Do not report a lost log if the container restarted before `followLogs` began. Nodes routinely remove old logs.
+      // Nodes routinely remove the logs of old runs. Do not report that as a loss if a newer run had already started
+      // when `followLogs` was called.
       const isOld = run < this.#initialRun && output.progress === 0
       if (loss && (!isOld || isUnreadableLog(loss))) this.#reportLoss(log, loss)
       earlierRecord = result.kind === 'complete' ? result.lastRecord : undefined

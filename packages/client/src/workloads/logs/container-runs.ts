@@ -16,7 +16,7 @@ export interface RunAddress {
   readonly isRunning: boolean
 }
 
-/** Returns `undefined` if the container has never run. */
+/** Returns the restart counts of the container's latest and previous runs, or `undefined` if it has never run. */
 export function runsOf(pod: Pod, container: string): Runs | undefined {
   const status = containerStatusOf(pod, container)
   // Fall back to the pod's phase, because a pod in a test may have no container statuses.
@@ -33,7 +33,7 @@ export function runsOf(pod: Pod, container: string): Runs | undefined {
   return { latest: Math.max(restartCount - 1, 0), previous: undefined, isRunning: false }
 }
 
-/** Returns `undefined` if the kubelet no longer serves the run's log. */
+/** Returns how to request a run's log, or `undefined` if the kubelet no longer serves that log. */
 export function addressOf(runs: Runs | undefined, run: number): RunAddress | undefined {
   if (run === runs?.previous) return { previous: true, isRunning: false }
   return run === runs?.latest ? { previous: false, isRunning: runs.isRunning } : undefined

@@ -77,8 +77,9 @@ export class FollowContext {
   }
 
   /**
-   * Returns a listener that fails the call after a minute of consecutive 408s, because a gateway may time out every
-   * attempt. The limit does not apply with `timeoutMs` or a resilient client.
+   * Returns an error listener that fails `followLogs` after a minute of consecutive 408 responses. This prevents
+   * endless retries if a gateway times out every attempt. The listener has no effect if `timeoutMs` or `resilient` is
+   * set.
    */
   limit408s(): (error: unknown) => void {
     const isLimited = this.options.timeoutMs === undefined && !settingsOf(this.pods.client).resilient

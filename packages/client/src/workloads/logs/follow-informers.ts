@@ -24,8 +24,8 @@ export function startInformer<T extends KubeObject>(
     grace.renew()
     onFailure = context.outageWarning()
   })
-  // After an outage, restart the grace period in which 403s are retried. The `error` listener is not enough, because a
-  // brief outage emits no `error` event.
+  // A restarting server can briefly return 403s, so renew the grace period for retrying them after each outage. Do this
+  // on `connect`, because a short outage emits no `error` event.
   informer.on('connect', () => canOutlast(connection.lastFailure) && grace.renew())
   informer.on('error', (error) => {
     if (context.shouldRetry(error, grace) || !isPermanent(error)) onFailure({ error })
@@ -34,7 +34,10 @@ export function startInformer<T extends KubeObject>(
   return informer.start()
 }
 
-/** Waits until `isMet` accepts the object, and returns that state. A deleted or replaced object is `undefined`. */
+/**
+ * Waits until `isMet` returns true, and returns the object at that moment. If the object has been deleted or replaced,
+ * `isMet` receives `undefined`.
+ */
 export async function untilObject(
   { clock, signal }: FollowContext,
   informer: Informer,

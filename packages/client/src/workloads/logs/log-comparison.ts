@@ -33,8 +33,8 @@ export class LogSummary {
    * @param isFromStart whether both begin at the same line, which they may not with `tailLines`
    */
   async compare(batches: AsyncIterable<string[]>, isFromStart: boolean): Promise<Comparison> {
-    // Ignore a leading timestamp, which the node adds if `tailLines` starts within a long line. Also ignore U+FFFD at
-    // either end, which is left by a split character.
+    // Remove text that may differ between the two downloads. The node adds a leading timestamp if `tailLines` starts
+    // inside a long line. A split UTF-8 character leaves U+FFFD at either end.
     const end = this.#end.slice(-COMPARED_LENGTH).replace(/^(\d{4}-\S+ )?\ufffd*/, '')
     const unsplit = end.replace(/\ufffd$/, '')
     const copy = new LogSummary()

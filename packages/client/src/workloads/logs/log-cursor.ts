@@ -40,7 +40,7 @@ export class LogCursor {
   readonly #counts = new Map<string, number>()
   /** The latest time that has been dropped from `#counts`. */
   #forgottenTime = -Infinity
-  /** For each timestamp, how many duplicate lines a resumed stream may still send. Cleared once it reaches `last`. */
+  /** The number of duplicate lines still to skip for each timestamp. Cleared when the resumed stream has caught up. */
   #repeats = new Map<string, number>()
   #isFirstLine = true
   #isNewRun = false
@@ -77,7 +77,8 @@ export class LogCursor {
   startRun(): void {
     this.#isNewRun = true
     if (this.last?.nanoseconds) return
-    // Coarse timestamps, as in tests, can recur after a restart. Clear the counts, so that new lines are not skipped.
+    // With coarse timestamps, as in tests, the new log may reuse a timestamp of the old log. Clear the counts, so that
+    // its lines are not mistaken for duplicates.
     this.#counts.clear()
     this.#forgottenTime = -Infinity
   }
@@ -93,12 +94,14 @@ export class LogCursor {
     const key = this.#keyOf(line)
     const isRepeated = this.#repeats.size > 0 && (this.#takeRepeat(key) || this.#isEarlier(line))
     this.#isFirstLine = false
-    // Lines may be missing in two cases. A new line arrives before the stream has reached the last line read. Or a new
-    // run starts with a known line, which means that the earlier stream read this run instead of the previous run.
+    // Lines may have been lost in two cases:
+    // - A resumed stream sends a new line without first repeating the last line that was read.
+    // - The log after a restart begins with a duplicate. The earlier stream must have read this log instead of the old
+    //   log.
     this.hasGap ||= isRepeated ? this.#isNewRun : this.isBehind
     this.#isNewRun = false
     if (isRepeated) return undefined
-    // Stop looking for duplicates at the first new line. With `tailLines`, keep looking, because more can follow.
+    // After the first new line, no more duplicates can follow, unless the stream uses `tailLines`.
     if (this.#tailLines === undefined) this.#repeats.clear()
     this.#remember(key)
     this.last = line
@@ -122,8 +125,11 @@ export class LogCursor {
   }
 
   /**
-   * Whether a line is a duplicate although `#repeats` does not list it. The line may be too old to be remembered. It
-   * may also be the last part of a long line, because the runtime splits long lines and a stream can begin at any part.
+   * Detects duplicate lines that are missing from `#repeats`:
+   *
+   * - Without `tailLines`: a line that has no timestamp, or is too old to be remembered.
+   * - With `tailLines`: the end of a long line that was already read. The container runtime stores long lines in parts,
+   *   and a stream can begin at any part.
    */
   #isEarlier({ timestamp, time, text }: TimedLine): boolean {
     if (this.#tailLines === undefined) return !timestamp || time <= this.#forgottenTime

@@ -68,7 +68,7 @@ class LogEndCheck {
   readonly #name: string
   readonly #log: EndedLog
   #pod: Pod | undefined
-  /** An error that shows that the node has failed. The log then counts as complete only if a second read confirms it. */
+  /** The node's error, if any. When it is set, the check throws unless a second read proves the log complete. */
   #nodeFailure: unknown
 
   constructor(pods: PodResource, name: string, log: EndedLog) {
@@ -100,7 +100,8 @@ class LogEndCheck {
     if (comparison === 'complete') return
     if (comparison === 'cut') throw this.#interrupted('before its last line')
     if (this.#nodeFailure) throw this.#interrupted('and may be incomplete')
-    // A log normally disappears with its pod, so a removed log causes a warning only if the reader was lagging.
+    // Warn that the log could not be checked. It is normal for a log to be removed with its pod, so in that case warn
+    // only if the caller was reading slowly and may have missed lines.
     if (comparison === 'unrelated' || (comparison === 'removed' && this.#log.wasReadLate && !this.#pod)) {
       logWarning(
         this.#pods.client.session,
@@ -136,7 +137,8 @@ class LogEndCheck {
 
   /**
    * If the container has restarted since the stream opened, compares the received lines with its previous log.
-   * Otherwise, returns `undefined`. Start times alone do not prove a restart, so the logs' content decides.
+   * Otherwise, returns `undefined`. A recent start time only suggests a restart, so this method reads the logs to
+   * confirm it.
    */
   async #compareIfReplaced(): Promise<Comparison | undefined> {
     const status = this.#status
@@ -243,7 +245,7 @@ async function compareWithNode(
   if (copy.nodeError && !isOwnOutput) return 'removed'
   if (copy.lines === 0) return lines === 0 ? 'complete' : 'removed'
   if (lines === 0) return isFromStart ? 'cut' : 'ambiguous'
-  // Also accept a match on only the end of the last line. With `tailLines` or after a log rotation, a response can
+  // The last lines also match if one is a suffix of the other. With `tailLines` or after a log rotation, a response can
   // start in the middle of a long line.
   const hasSameEnd =
     last === copy.last ||

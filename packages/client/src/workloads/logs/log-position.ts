@@ -16,15 +16,15 @@ export interface Tail {
   /** The log's last lines. The first of them may be only the end of a long line. */
   readonly lines: string[]
   /**
-   * Whether the response has one timestamped line for each requested record. It has fewer if it was cut, the log is
-   * shorter, or the runtime has split a long line into several records.
+   * Whether the node returned as many timestamped lines as were requested. This is false for a truncated response or a
+   * short log. It is also false if a long line was stored as several records, since `tailLines` counts records.
    */
   readonly isWhole: boolean
 }
 
 /**
- * The maximum number of lines with the same timestamp that `confirmEnd` counts. If there are more, it instead checks
- * that the last line occurs only once in this many final lines.
+ * `confirmEnd` counts the lines that share the log's last timestamp, up to this limit. At the limit, it uses a weaker
+ * check: the last line must be unique among the lines that it fetched.
  */
 const MAX_COUNTED_LINES = 16
 
@@ -46,8 +46,8 @@ export class LogPosition {
   }
 
   /**
-   * Whether `count` may be too low, because the stream began mid-log and has had only one timestamp. Its first line may
-   * also be incomplete.
+   * Whether the stream began mid-log and all its lines so far share one timestamp. If so, it may have skipped earlier
+   * lines with that timestamp, so `count` may be too low. Its first line may also be incomplete.
    */
   get isPartial(): boolean {
     return !this.#isFromStart && this.count === this.lines
@@ -69,19 +69,23 @@ export class LogPosition {
   }
 
   /**
-   * The last line including {@link nodeError}, in case the container itself wrote that text. The text is included only
-   * if it continues a timestamped line.
+   * The last line with {@link nodeError} appended, because that apparent error may really be container output. Nothing
+   * is appended if the line ends in a newline or has no timestamp.
    */
   get wholeLast(): string {
     const isOpen = !this.last.endsWith('\n') && parseLogLine(this.last).timestamp !== ''
     return isOpen ? this.last + (this.nodeError ?? '') : this.last
   }
 
-  /** Returns the node's last record if it proves that the whole log has been read, or `undefined` if that is unclear. */
+  /**
+   * Fetches the end of the log from the node to check that every line has been received. Returns the log's last record
+   * if so, or `undefined` if that cannot be confirmed.
+   */
   async confirmEnd(request: TailRequest): Promise<string | undefined> {
     const { timestamp, isPartial } = this
     const isCounted = this.count < MAX_COUNTED_LINES
-    // Give up if all received lines share one timestamp. Counting them needs an older line as the starting point.
+    // The check below counts the lines that follow the last change of timestamp. Give up if the timestamp never
+    // changed.
     if (!timestamp || (isCounted && !isPartial && this.count === this.lines)) return undefined
     const records = Math.min(this.count, MAX_COUNTED_LINES) + (isPartial ? 0 : 1)
     const { lines: tail, isWhole } = await readTail(request, records)
@@ -93,7 +97,7 @@ export class LogPosition {
     return isUnique && (isPartial || !isCounted) ? record : undefined
   }
 
-  /** Whether the received lines reach the log's end, judging by a saved copy of the log's last two records. */
+  /** Whether the whole log has been received. The argument holds the log's last two records, fetched earlier. */
   endsWith({ lines, isWhole }: Tail): boolean {
     // If the last two lines are identical, a match does not show that both have been read.
     const isUnambiguous = isWhole ? lines[0] !== lines[1] : this.lines === 1 && lines.length === 1
@@ -122,7 +126,7 @@ export async function readTail(request: TailRequest, records: number): Promise<T
 /** Whether `record` is the whole `line` or its last part. Each part of a long line has its own timestamp. */
 export function endsWithRecord(line: string, record: string): boolean {
   const [whole, part] = [parseLogLine(line), parseLogLine(record)]
-  // Reject a match on an incomplete timestamp, because both responses may have been cut at the same point.
+  // Equal strings do not count if they end inside the timestamp, because both responses may have been truncated there.
   if (line === record) return line === '' || whole.timestamp !== '' || line.endsWith('\n')
   // Ignore leading U+FFFD, because the runtime may have split the line within a character.
   const end = part.text.replace(/^\ufffd+/, '')

@@ -21,8 +21,8 @@ import { readStream } from '../../api/transport/read-stream.ts'
 import { LOG_ARGUMENTS } from '../../api/explain/arguments.ts'
 
 /**
- * Matches the timestamp that the kubelet puts before a log line. It requires nine fractional digits, so that the
- * application's own timestamp is not stripped when a test stub ignores the `timestamps` parameter.
+ * Matches the kubelet's timestamp prefix, which always has nine fractional digits. A test stub may omit the prefix, and
+ * a looser pattern could then strip the application's own timestamp.
  */
 const NODE_TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:]{8}\.\d{9}(Z|[+-]\d\d:\d\d) /
 
@@ -170,8 +170,8 @@ async function* followToEnd(
       return streamPodLogs(pods, name, again, { follow, signal: until, isProbe: !follow })
     },
   })
-  // The last text was held back because it looked like a truncated timestamp. Yield it as a real line if the server
-  // sent no timestamps at all, as a test stub may do.
+  // `partialTimestamp` is trailing text that looked like a truncated timestamp. If the server sent no timestamps at
+  // all, as a test stub may do, the text is real output.
   if (partialTimestamp && !hasTimestamps) yield partialTimestamp
 }
 

@@ -18,8 +18,8 @@ export type Attempt =
   | { readonly kind: 'complete'; readonly lastRecord: string }
   | { readonly kind: 'ended'; readonly end: ResponseEnd }
   /**
-   * Nothing was read, because the log had no new lines or might belong to another run or pod. `error` is set if a check
-   * for a restart was inconclusive.
+   * The attempt read nothing. Either there were no new lines, or the log might belong to another run or pod. `error` is
+   * set if the attempt could not determine whether the container has restarted.
    */
   | { readonly kind: 'unread'; readonly error?: Error }
 
@@ -87,9 +87,10 @@ async function findUnreportedRestart(
   if (record === undefined || record === earlierRecord) return 'none'
   const { timestamp, time } = parseLogLine(record)
   const earlierExit = status?.lastState?.terminated
-  // The previous log is empty if the response was cut, or if that run wrote nothing. If in doubt, retry later.
+  // An empty response is ambiguous: it was truncated, or the previous run logged nothing. `unclear` causes a retry.
   if (record === '') return earlierRecord || !earlierExit ? 'unclear' : 'none'
-  // Text without a timestamp is a kubelet error or a cut response. Read again: an error repeats, but a cut rarely does.
+  // Text without a timestamp is either a kubelet error or a truncated response. If a second read returns the same text,
+  // assume a kubelet error, because truncation rarely happens twice at the same byte.
   if (!timestamp) return record.endsWith('\n') || record === (await readRecord()) ? 'none' : 'unclear'
   if (time < startTimeOf(status)) return 'none'
   if (earlierRecord !== undefined) return timestamp === parseLogLine(earlierRecord).timestamp ? 'none' : 'restarted'

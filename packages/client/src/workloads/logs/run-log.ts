@@ -14,8 +14,8 @@ import type { FollowedPod } from './followed-pod.ts'
  */
 const QUIET_STREAM_MS = 300_000
 /**
- * Once a stream has delivered more than `length` characters, it is checked for a stall after only `quietMs` of silence.
- * The kubelet can miss a log rotation while it sends a large backlog.
+ * While the kubelet sends a large backlog, it can miss a log rotation, which stalls the stream. A stream that has
+ * delivered over `length` characters is therefore checked sooner, after `quietMs` of silence.
  */
 const BACKLOG = { length: 2 ** 20, quietMs: 2000 }
 /**

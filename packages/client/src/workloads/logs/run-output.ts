@@ -7,8 +7,8 @@ import { withoutNewline } from '../../protocol/json-lines.ts'
 import type { RunLog } from './run-log.ts'
 
 /**
- * The length, in characters, from which the runtime may split a line into several log records. A record holds 8 or 16
- * KiB, and a character takes up to 3 bytes.
+ * The container runtime may split a line of this many characters into several log records. A record holds 8 or 16 KiB,
+ * and a character takes up to 3 bytes.
  */
 const SPLIT_LENGTH = 2700
 
@@ -22,7 +22,9 @@ export interface ResponseEnd {
 
 /** Turns the overlapping responses for one container run into a sequence of lines without duplicates. */
 export class RunOutput {
-  /** A counter that increases when a response has new text, or ends normally after the previous response failed. */
+  /**
+   * Increases whenever reading makes progress: new text arrives, or a response ends normally after a failed response.
+   */
   progress = 0
   readonly #log: RunLog
   readonly #cursor: LogCursor
@@ -33,7 +35,7 @@ export class RunOutput {
   #skippedRest = ''
   /** How far the log has been read. A resumed response updates it only after passing the repeated lines. */
   #position = new LogPosition()
-  /** True until a resumed response has repeated the last known log record, which it must start with. */
+  /** A resumed response must begin by repeating the last known log record. This is true until that record arrives. */
   #lacksLastRecord = false
   #hasOpenEnd = false
   /** The node's last record and the value of `progress` at the previous call of `hasUnchangedEnd`. */
@@ -61,15 +63,17 @@ export class RunOutput {
     return this.#cursor.isBehind || this.#lacksLastRecord || (this.#rest !== '' && this.#rest !== this.#position.last)
   }
 
-  /** Returns the node's last record, if it proves that nothing follows the lines that have been received. */
+  /** Checks with the node that the whole log has been received. Returns the log's last record if that is confirmed. */
   confirmEnd(previous: boolean): Promise<string | undefined> {
     return this.#position.confirmEnd(this.#log.tailOf(previous))
   }
 
   /**
-   * Whether a log that ends in a long line has not grown. This is true if the last download added nothing and the
-   * node's last record is unchanged. `confirmEnd` cannot check such a log, because each part of a long line has its own
-   * timestamp.
+   * Whether the log is unchanged since the previous call: no new text has arrived, and its last record on the node is
+   * the same.
+   *
+   * This applies only if the log ends in a long line. `confirmEnd` cannot check such a line, because the node stores it
+   * as several records with different timestamps.
    */
   async hasUnchangedEnd(): Promise<boolean> {
     const { last } = this.#position
@@ -93,8 +97,9 @@ export class RunOutput {
   }
 
   /**
-   * Fetches the log's last records for the `tailLines` option. Returns `undefined` if a stream could not safely resume
-   * after them. The caller then requests the log from `#since`, which this method moves to just before those records.
+   * Fetches the log's last records for the `tailLines` option, and moves `#since` to just before them. Returns
+   * `undefined` if a stream could not safely continue after those records. The caller then reads the log from `#since`
+   * instead.
    */
   async findTail({ previous, isRunning }: RunAddress): Promise<Tail | undefined> {
     if (!this.#tail || this.progress > 0) return undefined
@@ -103,7 +108,8 @@ export class RunOutput {
     const { lines, isWhole } = tail
     const [first, last] = [parseLogLine(lines[0] ?? ''), parseLogLine(lines.at(-1) ?? '')]
     this.#since = Math.max(this.#since, first.time - 1000 || 0)
-    // A resumed stream skips duplicates by counting lines, so the tail must have every line with the last timestamp.
+    // Resuming is safe only if the tail has all lines with the last timestamp, because duplicates are skipped by
+    // counting those lines. A first line with a different timestamp proves that none is missing.
     const canResume = first.timestamp !== last.timestamp && last.text.endsWith('\n')
     if (isWhole) return canResume || !isRunning ? tail : undefined
     return first.timestamp && (await this.#log.beginsWith(lines[0]!, previous)) ? tail : undefined

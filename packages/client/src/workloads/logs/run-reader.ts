@@ -41,8 +41,8 @@ export class RunReader {
   readonly #output: RunOutput
   readonly #earlierRecord: string | undefined
   /**
-   * Whether the last stream seems to have reached the log's end. `if-stopped` means that it ended normally while the
-   * status still showed a running container.
+   * Whether the last stream seems to have reached the log's end. `if-stopped` means that the stream ended while the
+   * container was reported as running. It counts as `yes` if the container turns out to have stopped.
    */
   #reachedEnd: 'yes' | 'if-stopped' | 'no' = 'no'
   readonly #backoff: Backoff
@@ -141,7 +141,10 @@ export class RunReader {
     return pod.workload === 'deleted' ? this.#afterRefusal(error) : { kind: 'retry', error }
   }
 
-  /** Retries until the same refusal has repeated several times, because a restarting node also refuses logs briefly. */
+  /**
+   * Decides whether to retry a refused log request. A restarting node refuses requests briefly, so the log counts as
+   * gone only after the same error has occurred several times in a row.
+   */
   #afterRefusal(error: unknown): RunResult | Retry {
     const { isGrowing, pod } = this.#log
     if (isGrowing && pod.workload !== 'deleted') return { kind: 'retry', error }

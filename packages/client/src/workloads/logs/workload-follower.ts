@@ -71,7 +71,7 @@ export class WorkloadFollower {
     await Promise.all([own.whenSynced({ signal }), this.#followPods(pods)])
 
     const final = await untilObject(context, own, object, (current) => !current || this.#hasFinished(current))
-    // Let the pod watch catch up, because the Job's watch can report its result before its last pod has been seen.
+    // Let the pod watch catch up. A Job can be reported as finished before the pod watch has delivered its last pod.
     if (!isPods(resource)) await this.#read(context.pods, () => pods.waitForServer({ signal }))
     this.#end(final ? 'finished' : 'deleted')
     untilObject(context, own, object, (current) => !current).then(() => this.#end('deleted'), context.fail)

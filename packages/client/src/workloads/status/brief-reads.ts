@@ -19,8 +19,8 @@ export const MAX_ITEMS = 500
 export interface BriefReadsOptions {
   readonly isProbe?: boolean
   /**
-   * A resource whose lists affect the wait's result, and are therefore retried. Retries last for `forMs` if it is set,
-   * and otherwise follow the usual read limits. Retry delays do not count against `TIME_LIMIT_MS`.
+   * Turns on retries for the list requests of one resource. Use it when the wait's result depends on that list. `forMs`
+   * limits the retries, and defaults to the usual limit for reads. Retry delays do not count against `TIME_LIMIT_MS`.
    */
   readonly result?: { readonly resource: string; readonly forMs: number | undefined } | undefined
 }

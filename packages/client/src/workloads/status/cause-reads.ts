@@ -2,7 +2,7 @@ import { BriefReads, MAX_ITEMS } from './brief-reads.ts'
 
 type Selectors = Readonly<Record<string, string>>
 
-/** The lists that the diagnoses of one namespace share, by resource and selectors. */
+/** Caches one namespace's list results while several objects are diagnosed. The key is the resource and selectors. */
 export type SharedLists = Map<string, Promise<unknown[] | undefined>>
 
 interface Search<T> {
@@ -26,8 +26,9 @@ export class CauseReads extends BriefReads {
       const page = (await this.shared.get(key)) as T[] | undefined
       if (!page) return undefined
       const found = page.filter(matches)
-      // Use the shared page if it is complete, or if other items follow the last match. No match can then be on a later
-      // page, because lists are sorted by name and all matches start with the object's name.
+      // Use the shared page only if no match can be on a later page. Matches are adjacent, because they share a name
+      // prefix and lists are sorted by name. Even a full page therefore suffices if another item follows the last
+      // match.
       if (page.length < MAX_ITEMS || (found.length > 0 && found.at(-1) !== page.at(-1))) return found
     }
     return (await this.list<T>(apiVersion, name, selectors, search))?.filter(matches)

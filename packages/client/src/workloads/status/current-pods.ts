@@ -54,7 +54,7 @@ export async function findPodOwner(
   }
 }
 
-/** The owner's pods of all revisions, except those that have succeeded. `resourceVersion` selects an earlier state. */
+/** Lists the pods that `object` owns, except Succeeded pods. With `resourceVersion`, lists them as of that version. */
 export async function podsOf(
   reads: CauseReads,
   object: PodOwner['object'],

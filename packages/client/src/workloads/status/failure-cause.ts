@@ -146,7 +146,7 @@ async function explainWorstPod(reads: CauseReads, owner: PodOwner, pods: readonl
         ? { pod, severity: Severity.minor, text: `terminating; ${text}` }
         : { pod, severity, text }
     })
-    // Keep healthy pods only for a Job, which waits for them to finish.
+    // Drop healthy pods, unless the owner is a Job. A healthy pod that is still running explains an unfinished Job.
     .filter(({ severity }) => severity > Severity.none || owner.kind === 'Job')
     .sort((a, b) => b.severity - a.severity || creationTimeOf(b.pod) - creationTimeOf(a.pod))
   if (!ranked[0]) return undefined

@@ -27,9 +27,10 @@ export interface PodFailure {
 const KEPT_COUNTS = 2
 
 /**
- * Records the resourceVersions at which a Job listed failed pods in `uncountedTerminatedPods`. An evicted or deleted
- * pod is gone by the time its Job fails. A finalizer keeps the pod until it is counted, so a list at a recorded version
- * still returns it.
+ * Finds a Job's failed pods even after they have been evicted or deleted.
+ *
+ * When a pod first appears in the Job's `uncountedTerminatedPods`, a finalizer still prevents its removal. This class
+ * records the Job's resourceVersion at that moment, so that it can later list the pods at that version.
  */
 export class FailureHistory {
   #counts: { readonly resourceVersion: string; readonly uids: readonly string[] }[] = []

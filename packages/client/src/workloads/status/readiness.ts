@@ -67,7 +67,8 @@ function conventionalStatus(object: KubeObject): Readiness {
   const type = ['Stalled', 'Reconciling'].find(isTrue) ?? 'Ready'
   const condition = conditionOf(object, type)
   if (!condition) return COMPLETE
-  // Use the condition's `observedGeneration` only if the status has none. kstatus reads only the status's field.
+  // If `status.observedGeneration` exists, rely on it alone, as kstatus does. Otherwise check the condition's
+  // generation.
   if (observedGenerationOf(object) === undefined && isOutdated(object, condition)) {
     const generations = `${condition.observedGeneration}, not ${object.metadata?.generation}`
     return { ...progressing(`its condition ${type} describes generation ${generations}`), isOutdated: true }
@@ -85,7 +86,10 @@ function statefulSetStatus(set: KubeObject): RolloutStatus {
   return afterScaleDown(set, rolloutStatusOf('statefulsets')(set))
 }
 
-/** Requires up-to-date pods even with the `OnDelete` strategy. The spec is cleared to hide that strategy. */
+/**
+ * A DaemonSet is ready only once its pods are up to date, even with the `OnDelete` strategy. The rollout check rejects
+ * that strategy, so it is given an empty spec.
+ */
 function daemonSetStatus(set: KubeObject): RolloutStatus {
   return rolloutStatusOf('daemonsets')({ ...set, spec: {} })
 }

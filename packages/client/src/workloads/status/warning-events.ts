@@ -6,7 +6,9 @@ import { quote } from './pod-problem.ts'
 
 /**
  * Returns an object's Events, the latest first. Prefer selecting by uid, because a StatefulSet reuses pod names.
- * `among` is a broader field selector for a shared list, and must match every Event that the caller needs.
+ *
+ * If several objects share one list request, `among` is its field selector, such as `type=Warning`. It must match every
+ * Event that the caller needs.
  */
 export async function eventsOf(
   reads: CauseReads,

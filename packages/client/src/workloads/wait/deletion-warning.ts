@@ -18,7 +18,10 @@ export function warnIfDeleting({ client }: Pick<ResourceClient, 'client'>, subje
   )
 }
 
-/** Whether the condition may be part of the object's deletion, so that a wait for it needs no deletion warning. */
+/**
+ * Whether the object's deletion may have caused this condition. A caller who waits for such a condition probably
+ * expects the deletion, and needs no warning about it.
+ */
 export function belongsToDeletion(object: KubeObject, type: string, status: string): boolean {
   if (status.toLowerCase() !== 'true' || REMOVAL.test(type)) return true
   const { lastTransitionTime = '' } = Object(conditionOf(object, type)) as { lastTransitionTime?: string }

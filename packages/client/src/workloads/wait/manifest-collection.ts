@@ -73,7 +73,8 @@ export class ManifestObject extends TrackedObject<KubeObject> {
       if (!isNotFound(error) || isUnknownPath(error) || this.progress.namespaceError) throw error
       throw withRemedy(error, this.#explainAbsence())
     }
-    // Reapply a watch event that arrived during the GET. It may be newer than the response, and is not sent again.
+    // If a watch event arrived during the GET, apply it again. The GET may have overwritten it with an older state, and
+    // the watch will not resend it.
     if (this.#watched !== before) this.#update(this.#watched?.object)
   }
 
@@ -113,7 +114,7 @@ export class ManifestCollection {
     this.#ended = wait.ended
   }
 
-  /** Starts the watch if an object needs it. It lasts until the wait ends. */
+  /** Starts the watch if any object is unready or could become unready. The watch runs until the wait ends. */
   watchIfNeeded(onChange: () => void): void {
     const { objects } = this
     if (this.#isWatching || [...objects.values()].every(({ isReady, goal }) => isReady && !goal.isVolatile)) return

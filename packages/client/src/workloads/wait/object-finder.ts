@@ -25,7 +25,8 @@ export class ObjectFinder<T extends KubeObject> {
   }
 
   /**
-   * Picks the only namespace that has the object, or else the client's default, and warns. Throws if neither applies.
+   * Chooses among the namespaces that have an object of this name, and logs a warning. If there are several, it chooses
+   * the client's default namespace, or throws if that is not among them.
    */
   #assumeNamespace(found: readonly string[]): string {
     const { client, name: plural } = this.#resource

@@ -93,9 +93,11 @@ export class ObjectWait<T extends KubeObject> {
   }
 
   /**
-   * Sends a consistent list if the informer is slow to sync. An informer waits twice for a stalled watch cache: in its
-   * first watch, and in the list that follows. That can exceed the deadline or `pinTimeoutMs`. Errors of this extra
-   * list are ignored, because the informer reports persistent failures.
+   * Reads the object with a consistent list request if the informer is slow to sync.
+   *
+   * A stalled watch cache delays both the informer's first watch and its fallback list. Together, these delays can
+   * exceed the wait's timeout or `pinTimeoutMs`. Errors of the extra request are ignored, because the informer reports
+   * persistent failures.
    */
   #listIfStalled(onObjects: (objects: readonly T[]) => void, timeoutMs: number, signal: AbortSignal): void {
     const informer = this.#informer

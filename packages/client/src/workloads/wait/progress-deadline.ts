@@ -55,8 +55,9 @@ export class ProgressDeadline {
   }
 
   /**
-   * If the failed condition belongs to an earlier rollout, waits out the current rollout's progress deadline. The
-   * client must time that deadline itself, because the condition never changes if the new rollout also stalls.
+   * If `ProgressDeadlineExceeded` is left over from an earlier rollout, sleeps until the current rollout's deadline.
+   * The client needs its own timer, because the controller does not update the condition if the new rollout also
+   * stalls.
    */
   async #waitIfLeftOver(deployment: Deployment, name: string, signal: AbortSignal): Promise<void> {
     const { clock } = this.#client.session.options

@@ -6,12 +6,12 @@ import { codedError } from '../../lib/coded-error.ts'
 import { describeValue } from '../../lib/validate.ts'
 import { isNewWarning, logWarning } from '../../lib/warnings.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
-import { findDoubt } from '../status/doubt.ts'
 import { isExpiredJob } from '../status/expired-job.ts'
 import { isPods, isWorkloads } from '../status/failure-cause.ts'
 import { describeJob, describeState } from '../status/object-state.ts'
 import { readinessOf } from '../status/readiness.ts'
 import { COMPLETE, type RolloutStatus, progressing } from '../status/rollout-status.ts'
+import { findUnhealthySign } from '../status/unhealthy-sign.ts'
 import type { WaitGoal } from './tracked-object.ts'
 import { jobGoal, rolloutGoal } from './wait-for.ts'
 
@@ -73,15 +73,16 @@ export function readyGoal(
       }
       const canAsk = isReady && object && !object.metadata?.deletionTimestamp && !builtInStatusOf(object).isOutdated
       verdict = canAsk ? checkVerdict(isReady(object as ObjectWithStatus), object) : undefined
-      // Apply the result of `isReady` directly for a Job. The goals of other kinds receive it through `statusOf`.
+      // A Job's goal does not use `statusOf`, so it never sees the result of `isReady`. Return that result directly.
       return isJob && verdict !== undefined ? verdict : goal.isMet(object, wait)
     },
     warnIfDoubtful(object) {
-      const doubt = verdict === undefined && findDoubt(resource, object)
+      const doubt = verdict === undefined && findUnhealthySign(resource, object)
       if (!doubt) return
       const { client } = resource
       const message = `FreshRead: waitForManifests counted ${describeObject(object)} as ready, but ${doubt}. Pass the option "isReady", and return true or false for this kind`
-      // Warn once per `link`, which derived clients share. Deriving a client per request then repeats no warning.
+      // Warn once per kind. Derived clients share a `link`, so using it as the key keeps them from repeating the
+      // warning.
       if (isNewWarning(findTransport(client)?.link ?? client, 'doubtful object', groupKindOf(manifest)))
         logWarning(client.session, 'doubtful object', message)
     },

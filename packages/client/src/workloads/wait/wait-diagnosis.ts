@@ -48,7 +48,7 @@ export class WaitDiagnosis<T extends KubeObject> {
     return error
   }
 
-  /** Records that the wait's own deadline has passed. The result completes "Timed out after 500 ms waiting for …". */
+  /** Records that the wait has timed out. Returns the text that follows "waiting for" in the timeout message. */
   onTimeout(): string {
     this.#hasTimedOut = true
     const { description, describeState: describe = describeState } = this.#options
@@ -77,7 +77,7 @@ export class WaitDiagnosis<T extends KubeObject> {
     shared?: SharedLists,
   ): Promise<Error> {
     const object = this.#progress.lastSeen?.object
-    // After an abort, no request can be sent. Continue only if lists shared with other objects may show the cause.
+    // After an abort, no request can be sent, so give up unless `shared` may already hold the list results.
     if (!object || (signal?.aborted && !shared)) return error
     const history = error === this.#failure ? this.#options.history : undefined
     const limitMs = Math.max(EXIT_CODE_MS, settingsOf(this.#resource.client).waitForServerMs)

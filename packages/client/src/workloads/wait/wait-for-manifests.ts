@@ -230,7 +230,7 @@ class ManifestWait {
     return waits.length === 0
   }
 
-  /** Completes "Timed out after 500 ms waiting for …" with the first pending object. */
+  /** Describes the first pending object, as the text that follows "waiting for" in the timeout message. */
   #describeTimeout(): string {
     const [first] = this.#pending
     if (first) return first.diagnosis.onTimeout()
@@ -246,7 +246,8 @@ class ManifestWait {
     if (others.length === 0) return culprit.diagnosis.withCause(error, signal, leftMs)
     const errors = new Map([[culprit, error]])
     for (const each of others) errors.set(each, new Error(`Also waiting for ${each.diagnosis.onTimeout()}`))
-    // A shared list also fetches unrelated objects, so share only if the objects cannot all be diagnosed at once.
+    // If there are too many objects to diagnose concurrently, let them share namespace-wide list requests. Avoid that
+    // for a few objects, because those lists also return unrelated items.
     const sharing = errors.size > MAX_CONCURRENT_READS ? [...errors.keys()] : []
     const shared = new Map<string, SharedLists>(sharing.map(({ resource }) => [resource.namespace, new Map()]))
     const call = bindToClient(this.#client, signal)

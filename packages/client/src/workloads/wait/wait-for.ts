@@ -67,7 +67,7 @@ export function waitFor<T extends KubeObject>(
   condition: (object: T | undefined) => boolean,
   limits?: CallLimits,
 ): Promise<T | undefined>
-/** Accepts a union of different kinds, as `KubeObject`. */
+/** The overload for a `resource` whose type is a union of several kinds. The object is typed as `KubeObject`. */
 export function waitFor(
   resource: ResourceClient,
   name: string,
@@ -114,7 +114,7 @@ export function waitForCondition<T extends KubeObject>(
   type: string,
   options?: WaitForConditionOptions,
 ): Promise<T>
-/** Accepts a union of different kinds, as `KubeObject`. */
+/** The overload for a `resource` whose type is a union of several kinds. The object is typed as `KubeObject`. */
 export function waitForCondition(
   resource: ResourceClient,
   name: string,
@@ -213,7 +213,7 @@ export function waitForRollout<T extends KubeObject>(
   name: string,
   limits?: CallLimits,
 ): Promise<T>
-/** Accepts a union of different kinds, as `KubeObject`. */
+/** The overload for a `resource` whose type is a union of several kinds. The object is typed as `KubeObject`. */
 export function waitForRollout(resource: ResourceClient, name: string, limits?: CallLimits): Promise<KubeObject>
 export async function waitForRollout<T extends KubeObject>(
   resource: ResourceClient<T>,

@@ -26,7 +26,7 @@ export class WaitProgress<T extends KubeObject> {
     return this.watch.lastFailure ?? this.readError
   }
 
-  /** The HTTP status of the last failure, if it is a 429 or 5xx that is being retried without an informer error. */
+  /** The HTTP status of the last failure, if it is 429 or 5xx. It is `undefined` once the informer reports an error. */
   get retriedStatus(): number | undefined {
     const { status } = failureOf(this.lastError)
     return !this.watch.lastError && (status === 429 || status >= 500) ? status : undefined

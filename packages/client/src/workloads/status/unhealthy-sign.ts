@@ -13,7 +13,7 @@ const BAD_CONDITIONS = ['NotReady', 'Degraded', 'Failed', 'Error']
 const BAD_PHASE = /^(NotReady|Degraded|Failed|Error|Unhealthy|Pending|Progressing|Creating|Provisioning|Initializing)$/i
 
 /** Describes why an object looks unhealthy although the built-in rules count it as ready, or returns `undefined`. */
-export function findDoubt(
+export function findUnhealthySign(
   { client, apiVersion, name }: ResourceClient,
   object: KubeObject & { readonly status?: { readonly phase?: string } | null },
 ): string | undefined {
