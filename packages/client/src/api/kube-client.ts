@@ -581,8 +581,8 @@ export class KubeClient implements KubeSender {
    */
   async stream(request: KubeRequest, options: CallOptions = {}): Promise<ByteStream> {
     const current = currentRequestOptions(options, this.session)
-    // Skip the default timeout and error details for an informer. It has its own limits, and it sends a list request
-    // after a failed watch.
+    // An informer's watch needs no default timeout, because the informer sets its own. Its errors need no explanation
+    // either, because the informer follows a failed watch with a list request.
     if (current.background) return this.#transport.stream(request, current)
     try {
       return await this.#transport.stream(request, withDefaultTimeout(this, current))

@@ -113,7 +113,8 @@ export function errorFromBody(
 function redactMessages(status: Status, redact: Redact): Status {
   const text = JSON.stringify(status, (key, value: unknown) => {
     if (typeof value !== 'string') return value
-    // Programs compare a cause's `field`, so redact it only if the whole key in `data[KEY]` is secret.
+    // Leave a cause's `field` intact where possible, because programs match on it. Redact it only if it has the form
+    // `data[KEY]` and all of KEY is secret.
     const dataKey = key === 'field' && /^data\[([^]*)]$/.exec(value)?.[1]
     if (dataKey && redact(dataKey).trim() === REDACTED) return `data[${REDACTED}]`
     return key === 'message' ? redact(value) : value

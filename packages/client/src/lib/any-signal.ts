@@ -46,8 +46,8 @@ export function releaseWith(owner: object, { release }: LinkedSignal): void {
   // Some edge runtimes have no finalizers.
   if (typeof FinalizationRegistry === 'undefined') return
   releases ??= new FinalizationRegistry(callIfAlive)
-  // Hold `release` weakly, as the source signals keep it alive. A strong reference would retain the source signals too.
-  // Their listeners may refer to `owner`, which would then never be collected.
+  // The registry must not keep `owner` alive, so it holds `release` weakly. `release` references the source signals,
+  // whose listeners may reference `owner`. The source signals keep `release` alive for as long as it is needed.
   releases.register(owner, new WeakRef(release))
 }
 

@@ -22,8 +22,8 @@ const ORIGIN_FRAMES = 3
 /** The number of frames to capture. It must cover the whole chain when one client call is nested in another. */
 const MAX_CHAIN_LENGTH = 100
 /**
- * An error that several calls share shows its first frame, plus three frames for each of three callers. The total
- * equals V8's limit of ten frames.
+ * How many callers a stack shows when several calls fail with the same error. Three callers with three frames each,
+ * plus the error's first frame, equal V8's limit of ten frames.
  */
 const SHARED_CALLERS = 3
 const FRAMES_PER_SHARED_CALLER = 3
@@ -92,7 +92,7 @@ function sharedTrace(frames: readonly string[], chains: readonly Chain[]): strin
   return (frames[0] ?? chains[0]![0]) + sections.join('')
 }
 
-/** Whether `inner` belongs to the same call as `outer`, or to a call nested inside it. */
+/** Whether the stack `inner` ends with the stack `outer`. If so, both come from one call, or from nested calls. */
 function leadsTo(inner: Chain, outer: Chain): boolean {
   const [catcher, ...callers] = inner.slice(-outer.length)
   // Ignore the line and column, because a function's `catch` and `await` are at different positions.

@@ -14,12 +14,15 @@ export interface CallLimits {
 }
 
 interface DeadlineLimits extends CallLimits {
-  /** An existing signal that aborts when `signal` does. If given, the timeout aborts it, so no new signal is needed. */
+  /** A signal that already follows `signal`. The timeout aborts this signal, which saves creating another. */
   readonly linkedSignal?: LinkedSignal | undefined
-  /** Lets `signal` abort the returned stream after the call resolves. No other call may share that signal. */
+  /**
+   * The call returns a stream, so keep listening to `signal` after it resolves. Each such call needs its own signal.
+   */
   readonly isStream?: boolean
   /**
-   * If the call fails, aborts its remaining parallel work. `signal` is detached then, so it could not stop that work.
+   * The call runs tasks in parallel, so abort the remaining tasks if it fails. The caller could not abort them later,
+   * because `signal` is disconnected when the call ends.
    */
   readonly isParallel?: boolean
   /** Restarts the timeout whenever the call reports progress. Retries are still limited by the original deadline. */
@@ -42,8 +45,8 @@ export interface Deadline {
 const deadlines = /* @__PURE__ */ sharedState('deadlines', () => new WeakMap<object, Deadline>())
 
 /**
- * Marks a signal that has no unknown timeout: it aborts only at its recorded deadline, or on cancellation. This uses
- * `Symbol.for`, because the mock server's `explore()` marks its signal too.
+ * Marks a signal whose timeout, if it has one, is recorded in `deadlines`. An unmarked signal could time out at any
+ * moment. The symbol is global, because the mock server's `explore()` marks its signal too.
  */
 const OWN_SIGNAL = /* @__PURE__ */ Symbol.for('freshread.ownSignal')
 

@@ -10,7 +10,7 @@ export function childKeys(set: FieldSet): string[] {
   return Object.keys(set).filter((key) => key !== '.')
 }
 
-/** Whether this node's own field is in the set. Other nodes exist only as parents of fields in the set. */
+/** Whether a `FieldsV1` node includes the field itself, rather than only some of the field's children. */
 export function isMember(set: FieldSet | undefined): boolean {
   return !!set && ('.' in set || childKeys(set).length === 0)
 }

@@ -14,8 +14,8 @@ export function instantNow(clock: Clock): Instant {
 }
 
 /**
- * Converts another process's timestamp to an `Instant`. A timestamp 5 s in the future counts as 5 s old, so that clock
- * skew cannot keep it from ageing.
+ * Converts another process's timestamp to an `Instant`. With clock skew, the timestamp can be in the future, and would
+ * seem fresh for too long. A timestamp 5 s in the future therefore counts as 5 s old.
  */
 export function instantAt(wall: number, now: Instant): Instant {
   return { wall, monotonic: now.monotonic - Math.abs(now.wall - wall) }

@@ -38,14 +38,14 @@ export class PauseDetector {
   }
 
   /**
-   * The length of a pause that listeners have not received yet, or 0. This is for code that resumes after a pause
-   * before the detector's timer fires.
+   * The length of a pause that has just ended but has not been reported to listeners, or 0. Code that wakes up before
+   * the detector's timer can read this to learn of the pause.
    */
   get unreportedMs(): number {
     if (!this.#lastTick) return 0
     const ms = elapsedMs(this.#lastTick.at, instantNow(this.#clock))
-    // Report no pause if timers are faked, or were at the last tick. Restoring real timers discards the scheduled tick,
-    // which would look like a pause.
+    // Report no pause if fake timers are active now or were active at the last tick. When a test restores real timers,
+    // the next tick is lost, and that gap would look like a pause.
     if (ms < MIN_PAUSE_MS || this.#lastTick.wasFaked || isDateFaked()) return 0
     return ms < MIN_HIDDEN_PAUSE_MS && (this.#lastTick.wasHidden || isHidden()) ? 0 : ms
   }
@@ -85,7 +85,10 @@ export class PauseDetector {
   }
 }
 
-/** Captures the current timer functions and `Date.now`. Wall time suffices, as it advances during every pause. */
+/**
+ * Returns a clock that uses the current timer functions and `Date.now`, even if they are replaced later. It needs no
+ * monotonic time, because the wall clock advances during every pause.
+ */
 function captureClock(): Clock {
   const { setTimeout, clearTimeout } = nodeModule<Timers>('node:timers') ?? (globalThis as Timers)
   // Wrap the timer functions, because browsers throw if they are called as methods of another object.

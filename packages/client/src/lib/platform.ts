@@ -15,7 +15,7 @@ export function isBlob(value: unknown): value is Blob {
 }
 
 export function isBytes(value: unknown): value is ArrayBuffer | ArrayBufferView<ArrayBuffer> {
-  // Also check for the symbol, because parsed JSON may have a "byteLength" field.
+  // Require `Symbol.toStringTag` too, because parsed JSON may have a "byteLength" field but never has a symbol.
   return 'byteLength' in Object(value) && Symbol.toStringTag in Object(value)
 }
 
@@ -24,7 +24,7 @@ export function isBrowserFetch(): boolean {
   return !new Request('http://localhost', { headers: { 'accept-encoding': 'identity' } }).headers.has('accept-encoding')
 }
 
-/** One of Node's modules, without an import that a browser bundle would have to resolve. Needs Node 20.16. */
+/** Loads a built-in Node module without an `import`, which would break browser bundles. Needs Node 20.16. */
 export function nodeModule<Module>(name: `node:${string}`): Module | undefined {
   const { process } = globalThis as { process?: { getBuiltinModule?(name: string): unknown } }
   return process?.getBuiltinModule?.(name) as Module | undefined

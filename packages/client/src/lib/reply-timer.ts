@@ -3,8 +3,9 @@ import { type Clock, startTimer } from './clock.ts'
 const STEP_MS = 1000
 
 /**
- * Starts a timeout for a peer's reply. A blocked event loop cannot read the reply, and should not cause a timeout. The
- * timer therefore counts in one-second steps, and a block of any length uses up only one step.
+ * Starts a timeout for a peer's reply. Time during which the event loop is blocked should not count, because the reply
+ * cannot be read then. The timeout is therefore a chain of one-second timers, so even a long stall costs only one
+ * second.
  *
  * @returns a function that cancels the timeout
  */

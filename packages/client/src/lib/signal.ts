@@ -38,7 +38,8 @@ export function onAbort(signal: AbortSignal | null | undefined, listener: () => 
   const entry: Registration = { listener }
   if (group.listeners.add(entry).size === 1) signal.addEventListener('abort', group.notify, { once: true })
   return () => {
-    // Drop the listener now, because V8 keeps a long-lived Set's deleted members until a full garbage collection.
+    // Clear the reference, so that the listener can be freed early. V8 may retain `entry` until a full garbage
+    // collection, even after it is deleted from a long-lived Set.
     entry.listener = undefined
     group.listeners.delete(entry)
     if (group.listeners.size === 0) signal.removeEventListener('abort', group.notify)

@@ -1,6 +1,9 @@
 import { abortable } from './deadline.ts'
 
-/** A request in flight that callers can share. They inspect `leader` to decide whether to join it. */
+/**
+ * A request in flight that callers can share. `leader` describes the call that started it, so that later callers can
+ * decide whether to join.
+ */
 export class Flight<Leader, Result> {
   readonly leader: Leader
   readonly result: Promise<Result>
@@ -31,7 +34,10 @@ export class Flight<Leader, Result> {
     }
   }
 
-  /** Resolves when the request succeeds or fails. Unlike `join`, this does not keep it from being aborted. */
+  /**
+   * Resolves when the request succeeds or fails. This does not count as joining, so the request is still aborted if all
+   * joined callers abort.
+   */
   async ended(signal: AbortSignal | undefined): Promise<void> {
     await abortable(Promise.allSettled([this.result]), signal)
   }

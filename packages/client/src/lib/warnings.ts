@@ -37,7 +37,9 @@ export const CONSOLE: WarningSession = { options: { warn: (message) => console.w
 const originals = new WeakMap<WarningSession, WarningSession>()
 /** The keys of the warnings that have occurred, by scope and kind. */
 const seenKeys = new WeakMap<object, Map<string, LruMap<true>>>()
-/** The rate limits by clock, destination and kind. Each clock has its own, as their times cannot be compared. */
+/**
+ * The rate limits by clock, destination and kind. Times from two clocks cannot be compared, so clocks share no limit.
+ */
 const allowances = new WeakMap<Clock, WeakMap<object, Map<string, Allowance>>>()
 
 /**
@@ -89,7 +91,7 @@ export function shareLoggedWarnings(session: WarningSession, original: WarningSe
 export function isNewWarning(scope: object, kind: string, key = ''): boolean {
   const kinds = entryOf(seenKeys, scope, () => new Map<string, LruMap<true>>())
   const keys = entryOf(kinds, kind, () => new LruMap<true>(MAX_KEYS_PER_KIND))
-  // `JSON.stringify` copies the shortened key. In V8, a slice would retain the whole original string.
+  // Use `JSON.stringify` to force a copy of the shortened key. In V8, a substring keeps the whole original in memory.
   const short = JSON.stringify(logLine(key))
   return !keys.get(short) && keys.set(short, true)
 }

@@ -36,7 +36,8 @@ export const REVIEW_TIMEOUT_MS = 10_000
 
 interface Reviews {
   /**
-   * A separate session that retries throttled reviews, so that they stay out of the application's events and counters.
+   * The session that sends and retries reviews. It is separate, so that reviews do not appear in the events and
+   * counters of the application's session.
    */
   readonly session: FreshReadSession
   readonly decisions: DecisionCache
@@ -126,7 +127,8 @@ function decide(
     const { signal, release } = bindToClient(owner, undefined)
     return sendReview(transport, session, headers, read, { waitForServerMs, signal }).finally(release)
   }
-  // Do not cache if a custom transport can add credentials or an impersonation, because two users could share one key.
+  // Skip the cache if a custom transport may add credentials or impersonation headers. The cache key would lack those
+  // headers, so one user could get another user's decision.
   if (link.hasHiddenCredentials && !identity) return review()
   const { verb, group, version, resource, namespace, name, labelSelector, fieldSelector } = read
   const key = [verb, group, version, resource, namespace, name, labelSelector, fieldSelector]
@@ -199,9 +201,7 @@ function resourceAttributes(read: ReadAttributes): object {
   }
 }
 
-/**
- * Returns the name that a field selector requires. An RBAC rule with that name in `resourceNames` allows such a list.
- */
+/** Returns the value of `metadata.name` in a field selector. RBAC checks it against a rule's `resourceNames`. */
 function selectedName(fieldSelector = ''): string | undefined {
   // Give up on a selector with escapes, because an escaped comma does not end a term.
   if (fieldSelector.includes('\\')) return undefined

@@ -13,8 +13,8 @@ export const ALLOW_TTL_MS = 5000
 export const DENY_TTL_MS = 1000
 
 /**
- * The cache's size limit, in characters. It does not count entries, because tokens and selectors vary in length. With 1
- * kB tokens, it holds about 6,000 decisions.
+ * The cache's size limit. It is in characters rather than entries, because tokens and selectors vary in length. With 1
+ * kB tokens, the cache holds about 6,000 decisions.
  */
 export const MAX_SIZE = 8_000_000
 const ENTRY_OVERHEAD = 300
@@ -30,7 +30,10 @@ interface Entry {
 /** Recent decisions and reviews in flight, by user and read. A failed review is not kept. */
 export class DecisionCache {
   readonly #clock: Clock
-  /** Entries by user and then by read. A combined key would copy and hash a long token again for each read. */
+  /**
+   * Entries keyed by user, then by the request under review. Nesting the maps avoids copying and hashing the user's
+   * long token for every lookup.
+   */
   readonly #byUser = new Map<string, Map<string, Entry>>()
   /** All entries, oldest first, for eviction. */
   readonly #entries = new Set<Entry>()
@@ -46,7 +49,7 @@ export class DecisionCache {
     const known = this.#byUser.get(user)?.get(read)
     if (known && isCurrent(known, now)) return known.decision
     if (known) this.#delete(known)
-    // The lifetime starts before the server decides, so a slow response cannot extend a revoked permission.
+    // Start the TTL when the review is sent, so that a slow response cannot prolong a revoked permission.
     const entry: Entry = { user, read, decision: review(), startedAt: now, ttlMs: ALLOW_TTL_MS }
     entry.decision.then(
       ({ allowed }) => allowed || (entry.ttlMs = DENY_TTL_MS),

@@ -195,7 +195,8 @@ export class ApplyError extends AggregateError {
       .slice(0, 10)
       .map(({ object, position, error }) => `${position}. ${describeObject(object)}: ${messageOf(error)}`)
     if (failures.length > lines.length) lines.push(`and ${failures.length - lines.length} more`)
-    // Count distinct errors, because the objects that were skipped during an outage share the last request's error.
+    // Count the writes whose outcome is unknown. Objects that were skipped during an outage all have the same error as
+    // the last request, so count each error only once.
     const doubts = new Set(failures.map(({ error }) => error).filter(doubtOf)).size
     if (doubts > 0) lines.push(`${doubts} of these may have taken effect despite the error`)
     super(
@@ -227,7 +228,8 @@ export interface ApplyPlan {
   readonly manifests: readonly Manifest[]
   readonly set: ApplySet | undefined
   /**
-   * False if parsing lost an object, as when `---` is missing. Pruning is then skipped, or it would delete that object.
+   * False if one object overwrote another during parsing, as when `---` is missing. Pruning is then skipped, because it
+   * would delete the overwritten object.
    */
   readonly isComplete: boolean
 }
@@ -317,7 +319,8 @@ export async function applyManifests(
   let catchUp: CrdCatchUp | undefined
   const startCatchUp = (): CrdCatchUp => (catchUp ??= new CrdCatchUp(context, [...established.values()]))
 
-  // A CRD in its first generation has no previous schema, so its objects only need to retry a 404.
+  // After a CRD update, the server may briefly use the old schema, so the CRD's objects must wait. A new CRD
+  // (generation 1) has no old schema, so it is enough to retry its objects after a 404.
   const hasUpdatedCrd = (object: KubeObject): boolean => {
     const crd = established.get(groupKindOf(object))
     return !!crd && crd.metadata?.generation !== 1
@@ -375,16 +378,16 @@ export async function applyManifests(
   // Warn only with `prune` or `takeOver`. It is normal for a controller to apply an object that is being finalized.
   if (set || fields.takeOver) warnOfDeletions(context, stored)
   if (failures.length) {
-    // If a concurrent call changed the set, `assertCurrent` adds this call's kinds back to the parent. Ignore its
-    // errors, which would hide `failures`.
+    // A concurrent call may have removed our kinds from the ApplySet's parent, and `assertCurrent` restores them.
+    // Ignore any error from it, so that the caller sees `failures`.
     if (!dryRun && !context.outage) await set?.assertCurrent().catch(() => signal?.throwIfAborted())
     throw new ApplyError(failures, stored)
   }
   if (!set) return stored
 
   const beforeDelete = dryRun ? undefined : options.prune!.beforeDelete
-  // Check now whether a concurrent call has removed this call's kinds from the set. Pruning checks that too, but it is
-  // skipped if `beforeDelete` throws or the input is incomplete.
+  // Check for a concurrent call, which may have removed our kinds from the ApplySet. Pruning makes the same check, but
+  // pruning never runs if `beforeDelete` throws or the input is incomplete.
   if (beforeDelete || (!isComplete && !dryRun)) await set.assertCurrent()
   await beforeDelete?.(stored)
   if (!isComplete) return stored

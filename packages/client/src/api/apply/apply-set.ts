@@ -39,8 +39,8 @@ const NAMESPACES = 'applyset.kubernetes.io/additional-namespaces'
 const INPUT_DIGEST = 'freshread.dev/applyset-input'
 const CONTENTS_DIGEST = 'freshread.dev/applyset-contents'
 /**
- * An annotation that a call sets on the parent after a concurrent call has superseded it. It makes the parent's
- * resourceVersion change, even if the recorded scope stays the same.
+ * An annotation whose purpose is to change the parent's resourceVersion, even if nothing else changes. An apply sets it
+ * when it detects that a concurrent apply has taken over the ApplySet.
  */
 const OVERLAP = 'freshread.dev/applyset-overlap'
 
@@ -104,7 +104,7 @@ export class ApplySet {
     return this.#previous?.metadata?.uid
   }
 
-  /** Whether kubectl managed the set before, so that a client-side apply may have labeled its members. */
+  /** Whether kubectl used to manage this ApplySet. If so, members may have got their label from a client-side apply. */
   get isFromKubectl(): boolean {
     return managedFieldsOf(this.#previous ?? {}).some(({ manager }) => manager === 'kubectl-applyset')
   }
@@ -155,7 +155,8 @@ export class ApplySet {
       const parent = await this.#read()
       this.#warnIfOvertaken(parent, this.#begun?.metadata!.annotations)
       if (inputDigestOf(parent) === inputDigestOf(this.#begun)) return true
-      // Record this call's scope again, because the other call may have narrowed the scope, or may be about to.
+      // A concurrent call has taken over the set, and may drop our kinds and namespaces from the parent. Add them
+      // again.
       if (parent) await this.#widen(parent, { [OVERLAP]: parent.metadata!.resourceVersion! })
       return false
     })
@@ -255,8 +256,8 @@ export class ApplySet {
         (await resourceOf(context, { apiVersion, kind, metadata: {} }).then(
           (resource) => resource.namespace !== '',
           () => {
-            // Tolerate the failed lookup, because this input may install the kind's CRD or API server. Otherwise,
-            // applying the object reports the error later.
+            // If discovery fails, infer the scope from the input, which may be about to install this kind. If the kind
+            // stays unknown, applying the object reports the error later.
             context.signal?.throwIfAborted()
             return !this.#definesClusterScoped(object)
           },
@@ -277,7 +278,8 @@ export class ApplySet {
     for (const crd of objects.filter((object) => isCrd(object) && isServed(object))) {
       const kind = definedKind(crd)
       if (!this.previousScope.kinds.includes(kind)) continue
-      // Try discovery before reading the CRD. The apply needs discovery anyway, so this usually adds no request.
+      // If discovery lists the kind, it is served, and there is no need to read the CRD. The apply needs the same
+      // lookup anyway, so this usually adds no request.
       const custom = objects.find((object) => groupKindOf(object) === kind)
       if (custom && (await resourceOf(context, custom).catch(ignore))) continue
       const crds = context.client.resource(crd.apiVersion!, 'customresourcedefinitions')

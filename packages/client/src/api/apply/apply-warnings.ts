@@ -13,8 +13,8 @@ import { type FieldOptions, entriesToTake, kubectlEntries } from './take-over.ts
 import { UNTRACKED } from './untracked-fields.ts'
 
 /**
- * Matches the field managers of tools that deploy whole objects. Their leftover fields cause a warning even if the tool
- * shares no field with the manifest.
+ * Matches the field managers of deployment tools. If such a tool owns fields that the manifest omits, the client warns,
+ * even if the tool owns none of the manifest's fields.
  */
 const DEPLOYMENT_TOOL = /^(helm|kubectl|(helm|kustomize|argocd)-controller)$/
 
@@ -85,8 +85,8 @@ function warnOfOtherManagers(context: ManifestContext, stored: readonly KubeObje
   const affected = new Map<string, Set<KubeObject>>()
   for (const object of stored) {
     const own = applyEntry(object, fields.fieldManager)?.fieldsV1 ?? {}
-    // Skip the managers that are being taken over. They are still in `managedFields` if the object comes from a diff
-    // that was predicted without a dry run.
+    // Do not warn about managers that this call takes over. They can still appear in `managedFields` if a diff has
+    // predicted the object without a dry run.
     const taken = entriesToTake(object, fields)
     for (const entry of managedFieldsOf(object)) {
       const { manager = '', subresource, fieldsV1 = {} } = entry
@@ -123,8 +123,9 @@ function warnOfSecretKeys(
   const wanted = secretKeysOf(written)
   const hasKey = ({ fieldsV1 }: ManagedFields, key: string): boolean =>
     !!(fieldsV1?.['f:data']?.[`f:${key}`] ?? fieldsV1?.['f:stringData']?.[`f:${key}`])
-  // If an apply with `takeOver` or `prune` sets a key that Helm or `kubectl create` owns, treat that tool's other keys
-  // as leftovers. A plain apply does not count, because it may come from a controller that rotates just one key.
+  // Detect whether this apply replaces Helm or `kubectl create`: it uses `takeOver` or `prune`, and sets one of that
+  // tool's keys. The tool's other keys are then leftovers. A plain apply does not count, because it may come from a
+  // controller that rotates just one key.
   const isDeployment = 'stringData' in written && (fields.takeOver || !!written.metadata!.labels?.[PART_OF])
   const isReplaced = (entry: ManagedFields): boolean =>
     isDeployment && /^(helm|kubectl-create)$/.test(entry.manager ?? '') && wanted.some((key) => hasKey(entry, key))

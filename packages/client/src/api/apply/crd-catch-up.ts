@@ -39,8 +39,8 @@ export class CrdCatchUp {
     // If the signal's deadline is known, leave half of the time for the remaining objects.
     const limitMs = Math.min(TIME_LIMIT_MS, timeoutMs, (deadlineOf(signal)?.remainingMs() ?? Infinity) / 2)
     const bound = bindToClient(client, signal)
-    // An ordinary timer would renumber the timers in stored schedules. `explore()` never fires a watchdog, so
-    // `#pause` also checks the time.
+    // Use a watchdog timer, which the mock server's `explore()` ignores. An ordinary timer would shift the timer
+    // numbers in users' saved schedules. Under `explore()` the watchdog never fires, so `#pause` also checks the time.
     const stops = [startWatchdog(clock, bound.end, limitMs), startRealTimer(bound.end, TIME_LIMIT_MS), bound.end]
     this.end = () => stops.forEach((stop) => stop())
     this.#context = context
@@ -65,7 +65,7 @@ export class CrdCatchUp {
     const remaining = new Map(failures.map((failure) => [failure.position, failure]))
     const isRejected = ({ position }: Manifest): boolean => isSchemaError(remaining.get(position)?.error)
     const backoff = this.#backoff()
-    // Writing the other objects may have used up the time, so the first round always starts.
+    // Always retry at least once, even if writing the other objects has used up the time limit.
     do {
       for (const manifest of candidates.filter(isRejected)) {
         try {
@@ -77,7 +77,8 @@ export class CrdCatchUp {
         }
       }
     } while (candidates.some(isRejected) && (await this.#pause(backoff)))
-    // Every object already has a result, so a timeout only ends the waits. Any other abort is thrown.
+    // Rethrow the caller's abort, unless it is a timeout. Every object has been sent by now, so after a timeout the
+    // results can still be returned.
     if (fieldsOf(signal?.reason).name !== 'TimeoutError') signal?.throwIfAborted()
     return [...remaining.values()]
   }
@@ -104,7 +105,12 @@ export class CrdCatchUp {
     await Promise.all(polls)
   }
 
-  /** Bypasses the discovery cache. Filling that cache would save a later request, and so renumber stored schedules. */
+  /**
+   * Whether any of `plurals` is still missing from discovery.
+   *
+   * The response is not cached. Caching it would remove a later request, which would shift the request numbers in
+   * users' saved `explore()` schedules.
+   */
   async #lacksAny(apiVersion: string, plurals: readonly string[]): Promise<boolean> {
     try {
       const { resources } = await this.#read<{ resources: { name: string }[] }>(apiVersionPath(apiVersion))

@@ -45,7 +45,7 @@ export function waitUntilEstablished(
   }
   const wait = async (signal: AbortSignal | undefined): Promise<void> => {
     while (!isEstablished()) {
-      // The watch only saves time. If it fails or its cache lags, the read below decides.
+      // The watch is only an optimization. If it fails or lags, the consistent GET below still finds the CRD's state.
       const failure = await watch(signal).catch((error: unknown) => error)
       if (isEstablished()) return
       await delay(clock, Math.max(RETRY_MS, retryAfterOf(failure, clock.now())), signal)

@@ -204,10 +204,11 @@ function isUntrackedFromKubectl(live: KubeObject): boolean {
 }
 
 /**
- * Checks whether a takeover would really be rejected, with a second dry run of the manifest as written.
+ * Checks whether the server would really reject a takeover whose dry run failed with the error `first`.
  *
- * Neither dry run is conclusive alone: the first still has the old fields, and the second lacks the fields that
- * controllers set. So this returns an error if the server rejects the same field in both.
+ * That dry run still had the old fields, which may have caused the error. A second dry run therefore sends the manifest
+ * as written. It can fail falsely too, because it lacks the fields that controllers set. The rejection is confirmed,
+ * and returned, if both dry runs reject the same field.
  */
 async function confirmRejection(
   context: ManifestContext,
@@ -224,7 +225,7 @@ async function confirmRejection(
     return undefined
   } catch (error) {
     context.signal?.throwIfAborted()
-    // If this request fails for another reason, the first error is the only evidence.
+    // The second dry run failed without a validation result, so trust the first dry run's error.
     if (!isInvalid(error)) return first
     const fields = invalidFields(error)
     return fields.length === 0 || invalidFields(first).some((field) => fields.includes(field)) ? error : undefined

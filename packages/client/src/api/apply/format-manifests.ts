@@ -41,8 +41,8 @@ function formatObject(object: unknown, label: string): string {
   if (!apiVersion || typeof apiVersion !== 'string' || !kind || typeof kind !== 'string') {
     throw new TypeError(`${CALLER}: ${label} lacks apiVersion or kind; set both, because kubectl needs them`)
   }
-  // Guess the plural. It matters only for the few kinds whose fields client-node renames, and their plurals are
-  // regular.
+  // `editWithApiFields` needs the resource's plural. A guess is enough, because all kinds that it converts have regular
+  // plurals.
   const name = `${kind.toLowerCase().replace(/y$/, 'ie')}s`
   const refuse =
     (problem: string): OnLostValue =>

@@ -81,7 +81,7 @@ function toMap(members: readonly unknown[]): Map<unknown, unknown> {
 function needsQuotes(text: string): boolean {
   return (
     UNSAFE_IN_BLOCK.test(text) ||
-    // The YAML library prints such a string as quoted lines, and corrupts any line that is a single space.
+    // When the YAML library quotes a multi-line string itself, it corrupts any line that is a single space.
     (text.includes('\n \n') && UNFIT_FOR_BLOCK.test(text)) ||
     GO_NUMBER.test(text.replaceAll('_', '')) ||
     text.search(NEEDS_ESCAPE) >= 0 ||

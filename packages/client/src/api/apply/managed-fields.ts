@@ -47,8 +47,8 @@ export function fieldsAt(fields: FieldSet | undefined, path: readonly string[]):
 export function removeFields(value: unknown, dropped: FieldSet, kept: FieldSet | undefined): void {
   for (const key of childKeys(dropped)) {
     const place = locate(value, key)
-    // Skip a field that `kept` owns atomically. `dropped` can still list the field's children, if it was recorded in
-    // another API version.
+    // If `kept` lists a field without children, keep the whole field. `dropped` may list children of the same field,
+    // because the two sets can come from different API versions.
     const isKeptWhole =
       key.startsWith('f:') && kept?.[key] && childKeys(kept[key]).length === 0 && !isMember(dropped[key])
     if (place === undefined || isKeptWhole) continue

@@ -75,8 +75,8 @@ export async function unlessDown<T>(context: ManifestContext, step: () => Promis
   } catch (error) {
     const { client, call } = context
     const { settings } = senderOf(client, sessionOptions(call), undefined)
-    // Find out whether the request waited for the server. A non-idempotent write fails at once if its outcome is
-    // unknown.
+    // A failure counts as an outage only if the request has already waited for the server. A non-idempotent write with
+    // an unknown outcome has not waited, because it cannot be retried.
     const hasWaited = budgetOf(settings, undefined).waitForServerMs > 0 && (call.idempotent || !doubtOf(error))
     const failed = failedAttempt(error, settings.clock.now())
     // A write that waited for the server may fail with an ordinary timeout error. Check its last attempt to see whether
@@ -107,7 +107,7 @@ export function resourceOf(
   )
 }
 
-/** Calls `send` with the object's resource, and once more if the cached discovery was outdated. */
+/** Calls `send` with the resource client for `object`. Retries once if the cached discovery turns out to be stale. */
 export async function withResourceOf<T>(
   context: ManifestContext,
   object: KubeObject,

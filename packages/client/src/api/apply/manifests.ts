@@ -59,8 +59,8 @@ export function readManifestText(
   const formerSecrets = new Set<object>()
   const onDuplicate = (map: object, key: string): void => {
     if (key === 'kind' && hasSecretValues(map)) formerSecrets.add(map)
-    // A repeated `metadata` or `items` takes precedence over a repeated `kind`. Some Helm charts repeat `kind`, which
-    // is harmless except in a List.
+    // Record one repeated key per object, preferring `metadata` or `items` to `kind`. A repeated `kind` is harmless
+    // outside a List, and occurs in some Helm charts.
     if (/^(metadata|items)$/.test(key) || (key === 'kind' && !repeatedKeys.has(map))) repeatedKeys.set(map, key)
   }
   const documents = parse(text, caller, onDuplicate)
@@ -121,7 +121,7 @@ interface DocumentContext {
   /** Whether `metadata.generateName` can replace the name. Default false. */
   readonly allowGenerateName?: boolean
   /**
-   * Called for each parsed object and List. If an item inherits its List's type, `typed` is the item with that type.
+   * Called for each parsed object and List. For a List item, `typed` also has any inherited `apiVersion` and `kind`.
    */
   readonly visit: (value: object, place: string, typed?: KubeObject) => void
 }

@@ -35,8 +35,8 @@ export function maskSecret(object: KubeObject, other: KubeObject | undefined, su
     if (PUBLIC_FIELDS.has(key)) return [key, value]
     if (!isRecord(value)) return [key, MASK]
     const map = maskMap(value, other?.[key as keyof KubeObject], () => true)
-    // Mask the map's keys too if they may be lines of a private key. That can happen in a predicted diff, which the
-    // server has not validated.
+    // In malformed YAML, the lines of a private key can become field names, so mask such names too. They can appear in
+    // a predicted diff, which the server has not validated.
     if (!isSplit && !areKeysSecret(Object.keys(map).filter((name) => /[^\w.-]/.test(name)))) return [key, map]
     return [key, Object.fromEntries(Object.values(map).map((mask, index) => [`${MASK} ${index + 1}`, mask]))]
   })

@@ -151,7 +151,8 @@ export class Pruner {
     }
     const found = resources.find((resource) => groupKindOf(resource) === kind)
     if (!found) {
-      // There is nothing to list if this is a diff and the kind's CRD does not exist yet. Its objects then have no uid.
+      // A diff may include a kind whose CRD is not installed yet, so there is nothing to list. Objects of such a kind
+      // are recognizable by their missing uid.
       if (this.#appliedObjects.some((object) => groupKindOf(object) === kind && !object.metadata?.uid)) return []
       const failure = failures.find(({ apiVersion }) => groupKindOf({ apiVersion, kind: kind.split('.')[0]! }) === kind)
       if (failure) this.#skip(kind, failure.error)
@@ -183,7 +184,7 @@ export class Pruner {
   /** Whether to prune an object. An omitted member that must stay is recorded as kept, with a warning. */
   #shouldDelete(object: KubeObject): boolean {
     if (!this.#isOmitted(object)) return false
-    // Skip Endpoints without a warning if they have the label only because their controller copied it from a Service.
+    // Kubernetes copies a Service's labels to its Endpoints. Such Endpoints are not members, so skip them silently.
     if (groupKindOf(object) === 'Endpoints' && !this.#isLabeledByApply(object)) return false
     const reason = this.#reasonToKeep(object)
     if (reason) this.#keep(object, reason)
@@ -208,8 +209,10 @@ export class Pruner {
   }
 
   /**
-   * Whether a member is in a namespace that the input does not use, and so may belong to another environment. This is
-   * checked only without the option `namespace`, because all environments then share one set in the default namespace.
+   * Whether a member is in a namespace that the input does not use, and so may belong to another environment.
+   *
+   * Always false if the caller passed `namespace`. Without that option, the ApplySet is in the default namespace, where
+   * several environments can share it by accident.
    */
   #isInUnusedNamespace({ metadata }: KubeObject): boolean {
     const namespace = metadata!.namespace
@@ -264,8 +267,10 @@ export class Pruner {
   }
 
   /**
-   * Handles a 403 from listing a kind in a namespace. If the input has objects of that kind there, this throws, because
-   * they could never be pruned. Otherwise it only warns, because the kind may be left over from one failed apply.
+   * Handles a 403 from listing a kind in a namespace.
+   *
+   * - Throws if the input has objects of that kind in that namespace, because they could never be pruned.
+   * - Otherwise only warns, because the ApplySet may have recorded the kind during an earlier, failed apply.
    */
   #onForbidden(kind: string, namespace: string, error: KubeError): void {
     const problem = `${error.status?.message ?? error.message}; grant that permission, or remove the kind or namespace from the annotations of ${this.#set.description}`

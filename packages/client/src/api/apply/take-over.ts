@@ -108,8 +108,8 @@ async function takeOver(
   try {
     return await forceOver(migrated)
   } catch (error) {
-    // Restore the managers after a rejection, or a later partial apply would remove kubectl's fields. If that patch
-    // fails too, report the apply's error.
+    // If the server rejected the apply, give the fields back to their previous managers. Otherwise our next partial
+    // apply would remove them. Throw the apply's error even if this rollback fails.
     const isRejected = error instanceof KubeError && [400, 403, 422].includes(error.code)
     if (isRejected) await setManagers(migrated, managedFieldsOf(live)).catch(() => {})
     throw error
@@ -121,8 +121,8 @@ function withManagers(object: KubeObject, managedFields: readonly ManagedFields[
 }
 
 /**
- * Returns `live` with `managedFields`, if it lacks them and the takeover needs them. The server starts to track fields
- * only on an apply, so this gets them from a dry run of an empty apply.
+ * Fills in the `managedFields` of an object that has none, if the takeover needs them. The server creates them on an
+ * object's first apply, so a dry run of an empty apply reveals them.
  */
 async function withManagedFields(
   context: ManifestContext,
@@ -139,11 +139,11 @@ async function withManagedFields(
 }
 
 /**
- * Returns the untracked fields whose values still match the last-applied annotation. Returns `undefined` unless the
- * annotation itself is untracked.
+ * Finds kubectl's fields among those of the manager `before-first-apply`. A field is kubectl's if its value still
+ * matches the last-applied annotation. Returns `undefined` if `before-first-apply` does not own that annotation.
  *
- * Only the server knows the merge keys of lists, so this applies the annotation in a forced dry run. In the result,
- * each field whose value matched belongs to both managers.
+ * The server has to compare the values, because only it knows the merge keys of lists. This function therefore applies
+ * the annotation's manifest in a forced dry run. Each matching field then has both the old and the new manager.
  */
 async function lastAppliedFields(
   context: ManifestContext,
@@ -213,8 +213,8 @@ async function checkConflicts(
   try {
     await sendApply(context, resource, object, { ...options, fieldManager: 'kubectl', dryRun: 'All' })
   } catch (error) {
-    // A 422 means that the conflict check has passed. The object may be invalid only because it still has its old
-    // fields.
+    // Ignore a 422. The server validates only after it has found no conflicts, and the invalid fields may be old ones
+    // that the takeover will remove.
     if (isInvalid(error)) return
     const conflicts = conflictsOf(error)
     if (conflicts.length === 0) throw error

@@ -27,12 +27,12 @@ export function listedFields(fields: FieldSet, listed: FieldSet): FieldSet {
 }
 
 /**
- * Returns the fields that are not in `listed` and need an owner. Without an owner, a field is removed if the manifest
- * omits the enclosing map or list. The result covers metadata, list items, and the keys of a top-level field such as
- * `data` or `spec`.
+ * Returns the fields outside `listed` that must keep an owner during a takeover. These are metadata, list items, and
+ * the direct children of a top-level field such as `data` or `spec`. Without an owner, they would be removed if the
+ * manifest omits their parent.
  *
- * Deeper fields get no owner, so they are removed with their parent. They include the server's defaults, and keeping
- * the defaults of a removed probe would make the object invalid.
+ * Deeper fields are meant to be removed with their parent, because they include the server's defaults. For example,
+ * keeping the defaults of a removed probe would make the object invalid.
  */
 function unlistedFields(fields: FieldSet, listed: FieldSet, path: readonly string[]): FieldSet {
   const children = childKeys(fields).flatMap((key): [string, FieldSet][] => {

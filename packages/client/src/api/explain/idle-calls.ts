@@ -16,7 +16,8 @@ export function conditionTypeWarning(type: string): string | undefined {
 
 /** The warning for using the result of `list()` as a list or an array, for example by reading `items` or `map`. */
 export function listMemberWarning(resource: string, key: string | symbol): string | undefined {
-  // Do not warn for `length`. RxJS reads it from any input, and bundled RxJS is indistinguishable from the application.
+  // Do not warn for `length`, because RxJS reads it on every input. In a bundle, that read would look like a mistake in
+  // the application's own code.
   const isOfArray = key === Symbol.iterator || /^(0|map|filter|find|forEach|some|every)$/.test(String(key))
   if (!isOfArray && key !== 'items' && key !== 'body') return undefined
   const problem = isOfArray ? 'is not an array' : `has no "${String(key)}"`

@@ -76,7 +76,8 @@ export function callOptionRemedy(name: string, value: unknown, request: RequestI
   const methods = methodOptions()
   const key = [request?.subresource, request?.verb].find((each = '') => Object.hasOwn(methods, each))
   if (key) return optionRemedy(name, value, [...methods[key]!, ...ANY_CALL])
-  // The method is unknown, so consider all options. `kind()` and `apply()` validate theirs before building a request.
+  // The calling method is unknown, so search the options of all methods. This happens for `kind()` and `apply()`, which
+  // validate their options before they build a request.
   if (Object.hasOwn(OPTION_REMEDIES, name)) return OPTION_REMEDIES[name]!
   const closest = closestName(name, [
     ...ANY_CALL,

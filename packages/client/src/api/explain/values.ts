@@ -7,7 +7,10 @@ type Container = Record<string, unknown>
 
 const DATA_FIELDS = ['data', 'stringData']
 
-/** Matches words in lower, camel or upper case, with optional digits. Base64 of random bytes rarely matches. */
+/**
+ * Tells plain text from base64. It matches words in lower, camel or upper case, with optional digits, and rarely
+ * matches encoded random bytes.
+ */
 const WORDS =
   /^([a-z]{4}|\d{4})$|^(?=.{8})([A-Z]?[a-z\d]+([A-Z][a-z]{2}[a-z\d]*)*|[A-Z]?[a-z]{4,}[A-Z][a-z]\d*|[A-Z\d]+)$/
 

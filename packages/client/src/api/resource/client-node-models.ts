@@ -41,8 +41,8 @@ export function withApiFields(request: KubeRequest, client: KubeSender): KubeReq
 }
 
 /**
- * Restores the API's field names in an edited object. If a field has both names, such as `_from` and `from`, the value
- * under client-node's name wins, because it must come from the edit.
+ * Converts client-node's field names, such as `_from`, to the API's, such as `from`. If an object has both, `_from`
+ * wins: the server never sends that name, so the caller must have set it.
  */
 export function editWithApiFields<T>(resource: { apiVersion: string; name: string }, edited: T): T {
   const fields = CLIENT_NODE_FIELDS[`${groupOf(resource) ?? ''}/${resource.name}`]

@@ -51,8 +51,8 @@ export function createOrUpdate<T extends KubeObject>(
   // Read consistently. A stale object could already match the desired state, and the write would be wrongly skipped.
   const read = (): Promise<T> => resource.get(name, { ...options, consistent: true })
 
-  // `object` may be a template from another namespace or of another kind. `mutate` can correct that, so validate its
-  // result instead of `object`.
+  // `object` may have another namespace or kind, which `mutate` is allowed to correct. So validate the result of
+  // `mutate`, not `object`.
   const isFromElsewhere = isInOtherNamespace(object, resource)
   const checkNamespace = (wanted: T): void => {
     const namespace = wanted.metadata?.namespace || (source === 'default' ? object.metadata?.namespace : '')
@@ -62,7 +62,8 @@ export function createOrUpdate<T extends KubeObject>(
   const attempt = async (): Promise<T> => {
     let fromTemplate: Promise<T> | undefined
     const newObject = (): Promise<T> => (fromTemplate ??= mutated(cloneValue(object)))
-    // Check the namespace here. An update sends the stored object, so the server would never see the mismatch.
+    // Reject a wrong namespace in the client. The server cannot detect it, because an update is built from the stored
+    // object rather than from `object`.
     if (isFromElsewhere && source !== 'in') checkNamespace(await newObject())
     let stored = await read().catch((error: unknown) => (isNotFound(error) ? undefined : Promise.reject(error)))
     if (!stored) {
@@ -93,7 +94,7 @@ export function createOrUpdate<T extends KubeObject>(
   const { clock, random } = resource.client.session.options
   const written = retryOnConflict(attempt, { tries, clock, random, ...(signal && { signal }) })
   return written.catch((error: unknown) => {
-    // The GET's error about an unknown option lists only the options of a GET, so also mention "tries".
+    // An "unknown option" error comes from `get()`, whose list of valid options lacks "tries". Add that option.
     if (messageOf(error).startsWith('KubeClient: unknown option')) {
       throw withRemedy(error, 'createOrUpdate also accepts "tries", the maximum number of attempts')
     }

@@ -17,7 +17,7 @@ export interface DiscoveredResource {
   readonly name: string
   readonly kind: string
   readonly namespaced: boolean
-  /** Absent if another copy of this package has filled the cache. */
+  /** The names of the subresources. An entry that another installed copy of this package has cached may lack them. */
   readonly subresources?: readonly string[]
 }
 
@@ -60,8 +60,8 @@ export class Discovery {
   }
 
   /**
-   * Looks up the resources of an API version, retrying for up to `maxMs`. It uses the cached resources if they include
-   * `name`, or if discovery fails. `served` is `undefined` if discovery fails and nothing is cached.
+   * Returns the resources of an API version as `served`. If the cache lacks the resource `name`, it asks the server,
+   * retrying for up to `maxMs`. If that fails, `served` is the cached list, or `undefined` if there is none.
    */
   async tryResources(
     apiVersion: string,
@@ -80,8 +80,8 @@ export class Discovery {
   }
 
   /**
-   * Whether discovery lists the resource without this subresource. Returns false if discovery fails. A missing
-   * subresource is always confirmed with the server, because the CRD may have changed since it was cached.
+   * Whether the resource exists but lacks `subresource`. Returns false if discovery fails. It always asks the server
+   * before returning true, because the CRD may have changed since it was cached.
    */
   async lacksSubresource(apiVersion: string, name: string, subresource: string, limits: CallOptions): Promise<boolean> {
     if (this.cached(apiVersion, name)?.subresources?.includes(subresource)) return false

@@ -35,7 +35,7 @@ export async function sendWithoutRejectedMessages<R>(
     const body = error instanceof KubeError && withoutEmptyMessages(request, error)
     if (!body) throw error
     const result = await sendWithoutRejectedMessages({ ...request, body }, send, client).catch((later: unknown) => {
-      // If the schema requires `message`, the first error had another cause, so throw that error.
+      // If the server now demands `message`, removing it was the wrong fix. Throw the original error in that case.
       throw later instanceof KubeError && later.message.includes('.message: Required value') ? error : later
     })
     warnOfRemovedMessages(client, request)
@@ -60,7 +60,7 @@ function withoutEmptyMessages({ body, contentType = '' }: KubeRequest, error: Ku
   if (fields.length === 0) return undefined
   const copy = typeof body === 'string' ? tryParse(body) : copyJson(body)
   const messages = findEmptyMessages(copy)
-  // Prefer the conditions that the error names exactly, because other conditions may require their messages.
+  // If the error names specific conditions, remove only their messages. Other conditions may require the field.
   const named = messages.filter(({ field }) =>
     fields.some((each) => each === field || each.includes(`${field}.message`)),
   )

@@ -143,7 +143,7 @@ function fromList(list: KubeList<KubeObject>, isWhole: boolean, now: number): Pa
     { name: 'Name', type: 'string', format: 'name', description: 'The name of the object.', priority: 0 },
     { name: 'Age', type: 'string', format: '', description: 'The time since the object was created.', priority: 0 },
   ]
-  // Leave a response without items to the pager, which accepts an empty list and rejects anything else.
+  // If `items` is missing, pass the response on. The pager decides whether it is an empty list or invalid.
   if (!Array.isArray(list.items)) return { ...(list as KubeList<never>), columnDefinitions }
   const items = withItemTypes({ ...list, items: list.items.filter(Boolean) }).items.map((object) => {
     const { metadata = {} } = object

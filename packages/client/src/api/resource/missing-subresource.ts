@@ -26,7 +26,8 @@ export async function explainMissingSubresource(
   if (!(error instanceof KubeError && isNotFound(error))) return error
   const { details } = error.status ?? {}
   const mayBeCustom = groupOf({ apiVersion })?.includes('.')
-  // Skip discovery after a bare 404. It may come from a test stub, which expects no further request.
+  // Ask discovery only if the 404 looks like the API server's. Any other 404 may come from a test stub, which expects
+  // no further request.
   const isAmbiguous = details?.name ? mayBeCustom && details.kind !== 'namespaces' : isNoSuchRoute(error)
   if (!isAmbiguous) return error
   const limits = explanationLimits(client, options, error)

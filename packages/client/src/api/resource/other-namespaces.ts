@@ -5,7 +5,10 @@ import type { CallOptions } from '../transport/kube-request.ts'
 import { namespaceSourceOf } from '../../registries/namespace-source.ts'
 import type { Collection } from './observe-listing.ts'
 
-/** The clients whose namespace came from `with()`, and not from a kubeconfig or pod. They probably serve one tenant. */
+/**
+ * The clients created by `with({ namespace })`, and their derived clients. Each probably serves one tenant, unlike a
+ * client that got its namespace from a kubeconfig or pod.
+ */
 export const tenantClients: WeakSet<object> = new WeakSet()
 
 /**
@@ -18,7 +21,8 @@ export function otherNamespacesCheck(
 ): ((page: KubeList<KubeObject>) => void) | undefined {
   const { client, name } = resource
   if (!client.namespace || !tenantClients.has(client) || namespaceSourceOf(resource) !== 'omitted') return undefined
-  // Do not warn for a namespace selector, or for a cache, which may hold all namespaces for different readers.
+  // Do not warn if the caller selects on `metadata.namespace`. Nor warn about a cache's background list, which may load
+  // all namespaces on purpose.
   if (background || String(fieldSelector).includes('metadata.namespace')) return undefined
   return ({ items }) => {
     if (!items.some(({ metadata }) => metadata?.namespace && metadata.namespace !== client.namespace)) return

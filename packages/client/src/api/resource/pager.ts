@@ -20,7 +20,10 @@ type FetchPage<T> = (
   overrides?: { readonly signal: AbortSignal },
 ) => Promise<Partial<KubeList<T>>>
 
-/** Called before a page is requested, with the last item so far. Returns a function that receives the page. */
+/**
+ * Called before each page is requested. `previous` is the last item received so far. The returned function is called
+ * with the page when it arrives.
+ */
 export type PageObserver<T> = (previous: T | undefined) => (page: KubeList<T>) => void
 
 interface PagerOptions<T> {

@@ -298,17 +298,19 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     const filter = ShardFilter.of(this, shardSelector)
     const path = this.#path()
     const accept = metadataOnly ? acceptAs('PartialObjectMetadataList') : undefined
-    // Do not record the items of a resumed list, because the caller's token does not reveal where the page begins.
+    // The session records which range of objects each page covers. Skip that if the caller passed `continue`, because
+    // the start of the range is unknown.
     const observe = call.background || start ? undefined : observeListing<T>(this, selectors)
     const fetchPage = (token: string | undefined, overrides?: CallOptions): Promise<KubeList<T>> => {
       const position = token ? { continue: token } : { resourceVersion, resourceVersionMatch }
       const query = { ...selectors, limit, ...position }
       const request = { method: 'GET', path, query, accept }
-      // Retry later pages here, even if the caller has its own retry loop. That loop would discard the earlier pages.
+      // Enable retries for every page after the first, even if the caller has its own retry loop. The caller's loop
+      // would restart the list from the first page.
       const pageCall = { ...call, ...overrides, ...(token && isStep(call) && { maxWaitMs: Infinity }) }
       if (!observe) return this.client.request(request, pageCall)
-      // Mark the request as `background`, so that `observe` records the page instead of the session. The session would
-      // record only the resourceVersion, without the items.
+      // `background` turns off the session's automatic recording, which would store only the resourceVersion. `observe`
+      // records the page with its items instead.
       const sent = this.client.request<KubeList<T>>(request, { ...pageCall, background: true })
       return Promise.resolve(sent).catch(async (error: unknown) => {
         // Explain the error here, because the client skips that for background lists.
@@ -316,7 +318,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       })
     }
     const check = otherNamespacesCheck(this, options)
-    // Warn if the listing is used like a list. A Proxy, unlike a getter, keeps `'items' in result` false.
+    // Warn if the caller forgets `.all()` and reads a property such as `items`. This uses a Proxy, because a getter
+    // would make `'items' in result` true.
     return new Proxy(paginate<T>(path, fetchPage, { start, signal: call.signal, observe, filter, check }), {
       get: (listing, key): unknown => {
         const warning = key in listing ? undefined : listMemberWarning(this.name, key)
@@ -373,7 +376,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
       onOpen?.()
       return watchEvents<WatchEvent<T>>(body)
     }
-    // Set no deadline for an informer, which has its own limits, or for a custom sender, which may have no session.
+    // Enforce `timeoutSeconds` in the client too. Informers are exempt because they have their own limits, and custom
+    // `KubeSender`s because they may have no session.
     const isLimited = Number(timeoutSeconds) > 0 && !call.background && findTransport(this.client) !== undefined
     const limit = isLimited ? new WatchDeadline(this.client.session, Number(timeoutSeconds)).limit : undefined
     const request = { method: 'GET', path: this.#path(), query, accept }

@@ -32,7 +32,9 @@ export function conflictBackoff(environment: Environment): Backoff {
   return new Backoff({ initialMs: 10 }, environment)
 }
 
-/** Wraps a thrown value, because p-retry replaces any value that is not an Error of this realm. */
+/**
+ * Carries a thrown value through p-retry as its `cause`. p-retry would replace a value that fails `instanceof Error`.
+ */
 class FailedAttempt extends Error {}
 
 /**

@@ -34,7 +34,8 @@ export class WatchDeadline {
     let cancelTimer: (() => void) | undefined
     let expireAfter!: (ms: number) => void
     const overdue = new Promise<never>((_, reject) => {
-      // Yield twice before failing. After a blocked event loop or a fake clock's jump, events may still be unread.
+      // Wait two event loop turns before failing, so that events that have already arrived are read first. The timer
+      // can fire ahead of them if the event loop was blocked or a fake clock jumped.
       const expire = (): void => nextTask(() => nextTask(() => reject(new WatchOverdue())))
       expireAfter = (ms): void => {
         cancelTimer?.()

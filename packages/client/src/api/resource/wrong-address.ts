@@ -14,15 +14,17 @@ import { namespaceRequired } from './missing-namespace.ts'
 /** Matches the 404 for an unknown URL, as opposed to the 404 for a missing object. */
 const NO_SUCH_ROUTE = /could not find the requested resource|404 page not found/
 
-/** The time limit for discovery that a write depends on. It equals kube-apiserver's request timeout. */
+/**
+ * The discovery timeout when a write needs to know its resource's scope. It equals kube-apiserver's request timeout.
+ */
 const MAX_LOOKUP_MS = 60_000
 
-/** The collection paths of each client's pending writes that {@link seekScope} has registered. */
+/** For each client, the collection paths of the writes in flight that were passed to {@link seekScope}. */
 const scopeSeekers = new WeakMap<object, Set<{ readonly path: string }>>()
 
 /**
- * Registers a pending write that must be resent without a namespace if its resource is cluster-scoped. Only discovery
- * can reveal the scope, so discovery gets a longer timeout until the write settles.
+ * Gives discovery a longer timeout for `path` until `write` settles. Use it for a write that has guessed that its
+ * resource is namespaced. If the guess is wrong, the write can only be corrected with discovery's result.
  */
 export function seekScope<R>(client: KubeSender, path: string, write: Promise<R>): Promise<R> {
   const seeker = { path }
@@ -54,7 +56,8 @@ export async function explainAddress(
   if (!request) return error
   const { resource, namespace } = request
   const apiVersion = apiVersionOf(request)
-  // Skip discovery for a namespaced informer. It may be polling for a missing CRD, and would send twice the requests.
+  // Skip discovery for a namespaced informer. The informer may be polling for a missing CRD, and a lookup after each
+  // 404 would double its requests.
   if (!mayHaveWrongScope(request, error) || (namespace && background)) return explainUnknown(error, request, client)
   const isNeeded = [...(scopeSeekers.get(client) ?? [])].some(({ path }) => sent.path.startsWith(path))
   const lookup = isNeeded ? { maxMs: MAX_LOOKUP_MS } : { maxMs: explanationMs(client, error), accept: OPTIONAL_ACCEPT }
@@ -114,7 +117,8 @@ function apiVersionOf({ group, version }: RequestInfo): string {
 }
 
 function mayHaveWrongScope({ namespace, verb }: RequestInfo, error: KubeError): boolean {
-  // Ignore a bare 404. It may come from a test stub, which expects no discovery request.
+  // Require the API server's message for an unknown URL. Any other 404 may come from a test stub, which expects no
+  // discovery request.
   if (namespace) return isNoSuchRoute(error)
   // A list never needs a namespace. This also covers watches, which have the same path.
   return verb !== 'list' && [400, 404, 405].includes(error.code)

@@ -9,9 +9,9 @@ interface AxiosCredentials {
 }
 
 /**
- * Returns a view of an axios instance that sends every request as `identity`. The credentials are replaced last,
- * because defaults and interceptors may set their own. This also covers a request that an interceptor resends after a
- * 401.
+ * Wraps an axios instance so that it sends every request as `identity`. The wrapper sets the credentials just before
+ * sending, so they override any from axios defaults or interceptors. That holds even if an interceptor resends the
+ * request after a 401.
  *
  * @throws TypeError if the instance has credentials that take precedence over a token and cannot be removed
  */

@@ -16,7 +16,7 @@ export function trackStream(origin: string, session: WarningSession): () => void
   }
   if (streams.open.add(release).size < WARN_AT || streams.checked) return release
   streams.checked = true
-  // Checking `location` first spares Node from loading its fetch implementation.
+  // Check `location` first, because `isBrowserFetch()` would make Node load its fetch implementation.
   if (!('location' in globalThis) || !isBrowserFetch() || isMultiplexed(origin)) return release
   logWarning(
     session,

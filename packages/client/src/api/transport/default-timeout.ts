@@ -8,14 +8,15 @@ const REQUEST_MS = 60_000
 export function withDefaultTimeout<Options extends CallOptions>(client: KubeSender, options: Options): Options {
   const timeoutMs = findTransport(client)?.link.timeoutMs ?? resilientTimeoutMs(client, options)
   if (timeoutMs === undefined || options.timeoutMs !== undefined) return options
-  // A call's own timeout replaces the session's `maxWaitMs`, but a default timeout may only shorten it.
+  // Lower the retry limit `maxWaitMs` to the default timeout if that is shorter. Unlike a timeout that the caller
+  // passes, the default timeout never raises the limit.
   const maxWaitMs = options.maxWaitMs ?? (timeoutMs < client.session.options.maxWaitMs ? timeoutMs : undefined)
   return { ...options, timeoutMs, maxWaitMs }
 }
 
 /**
- * Whether the timeout restarts whenever data arrives. This applies to the default timeout of `resilient` for `log` and
- * `proxy`, whose duration the server does not limit.
+ * Whether the timeout is an idle timeout, which restarts whenever data arrives. True for `log` and `proxy` requests
+ * that use the default timeout of `resilient`. The server lets those requests run for any length of time.
  */
 export function timeoutCountsSilence(client: KubeSender, request: KubeRequest, options: CallOptions): boolean {
   const transport = findTransport(client)

@@ -31,7 +31,7 @@ export async function encodeBody(
   return json.text.replace(UNSAFE_IN_YAML, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)
 }
 
-/** Reads the stored object, which has the exact values of 64-bit integers that were rounded when the body was cloned. */
+/** Reads the stored object to recover the exact values of 64-bit integers. A cloned body has only rounded values. */
 async function readStored(
   reader: ObjectReader,
   path: string,

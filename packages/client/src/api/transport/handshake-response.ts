@@ -47,8 +47,9 @@ export function onUpgrade(socket: object, listener: (connection: object) => void
 }
 
 /**
- * Makes `ws` accept a server that selects v5 or no subprotocol, although the client offered only v4. The connection is
- * treated as v4, which is safe because v5 only adds a client message. Reconnecting instead would run the command twice.
+ * Rewrites the handshake response to say v4 if the server has selected v5 or no subprotocol. `ws` would reject that
+ * response when the client offered only v4, and reconnecting would run the command twice. Speaking v4 is safe, because
+ * v5 only adds one message that clients can send.
  */
 export function acceptAsV4(socket: object, offered: readonly string[]): void {
   if (!offered.includes(PROTOCOL_V4) || offered.includes(PROTOCOL_V5)) return
@@ -62,7 +63,10 @@ export function hidesResponse(socket: object): boolean {
   return !eventsOf(socket)
 }
 
-/** Returns the socket if it emits the handshake events of `ws`. Bun's replacement does not, and warns for each listener. */
+/**
+ * Returns the socket if it emits the handshake events of the `ws` package. Bun's built-in version of `ws` lacks these
+ * events, and prints a warning if you listen for them.
+ */
 function eventsOf(socket: object): HandshakeEvents | undefined {
   return 'on' in socket && !('Bun' in globalThis) ? (socket as HandshakeEvents) : undefined
 }

@@ -5,8 +5,8 @@ import { onAbort, standardSignal } from '../../lib/signal.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 
 /**
- * A call that ends when its client closes. It has no `abort` method, because an older installed copy of this package
- * may have created it.
+ * A call that ends when its client closes. Do not add `abort` to this type: calls created by older installed copies of
+ * this package lack that method.
  */
 export interface BoundCall {
   /** Aborts with the caller's signal or when the client closes, until `release` is called. */

@@ -49,13 +49,13 @@ export async function outlast<T>(
   }).finally(bound.release)
   if (outcome.kind === 'ok') return value as T
   signal?.throwIfAborted()
-  // A custom `KubeSender` may have replaced a transient error with an unrecognizable one. Call it once more with
-  // retries enabled, so that the client that it wraps can retry.
+  // A custom `KubeSender` that wraps a client may throw its own errors, so we cannot tell whether this one is
+  // transient. Repeat the call with retries enabled, and let the wrapped client decide.
   if (status === 0 && outcome.kind === 'failed' && !findTransport(client)) return call({ signal })
   throw outcome.kind === 'unavailable' && !waitForServerMs ? withOutageRemedy(error) : error
 }
 
-/** The part of {@link Attempts} that a client determines. */
+/** Returns the client's session, settings and server, in the form that the retry loop needs. See {@link Attempts}. */
 export function senderOf(
   client: KubeSender,
   options: RequestOptions,
@@ -67,8 +67,8 @@ export function senderOf(
 }
 
 /**
- * Returns how long a function such as `waitFor` retries failed requests. If it has no timeout, the limit is
- * `maxWaitMs`, so that a lasting outage causes an error.
+ * Returns how long a function such as `waitFor` retries failed requests. With a timeout, it retries until the timeout
+ * aborts it. Without one, it stops after `maxWaitMs`, so that a lasting outage causes an error.
  */
 export function timeOfWait({ session }: KubeSender, timeoutMs: number | undefined): number {
   return timeoutMs === undefined ? session.options.maxWaitMs : Infinity

@@ -7,8 +7,8 @@ import { OPTIONAL_ACCEPT } from './optional-read.ts'
 const TIMEOUT_MS = 5000
 
 /**
- * Asks `/readyz` whether the server is still starting. A 403 can also mean that it is, because every user may read that
- * path once the RBAC rules have loaded.
+ * Asks `/readyz` whether the server is still starting. Every user may normally read that path, so a 403 can mean that
+ * the server has not loaded its RBAC rules yet.
  */
 export async function isStarting(
   client: Pick<KubeSender, 'stream'>,

@@ -62,7 +62,7 @@ export async function objectOf(reply: Reply): Promise<object> {
   listener?.transform(text)
   listener?.flush()
   const isProxied = !json && requestInfo(request)?.subresource === 'proxy'
-  // An empty body means success for a delete in some aggregated APIs, and for any request to a proxied application.
+  // Accept an empty body from a DELETE, as some aggregated APIs send one. Also accept it from the `proxy` subresource.
   if (!text && (request.method === 'DELETE' || isProxied)) {
     return { kind: 'Status', status: 'Success', code: response.status }
   }

@@ -11,7 +11,7 @@ import { type Reply, fetchResponseOf, hasType, notAnObject, refuseDeclaredSize, 
 /** Maps each stream from {@link streamOf} to its response and its underlying reader. */
 const origins = new WeakMap<ByteStream, Reply & { readonly reader?: ChunkReader }>()
 
-/** Stands in for the request in error messages, if an override of `stream()` has replaced the original stream. */
+/** A placeholder for error messages. A watch's request is unknown if a custom `stream()` returned its own stream. */
 const UNKNOWN_REQUEST = { method: 'GET', path: 'of a watch' }
 
 const NO_LISTENER: Listener = { transform() {}, flush() {} }
@@ -40,8 +40,8 @@ export function streamOf(reply: Reply, call: BoundCall): ByteStream {
 }
 
 /**
- * Yields a watch's events in batches. Unless an override of `stream()` has replaced the stream, each event is parsed
- * only once, for both the session and the caller.
+ * Yields a watch's events in batches. Normally each event is parsed once, and shared by the session and the caller. If
+ * a custom `stream()` returned its own stream, that stream is parsed separately.
  */
 export function watchEvents<T>(stream: ByteStream): AsyncGenerator<T[]> {
   const { request = UNKNOWN_REQUEST, reader, listener } = origins.get(stream) ?? {}
@@ -81,7 +81,10 @@ export function responseOf(stream: ByteStream): Reply['response'] | undefined {
   return origins.get(stream)?.response
 }
 
-/** Throws if a log is really a gateway's HTML page. It checks the text too, because some stubs label any text as HTML. */
+/**
+ * Throws if a log request returned a gateway's HTML page. The body must look like HTML too, because some test stubs
+ * send plain text as `text/html`.
+ */
 function refuseWebPage(stream: ByteStream, start: string): void {
   const origin = origins.get(stream)
   if (origin && hasType(origin, /^text\/html/i) && /^\s*<[!?a-z]/i.test(start)) throw notAnObject(origin.request, start)

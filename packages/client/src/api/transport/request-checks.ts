@@ -60,7 +60,7 @@ export function stringifyBody(session: WarningSession, request: KubeRequest): En
     if (canScale && field === 'spec.replicas' && typeof value !== 'function') {
       throw ownError(new TypeError(`${method} ${path} was not sent, because it could scale down: ${message}`))
     }
-    // Deduplicate by the path without its list indexes and last segment, so that a list or map causes only one warning.
+    // Warn only once per list or map. The deduplication key therefore omits list indexes and the last field name.
     warn(message, lostValueMessage(field.replaceAll(/\.\d+\b|\.[^.]*$/g, ''), value))
   }
   const json = stringifyJson(body, undefined, onLost)

@@ -15,7 +15,7 @@ export const NODE_TRANSPORT: unique symbol = Symbol('NodeTransport')
 
 /** Describes this package's own HTTP client for Node, which can send a header several times. */
 export interface NodeTransport {
-  /** The transport that implements the `fetch` option. It is absent if that `fetch` has been wrapped. */
+  /** The transport behind the client's `fetch` option. Absent if another function wraps that `fetch`. */
   readonly http?: HttpTransport
   /** Opens WebSockets, which also support repeated headers. */
   readonly webSocket: WebSocketFactory
@@ -61,7 +61,9 @@ export class ServerLink {
   readonly #node: NodeTransport | undefined
   readonly #http: HttpTransport | undefined
   readonly #axios: AxiosLike | undefined
-  /** The name of the HTTP transport, if it joins repeated headers. */
+  /**
+   * The HTTP transport's name, for error messages. Set only if it joins the values of a repeated header with commas.
+   */
   readonly #joiningTransport: string | undefined
   #closing: Promise<void> | undefined
 

@@ -21,9 +21,9 @@ export function toTransportRequest(
 }
 
 /**
- * Whether to pass an abort signal to the transport. A custom `fetch` may add its own signal when it receives none, so
- * it gets a signal only if the call has a signal or a timeout. Without a signal, the client cancels response bodies
- * directly.
+ * Whether to pass an abort signal to the transport. A custom `fetch` gets one only if the caller set `signal` or a
+ * timeout. Such a `fetch` may have a default signal, which ours would displace. If no signal is passed, the client
+ * stops a response by cancelling its body.
  */
 export function mayPassSignal(link: ServerLink, http: HttpTransport, options: CallOptions): boolean {
   const isOurTransport = link.ownsConnections || http.fetch === globalFetch

@@ -109,7 +109,9 @@ export class Transport {
     return (this.#settings ??= overrideSettings(this.session.options, this.withDefaults({})))
   }
 
-  /** Adds the client's defaults, which override those of its session, to a call's checked options. */
+  /**
+   * Fills in a call's validated options with the client's defaults. These take precedence over the session's options.
+   */
   withDefaults(options: RequestOptions): RequestOptions {
     const { session: original, defaults } = this.link
     if (this.session === original) return { ...defaults, ...options }
@@ -248,11 +250,12 @@ export class Transport {
   async #exchange(http: HttpTransport, url: string, request: TransportRequest, context: CallContext): Promise<Reply> {
     const { session } = this
     if (!isCustomized(session)) return exchange(session, http, url, request, context)
-    // Give a customized session real `Response` objects. Its overrides may use any member, return their own response,
-    // or change the parsed body.
+    // The application has overridden session methods, so use `fetch` to give them a real `Response`. An override may
+    // use any part of the response, replace it, or change its parsed body.
     const fetch = http === this.#http ? this.fetch : wrapFetch(http.fetch, session)
     const send: HttpTransport['send'] = (target, each) => fetch(target, { ...each, freshRead: context.options })
-    // Follow redirects outside the session, so that it records a write under the URL that later reads use.
+    // Send each redirect through the session as a new request. The session then records a write under its final URL,
+    // where later reads look for it.
     return { ...context.reading, response: await sendKeepingMethod(send, url, request) }
   }
 

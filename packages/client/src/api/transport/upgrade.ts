@@ -68,8 +68,8 @@ export async function upgrade(
   try {
     const attempt = waits ? openIfAvailable : open
     const result = await retryAttempts({ ...sender, path: given.request.path, signal, hasEffect: true, attempt })
-    // Connect even if `/version` returned 403. The retry loop has already waited for a starting server, so the user
-    // simply lacks access to that path.
+    // Connect even if `/version` returned 403. A starting server can send a 403, but the retry loop has waited for
+    // startup to end. This 403 only means that the user may not read `/version`.
     const { connection, error, outcome } = result.isVersionCheck && result.status === 403 ? await open() : result
     if (!connection) throw !waits && outcome.kind === 'unavailable' ? withOutageRemedy(error) : error
     connection.socket.addEventListener('close', release)
@@ -113,7 +113,7 @@ function openOnce(transport: Transport, { request, protocols, signal }: Upgrade)
       if (isUnsent && !signal?.aborted) return { ...result, outcome: { kind: 'unavailable' }, refusal: 'unsent' }
       const { status, text = '' } = failed?.refusal ?? {}
       if (status === result.status && status < 500) return result
-      // An unreachable node is not an outage of the cluster, so it gets only the short retries of `resilient`.
+      // If only the node is unreachable, do not wait as for a cluster outage. With `resilient`, it is retried briefly.
       if (status && result.status >= 500 && isNodeUnreachable({ status, body: jsonOf(text) }))
         return { ...result, outcome: { ...result.outcome, kind: 'failed' }, refusal: 'node-unreachable' }
       return { status: 0, outcome: { kind: 'failed' }, error }
@@ -122,11 +122,13 @@ function openOnce(transport: Transport, { request, protocols, signal }: Upgrade)
 }
 
 /**
- * Returns the refused handshake's response if it reports a problem with the node. Repeating the request without the
- * upgrade cannot reveal such a problem, because that request never reaches the node.
+ * Returns the response to a refused handshake if it reports a problem with the pod's node:
  *
- * A kubelet's refusal arrives as plain text, and an unreachable node is reported in a Status. Any other response comes
- * from a proxy.
+ * - a plain-text error from the kubelet
+ * - a Status, which is how the API server reports an unreachable node
+ *
+ * Any other response comes from a proxy. Only the handshake can show a node's problem, because a request without the
+ * upgrade never reaches the node.
  */
 function nodeResponse({ refusal }: HandshakeError): Response | undefined {
   if (!refusal || NOT_UPGRADED.test(refusal.text)) return undefined

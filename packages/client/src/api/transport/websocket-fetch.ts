@@ -13,14 +13,15 @@ import {
 } from './websocket.ts'
 
 /**
- * This subprotocol selects raw bytes for a log. Watches offer it too, so that the server has a subprotocol to select.
- * The server never selects the one that carries the bearer token.
+ * The subprotocol for receiving a log as raw bytes. Watches offer it too, because the server must select one of the
+ * offered subprotocols. A bearer token may also be sent as a subprotocol, but the server never selects that.
  */
 const PROTOCOLS = ['binary.k8s.io']
 const NEWLINE = 0x0a
 
 /**
- * Returns a `fetch` that runs watches over WebSocket. After a failed handshake, `httpFetch` gets the server's error.
+ * Returns a `fetch` that runs watches over WebSocket. If the handshake fails, it repeats the request with `httpFetch`
+ * to find out why.
  */
 export function webSocketWatchFetch(create: WebSocketFactory, httpFetch: Fetch, clock: Clock): Fetch {
   return async (input, init = {}) => {

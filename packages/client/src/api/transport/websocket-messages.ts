@@ -104,7 +104,8 @@ export class MessageReceiver {
     if (this.#isIdle && !this.#isPaused) {
       if (this.#pongDeadline) this.#pongDeadline.ping()
       else if (this.#control.ping) this.#control.ping()
-      // With v4, send an empty message too. The peer is the container runtime, whose idle timeout ignores pings.
+      // Send an empty message if the socket cannot ping, or if it uses v4. With v4, the peer is the container runtime,
+      // and pings do not reset its idle timeout.
       const needsMessage = !this.#control.ping || this.#socket.protocol === PROTOCOL_V4
       if (needsMessage && IGNORES_EMPTY_MESSAGES.test(this.#socket.protocol)) this.#socket.send(new Uint8Array(0))
     }

@@ -102,8 +102,8 @@ type WithNumericQuantities<T, Pair = BuiltInInputs> = Pair extends [infer Kind, 
   : never
 
 /**
- * An object to create or update. Quantities may also be numbers, except for a client that accepts only `T`. Fakes and
- * subclasses of such a client may rely on the argument being a `T`.
+ * An object to create or update. If `Input` accepts any `KubeObject`, quantities may also be numbers. Other clients do
+ * not allow that, because their fakes and subclasses may rely on receiving a `T`.
  */
 export type Writable<T, Input> = T | Input | (KubeObject extends Input ? WithNumericQuantities<T> : never)
 

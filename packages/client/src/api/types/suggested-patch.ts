@@ -1,11 +1,11 @@
 import type { DeepPartial } from './inference.ts'
 
 /**
- * Accepts any patch, and makes an editor suggest the fields of `T`. The union avoids `unknown`, which would absorb its
- * other members.
+ * Accepts any patch, and makes an editor suggest the fields of `T`. It uses `{} | null | undefined` in place of
+ * `unknown`, because a union with `unknown` loses all suggestions.
  *
- * `Patch` is a type parameter of the method, so that `Parameters<…>` still gives `unknown`. An overload is no
- * alternative: without `noImplicitAny`, it would leave the parameters of a mock untyped.
+ * `Patch` is the method's type parameter. It keeps the patch's type `unknown` in `Parameters<…>`. An overload could do
+ * that too, but a mock's parameters would then be untyped in projects without `noImplicitAny`.
  */
 export type SuggestedPatch<T, Patch> =
   | Patch

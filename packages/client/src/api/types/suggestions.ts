@@ -50,13 +50,14 @@ type FieldsOf<ApiVersion extends string, Kind> = Kind extends string
 type KnownManifest<ApiVersion> = ApiVersion extends string ? FieldsOf<ApiVersion, NamesIn<Kinds, ApiVersion>> : never
 
 /**
- * A union member that no manifest matches. It stops TypeScript from using the union for inference until `M` is known,
- * so an argument such as `load<T = Pod>()` keeps its default type.
+ * A dummy member of `SuggestedManifest`, which no manifest matches. Because it depends on `M`, TypeScript does not
+ * infer an argument's type from that union. An argument such as `load<T = Pod>()` therefore keeps its default type.
  */
 type Uninferred<M> = { apiVersion: ''; kind: ''; [Symbol.toStringTag]: M }
 
 /**
- * Accepts `M`, and suggests the fields of every known kind. A conditional type could select the fields of `M`'s kind,
- * but would change the inferred type of an argument such as `setControllerReference(owner, manifest)`.
+ * Accepts `M`, and makes an editor suggest the fields of every known kind. Suggesting only the fields of `M`'s kind
+ * would need a conditional type. That would change how TypeScript infers generic arguments such as
+ * `setControllerReference(owner, manifest)`.
  */
 export type SuggestedManifest<M> = M | KnownManifest<VersionsIn<Kinds>> | Uninferred<M>
