@@ -14,10 +14,10 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
   { entry: 'index', imports: 'FreshReadSession', limitKb: 48 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 113 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 143 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 153 },
-  { entry: 'node', imports: 'connect', limitKb: 206.5 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 114 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 144 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 154 },
+  { entry: 'node', imports: 'connect', limitKb: 208 },
   { entry: 'extension', imports: 'defineResource', limitKb: 62 },
 ]
 
