@@ -202,7 +202,10 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
     return this.#state.queue.pendingKeys()
   }
 
-  /** Starts no more reconciles until `work` has resolved or rejected. Changes are still queued. */
+  /**
+   * Takes no more keys from the queue until `work` has resolved or rejected. A key that is already waiting for its
+   * sources is still reconciled. Changes are still queued.
+   */
   pauseUntil(work: Promise<unknown>): void {
     this.#pauses++
     void Promise.allSettled([work]).then(() => {

@@ -40,7 +40,7 @@ export interface ServedWebhook {
  * A new leader also reconciles the objects that were deleted while it was a standby, and remembers at least the last
  * 10,000 of them. `reconcileMissing` may therefore run again for an object that its predecessor has handled.
  *
- * At start-up, the operator warns if objects are still stored in a version that `defineResource` no longer lists. To
+ * At start-up, the operator warns if a CRD's `storedVersions` has a version that `defineResource` no longer lists. To
  * check this, it reads the CRD of each defined resource that its webhooks or its client use, if RBAC allows.
  *
  * `runOperator` rejects after each of these failures:

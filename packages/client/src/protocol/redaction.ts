@@ -166,7 +166,7 @@ function spellingsOf(value: string): string[] {
   ]
 }
 
-/** Redacts `value` in the message, except where it is part of one of `names`. */
+/** Redacts `value` in the message, except within one of `names`. A short value is also kept within a longer word. */
 function withoutValue(message: string, value: string, names: readonly string[]): string {
   const isWordCharacter = (at: number): boolean => /[A-Za-z\d]/.test(message[at] ?? '')
   return message.replaceAll(value, (_, at: number) => {

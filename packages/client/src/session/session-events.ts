@@ -85,11 +85,11 @@ export interface SessionEvents {
     readonly scope?: 'group' | 'cluster'
   }) => void
   /**
-   * The server returned a 429 that asks the client to slow down. If a 429 names a resource version, the read is retried
-   * at that version, and a 504 for that retry also emits this event.
+   * The server returned a 429 that asks the client to slow down. If the session retries a read at the version that a
+   * 429 names, a 504 for that retry also emits this event.
    */
   throttled: (event: RequestEvent & { readonly outcome: ThrottledOutcome }) => void
-  /** The server returned 410 Gone. A list can resume with `outcome.continueToken`, but from a newer snapshot. */
+  /** The server returned 410 Gone. A list can resume with `outcome.continueToken`, but its pages may be inconsistent. */
   gone: (event: RequestEvent & { readonly outcome: Outcome }) => void
   /** A call or an operation has stopped retrying a transient failure. `reason` says which limit it reached. */
   'give-up': (
