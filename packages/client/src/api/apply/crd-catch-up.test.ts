@@ -263,10 +263,20 @@ describe('on a stub', () => {
     expect(await apply([crdOf({ kind: 'Gadget' }), WIDGET], { signal: controller.signal })).toEqual({ ms: 100 })
   })
 
-  it('retries rejected objects once if the time is already up', async () => {
-    const rejections = [undeclared(), undeclared()]
+  it('retries each rejected object once if the time is already up', async () => {
+    const rejections = [undeclared(), undeclared(), undeclared()]
     const { apply } = start({ get: silence, write: () => rejections.shift() ?? Response.json(WIDGET) })
-    expect(await apply([crdOf(), WIDGET, { ...WIDGET, metadata: { name: 'x' } }])).toEqual({ ms: 2000 })
+    expect(await apply([crdOf(), WIDGET, { ...WIDGET, metadata: { name: 'x' } }])).toMatchObject({
+      ms: 2000,
+      error: { failures: [{ position: 2 }] },
+    })
+  })
+
+  it('does not retry an object that a later document has replaced', async () => {
+    const rejections = [undeclared()]
+    const { apply } = start({ write: () => rejections.shift() ?? Response.json(WIDGET) })
+    const { error } = await apply([crdOf(), WIDGET, { ...WIDGET, spec: { size: 2 } }])
+    expect(error).toMatchObject({ failures: [{ position: 2 }] })
   })
 
   it('polls the served versions concurrently', async () => {

@@ -15,6 +15,7 @@ import { apiVersionPath, objectPath } from '../transport/paths.ts'
 import { bindToClient } from '../transport/transport.ts'
 import { CRDS } from './crd-checks.ts'
 import type { CustomResourceDefinition } from './crd-established.ts'
+import { identityOf } from './identity.ts'
 import type { ManifestContext } from './manifest-context.ts'
 import type { Manifest } from './manifests.ts'
 
@@ -53,15 +54,19 @@ export class CrdCatchUp {
    * Runs after every object has been sent once. Waits for the CRDs, and retries the objects that a previous schema may
    * have rejected. Returns the failures that remain.
    *
-   * @param candidates the objects whose CRD has been updated
+   * @param manifests the objects whose CRD has been updated
    */
   async finish(
     failures: readonly Failure[],
-    candidates: readonly Manifest[],
+    manifests: readonly Manifest[],
     apply: (manifest: Manifest) => Promise<void>,
   ): Promise<Failure[]> {
     await this.served
-    const { signal } = this.#context
+    const { signal, namespace } = this.#context
+    // If the input repeats an object, retry only its last document, which an earlier one must not overwrite.
+    const keyOf = ({ object }: Manifest): string =>
+      identityOf({ ...object, metadata: { namespace, ...object.metadata } })
+    const candidates = [...new Map(manifests.map((manifest) => [keyOf(manifest), manifest])).values()]
     const remaining = new Map(failures.map((failure) => [failure.position, failure]))
     const isRejected = ({ position }: Manifest): boolean => isSchemaError(remaining.get(position)?.error)
     const backoff = this.#backoff()
@@ -73,7 +78,7 @@ export class CrdCatchUp {
           remaining.delete(manifest.position)
         } catch (error) {
           if (!signal?.aborted) remaining.set(manifest.position, { ...manifest, error })
-          if (this.#signal.aborted) break
+          if (this.#signal.aborted && !isSchemaError(error)) break
         }
       }
     } while (candidates.some(isRejected) && (await this.#pause(backoff)))
