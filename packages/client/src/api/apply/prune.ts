@@ -199,8 +199,8 @@ export class Pruner {
   }
 
   /**
-   * Whether an apply set the object's `part-of` label, rather than an operator or backup tool that copies labels. Any
-   * manager's apply counts, because a set may change its `fieldManager`.
+   * Whether the object got its `part-of` label from an apply, and not from an operator or backup tool that copies
+   * labels. An apply by any manager counts, because an ApplySet's `fieldManager` may change.
    */
   #isLabeledByApply(object: KubeObject): boolean {
     const applies = managedFieldsOf(object).filter(({ operation }) => operation === 'Apply')

@@ -113,7 +113,8 @@ function openOnce(transport: Transport, { request, protocols, signal }: Upgrade)
       if (isUnsent && !signal?.aborted) return { ...result, outcome: { kind: 'unavailable' }, refusal: 'unsent' }
       const { status, text = '' } = failed?.refusal ?? {}
       if (status === result.status && status < 500) return result
-      // If only the node is unreachable, do not wait as for a cluster outage. With `resilient`, it is retried briefly.
+      // An unreachable node is not a cluster outage, so fail instead of waiting for the cluster. A `resilient` call
+      // still retries briefly.
       if (status && result.status >= 500 && isNodeUnreachable({ status, body: jsonOf(text) }))
         return { ...result, outcome: { ...result.outcome, kind: 'failed' }, refusal: 'node-unreachable' }
       return { status: 0, outcome: { kind: 'failed' }, error }

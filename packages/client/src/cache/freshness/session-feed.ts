@@ -52,7 +52,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
   /** The newest matching object that the session has written or read. It stays set if the object stops matching. */
   newestSelected: Fact | undefined
   hasSeenNamespace = false
-  /** The sequence number at which the store last received a list or watch events. */
+  /** When the store last received a list or watch events, as a logical time from `nextSequence()`. */
   progressAt = 0
   readonly #options: SessionFeedOptions<T>
 

@@ -222,8 +222,8 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
       const facts = this.#namespaceFacts(collection.informer, scope, tracker)
       let context: ReadContext = { ...given, facts }
       if (isForUser && tracker) {
-        // Record the Namespaces that were read under a private address, which session tokens omit. The user may have no
-        // permission to see Namespaces.
+        // Keep this read out of session tokens, because the user may have no permission to see Namespaces. Tokens omit
+        // everything that is recorded under a `privateAddress`.
         const address = privateAddress({ ...addressOfCollection(this.#namespaces.resource), ...subject })
         facts.push(...tracker.scopes.factsAbout(address))
         context = { ...context, onShown: (fact) => tracker.recordFact(address, fact) }

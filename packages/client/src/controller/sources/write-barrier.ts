@@ -25,7 +25,10 @@ export class WriteBarrier<Source extends BarrierSource> {
     return this.#startedAt === undefined ? 0 : monotonicNow(this.#clock) - this.#startedAt
   }
 
-  /** Resolves once the sources reflect all writes so far. It waits for at most the current round and the next. */
+  /**
+   * Resolves once the sources reflect all writes so far. If a wait is already running, new callers share a second wait
+   * that starts when the first ends.
+   */
   wait(): Promise<void> {
     return new Promise((resolve) => {
       this.#waiters.push(resolve)

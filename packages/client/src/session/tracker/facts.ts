@@ -236,8 +236,9 @@ function isDecidable(state: State): boolean {
 }
 
 /**
- * Whether listing `a` makes listing `b` redundant. For lists with selectors, `a` must contain every object in `b`. A
- * missing object may only have stopped matching, and views with other selectors still need its version from `b`.
+ * Whether list result `a` makes list result `b` redundant. If the lists have a selector, `a` must contain every object
+ * in `b`. That is because an object that stopped matching may still exist, and views with other selectors need the
+ * version that `b` recorded for it.
  */
 function includesListing(a: ListingState, b: ListingState): boolean {
   if (!isLaterListing(a, b) || (b.items && !a.items)) return false

@@ -90,7 +90,7 @@ export function trackerOf(session: object): VersionTracker {
 /** Records the versions that a session wrote and saw, and derives how fresh each read must be. */
 export class VersionTracker {
   readonly scopes: ScopeTree
-  /** The informers that receive new facts, by resource. */
+  /** The informers to notify when the session records a read or a change, by resource. */
   readonly followers: Map<string, Set<Follower>> = new Map()
   readonly health: CacheHealth
   /** Counts rewinds and calls of `session.clear()`. Storage may never reach a version from an earlier epoch. */
