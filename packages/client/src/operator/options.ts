@@ -58,8 +58,8 @@ export interface OperatorOptions {
   /**
    * The name of the Lease. Replicas with the same name take turns, or share the shards.
    *
-   * Use the same name and namespace as in `operatorManifests`. The operator needs them to find its webhook
-   * configurations when webhooks are called without their Service, such as on a local port.
+   * This name and the client's namespace should match the values in `operatorManifests`. The operator needs them to
+   * find its webhook configurations when webhooks are called without their Service, such as on a local port.
    */
   readonly name: string
   /**

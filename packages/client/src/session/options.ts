@@ -200,8 +200,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * - With axios, the time includes downloading the response body.
    * - The option has no effect with `fallback: 'error'`, or if you chose a `resourceVersion` other than 0.
    *
-   * If a call's `timeoutMs` is below eight seconds, the consistent read starts after at most 0.8 s. A slow server then
-   * receives both reads, and the first response wins.
+   * If a call's `timeoutMs` is below eight seconds, the pin gets at most 0.8 s. If the server is merely slower than
+   * that, it receives both the pinned and the consistent read, and the first response wins.
    *
    * The session warns once if a stalled cache makes a read fail. It does not warn about an `abort()` before the first
    * 504, which may be an ordinary cancellation.

@@ -65,7 +65,10 @@ export interface SessionEvents {
    * attempt is in flight, the pinned attempt gets a second event.
    */
   response: (event: ResponseEvent) => void
-  /** The next attempt follows after at least `delayMs`. For a write that `resilient` holds back, `delayMs` is 0. */
+  /**
+   * An attempt failed, and the next attempt follows after at least `delayMs`. A write that `resilient` holds back also
+   * emits this event, with a `delayMs` of 0.
+   */
   wait: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
   /** A read drops its pin. A get or list is then sent as a consistent read, and a watch with `resourceVersion=0`. */
   unpin: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
@@ -89,7 +92,10 @@ export interface SessionEvents {
    * 429 names, a 504 for that retry also emits this event.
    */
   throttled: (event: RequestEvent & { readonly outcome: ThrottledOutcome }) => void
-  /** The server returned 410 Gone. A list can resume with `outcome.continueToken`, but its pages may be inconsistent. */
+  /**
+   * The server returned 410 Gone. If `outcome.continueToken` is set, a list can resume with it, but the pages may be
+   * inconsistent.
+   */
   gone: (event: RequestEvent & { readonly outcome: Outcome }) => void
   /** A call or an operation has stopped retrying a transient failure. `reason` says which limit it reached. */
   'give-up': (

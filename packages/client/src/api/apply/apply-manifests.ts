@@ -43,7 +43,8 @@ import { warnOfUnusedNamespace } from './unused-namespace.ts'
  * If a CRD has been recreated with another scope or name, `apply` looks the kind up again and resends the object.
  *
  * `apply` treats Helm's and Argo CD's hooks like any object, and warns of deletion, rollback and test hooks. It also
- * warns if a Secret keeps a key that no manager sets any more, such as a key that you removed from `stringData`.
+ * warns if a Secret keeps a key that neither the manifest nor another manager sets, such as a key that you removed from
+ * `stringData`.
  */
 export interface ApplyOptions extends CallOptions {
   /**
@@ -104,8 +105,8 @@ export interface ApplyOptions extends CallOptions {
    * - The set forgets a recorded kind that is not served and has no CRD. That check needs `list` and `get` for CRDs.
    * - Calls should not overlap. If their objects have different names, the call that started first fails with a
    *   conflict. If only the contents differ, that call warns. In both cases, apply the right manifest again.
-   * - To detect overlaps, the parent records a digest of the contents. The digest covers only a Secret's name and keys,
-   *   so it misses calls that differ only in a Secret's values.
+   * - To detect overlaps, the parent records a digest of the contents. For a Secret, the digest covers only the name
+   *   and keys,   so it misses calls that differ only in a Secret's values.
    * - If a document repeats `metadata`, as when two files are joined without `---`, the call warns and deletes nothing.
    *   If that document has a Secret, the call throws a `TypeError`, even without this option.
    * - If listing a recorded kind in a namespace is forbidden, the call warns and continues. It fails instead if the

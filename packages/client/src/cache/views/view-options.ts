@@ -135,7 +135,7 @@ export interface CachedListOptions extends CachedReadOptions {
    * without an `=` or `in` term cannot use an index, so it tests every object in the namespace.
    */
   readonly labelSelector?: string | undefined
-  /** Filters the view's objects by shard, in memory. This selector is not sent if the read falls back to the server. */
+  /** Filters the view's objects by shard, in memory. A read that goes to the server requests the view's whole shard. */
   readonly shardSelector?: string | undefined
 }
 

@@ -219,9 +219,9 @@ export interface VersionOptions<V, Storage> extends VersionSettings {
    * The values that they lose or change are saved in annotations, **in clear text**. Beyond 256 KiB, the values are
    * compressed or the write fails.
    *
-   * In a list without keys, a saved value is matched to its item by content, then by `name`, then by position. A write
-   * fails if the match is ambiguous. If an item is removed and added again through the storage version, its saved
-   * values return.
+   * In a list without keys, a saved value is matched to its item by content, then by `name`. An unnamed item that was
+   * edited in place is matched by position. A write fails if the match is ambiguous. If an item is removed and added
+   * again through the storage version, its saved values return.
    *
    * An optional field or a status field is not saved if `toStorage` ignores it and `fromStorage` computes it. A boolean
    * in the status also counts as computed once the webhook has seen it change with the stored status.

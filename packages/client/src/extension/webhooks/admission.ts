@@ -51,8 +51,8 @@ interface AdmissionRequest {
  * A function that throws, times out or returns the wrong type denies the request. The error goes to the operator's log,
  * and not to the client.
  *
- * An integer beyond 2^53 is rounded before your function sees it. The exact value is restored afterwards, even if the
- * function has moved the number to another field.
+ * An integer beyond 2^53 is rounded before your function sees it. If the function leaves that number unchanged, or only
+ * moves it to another field, the exact value is restored afterwards.
  *
  * @throws TypeError for a missing, unknown or invalid option
  * @see {@link AdmissionWebhookOptions.for} for the checks of a defined resource

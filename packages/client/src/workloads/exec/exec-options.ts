@@ -47,9 +47,15 @@ export interface ExecOptions extends CallLimits {
    * arrives. A stream is cancelled when the command exits. An invalid size or a stream error ends the session.
    */
   readonly resize?: Iterable<TerminalSize> | AsyncIterable<TerminalSize> | ReadableStream<TerminalSize>
-  /** Receives stdout as it arrives, which leaves the result's `stdout` empty. Return a promise to pause reading. */
+  /**
+   * Receives stdout as it arrives, which leaves the result's `stdout` empty. Return a promise to pause reading of the
+   * whole connection, including stderr.
+   */
   readonly onStdout?: (chunk: Uint8Array) => unknown
-  /** Receives stderr as it arrives, which leaves the result's `stderr` empty. Return a promise to pause reading. */
+  /**
+   * Receives stderr as it arrives, which leaves the result's `stderr` empty. Return a promise to pause reading of the
+   * whole connection, including stdout.
+   */
   readonly onStderr?: (chunk: Uint8Array) => unknown
 }
 
