@@ -106,7 +106,7 @@ export interface ApplyOptions extends CallOptions {
    * - Calls should not overlap. If their objects have different names, the call that started first fails with a
    *   conflict. If only the contents differ, that call warns. In both cases, apply the right manifest again.
    * - To detect overlaps, the parent records a digest of the contents. For a Secret, the digest covers only the name
-   *   and keys,   so it misses calls that differ only in a Secret's values.
+   *   and keys, so it misses calls that differ only in a Secret's values.
    * - If a document repeats `metadata`, as when two files are joined without `---`, the call warns and deletes nothing.
    *   If that document has a Secret, the call throws a `TypeError`, even without this option.
    * - If listing a recorded kind in a namespace is forbidden, the call warns and continues. It fails instead if the
