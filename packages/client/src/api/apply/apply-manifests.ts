@@ -326,11 +326,11 @@ export async function applyManifests(
     const crd = established.get(groupKindOf(object))
     return !!crd && crd.metadata?.generation !== 1
   }
-  const apply = async (manifest: Manifest): Promise<void> => {
+  const apply = async (manifest: Manifest, call = context.call): Promise<void> => {
     const { object } = manifest
     if (hasUpdatedCrd(object)) await startCatchUp().served
     const send = (): Promise<KubeObject> =>
-      withResourceOf(context, object, (resource) => applyObject(context, resource, object, fields))
+      withResourceOf(context, object, (resource) => applyObject({ ...context, call }, resource, object, fields))
     applied.set(manifest, await (established.has(groupKindOf(object)) ? retryNotFound(context, send) : send()))
   }
   const establish = async (manifest: Manifest): Promise<void> => {

@@ -135,6 +135,15 @@ describe('on the mock server', () => {
     })
   })
 
+  it('a retry does not wait for an unavailable server', async () => {
+    const { kube, server, clock } = await start({ resilient: true })
+    const applying = track(kube.apply([CHANGES.field[0], WIDGET]))
+    await clock.step(500)
+    server.control.outage()
+    await clock.step(1500)
+    expect(applying.state).not.toBe('pending')
+  })
+
   it('an invalid object of a new CRD is sent once', async () => {
     const { kube, sent } = await start()
     const [crd, gadget] = CHANGES.kind

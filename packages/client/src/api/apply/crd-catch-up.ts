@@ -59,10 +59,10 @@ export class CrdCatchUp {
   async finish(
     failures: readonly Failure[],
     manifests: readonly Manifest[],
-    apply: (manifest: Manifest) => Promise<void>,
+    apply: (manifest: Manifest, call: ManifestContext['call']) => Promise<void>,
   ): Promise<Failure[]> {
     await this.served
-    const { signal, namespace } = this.#context
+    const { call, signal, namespace } = this.#context
     // If the input repeats an object, retry only its last document, which an earlier one must not overwrite.
     const keyOf = ({ object }: Manifest): string =>
       identityOf({ ...object, metadata: { namespace, ...object.metadata } })
@@ -74,7 +74,7 @@ export class CrdCatchUp {
     do {
       for (const manifest of candidates.filter(isRejected)) {
         try {
-          await apply(manifest)
+          await apply(manifest, { ...call, waitForServerMs: 0 })
           remaining.delete(manifest.position)
         } catch (error) {
           if (!signal?.aborted) remaining.set(manifest.position, { ...manifest, error })
