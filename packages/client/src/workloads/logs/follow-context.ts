@@ -79,15 +79,16 @@ export class FollowContext {
   /**
    * Returns an error listener that fails `followLogs` after a minute of consecutive 408 responses. This prevents
    * endless retries if a gateway times out every attempt. The listener has no effect if `timeoutMs` or `resilient` is
-   * set.
+   * set. A longer `waitForServerMs` replaces the minute.
    */
   limit408s(): (error: unknown) => void {
-    const isLimited = this.options.timeoutMs === undefined && !settingsOf(this.pods.client).resilient
+    const { resilient, waitForServerMs } = settingsOf(this.pods.client)
+    const isLimited = this.options.timeoutMs === undefined && !resilient
     let endsAt: number | undefined
     return (error) => {
       const now = monotonicNow(this.clock)
       if (failedAttempt(error, 0).status !== 408) endsAt = undefined
-      else if (isLimited && now >= (endsAt ??= now + MAX_408_MS)) this.fail(error)
+      else if (isLimited && now >= (endsAt ??= now + Math.max(MAX_408_MS, waitForServerMs))) this.fail(error)
     }
   }
 

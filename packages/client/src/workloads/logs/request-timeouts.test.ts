@@ -7,6 +7,7 @@ import { followLogs } from './follow-logs.ts'
 it.each([
   [{}, {}, '408'],
   [{ resilient: true }, {}, 'pending'],
+  [{ waitForServerMs: 300_000 }, {}, 'pending'],
   [{}, { timeoutMs: 600_000 }, 'pending'],
 ])('after a minute of 408s for the pod, followLogs with %j and %j is %s', async (settings, options, state) => {
   const { kube, clock } = stubClient(() => statusResponse(408), settings)
