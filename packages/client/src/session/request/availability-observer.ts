@@ -113,7 +113,7 @@ export function isInterruption(result: Received<unknown>): boolean {
 /**
  * Whether a network error may be a response that CORS has blocked. Such an error has no code, or axios's generic one.
  */
-function mayBeCorsError(result: Received<unknown>): boolean {
+export function mayBeCorsError(result: Received<unknown>): boolean {
   const { code } = fieldsOf(outageError(result))
   return result.status === 0 && (code === undefined || code === 'ERR_NETWORK')
 }

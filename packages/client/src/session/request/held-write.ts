@@ -9,18 +9,17 @@
 // breaker. Released writes are sent in growing batches, and in order within each identity and API group.
 import { withAnySignal } from '../../lib/any-signal.ts'
 import { delay, monotonicNow } from '../../lib/clock.ts'
-import { abortable, withDeadline } from '../../lib/deadline.ts'
+import { abortable, deadlineOf, withDeadline } from '../../lib/deadline.ts'
 import { headerValue } from '../../protocol/headers.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
 import { isTimeout } from '../../retry/classify.ts'
 import type { CallTime } from '../../retry/call-time.ts'
 import type { Doubt } from '../../retry/doubt.ts'
 import type { TrafficControl } from '../../retry/traffic-control.ts'
-import { wasUnsent } from '../../retry/unsent.ts'
 import type { QueuedWrite, WriteQueue } from '../../retry/write-queue.ts'
 import type { Answered } from '../exchange.ts'
 import { type AttemptInput, type Received, receive } from './attempt.ts'
-import { type AvailabilityObserver, isInterruption } from './availability-observer.ts'
+import { type AvailabilityObserver, isInterruption, mayBeCorsError } from './availability-observer.ts'
 import { trackOutgoing } from './nested-requests.ts'
 
 const PROBE_NAME = 'freshread-probe'
@@ -140,9 +139,12 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
 
   #isTrialDue(scope: Doubt): boolean {
     const afterMs = Math.max(TRIAL_AFTER_MS, this.#write.settings.waitForServerMs)
-    // Send a write as a trial only if it has time left. Ignore its time limit if the probe's error may hide a response,
-    // as a CORS error does, because the server may then be up.
-    return (this.#leftMs > 0 || mayHideResponse(this.#failure)) && scope.untriedMs(this.#now) >= afterMs
+    if (scope.untriedMs(this.#now) < afterMs) return false
+    // If CORS may have hidden the probe's 404, the server may be up, and further probes cannot show that.
+    if (this.#failure && mayBeCorsError(this.#failure)) return true
+    // A trial fails during a real outage, so risk only a write that is about to run out of time anyway.
+    const leftMs = Math.min(this.#leftMs, deadlineOf(this.#write.signal)?.remainingMs() ?? Infinity)
+    return leftMs > 0 && leftMs <= PROBE_INTERVAL_MS
   }
 
   /** Runs one step of the wait. Resolves to `undefined` if `wake()` or the server's recovery interrupts it. */
@@ -174,7 +176,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
       // If nothing has tested the server for a minute, this failure may belong to a new outage. Restart the countdown
       // after which a held write is sent as a trial.
       const wasIdle = Math.min(scope.untriedMs(now), now - scope.probedAt) >= TRIAL_AFTER_MS
-      if (wasIdle && !mayHideResponse(result)) scope.triedAt = now
+      if (wasIdle && !mayBeCorsError(result)) scope.triedAt = now
       scope.probedAt = now
       this.#failure = result
       if (this.#leftMs > (result.outcome.hintMs ?? 0)) return undefined
@@ -255,11 +257,6 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
 /** Identifies a write's API group and user. Credentials that the session cannot see count as one user. */
 function flowOf({ request, exchange: { headers } }: Write<Answered>): string {
   return JSON.stringify([request.group, headers && IDENTITY_HEADERS.map((name) => headerValue(headers, name))])
-}
-
-/** Whether a probe's network error may be hiding a 404, for example because a gateway omits CORS headers on errors. */
-function mayHideResponse(failed: Received<unknown> | undefined): boolean {
-  return failed?.status === 0 && !isTimeout(failed.error) && !wasUnsent(failed.error)
 }
 
 /** The result of a probe that got no response. It counts as a network error, not as the caller's own timeout. */

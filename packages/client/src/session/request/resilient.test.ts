@@ -639,6 +639,28 @@ describe('held writes', () => {
     expect(end).toHaveProperty('value')
   })
 
+  describe.each([GATEWAY, HANGS])('whose probes get %j', (fault) => {
+    it.each([20_000, 55_000, 65_000])('outlast a 75 s outage if they start after %d ms', async (startMs) => {
+      const { maps, at, clock } = start((request) => (request.now < 75_000 ? fault : healthy(request)))
+      at(0, () => maps.create(NEW))
+      const end = at(startMs, () => maps.create(NEW))
+      await clock.step(80_000)
+      expect(end).toHaveProperty('value')
+    })
+
+    it.each([{}, { timeoutMs: 45_000 }])(
+      'are sent as a trial just before their time ends, with %j',
+      async (options) => {
+        const { maps, at, clock } = start(({ now, isProbe }) => (now === 0 || isProbe ? fault : OK))
+        at(0, () => maps.create(NEW))
+        const end = at(30_000, () => maps.create(NEW, options))
+        await clock.step(90_000)
+        expect(end).toHaveProperty('value')
+        expect(end.ms).toBeGreaterThanOrEqual(28_000 + (options.timeoutMs ?? 60_000))
+      },
+    )
+  })
+
   it('are not sent as a trial into a new outage after an idle minute', async () => {
     const { maps, at, clock } = start((request) => (request.now < 106_000 ? GATEWAY : healthy(request)))
     at(0, () => maps.create(NEW))
