@@ -77,9 +77,9 @@ export const PERMITTED_DIFFERENCES: readonly PermittedDifference[] = [
   },
   {
     kind: 'other requests',
-    reason: 'After a minute of probes without a response, a held write is sent as a trial',
-    cases: /^ResourceClient.patch \(idempotent\); resilient; lost response always/,
-    changes: ['writes: more', 'session.retry: 0 -> some'],
+    reason: 'An apply reads the CRD that it has written, and ignores the errors of that read',
+    cases: /^KubeClient.apply \(a CRD\); .*; from GET /,
+    changes: ['the failing request: new'],
   },
   {
     kind: 'other requests',
