@@ -36,6 +36,8 @@ async function cpuMs(count: number): Promise<number> {
   await waiting
   const { user, system } = process.cpuUsage(start)
   await kube.close()
+  // The stub ignores aborts, so end its watch here.
+  await writer.abort()
   return (user + system) / 1000
 }
 
