@@ -43,11 +43,9 @@ export function isCustomized(session: FreshReadSession): boolean {
 }
 
 /**
- * Provides read-your-writes consistency for one user of the Kubernetes API, such as a page, a job or a controller. A
- * read through the session never returns an older state than the session has already written or seen. To ensure that,
- * the session can add a minimum `resourceVersion` to the read, which is called a pin.
- *
- * The session also retries transient failures, and honours `Retry-After`. `docs/client/retries.md` has the rules.
+ * Provides read-your-writes consistency for one user of the Kubernetes API. A read through the session never returns an
+ * older state than the session has written or seen. For that, it can add a minimum `resourceVersion`, called a pin. It
+ * also retries transient failures and honours `Retry-After`, as `docs/client/retries.md` describes.
  *
  * @example
  * ```ts
