@@ -5,6 +5,7 @@ import { messageOf } from '../../lib/platform.ts'
 import { type Rule, checkOption, ofType } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { Backoff } from '../../retry/backoff.ts'
+import { retryAfterOf } from '../../retry/classify.ts'
 import { doubtOf } from '../../session/write-outcome.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { type KubeError, isNotFound } from '../kube-error.ts'
@@ -363,7 +364,9 @@ export async function applyManifests(
   if (!dryRun && !context.outage) await runPhase(isCrd, establish)
   try {
     await runPhase((object) => !isNamespace(object) && !isCrd(object), apply)
-    if (established.size > 0 && !context.outage)
+    // If the server has asked for a pause, further requests would precede its Retry-After.
+    const isThrottled = failures.some(({ error }) => retryAfterOf(error, client.session.options.clock.now()))
+    if (established.size > 0 && !context.outage && !isThrottled)
       failures = await startCatchUp().finish(
         failures,
         manifests.filter(({ object }) => hasUpdatedCrd(object)),
