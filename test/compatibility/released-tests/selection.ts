@@ -216,11 +216,22 @@ const release050: Selection = {
   ]),
 }
 
+const release060: Selection = {
+  ...release050,
+  release: 'v0.6.0',
+  excludedFiles: {
+    ...release040.excludedFiles,
+    [`${client}/node/http/mocked-http.vite.test.ts`]: MOCKS_A_MODULE,
+    [`${server}/hosts/msw/handlers-old-node.vite.test.ts`]: MOCKS_A_MODULE,
+  },
+}
+
 /**
  * The tests to run for each release, newest first. A file that is identical in several releases runs only for the
  * newest.
  */
 export const selections: readonly Selection[] = [
+  release060,
   release050,
   release040,
   release030,
