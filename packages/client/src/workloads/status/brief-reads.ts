@@ -64,7 +64,7 @@ export class BriefReads {
     const path = isProbe ? asProbe(collection) : collection
     const query = { ...selectors, limit: MAX_ITEMS, ...OPTIONAL_READ }
     const send = (attempt: CallOptions): Promise<KubeList<T>> => {
-      this.#stopTimers ??= this.#startTimers()
+      this.#stopTimers ??= startTimeLimit(this.#client, this.#call.end)
       const options = { ...attempt, signal, timeoutMs: Infinity, consistent: true, background: true }
       return abortable(this.#client.request<KubeList<T>>({ method: 'GET', path, query }, options), signal)
     }
@@ -80,14 +80,15 @@ export class BriefReads {
       return undefined
     }
   }
+}
 
-  #startTimers(): () => void {
-    const cancelTimer = startTimer(this.#client.session.options.clock, this.#call.end, TIME_LIMIT_MS)
-    // Also set a real timer. A test may stop advancing its fake clock, and its stub may never respond.
-    const cancelRealTimer = startRealTimer(this.#call.end, TIME_LIMIT_MS)
-    return () => {
-      cancelTimer()
-      cancelRealTimer()
-    }
+/** Calls `end` after the time limit. Returns a function that cancels the timers. */
+export function startTimeLimit(client: KubeSender, end: () => void): () => void {
+  const cancelTimer = startTimer(client.session.options.clock, end, TIME_LIMIT_MS)
+  // Also set a real timer. A test may stop advancing its fake clock, and its stub may never respond.
+  const cancelRealTimer = startRealTimer(end, TIME_LIMIT_MS)
+  return () => {
+    cancelTimer()
+    cancelRealTimer()
   }
 }

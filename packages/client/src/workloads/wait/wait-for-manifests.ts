@@ -11,14 +11,13 @@ import { apiVersionPath } from '../../api/transport/paths.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
 import { anySignal } from '../../lib/any-signal.ts'
 import { showingCaller } from '../../lib/caller-stack.ts'
-import { monotonicNow, startTimer } from '../../lib/clock.ts'
+import { monotonicNow } from '../../lib/clock.ts'
 import { type CallLimits, abortable, inheritDeadline, withDeadline } from '../../lib/deadline.ts'
-import { startRealTimer } from '../../lib/real-timer.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import { setMessage } from '../../lib/timeout-error.ts'
 import { ofType } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { TIME_LIMIT_MS } from '../status/brief-reads.ts'
+import { startTimeLimit } from '../status/brief-reads.ts'
 import type { SharedLists } from '../status/cause-reads.ts'
 import { ManifestCollection, type ManifestObject } from './manifest-collection.ts'
 import type { ObjectWithStatus } from './ready-goal.ts'
@@ -251,13 +250,11 @@ class ManifestWait {
     const sharing = errors.size > MAX_CONCURRENT_READS ? [...errors.keys()] : []
     const shared = new Map<string, SharedLists>(sharing.map(({ resource }) => [resource.namespace, new Map()]))
     const call = bindToClient(this.#client, signal)
-    const cancelTimer = startTimer(this.#client.session.options.clock, call.end, TIME_LIMIT_MS)
-    const cancelRealTimer = startRealTimer(call.end, TIME_LIMIT_MS)
+    const stopTimers = startTimeLimit(this.#client, call.end)
     await readEach([...errors], ([{ diagnosis, resource }, each]) =>
       diagnosis.withCause(each, call.signal, 0, shared.get(resource.namespace)),
     )
-    cancelTimer()
-    cancelRealTimer()
+    stopTimers()
     call.end()
     setMessage(error, [...errors.values()].map(({ message }) => message).join('\n'))
     return error
