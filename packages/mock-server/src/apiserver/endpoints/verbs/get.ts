@@ -1,5 +1,4 @@
 import { interpretGetError } from '@freshread/core'
-import { isNotFound } from '@freshread/core/apiserver'
 import { firstValue } from '../../wire/query.ts'
 import { keyOf } from '../../resources/storage-key.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
@@ -19,7 +18,7 @@ export async function get(scope: RequestScope): Promise<VerbResult> {
   } catch (cause) {
     recordNamedVersion(scope, key, cause)
     const error = interpretGetError(cause, resource, name)
-    if (isNotFound(error)) checkStale?.()
+    checkStale?.(error)
     throw error
   }
 }

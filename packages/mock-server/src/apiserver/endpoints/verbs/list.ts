@@ -47,6 +47,7 @@ export async function listObjects(
     return result
   } catch (error) {
     recordNamedVersion(scope, key, error)
+    checkStale?.(error)
     throw interpretListError(error, resource)
   }
 }

@@ -1,6 +1,8 @@
-import type { KeyValue, SelectionPredicate } from '@freshread/core'
+import { type KeyValue, type SelectionPredicate, isTooLargeResourceVersion } from '@freshread/core'
+import { isNotFound } from '@freshread/core/apiserver'
 import type { RequestScope } from '../../request/scope.ts'
 import { takeNamedVersion } from './named-versions.ts'
+import { recordTimedOutRead, takeEarlierBacklog } from './timed-out-reads.ts'
 
 /** The storage key or key prefix that a read covers, and the read's selectors. */
 interface ReadRange {
@@ -13,12 +15,12 @@ interface ReadRange {
  * Detects a stale read from the watch cache. A read is stale if the cache lacks a change that affects the result and
  * was committed before the read began.
  *
- * Call this before a read that has a resourceVersion. After the read has produced data or a 404, call the returned
- * function, which sets `trace.stale`. Returns `undefined` if no changes are being held back from the cache.
+ * Call this before a read that has a resourceVersion. Afterwards, call the returned function with the read's error,
+ * if any. It sets `trace.stale`. Returns `undefined` if no changes are being held back from the cache.
  */
-export function beginStaleCheck(scope: RequestScope, range: ReadRange): (() => void) | undefined {
+export function beginStaleCheck(scope: RequestScope, range: ReadRange): ((error?: unknown) => void) | undefined {
   const { host, resource, trace } = scope
-  const backlog = host.cacheBacklog(resource)
+  const backlog = takeEarlierBacklog(scope, range.key) ?? host.cacheBacklog(resource)
   if (backlog === undefined) return undefined
   const key = `/registry${range.key}`
   const isInRange = (other: string): boolean => (range.recursive ? other.startsWith(`${key}/`) : other === key)
@@ -33,7 +35,9 @@ export function beginStaleCheck(scope: RequestScope, range: ReadRange): (() => v
       return true
     }
   }
-  return () => {
+  return (error) => {
+    if (isTooLargeResourceVersion(error)) recordTimedOutRead(scope, range.key, backlog)
+    if (error && !isNotFound(error)) return
     if (trace.source !== 'cache' || takeNamedVersion(scope, range.key)) return
     const changes = new Map<string, { cached: KeyValue | undefined; stored: KeyValue | undefined }>()
     for (const { type, kv, previous } of backlog.remaining()) {
