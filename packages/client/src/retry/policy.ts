@@ -3,7 +3,7 @@ import { type Verb, isRead } from '../protocol/request-path.ts'
 import { type Schedule, doubled, withJitter } from './backoff.ts'
 import type { CallBudget } from './call-time.ts'
 import type { Outcome } from './classify.ts'
-import { STALLED_ATTEMPT_MS } from './time-left.ts'
+import { MIN_SERVER_WAIT_MS, STALLED_ATTEMPT_MS } from './time-left.ts'
 
 interface LimitedSchedule extends Schedule {
   readonly retries: number
@@ -15,6 +15,8 @@ const UNAVAILABLE: LimitedSchedule = { retries: 3, initialMs: 250 }
 const QUOTA_CONFLICT: LimitedSchedule = { retries: 5, initialMs: 100 }
 /** The backoff while a call waits for the server. Even with jitter, the call notices a recovery within two seconds. */
 const OUTAGE: Schedule = { initialMs: 250, maxMs: 1000 }
+/** How much later than the previous one a 504 may arrive, and still precede the caller's timeout. */
+const TIMEOUT_MARGIN_MS = 500
 
 /**
  * The outcome that caused a wait or an unpinned read.
@@ -76,6 +78,8 @@ export interface RequestState {
   readonly isWidelyTransient?: boolean | undefined
   /** The request is part of an operation such as a wait, so its retries are limited by time and not by count. */
   readonly isLasting?: boolean | undefined
+  /** How long the attempt waited for the caller's own version. It is set only if time alone limits such attempts. */
+  readonly ownVersionWaitMs?: number | undefined
 }
 
 export interface Classification extends RequestState {
@@ -95,11 +99,11 @@ export const NO_RETRY: Step = { action: 'give-up', reason: 'policy' }
 const SURFACE: Step = { action: 'surface' }
 
 export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timing: Timing): Step {
-  const { verb, replayable, earlier, idempotent, refusal, isLasting, isWidelyTransient } = request
+  const { replayable, earlier, idempotent, refusal, isLasting, isWidelyTransient } = request
   const isRepeatable = isRead(request) || (replayable && idempotent)
   switch (kind) {
     case 'behind':
-      return isRepeatable && earlier + 1 < attemptsUnderLag(verb) ? waitFor(hintMs ?? 0, timing) : NO_RETRY
+      return isRepeatable ? waitForCache(hintMs ?? 0, request, timing) : NO_RETRY
     case 'storage-behind':
       return NO_RETRY
     case 'throttled': {
@@ -132,6 +136,16 @@ export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timi
 /** How many attempts a read gets while the cache lags. A list gets more, because reading it from etcd is expensive. */
 export function attemptsUnderLag(verb: Verb): number {
   return verb === 'get' ? 2 : 5
+}
+
+function waitForCache(retryAfterMs: number, request: RequestState, timing: Timing): Step {
+  const { verb, earlier, ownVersionWaitMs = 0 } = request
+  if (earlier + 1 < attemptsUnderLag(verb)) return waitFor(retryAfterMs, timing)
+  if (ownVersionWaitMs < MIN_SERVER_WAIT_MS) return NO_RETRY
+  // Stop while another 504 can still precede the timeout, so that the caller gets that error and not a TimeoutError.
+  const { budget } = timing
+  const maxWaitMs = Math.min(budget.maxWaitMs, budget.timeoutMs - ownVersionWaitMs - TIMEOUT_MARGIN_MS)
+  return waitFor(retryAfterMs, { ...timing, budget: { ...budget, maxWaitMs } })
 }
 
 function retryLater(

@@ -63,6 +63,9 @@ export function waitsForAdmission(settings: Settings): boolean {
   return !!settings.resilient && !(SKIPS_ADMISSION in settings)
 }
 
+/** Marks a read whose caller falls back after the 504 of a lagging cache, so that more attempts would only delay it. */
+export const HAS_OWN_FALLBACK: unique symbol = /* @__PURE__ */ Symbol.for('freshread.hasOwnFallback')
+
 /** Whether options include {@link SINGLE_ATTEMPT}. */
 export function isStep(options: object): boolean {
   return IS_STEP in options
@@ -244,7 +247,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * clusters with `proxy-url` are never shared.
    *
    * A read does not join a request that has been in flight for 400 ms, because that request may never end. A read with a
-   * timeout or signal does not join a request that is waiting for a retry.
+   * timeout or signal does not join a request that is waiting for a retry. A read that may wait for your own
+   * `resourceVersion` until its time limit is not shared.
    *
    * If callers join an attempt that is already in flight, the first caller can still abort it. The others then send the
    * request again, within their remaining time.
@@ -377,7 +381,7 @@ export function isRequestOption(name: string): boolean {
 /** Validates a request's options and omits undefined values. Throws a TypeError for an unknown or invalid option. */
 export function checkRequestOptions(options: RequestOptions): CallOverrides {
   const checked = validateOptions<CallOverrides>('FreshRead', options, CALL_RULES)
-  for (const mark of [IS_STEP, RETRIED_REQUEST, SKIPS_ADMISSION]) {
+  for (const mark of [IS_STEP, RETRIED_REQUEST, SKIPS_ADMISSION, HAS_OWN_FALLBACK]) {
     if (mark in options) Reflect.set(checked, mark, Reflect.get(options, mark))
   }
   return checked

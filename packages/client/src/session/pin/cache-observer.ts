@@ -1,14 +1,14 @@
 // Records what one read's attempts reveal about the health of the watch cache. `next-pin.ts` makes the decisions.
 import { monotonicNow } from '../../lib/clock.ts'
 import { elapsedMs, instantNow } from '../../lib/instant.ts'
-import { ANY_VERSION, isComparable, isOlder } from '../../protocol/resource-version.ts'
+import { isComparable, isOlder } from '../../protocol/resource-version.ts'
 import { type AttemptResult, isTimeout } from '../../retry/classify.ts'
 import { MAYBE_STUCK_MS, SERVER_WAIT_MS, SLOW_MS } from '../../retry/time-left.ts'
 import type { CacheReport } from '../tracker/cache-health.ts'
 import type { Evidence } from '../tracker/cache-lag.ts'
 import type { Address, ResourceScope } from '../tracker/scope-tree.ts'
 import type { VersionTracker } from '../tracker/version-tracker.ts'
-import type { Plan, PlanInput } from './read-planner.ts'
+import { type Plan, type PlanInput, isPoll } from './read-planner.ts'
 
 /** An attempt that has been sent. */
 export interface Sent {
@@ -126,9 +126,12 @@ export class CacheObserver {
     return isRealList && respondedAt - sentAt < Math.min(waitedMs, SERVER_WAIT_MS) / 2
   }
 
-  /** Whether the server delays its response until the cache reaches the pin. A watch's response starts at once. */
-  waitsForCache({ pin }: Plan): boolean {
-    return isComparable(pin) && this.#input.request.verb !== 'watch'
+  /**
+   * Whether the pin makes the server delay its response. A watch's response starts at once, and a retry after a lagging
+   * cache's 429 would wait even longer without its pin.
+   */
+  waitsForCache({ pin, isNamed }: Plan): boolean {
+    return isComparable(pin) && !isNamed && this.#input.request.verb !== 'watch'
   }
 
   #evidenceOfSuccess({ pin }: Plan, responseMs: number): Evidence['kind'] {
@@ -143,8 +146,7 @@ export class CacheObserver {
 
   /** Whether this is a list at `resourceVersion=0`. Such a list can be slow because it is large, even without lag. */
   get #mayBeLarge(): boolean {
-    const { verb, query } = this.#input.request
-    return verb === 'list' && query.get('resourceVersion') === ANY_VERSION
+    return isPoll(this.#input.request)
   }
 
   get #resource(): ResourceScope {

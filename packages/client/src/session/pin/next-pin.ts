@@ -35,13 +35,15 @@ export type DropReason =
   | 'unreachable'
   /** A gateway, or the server's `timeout` parameter, has ended an attempt that was waiting for the cache. */
   | 'cut-off'
+  /** The session has sent a consistent list since this list began, and that may return newer objects. */
+  | 'overtaken'
   | 'rejected'
   /** An initializing cache has refused a list, because the session had removed its limit. */
   | 'needs-limit'
   /** The cache is stalled, and a watch cannot fall back to etcd. */
   | 'stalled-watch'
 
-interface KeptPin {
+interface ActivePin {
   /**
    * In `probing` and `hedged`, a consistent read is sent in parallel if the pinned attempt is slow. A read is `probing`
    * if the cache is known to have stalled, and `hedged` if a stall is only suspected.
@@ -52,7 +54,7 @@ interface KeptPin {
   readonly misses: number
 }
 
-export type Pin = KeptPin | { readonly name: 'dropped'; readonly why: DropReason }
+export type Pin = ActivePin | { readonly name: 'dropped'; readonly why: DropReason }
 
 export const INITIAL_PIN: Pin = { name: 'pinned', failures: 0, misses: 0 }
 
@@ -63,7 +65,7 @@ export type Observation =
   | { readonly kind: 'no-response' }
   /** The attempt has failed. `retry` is the step that the retry policy proposes. */
   | { readonly kind: 'failure'; readonly outcome: Outcome; readonly retry: Step }
-  | { readonly kind: 'cut-off' | 'needs-limit' | 'stalled-watch' }
+  | { readonly kind: 'cut-off' | 'overtaken' | 'needs-limit' | 'stalled-watch' }
 
 /** The facts about a read and its watch cache on which `nextPin` bases its decision. */
 export interface Situation extends Timing {
@@ -93,7 +95,7 @@ export function nextPin(pin: Pin, observation: Observation, situation: Situation
   }
 }
 
-function beforeAttempt(pin: KeptPin, situation: Situation): Pin {
+function beforeAttempt(pin: ActivePin, situation: Situation): Pin {
   const { verb, mayBypass, hasHiddenTimeout, cache } = situation
   // Drop a suspended pin. Also drop the pin if the cache may be idle and the read cannot fall back to a consistent
   // read, because an idle cache may never reach the pin.
@@ -111,7 +113,7 @@ function beforeAttempt(pin: KeptPin, situation: Situation): Pin {
   return { ...pin, name: mayStall ? 'hedged' : 'pinned' }
 }
 
-function afterFailure(pin: KeptPin, { kind, hintMs = 0 }: Outcome, retry: Step, situation: Situation): Pin {
+function afterFailure(pin: ActivePin, { kind, hintMs = 0 }: Outcome, retry: Step, situation: Situation): Pin {
   const { verb, mayBypass, hasHiddenTimeout, cache } = situation
   if (kind === 'rejected') return dropped('rejected')
   if (kind === 'storage-behind') return dropped('unreachable')

@@ -3,7 +3,7 @@
 import { monotonicNow } from '../../lib/clock.ts'
 import { hasHiddenDeadline } from '../../lib/deadline.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
-import { ANY_VERSION } from '../../protocol/resource-version.ts'
+import { ANY_VERSION, isComparable } from '../../protocol/resource-version.ts'
 import type { CallTime } from '../../retry/call-time.ts'
 import { type AttemptResult, mayBeInitializing } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
@@ -12,6 +12,7 @@ import type { Answered } from '../exchange.ts'
 import type { Address } from '../tracker/scope-tree.ts'
 import { CONSISTENT, type VersionTracker } from '../tracker/version-tracker.ts'
 import { CacheObserver, type Sent } from './cache-observer.ts'
+import { KeptPin } from './kept-pin.ts'
 import {
   type AttemptLimits,
   type DropReason,
@@ -24,7 +25,7 @@ import {
   nextPin,
 } from './next-pin.ts'
 import { fallbackDelayMs, pinMsLeft } from './pin-time.ts'
-import { type Plan, type PlanInput, lacksLimit, planRead } from './read-planner.ts'
+import { type Plan, type PlanInput, isPoll, lacksLimit, planRead } from './read-planner.ts'
 
 /** The tolerance for comparing deadlines. Calls with equal timeouts reach the session at slightly different times. */
 const CLOCK_SLACK_MS = 50
@@ -46,6 +47,7 @@ export interface AbandonedAttemptListener {
 
 export class ReadPinning {
   readonly observer: CacheObserver
+  readonly kept: KeptPin
   /** Whether any caller that waits for this request may have a timeout of unknown length. */
   hasHiddenTimeout: boolean
   readonly #input: PinningInput
@@ -56,6 +58,7 @@ export class ReadPinning {
   constructor(input: PinningInput, address: Address, tracker: VersionTracker) {
     const { signal, exchange, request } = input
     this.observer = new CacheObserver(input, address, tracker)
+    this.kept = new KeptPin(address, tracker)
     this.hasHiddenTimeout = exchange.hasTimeout || hasHiddenDeadline(signal) || request.query.has('timeout')
     this.#input = input
     this.#address = address
@@ -87,13 +90,27 @@ export class ReadPinning {
       return { url: withResourceVersion(input.url, ANY_VERSION, 'NotOlderThan'), resourceVersion: ANY_VERSION }
     }
     if (why === 'needs-limit') return { url: withResourceVersion(input.url, undefined), resourceVersion: undefined }
-    return planRead(input, why ? CONSISTENT : this.#tracker.requiredFreshness(this.#address))
+    if (why) return planRead(input, CONSISTENT)
+    // A get soon falls back to etcd, as do later gets. At the kept pin, it could return an older object after them.
+    const followsWrites = input.request.verb === 'get' && input.settings.fallback === 'unpin'
+    return planRead(input, followsWrites ? this.#tracker.requiredFreshness(this.#address) : this.kept.required)
+  }
+
+  /**
+   * The dropped pin, if the read may return to it when the server refuses to read etcd. A plain read whose pin never got
+   * a 504 must stay consistent.
+   */
+  get resumablePin(): string | undefined {
+    if (!this.dropReason) return undefined
+    const mayResume = this.kept.version || this.#input.request.query.get('resourceVersion') === ANY_VERSION
+    return mayResume ? planRead(this.#input, this.kept.required).pin : undefined
   }
 
   /** Returns the time limits for the planned attempt. If this drops the pin, the caller must call `plan()` again. */
   beforeAttempt(plan: Plan): AttemptLimits {
     if (!plan.pin || plan.pin === ANY_VERSION) return NO_LIMITS
-    const situation = this.observe({ kind: 'sending' }, plan)
+    const isOvertaken = this.#input.request.verb === 'list' && this.#mayBypass(plan) && this.kept.isOvertaken
+    const situation = this.observe({ kind: isOvertaken ? 'overtaken' : 'sending' }, plan)
     if (this.#pin.name === 'probing') this.observer.record('probe-sent', { plan, sentAt: this.#now })
     return attemptLimits(this.#pin, situation)
   }
@@ -116,6 +133,7 @@ export class ReadPinning {
     // Use the initial time limits. If a 429 has extended them, the extra time must not be spent waiting for the pin.
     if (observation) this.observe(observation, failed.plan, { ...timing, budget: this.#input.time.initial })
     if (observation?.kind === 'cut-off') this.observer.record('lost', failed)
+    if (failed.status === 504 && isComparable(failed.plan.pin)) this.kept.version = failed.plan.pin
     this.observer.recordFailure(failed)
     return this.dropReason === before ? undefined : this.#stepAfterDrop(failed, retry, timing)
   }
@@ -123,6 +141,8 @@ export class ReadPinning {
   afterSuccess(sent: Sent): void {
     if (this.dropReason === 'rejected') this.observer.recordRejection()
     this.observer.recordSuccess(sent, this.dropReason === 'out-of-time')
+    const hasProbed = this.#pin.name === 'probing' || this.dropReason === 'slow-probe'
+    if (hasProbed && isPoll(this.#input.request)) this.observer.record('poll-served', sent)
   }
 
   /** Advances the pin's state machine, and returns the `Situation` that was passed to it. */

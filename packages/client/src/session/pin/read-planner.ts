@@ -10,9 +10,9 @@ export interface Plan {
   readonly url: string
   /** The `resourceVersion` parameter in `url`, if any. */
   readonly resourceVersion: string | undefined
-  /** Equal to `resourceVersion` if the session chose that version, and otherwise absent. */
+  /** Equal to `resourceVersion` if that is the session's pin, and otherwise absent. */
   readonly pin?: string | undefined
-  /** `resourceVersion` comes from the message of an earlier 429, and is not a pin. See `ConsistentRetry`. */
+  /** An earlier 429 has named a version. The attempt asks for that, or for an older `pin`. See `ConsistentRetry`. */
   readonly isNamed?: boolean
 }
 
@@ -41,6 +41,11 @@ export function planRead(input: PlanInput, required: ReadRequirement): Plan {
     resourceVersion: chosen,
     pin: chosen,
   }
+}
+
+/** Whether the request is a list at `resourceVersion=0`, which applications usually repeat. */
+export function isPoll({ verb, query }: RequestInfo): boolean {
+  return verb === 'list' && query.get('resourceVersion') === ANY_VERSION
 }
 
 /** Whether the watch cache would ignore this list's `limit` at `resourceVersion=0`. Events have no watch cache. */

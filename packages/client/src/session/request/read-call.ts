@@ -21,8 +21,9 @@ import { ConsistentRetry } from './consistent-retry.ts'
 import { AbandonedAttempt, Cancellation, type InFlight, endsWithin } from './hedging.ts'
 import { trackOutgoing } from './nested-requests.ts'
 import { observeNotFound, observeRead } from './observe-read.ts'
+import { waitsForOwnVersion } from './own-version.ts'
 import type { Read } from './read.ts'
-import { reportTimeout } from './read-warnings.ts'
+import { reportPoll, reportTimeout } from './read-warnings.ts'
 import { retriedRequestOf } from './retried-request.ts'
 import { checkForRewind, suggestsRewind } from './rewind.ts'
 import { type SharedReads, isShareable } from './shared-reads.ts'
@@ -38,8 +39,9 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   readonly consistentRetry: ConsistentRetry<A> = new ConsistentRetry<A>(
     this,
     this.context.tracker,
-    retriedRequestOf(this.settings)?.namedFor<A>(this.log),
+    retriedRequestOf(this.settings)?.lagSeenBy<A>(this.log),
   )
+  readonly waitsForOwnVersion: boolean = waitsForOwnVersion(this)
   inFlight: SentAs | undefined
   abandoned: AbandonedAttempt<A> | undefined
   leader: Read<A> | undefined
@@ -112,7 +114,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
 
   #choosePin(): { readonly plan: Plan; readonly limits: AttemptLimits } {
     const { pinning } = this
-    const plan = this.consistentRetry.apply(this.plan())
+    const plan = this.consistentRetry.apply(this.plan(), pinning.resumablePin)
     const wasDropped = pinning.dropReason !== undefined
     const limits = pinning.beforeAttempt(plan)
     if (wasDropped || !pinning.dropReason) return { plan, limits }
@@ -125,8 +127,11 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
    * that earlier attempt is reused.
    */
   #stamp(plan: Plan): SentAs {
-    const sentAs = this.sentNow(plan, isObjectRead(this.request) && plan.resourceVersion === undefined)
-    return plan.isNamed ? { ...sentAs, baseline: this.consistentRetry.named!.attempt.baseline } : sentAs
+    const isConsistent = isObjectRead(this.request) && plan.resourceVersion === undefined
+    const sentAs = this.sentNow(plan, isConsistent)
+    if (isConsistent && this.request.verb === 'list')
+      this.context.tracker.scopes.resolve(this.address).resource.consistentListTick = sentAs.baseline.tick
+    return plan.isNamed && !plan.pin ? { ...sentAs, baseline: this.consistentRetry.named!.attempt.baseline } : sentAs
   }
 
   /**
@@ -149,6 +154,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     if (attempt.outcome.kind === 'ok') this.pinning.afterSuccess(attempt)
     else if (attempt.status === 0) this.pinning.observer.recordSilence(attempt, attempt.error)
     this.reportWarnings(attempt)
+    reportPoll(this.context.tracker, this, attempt)
     return attempt
   }
 
@@ -163,6 +169,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
       outcome: status === 429 ? { ...outcome, kind: 'throttled' } : outcome,
       // After the pin is dropped, count only unpinned failures, so that the consistent read gets its own retries.
       earlier: this.pinning.dropReason ? unpinnedMisses.length : earlier,
+      ownVersionWaitMs: this.waitsForOwnVersion ? this.msSince(failed) : undefined,
     }
   }
 

@@ -3,11 +3,17 @@ import { deadlineOf } from '../../lib/deadline.ts'
 import { warnOnce } from '../../lib/warnings.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 import { isTimeout } from '../../retry/classify.ts'
+import { SERVER_WAIT_MS } from '../../retry/time-left.ts'
 import type { Answered } from '../exchange.ts'
+import { isPoll } from '../pin/read-planner.ts'
+import { addressOf } from '../tracker/scope-tree.ts'
+import type { VersionTracker } from '../tracker/version-tracker.ts'
+import type { Attempt } from './attempt.ts'
 import type { Read } from './read.ts'
 
 /** A timer can fire slightly before its time. */
 const TIMER_SLACK_MS = 5
+const MAX_POLLS_FROM_ETCD = 5
 
 const TIMED_OUT =
   'FreshRead: a read timed out or was aborted after it had waited for the watch cache to reach its pin. ' +
@@ -46,4 +52,21 @@ export function reportIdleCache({ session, pinning, lastAttempt }: Read<Answered
   const hasMissed = pinning.wasMissed || pinning.dropReason === 'out-of-time' || pinning.dropReason === 'slow-hedge'
   if (!hasMissed || !pinning.observer.showsIdleCache(lastAttempt!, found)) return
   warnOnce(session, 'pin', IDLE_CACHE)
+}
+
+/** Warns once if polls keep scanning etcd. Each such list raises the next one's pin beyond a lagging cache. */
+export function reportPoll(tracker: VersionTracker, call: Read<Answered>, attempt: Attempt<Answered>): void {
+  const { session, request, pinning } = call
+  const { outcome, plan, sentAt, respondedAt = sentAt } = attempt
+  if (outcome.kind !== 'ok' || !isPoll(request)) return
+  // The server reads a consistent list from etcd only after its own wait for the cache has timed out.
+  const isFromEtcd = !plan.resourceVersion && respondedAt - sentAt >= SERVER_WAIT_MS - TIMER_SLACK_MS
+  const { resource } = tracker.scopes.resolve(addressOf(request))
+  resource.pollsFromEtcd = isFromEtcd && pinning.dropReason ? resource.pollsFromEtcd + 1 : 0
+  if (resource.pollsFromEtcd < MAX_POLLS_FROM_ETCD) return
+  const message =
+    `FreshRead: ${MAX_POLLS_FROM_ETCD} lists of ${request.resource} at resourceVersion=0 in a row have scanned etcd, ` +
+    'because the watch cache lags behind their pins. Read from a view of a KubeCache instead of polling, ' +
+    'or let the lists wait for the cache with "pinTimeoutMs: Infinity" and no signal'
+  warnOnce(session, 'pin', message, 'polls')
 }

@@ -10,6 +10,8 @@ import type { AbandonedAttempt } from './hedging.ts'
 export interface Read<A extends Answered> extends Call<A> {
   readonly pinning: ReadPinning
   readonly consistentRetry: ConsistentRetry<A>
+  /** Time, not the number of attempts, limits the wait for the caller's resource version or continue token. */
+  readonly waitsForOwnVersion: boolean
   /** The attempt in flight; `undefined` while the read waits to be sent. */
   readonly inFlight: SentAs | undefined
   /** A pinned attempt that has run out of time, but may still supply the result. */

@@ -23,7 +23,9 @@ interface Leader<A extends Answered> {
 }
 
 /** Whether identical concurrent reads may use one request. */
-export function isShareable({ exchange, request, settings }: Read<Answered>): boolean {
+export function isShareable({ exchange, request, settings, waitsForOwnVersion }: Read<Answered>): boolean {
+  // Such a read retries until just before its own deadline, which another caller's request would not respect.
+  if (waitsForOwnVersion) return false
   return (settings.share ?? !exchange.customTransport) && isObjectRead(request) && Boolean(exchange.identity)
 }
 
@@ -77,6 +79,7 @@ export class SharedReads {
     leader.pinning.hasHiddenTimeout ||= call.pinning.hasHiddenTimeout
     // Use the later start time, so that the leader's next attempts stay within `pinWindowMs` for both callers.
     leader.calledAt = laterOf(leader.calledAt, call.calledAt)!
+    leader.pinning.kept.include(call.plan())
     this.#onJoin()
     // If this follower has a time limit, keep the request running even if the leader's caller aborts. The follower may
     // not have time to start over.

@@ -80,6 +80,10 @@ export class ResourceScope extends Scope {
   conflictAt: number = -Infinity
   /** How long the latest write took. Writes do not wait for the cache, so this estimates the latency without lag. */
   latencyMs = 0
+  /** The tick at which the last consistent list was sent, in any namespace. */
+  consistentListTick = 0
+  /** How many lists at `resourceVersion=0` in a row have dropped their pin and been read from etcd. */
+  pollsFromEtcd = 0
   /** When the last fact was added. */
   factTick = 0
   /** Whether any fact in this resource may lack a version. */

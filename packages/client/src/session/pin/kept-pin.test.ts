@@ -1,0 +1,152 @@
+import { describe, expect, it } from 'vitest'
+import { GATE, GENERATED, startLagging } from '../../../test/lagging-cluster.ts'
+import { LIST, OBJECT, PINNED_LIST, after, setup, write } from '../../../test/scripted-session.ts'
+import { DELETED, LIST_NOT_YET, NOT_YET, configMap, configMapList } from '../../../test/scripted.ts'
+
+const POLL = `${LIST}?resourceVersion=0`
+const [FIRST, SECOND, LISTED] = [configMap('a', '7'), configMap('a', '8'), configMapList('30')]
+const NAMES_20 = { ...LIST_NOT_YET, body: JSON.stringify(LIST_NOT_YET.body).replace('version: 7', 'version: 20') }
+const listAt = (version: number) => `?resourceVersion=${version}&resourceVersionMatch=NotOlderThan`
+
+/** A session that has written version 7. */
+async function start(...[script, options]: Parameters<typeof setup>) {
+  const scripted = setup([FIRST, ...script], options)
+  await scripted.fetch(LIST, write)
+  return scripted
+}
+
+describe('after a 504', () => {
+  it.each([{}, GATE])('a list in a busy session takes about the lag, with %j', async (options) => {
+    const { maps, server, timed, keepWriting } = await startLagging(8000, { server: options })
+    const created = await keepWriting(maps)
+    const { value, ms } = await timed(maps.list().all())
+    expect(value?.items).toContainEqual(created)
+    expect(ms).toBe(8000)
+    expect(server.journal.reads().at(-1)).toMatchObject({ source: 'cache', stale: false })
+  })
+
+  it("the mock's journal still reports a write from before the first attempt", async () => {
+    const { clock, maps, others, server, timed } = await startLagging(7000)
+    await maps.create(GENERATED)
+    await clock.step(2000)
+    await others.create(GENERATED)
+    await timed(maps.list().all())
+    expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
+  })
+
+  it.each([
+    ['a list keeps its pin', LIST, {}, PINNED_LIST],
+    ['a list at version 0 keeps its pin', POLL, {}, PINNED_LIST],
+    ['a get follows later writes', OBJECT, {}, '?resourceVersion=8'],
+    ['a get that cannot fall back keeps its pin', OBJECT, { fallback: 'error' }, '?resourceVersion=7'],
+  ] as const)('%s', async (_, url, options, expected) => {
+    const { fetch, clock, queries } = await start([NOT_YET, SECOND, LISTED], options)
+    const read = fetch(url)
+    await clock.step(1000)
+    await fetch(LIST, write)
+    await after(clock, 3000, read)
+    expect(queries().at(-1)).toBe(expected)
+  })
+
+  it.each(['a delete', 'clear()'])('%s still removes the pin', async (change) => {
+    const { fetch, clock, queries, session } = await start([NOT_YET, DELETED, LISTED])
+    const read = fetch(LIST)
+    await clock.step(3500)
+    if (change === 'clear()') session.clear()
+    else await fetch(OBJECT, { method: 'DELETE' })
+    await after(clock, 500, read)
+    expect(queries().at(-1)).toBe('')
+  })
+
+  it.each([
+    ['unpin', ''],
+    ['error', PINNED_LIST],
+  ] as const)('a list with the fallback %s sends "%s" after a later consistent list', async (fallback, expected) => {
+    const { fetch, clock, queries } = await start([NOT_YET, SECOND, { ...LISTED, after: 3000 }], { fallback })
+    const read = fetch(LIST)
+    await clock.step(2000)
+    await fetch(LIST, write)
+    await after(clock, 5000, Promise.all([read, fetch(`${LIST}?limit=9`, { freshRead: { consistent: true } })]))
+    expect(queries().at(-1)).toBe(expected)
+  })
+
+  it.each([500, 2000, 3500, 5000, 6500])(
+    'a page that writes and lists again at %d ms ends on the new list',
+    async (ms) => {
+      const { clock, maps, timed } = await startLagging(10_000)
+      let shown: unknown[] = []
+      const refresh = async () => void (shown = (await maps.list().all()).items)
+      await maps.create(GENERATED)
+      const first = refresh()
+      await clock.step(ms)
+      const created = await maps.create(GENERATED)
+      await timed(Promise.all([first, refresh()]))
+      expect(shown).toContainEqual(created)
+    },
+  )
+})
+
+describe('after the 429 of a lagging cache', () => {
+  it('a list that has dropped its pin takes about the lag', async () => {
+    const { maps, others, timed, keepWriting } = await startLagging(20_000, { server: GATE })
+    await keepWriting(others)
+    const created = await maps.create(GENERATED)
+    const { value, ms } = await timed(maps.list({ timeoutMs: 30_000 }).all())
+    expect(value?.items).toContainEqual(created)
+    expect(ms).toBeLessThanOrEqual(21_000)
+  })
+
+  it.each([
+    ['a read at version 0 returns to its pin', POLL, 7],
+    ['a plain read that skipped its pin stays consistent', LIST, 20],
+  ])('%s', async (_, url, version) => {
+    const { fetch, clock, queries } = await start([NAMES_20, NOT_YET, LISTED], { pinTimeoutMs: 0 })
+    await after(clock, 8000, fetch(url))
+    expect(queries().slice(1)).toEqual(['', listAt(version), listAt(version)])
+  })
+
+  it('a read does not return to a pin that is newer than the named version', async () => {
+    const { fetch, clock, queries } = await start([NAMES_20, configMap('a', '25'), LISTED], { pinTimeoutMs: 0 })
+    const read = fetch(POLL)
+    await clock.step(1000)
+    await fetch(LIST, write)
+    await after(clock, 3000, read)
+    expect(queries().at(-1)).toBe(listAt(20))
+  })
+
+  it('a result at the kept pin is not mistaken for a rewind', async () => {
+    const { fetch, clock, events, queries } = await start([NOT_YET, SECOND, NAMES_20, configMapList('7')])
+    const read = fetch(LIST, { signal: new AbortController().signal })
+    await clock.step(1000)
+    await fetch(LIST, write)
+    await after(clock, 7000, read)
+    expect(queries().slice(-2)).toEqual(['', PINNED_LIST])
+    expect(events).not.toContain('rewind')
+  })
+
+  it('a read whose pin is never reached returns the 429', async () => {
+    const { fetch, clock } = await start([NOT_YET, NOT_YET, NAMES_20, NOT_YET])
+    expect((await after(clock, 35_000, fetch(OBJECT))).status).toBe(429)
+  })
+
+  it.each([
+    ['raises the kept pin to its own', 10_000, '?resourceVersion=8'],
+    ['removes the kept pin if it needs a consistent read', 100, '?resourceVersion=20'],
+  ])('a caller that has joined %s', async (_, pinWindowMs, expected) => {
+    const busy = { status: 429, headers: { 'retry-after': '1' } }
+    const script = [NOT_YET, NOT_YET, busy, SECOND, NAMES_20, configMap('a', '25')]
+    const { fetch, clock, queries, session } = await start(script, { pinWindowMs })
+    const first = fetch(OBJECT)
+    await clock.step(7100)
+    await fetch(LIST, write)
+    await clock.step(400)
+    const second = fetch(OBJECT)
+    await clock.step(1000)
+    // This write opens `pinWindowMs` again.
+    await fetch(LIST, write)
+    await after(clock, 4000, Promise.all([first, second]))
+    expect(session.stats().shared).toBe(1)
+    // The last request is the check for a rewind.
+    expect(queries().at(-2)).toBe(expected)
+  })
+})
