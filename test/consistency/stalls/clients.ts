@@ -43,12 +43,18 @@ export function createClient(name: ClientName, endpoint: Endpoint, caller: strin
   }
 }
 
+/** Returns the path of the same read, at `version` or later. */
+export function atVersion(path: string, version: string): string {
+  const url = new URL(path, 'http://server')
+  url.searchParams.set('resourceVersion', version)
+  if (url.searchParams.has('limit')) url.searchParams.set('resourceVersionMatch', 'NotOlderThan')
+  return url.pathname + url.search
+}
+
 /** Reads as a developer would without FreshRead: it requests the last write's version, and honours Retry-After. */
 export async function readByHand(endpoint: Endpoint, caller: string, path: string, version: string): Promise<unknown> {
   const { baseURL, clock, fetch = globalThis.fetch } = endpoint
-  const url = new URL(path, baseURL)
-  url.searchParams.set('resourceVersion', version)
-  if (url.searchParams.has('limit')) url.searchParams.set('resourceVersionMatch', 'NotOlderThan')
+  const url = new URL(atVersion(path, version), baseURL)
   const deadline = clock.now() + MAX_WAIT_MS
   for (;;) {
     const response = await fetch(url, { headers: { [CALLER_HEADER]: caller } })

@@ -78,10 +78,16 @@ export function isLost(pair: Pair, marginMs: number): boolean {
 /** Whether a read that must be consistent misses a write that any client had finished before it. */
 function missesWrite({ program, step, session, unpinned, overlapping, exchanges, sinceWriteMs }: Pair): boolean {
   const mayPin = step.read === 'cached list' || (!program.isResilient && sinceWriteMs <= PIN_WINDOW_MS)
+  const mayResume = step.read === 'cached list' || hasPinned504(exchanges)
+  const pins = ['pin', 'any', ...(mayResume ? ['resumed pin'] : [])]
   const isFromPin = exchanges.some(
-    ({ version, response }) => ['pin', 'any'].includes(version) && [200, 404].includes(response?.status ?? 0),
+    ({ version, response }) => pins.includes(version) && [200, 404].includes(response?.status ?? 0),
   )
   return [unpinned, overlapping, mayPin && isFromPin ? undefined : session].some((each) => each?.isCurrent === false)
+}
+
+function hasPinned504(exchanges: readonly Exchange[]): boolean {
+  return exchanges.some(({ version, response }) => version === 'pin' && response?.status === 504)
 }
 
 /**
@@ -95,7 +101,9 @@ function failedUnderSteadyLag(pairs: readonly Pair[], noiseMs: number): Record<s
   const faultless = pairs.filter(({ step }) => !step.fault)
   const some = (isWrong: (result: ReadResult, dueMs: number, pair: Pair) => boolean): Pair[] =>
     faultless.filter((pair) => {
-      const pinMs = pair.exchanges.find(({ version }) => version === 'none')?.sentMs ?? 0
+      const droppedMs = pair.exchanges.find(({ version }) => version === 'none')?.sentMs ?? 0
+      // A read returns to a pin that got a 504, so it loses at most the time of its consistent attempt.
+      const pinMs = Math.min(droppedMs, hasPinned504(pair.exchanges) ? PINNED_ATTEMPT_MS : Infinity)
       const withoutPin = [pair.unpinned, pair.overlapping]
       return (
         isWrong(pair.session, pinMs + readMs, pair) || withoutPin.some((each) => each && isWrong(each, readMs, pair))
@@ -113,6 +121,11 @@ function failedUnderSteadyLag(pairs: readonly Pair[], noiseMs: number): Record<s
     'a read failed although the hand-written client succeeded': faultless.filter(
       (pair) =>
         pair.session.outcome !== 'fresh' && pair.byHand?.outcome === 'fresh' && callMsOf(pair, noiseMs) === MAX_WAIT_MS,
+    ),
+    "a read at the caller's version did worse than the hand-written client": faultless.filter(
+      ({ byHand, ownVersion }) =>
+        byHand?.outcome === 'fresh' &&
+        (ownVersion?.outcome !== 'fresh' || ownVersion.ms > byHand.ms + RETRY_MS + program.latencyMs + noiseMs),
     ),
   }
 }
@@ -261,7 +274,7 @@ interface Delay extends NonNullable<Exchange['response']> {
  */
 function delaysOf({ exchanges }: Pair, noiseMs: number): Delay[] {
   return exchanges.flatMap(({ response, hasLimit, version }, index) => {
-    if (!response?.retryAfterMs || (response.status === 504 && version !== 'named')) return []
+    if (!response?.retryAfterMs || (response.status === 504 && !['named', 'resumed pin'].includes(version))) return []
     const later = exchanges.slice(index + 1)
     // If the next request was sent before this response arrived, it is a parallel attempt and not a retry. Add
     // `noiseMs`, because the response's time is recorded slightly before the client receives it.
@@ -304,6 +317,7 @@ export function describe(pair: Pair): string {
   const results = Object.entries({
     plain,
     'by hand': byHand,
+    'own version': pair.ownVersion,
     unpinned,
     [`again at ${overlapMs}`]: overlapping,
     session,
@@ -314,7 +328,7 @@ export function describe(pair: Pair): string {
   return [
     `episode ${episode} (${Object.values(condition).join(' ')}), ${client}:`,
     `[${writes.join(', ')}]${hasForeignWrite ? ', foreign write' : ''}, pause ${pauseMs},${hasForeignCreate ? ' foreign create,' : ''}`,
-    `${typeof read === 'number' ? `get ${read}` : read} from replica ${replica}`,
+    `${typeof read === 'number' ? `get ${read}` : read} from replica ${replica}${step.isBusy ? ' while writing' : ''}`,
     limit ? `with ${limit.kind} ${limit.ms}` : 'without a limit',
     fault ? `under ${fault.kind} (${fault.seconds.join()} s) from ${fault.afterMs}` : '',
     `→ ${results.join(', ')}`,

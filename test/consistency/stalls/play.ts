@@ -1,6 +1,6 @@
 // Runs a program with all five HTTP clients at once. Each read is sent three times simultaneously, so that all see the
 // same server state: without a session, with a session that never pins, and with an ordinary session. Under a steady
-// lag, a hand-written retry loop sends it too.
+// lag, a hand-written retry loop sends it too, and so does a session whose caller supplies that loop's version.
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { CLIENTS } from '../wiring/senders.ts'
 import { createClient } from './clients.ts'

@@ -44,6 +44,8 @@ export interface Step {
    * read.
    */
   readonly overlapMs?: number | undefined
+  /** The ordinary session creates an object every second until its read ends. */
+  readonly isBusy?: boolean
   /**
    * The read to send:
    * - A number n: a GET of the nth newest object.
@@ -175,7 +177,10 @@ const stepUnderSteadyLag: fc.Arbitrary<Step> = record({
     each?.kind === 'initializing' ? undefined : each,
   ),
   replica: constant(0),
-})
+}).map((each) =>
+  // A second read would use up some of a series of failures, so the reference would meet fewer than the session.
+  each.fault && each.fault.seconds.length > 1 ? { ...each, overlapMs: undefined } : each,
+)
 
 /** Makes the watch cache lag for longer than the server waits, on a server version that then returns 429. */
 export function withSteadyLag(program: Program, seed: number): Program {
@@ -184,6 +189,9 @@ export function withSteadyLag(program: Program, seed: number): Program {
     steps: array(stepUnderSteadyLag, { minLength: 5, maxLength: 5 }),
     isRested: constantFrom(false, false, true),
   })
-  const episodes = fc.sample(lagging, { seed, numRuns: 2, unbiased: true })
+  const episodes = fc.sample(lagging, { seed, numRuns: 2, unbiased: true }).map((each, first) => ({
+    ...each,
+    steps: each.steps.map((original, index) => ({ ...original, isBusy: (first + index) % 2 === 0 })),
+  }))
   return { ...program, episodes, replicas: 1, server: gatedVersionOf(seed) }
 }

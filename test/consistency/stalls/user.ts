@@ -9,7 +9,7 @@ import {
 } from '@freshread/client'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import type { ClientName } from '../wiring/senders.ts'
-import { type ApiRequest, type Client, createClient, readByHand } from './clients.ts'
+import { type ApiRequest, type Client, MAX_WAIT_MS, atVersion, createClient, readByHand } from './clients.ts'
 import type { Exchange } from './network.ts'
 import type { Condition, Program, Step } from './program.ts'
 import type { Server } from './servers.ts'
@@ -34,6 +34,8 @@ export interface Results {
   readonly session: ReadResult
   /** The result of {@link readByHand}, which ignores the step's timeout. */
   readonly byHand: ReadResult | undefined
+  /** The result of the hand-written client's request, through a session that has the same time. */
+  readonly ownVersion: ReadResult | undefined
   /** The result of a second unpinned read, which started `overlapMs` after the first. */
   readonly overlapping: ReadResult | undefined
   /** The time from the session's latest write to the read. */
@@ -42,7 +44,7 @@ export interface Results {
   readonly createMs: number
   /** The requests that the ordinary session sent for this read. */
   readonly exchanges: readonly Exchange[]
-  /** The session has logged a warning that names `pinTimeoutMs`. */
+  /** The session has warned that a read timed out, and named `pinTimeoutMs`. */
   readonly hasWarned: boolean
   /**
    * Whether the session's token records a change without a version. That forces consistent reads, even from a healthy
@@ -53,6 +55,7 @@ export interface Results {
 
 type ConfigMap = KubeObject & { readonly data: { readonly value: string } }
 
+const BUSY_INTERVAL_MS = 1000
 const QUERIES = { list: '', 'first page': '?limit=500', 'cached list': '?resourceVersion=0&limit=500' }
 
 /** Whether an error message reports a 404. The pattern skips a resourceVersion that happens to be 404. */
@@ -73,6 +76,7 @@ export class User {
   readonly #isResilient: boolean
   readonly #plain: Client
   readonly #unpinned: Client
+  readonly #ownVersion: Client
   readonly #middleware: TokenMiddleware | undefined
   #session: FreshReadSession
   #withSession: Client
@@ -87,7 +91,7 @@ export class User {
 
   constructor(name: ClientName, server: Server, program: Program, prefix: string) {
     const { isResilient, pinTimeoutMs, random, isPerRequest } = program
-    const warn = (message: string): void => void (this.#hasWarned ||= message.includes('pinTimeoutMs'))
+    const warn = (message: string): void => void (this.#hasWarned ||= /timed out.*pinTimeoutMs/.test(message))
     this.#name = name
     this.#server = server
     this.#isResilient = isResilient
@@ -98,6 +102,8 @@ export class User {
     const unpinned = new FreshReadSession({ ...options, consistent: true, share: true, warn() {} } as SessionOptions)
     this.#plain = createClient(name, server, `${name} plain`)
     this.#unpinned = createClient(name, server, `${name} unpinned`, unpinned)
+    const timed = new FreshReadSession({ ...options, ...(!isResilient && { maxWaitMs: MAX_WAIT_MS }) })
+    this.#ownVersion = createClient(name, server, `${name} own version`, timed)
     this.#middleware = isPerRequest ? freshReadToken({ session: () => new FreshReadSession(options) }) : undefined
     this.#session = new FreshReadSession(options)
     this.#withSession = createClient(name, server, name, this.#session)
@@ -162,7 +168,7 @@ export class User {
     this.#foreignVersions.set(name, Number(metadata!.resourceVersion))
   }
 
-  async read({ read, limit, hasForeignCreate, overlapMs }: Step, condition: Condition): Promise<Results> {
+  async read({ read, limit, hasForeignCreate, overlapMs, isBusy }: Step, condition: Condition): Promise<Results> {
     const { clock, network } = this.#server
     const names = [...(hasForeignCreate ? this.#foreignVersions : this.#values).keys()]
     const name = typeof read === 'number' ? names.at(-1 - read) : undefined
@@ -177,11 +183,15 @@ export class User {
       return measure(this.#unpinned)
     }
     const handWritten: Client = () => readByHand(this.#server, `${this.#name} by hand`, path, this.#lastWrite.version)
-    const [plain, unpinned, session, byHand, overlapping] = await Promise.all([
+    const atOwnVersion: Client = () =>
+      this.#ownVersion({ method: 'GET', path: atVersion(path, this.#lastWrite.version) })
+    const createMs = this.#createMs
+    const [plain, unpinned, session, byHand, ownVersion, overlapping] = await Promise.all([
       measure(this.#plain),
       measure(this.#unpinned),
-      measure(this.#withSession),
+      isBusy ? this.#writeDuring(measure(this.#withSession)) : measure(this.#withSession),
       condition.kind === 'steady lag' ? measure(handWritten) : undefined,
+      condition.kind === 'steady lag' ? measure(atOwnVersion) : undefined,
       overlapMs ? overlap(overlapMs) : undefined,
     ])
     return {
@@ -190,13 +200,19 @@ export class User {
       unpinned,
       session,
       byHand,
+      ownVersion,
       overlapping,
       sinceWriteMs,
-      createMs: this.#createMs,
+      createMs,
       exchanges: network.exchangesOf(this.#name),
       hasWarned: this.#hasWarned,
       hasMarkedToken,
     }
+  }
+
+  async #writeDuring(read: Promise<ReadResult>): Promise<ReadResult> {
+    while (!(await Promise.race([read, delay(this.#server.clock, BUSY_INTERVAL_MS)]))) await this.write(['create'])
+    return read
   }
 
   /** @param only the object's name, if the read is a GET */
