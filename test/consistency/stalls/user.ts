@@ -44,7 +44,7 @@ export interface Results {
   readonly createMs: number
   /** The requests that the ordinary session sent for this read. */
   readonly exchanges: readonly Exchange[]
-  /** The session has warned that a read timed out, and named `pinTimeoutMs`. */
+  /** The session has logged a warning that suggests a finite `pinTimeoutMs`. */
   readonly hasWarned: boolean
   /**
    * Whether the session's token records a change without a version. That forces consistent reads, even from a healthy
@@ -91,7 +91,7 @@ export class User {
 
   constructor(name: ClientName, server: Server, program: Program, prefix: string) {
     const { isResilient, pinTimeoutMs, random, isPerRequest } = program
-    const warn = (message: string): void => void (this.#hasWarned ||= /timed out.*pinTimeoutMs/.test(message))
+    const warn = (message: string): void => void (this.#hasWarned ||= /pinTimeoutMs(?!: Infinity)/.test(message))
     this.#name = name
     this.#server = server
     this.#isResilient = isResilient
