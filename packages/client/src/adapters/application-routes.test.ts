@@ -1,0 +1,87 @@
+import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { BASE, CONFIG_MAPS, settle, startCluster } from '../../test/cluster.ts'
+import {
+  PODS,
+  type RecordingServer,
+  instantSession,
+  reply,
+  startRecordingServer,
+  throttled,
+} from '../../test/recording-server.ts'
+import { KubeClient } from '../api/kube-client.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
+import { wrapFetch } from './fetch.ts'
+
+const USERS = '/api/v1/users'
+
+let server: RecordingServer
+beforeEach(async () => {
+  server = await startRecordingServer()
+  return server.close
+})
+
+it.each([false, true])("never shares reads of an application's route (server listed: %s)", async (isListed) => {
+  const session = instantSession({ share: true, ...(isListed && { servers: [server.url] }) })
+  await Promise.all([1, 2].map(() => session.fetch(server.url + USERS)))
+  expect(server.requests).toHaveLength(2)
+})
+
+it("treats a KubeClient's unknown core resource as Kubernetes'", async () => {
+  const kube = new KubeClient({ baseURL: server.url, session: instantSession() })
+  await Promise.all([1, 2].map(() => kube.resource('v1', 'users').get('a')))
+  expect(server.requests).toHaveLength(1)
+})
+
+it("retries an application's routes, and warns once", async () => {
+  const warn = vi.fn()
+  const session = instantSession({ warn })
+  for (const path of [USERS, '/api/v2/orders']) {
+    server.replies.push(throttled)
+    expect((await session.fetch(server.url + path)).status).toBe(200)
+  }
+  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/\/api\/v1\/users.*"servers".*"freshRead: false"/))
+})
+
+it.each([
+  ['a Kubernetes resource', PODS, throttled, false],
+  ['a failure that it does not retry', USERS, reply(404), false],
+  ['a route below a listed server', USERS, throttled, true],
+])('does not warn of %s', async (_, path, failure, isListed) => {
+  const warn = vi.fn()
+  server.replies.push(failure)
+  await instantSession({ warn, ...(isListed && { servers: [server.url] }) }).fetch(server.url + path)
+  expect(warn).not.toHaveBeenCalled()
+})
+
+it("holds back an application's write during the cluster's outage, and warns", async () => {
+  const { clock, close } = await startCluster()
+  onTestFinished(close)
+  const warn = vi.fn()
+  const statuses = [502, 404, 200]
+  const transport = vi.fn(async (_: unknown) => new Response('', { status: statuses.shift()! }))
+  const fetch = wrapFetch(transport, new FreshReadSession({ clock, warn, resilient: true }))
+  for (const path of [PODS, USERS]) await settle(clock, fetch(BASE + path, { method: 'POST', body: '{}' }))
+  expect(transport.mock.calls.map(([url]) => url)).toEqual([
+    BASE + PODS,
+    `${BASE}${USERS}/freshread-probe`,
+    BASE + USERS,
+  ])
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('holding back a request for /api/v1/users'))
+})
+
+it('lists a new object behind a prefix that looks like an API path', async () => {
+  const cluster = await startCluster()
+  onTestFinished(cluster.close)
+  const { clock } = cluster
+  const prefix = '/api/v1/proxy/prod/k8s'
+  const fetch = wrapFetch(
+    (url, init) => cluster.fetch(new Request(String(url).replace(prefix, ''), init)),
+    new FreshReadSession({ clock }),
+  )
+  const url = BASE + prefix + CONFIG_MAPS
+  const list = async () => (await settle(clock, fetch(`${url}?limit=500&resourceVersion=0`))).json()
+  await list()
+  const body = JSON.stringify({ metadata: { name: 'theme' } })
+  await settle(clock, fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body }))
+  expect(await list()).toMatchObject({ items: [{ metadata: { name: 'theme' } }] })
+})
