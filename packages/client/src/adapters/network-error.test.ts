@@ -34,6 +34,12 @@ it.each([
 it.each([
   ["a socket's own error", coded('ECONNRESET')],
   ["a browser's failed fetch", new TypeError('Failed to fetch')],
+  [
+    "Firefox's failed fetch, with Sentry's host",
+    new TypeError('NetworkError when attempting to fetch resource. (h:8443)'),
+  ],
+  ["Chrome's failed fetch, with Sentry's host", new TypeError('Failed to fetch (h)')],
+  ["Safari's failed fetch, with Sentry's host", new TypeError('Load failed (h)')],
   ["Firefox's broken stream", new TypeError('Error in input stream')],
   ["Firefox's truncated body", new TypeError('Content-Length header of network response exceeds response Body.')],
   ["Safari's broken stream, which may have a stack", new TypeError('Load failed')],
