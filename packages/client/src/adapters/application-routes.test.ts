@@ -58,7 +58,7 @@ it("holds back an application's write during the cluster's outage, and warns", a
   onTestFinished(close)
   const warn = vi.fn()
   const statuses = [502, 404, 200]
-  const transport = vi.fn(async (_: unknown) => new Response('', { status: statuses.shift()! }))
+  const transport = vi.fn(async (_url: unknown) => new Response('', { status: statuses.shift()! }))
   const fetch = wrapFetch(transport, new FreshReadSession({ clock, warn, resilient: true }))
   for (const path of [PODS, USERS]) await settle(clock, fetch(BASE + path, { method: 'POST', body: '{}' }))
   expect(transport.mock.calls.map(([url]) => url)).toEqual([

@@ -95,7 +95,8 @@ export function withUrl(config: Config, url: string, bare: BareInstance): Config
   }
   // The session removes `limit` from a resourceVersion=0 read, where the server ignores it. Remove it here too.
   if (!query.has('limit')) delete params['limit']
-  const pinned = { ...config, params: config.params instanceof URLSearchParams ? query : params }
+  // If `params` is a URLSearchParams, it must stay one.
+  const pinned = { ...config, params: Symbol.iterator in Object(config.params) ? query : params }
   // The application's serializer may accept only its own kind of `params`.
   return tryRead(() => urlOf(pinned, bare)) === url ? pinned : { ...config, url, baseURL: '', params: undefined }
 }

@@ -30,7 +30,7 @@ export async function adaptRequest(
   bare: BareInstance,
   session: Requester,
 ): Promise<AxiosResponse> {
-  // Reject the last axios 0.x releases. Their defaults look like 1.x, but they lack its AxiosHeaders.
+  // Reject the last axios 0.x releases. Their instances look like 1.x, but they lack its AxiosHeaders.
   if (!config.headers.getContentType) throw new TypeError(UNSUPPORTED)
   try {
     const { response, error } =
