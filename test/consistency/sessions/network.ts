@@ -43,6 +43,7 @@ export interface Attempt {
   readonly request: string
   /** The query's `resourceVersion`; `''` for none. */
   readonly resourceVersion: string
+  /** The write's ID, if the request can change the storage. */
   readonly write: string | undefined
   readonly replica: number
   /** The storage's history when the request reached the server. `arrivedAt` is its revision at that time. */
@@ -106,7 +107,7 @@ export class Network {
       id: this.attempts.length,
       request: `${request.method} ${decodeURIComponent(pathname + search)}`,
       resourceVersion: searchParams.get('resourceVersion') ?? '',
-      write: request.headers.get(WRITE_ID_HEADER) ?? undefined,
+      write: writeIdOf(request),
       replica,
       history: this.history,
       arrivedAt: this.#storage.revision,
@@ -149,6 +150,7 @@ export class Network {
     const injected = INJECTED_RESPONSES[fault as keyof typeof INJECTED_RESPONSES]
     if (this.#down || fault === 'refused') {
       append('connection refused')
+      attempt.open = false
       throw broken('ECONNREFUSED')
     }
     if (fault === 'silent') {
@@ -186,6 +188,12 @@ const INJECTED_RESPONSES: Partial<
   overloaded: { status: 503, headers: { 'content-type': 'text/plain' }, body: 'upstream connect error' },
   'bad gateway': { status: 502, headers: { 'content-type': 'text/html' }, body: '<h1>502 Bad Gateway</h1>' },
   'gateway timeout': { status: 504, headers: { 'content-type': 'text/html' }, body: '<h1>504 Gateway Timeout</h1>' },
+}
+
+/** A held write's probes are GETs that copy its headers, so the header alone does not identify a write. */
+function writeIdOf({ method, url, headers }: Request): string | undefined {
+  if (method === 'GET' || new URL(url).searchParams.has('dryRun')) return undefined
+  return headers.get(WRITE_ID_HEADER) ?? undefined
 }
 
 function broken(code: string): TypeError {

@@ -28,7 +28,7 @@ export async function write(
     log.fail('monotonic writes', line, 'a write that may have happened was sent again')
   }
   const last = attempts.at(-1)
-  if (!floors || !last || user.isOutdated(pending) || user.isOutdated(last) || step.how === 'dry run') return
+  if (!floors || !last || user.isOutdated(pending) || user.isOutdated(last)) return
 
   if (response && (response.status === 404 || response.status === 409)) {
     return floors.unversioned(key, { revision: last.arrivedAt, guarantee: 'writes follow reads', line })
