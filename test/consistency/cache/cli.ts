@@ -22,6 +22,7 @@ const { values } = readOptions({
     steps: { type: 'string', default: '300' },
     profile: { type: 'string' },
     without: { type: 'string' },
+    resilient: { type: 'string' },
     'steady-lag': { type: 'boolean', default: false },
     real: { type: 'string' },
     apiserver: { type: 'string' },
@@ -36,6 +37,10 @@ if (values.profile !== undefined && values['steady-lag']) {
 if (values.real !== undefined && !['1', '2'].includes(values.real)) {
   throw new TypeError(`--real must be 1 or 2; got ${values.real}`)
 }
+if (values.resilient !== undefined && !['true', 'false'].includes(values.resilient)) {
+  throw new TypeError(`--resilient must be true or false; got ${values.resilient}`)
+}
+const overrides = values.resilient === undefined ? {} : { resilient: values.resilient === 'true' }
 if (values.without !== undefined) {
   const names = Object.keys(PLANTED_BUGS)
   if (!names.includes(values.without)) {
@@ -58,7 +63,7 @@ const byProfile: Table = {}
 const byRule: Table = {}
 const end = Date.now() + Number(values.seconds) * 1000
 for (let seed = Number(values.seed ?? values.from); ; seed++) {
-  const script = scriptOf(seed, Number(values.steps))
+  const script = { ...scriptOf(seed, Number(values.steps)), ...overrides }
   if (values.seed === undefined && script.profile !== (values.profile ?? script.profile)) continue
   const { log, requests, breaches } = await playCache(script, real && (() => real.cluster(script.resource)))
   const { reads, writes, faults } = log.counts

@@ -176,6 +176,7 @@ export class Replica {
     return new FreshReadSession({
       clock: cluster.clock,
       maxObjects: script.maxObjects,
+      resilient: script.resilient,
       random: () => 0.5,
       warn: () => {},
     })

@@ -1,6 +1,7 @@
 import {
   type Arbitrary,
   array,
+  boolean,
   constant,
   constantFrom,
   integer,
@@ -125,6 +126,8 @@ export interface CacheScript extends ServerVersion {
   /** Deleting a pod returns the object, and deleting a ConfigMap returns a Status. */
   readonly resource: 'pods' | 'configmaps'
   readonly maxObjects: number
+  /** The `resilient` option of every session. */
+  readonly resilient: boolean
   /** The indexes in `SELECTIONS` of the views that each replica has. */
   readonly selections: readonly number[]
   /** The indexes in `MULTI_NAMESPACE_SELECTIONS` of each replica's multi-namespace views. They precede the other views. */
@@ -286,6 +289,7 @@ export function cacheScriptOf(seed: number, length: number): CacheScript {
     steps: array(step, { minLength: length, maxLength: length, size: 'max' }),
     ending: profile === 'faults' ? sequence([shortLivedObject]) : constant([]),
     multiNamespaceSelections: isMultiNamespace ? indexesIn(MULTI_NAMESPACE_SELECTIONS, 2, 2) : constant([]),
+    resilient: boolean(),
   })
   const { ending, ...drawn } = sample(scripts, { seed, numRuns: 1, unbiased: true })[0]!
   const script = { ...drawn, steps: [...drawn.steps.flat().slice(0, length), ...ending] }

@@ -10,6 +10,7 @@ const { values } = readOptions({
     seconds: { type: 'string', default: '60' },
     seed: { type: 'string' },
     steps: { type: 'string', default: '500' },
+    resilient: { type: 'string' },
     'steady-lag': { type: 'boolean', default: false },
     lacking: { type: 'string' },
   },
@@ -18,13 +19,17 @@ const lacking = values.lacking as Guarantee | undefined
 if (lacking !== undefined && !GUARANTEES.includes(lacking)) {
   throw new TypeError(`--lacking must be one of: ${GUARANTEES.join(', ')}; got ${lacking}`)
 }
+if (values.resilient !== undefined && !['true', 'false'].includes(values.resilient)) {
+  throw new TypeError(`--resilient must be true or false; got ${values.resilient}`)
+}
+const overrides = values.resilient === undefined ? {} : { resilient: values.resilient === 'true' }
 
 const generate = values['steady-lag'] ? steadyLagScriptOf : scriptOf
 const steps = Number(values.steps)
 const total = { histories: 0, reads: 0, writes: 0, events: 0, faults: 0, violations: 0 }
 const end = Date.now() + Number(values.seconds) * 1000
 for (let seed = Number(values.seed ?? Date.now() % 1e9); ; seed++) {
-  const { counts, violations, lines } = await play(generate(seed, steps), lacking)
+  const { counts, violations, lines } = await play({ ...generate(seed, steps), ...overrides }, lacking)
   total.histories++
   total.violations += violations.length
   for (const [name, count] of Object.entries(counts)) total[name as keyof typeof counts] += count

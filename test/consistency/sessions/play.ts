@@ -51,8 +51,8 @@ class Stage implements AsyncDisposable {
   constructor(script: Script, lacking: Guarantee | undefined) {
     this.#script = script
     this.log = new RunLog(this.#clock)
-    const { emulatedVersion = defaultEmulatedVersion, skipFallback } = script
-    this.log.append(`Kubernetes ${emulatedVersion}, 429 gate ${skipFallback ? 'on' : 'off'}`)
+    const { emulatedVersion = defaultEmulatedVersion, skipFallback, resilient } = script
+    this.log.append(`Kubernetes ${emulatedVersion}, 429 gate ${skipFallback ? 'on' : 'off'}, resilient: ${resilient}`)
     this.#hasWatchList = new FeatureGates({ emulatedVersion }).enabled('WatchList')
     const featureGates = skipFallback ? { ConsistentListFromCacheSkipTimeoutFallback: true } : {}
     this.#servers = Array.from({ length: script.replicas }, () =>
@@ -75,6 +75,7 @@ class Stage implements AsyncDisposable {
     if (plainReads === undefined)
       return new User('someone', undefined, clientOf(name, endpoint), this.#network, this.log)
     const session = new FreshReadSession({
+      resilient: this.#script.resilient,
       plainReads,
       pinWindowMs: lacking === 'bounded staleness' ? Infinity : PIN_WINDOW_MS,
       share: true,

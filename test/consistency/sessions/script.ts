@@ -111,6 +111,8 @@ export interface Script {
   readonly skipFallback: boolean
   /** The Kubernetes version that the servers emulate. Default: the server's default. */
   readonly emulatedVersion?: string | undefined
+  /** The `resilient` option of every session. */
+  readonly resilient: boolean
   readonly actors: readonly Actor[]
   readonly steps: readonly Step[]
 }
@@ -245,6 +247,7 @@ const script = (length: number): Arbitrary<Omit<Script, 'skipFallback'>> =>
     steps: array(episodes, { minLength: length, maxLength: length, size: 'max' }).map((all) =>
       all.flat().slice(0, length),
     ),
+    resilient: boolean(),
   })
 
 /** Generates the script for a seed. Consecutive seeds cycle through the server versions. */

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { serverVersions } from '../../../packages/client/test/server-versions.ts'
 import { play } from './play.ts'
 import { scriptOf, steadyLagScriptOf } from './script.ts'
@@ -19,7 +19,9 @@ it.each([...serverVersions, ...serverVersions].map((version, from) => ({ ...vers
   },
 )
 
-// The second seed opens a watch with resourceVersion=0 on a stalled cache. Replay a seed with `--steady-lag`.
-it.each([0, 673_560_909])('sessions keep their guarantees under a steady lag with seed %i', async (seed) => {
-  expect((await play(steadyLagScriptOf(seed, 500))).violations).toEqual([])
+describe.each([false, true])('with resilient: %s', (resilient) => {
+  // The second seed opens a watch with resourceVersion=0 on a stalled cache. Replay a seed with `--steady-lag`.
+  it.each([0, 673_560_909])('sessions keep their guarantees under a steady lag with seed %i', async (seed) => {
+    expect((await play({ ...steadyLagScriptOf(seed, 500), resilient })).violations).toEqual([])
+  })
 })
