@@ -32,3 +32,9 @@ describe.each([false, true])('with resilient: %s', (resilient) => {
     expect(log.lines).toContainEqual(expect.stringMatching(/GET .* → 429$/))
   })
 })
+
+// In this history, two views of a replaced cache and two of the current cache request one object at the same time.
+it('counts the requests in flight separately for each cache of a replica', async () => {
+  const { log } = await playCache(steadyLagScriptOf(5, 300))
+  expect(describeViolations(5, log).join('\n\n')).toBe('')
+})

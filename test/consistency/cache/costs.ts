@@ -268,14 +268,17 @@ class CostJudge {
 
   /**
    * Reports a request that duplicates another in flight (cost rule 5). Views do not share requests with each other, so
-   * one request per view is allowed.
+   * one request per view is allowed. A replaced cache has views of its own, whose reads may still be running.
    */
   #unshared(request: MeteredRequest): Breach | undefined {
     const { requests, subsets } = this.#check
     const { kind, scope, sent } = request
     const inFlight = requests.filter(
       (each) =>
-        isSameScope(each, request) && each.sent.order < sent.order && (each.ended?.order ?? Infinity) > sent.order,
+        each.cacheIndex === request.cacheIndex &&
+        isSameScope(each, request) &&
+        each.sent.order < sent.order &&
+        (each.ended?.order ?? Infinity) > sent.order,
     )
     const views = kind === 'get' ? subsets : subsets.filter((subset) => mayList(subset, scope))
     if (inFlight.length < Math.max(1, views.length)) return undefined

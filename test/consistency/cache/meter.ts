@@ -20,6 +20,8 @@ export interface Scope {
 
 export interface MeteredRequest {
   readonly sender: string
+  /** Distinguishes the caches of a sender that has started several. Otherwise it is 0. */
+  readonly cacheIndex: number
   readonly kind: 'get' | 'list' | 'watch' | 'other'
   readonly text: string
   readonly scope: Scope
@@ -55,9 +57,9 @@ export class Meter {
     return { order: ++this.#order, ms: this.#clock.now() }
   }
 
-  wrap(sender: string, fetch: Fetch): Fetch {
+  wrap(sender: string, fetch: Fetch, cacheIndex = 0): Fetch {
     return async (url, init) => {
-      const request: MeteredRequest = { sender, ...describe(url, init), sent: this.now(), bytes: 0 }
+      const request: MeteredRequest = { sender, cacheIndex, ...describe(url, init), sent: this.now(), bytes: 0 }
       this.requests.push(request)
       const end = (): void => void (request.ended ??= this.now())
       init.signal?.addEventListener('abort', end)

@@ -30,6 +30,12 @@ export interface ReplicaContext extends Context {
   readonly fetch: Fetch
 }
 
+interface MeteredCache {
+  readonly cache: KubeCache
+  /** Only this cache sends through the client, so the meter can attribute its requests. */
+  readonly resource: ResourceClient<Subject>
+}
+
 interface CheckedInformer {
   readonly informer: Informer<Subject>
   /** The writes that the last finished `waitForSession()` covered. Later events must not show an older state. */
@@ -47,10 +53,8 @@ export class Replica {
   readonly informersName: string
   readonly caller: Caller
   /** Every cache that the replica has started. Reads use the newest. */
-  readonly #caches: KubeCache[] = []
+  readonly #caches: MeteredCache[] = []
   readonly #context: ReplicaContext
-  /** Only the cache sends through this client, so the meter can attribute its requests. */
-  readonly #cached: ResourceClient<Subject>
   readonly #withSession: TokenMiddleware
   readonly #informers = new Map<Subset, CheckedInformer>()
 
@@ -59,24 +63,25 @@ export class Replica {
     this.informersName = `informers of ${name}`
     this.#context = context
     const session = this.#newSession()
-    this.startCache()
     this.caller = new Caller(name, name, this.#resource(session, 'application'), context)
-    this.#cached = this.#resource(session, name)
+    this.startCache()
     this.#withSession = freshReadToken({ session: () => this.#newSession() })
   }
 
   /** Starts a new cache. The previous cache stays open, so that its pending reads can finish. */
   startCache(): void {
     const { cluster, script } = this.#context
-    this.#caches.push(new KubeCache(cluster.hasFakeTime || script.profile === 'faults' ? {} : { waitMs: REAL_WAIT_MS }))
+    const cache = new KubeCache(cluster.hasFakeTime || script.profile === 'faults' ? {} : { waitMs: REAL_WAIT_MS })
+    this.#caches.push({ cache, resource: this.#resource(this.caller.session, this.name, this.#caches.length) })
   }
 
   async close(): Promise<void> {
-    for (const cache of this.#caches) await cache.close()
+    for (const { cache } of this.#caches) await cache.close()
   }
 
   view(subset: Subset): CacheView<Subject> {
-    return this.#caches.at(-1)!.of(this.#cached.in(subset.namespace), { ...subset.options, ...subset.viewOptions })
+    const { cache, resource } = this.#caches.at(-1)!
+    return cache.of(resource.in(subset.namespace), { ...subset.options, ...subset.viewOptions })
   }
 
   /** The contents of each view and informer, by description. */
@@ -182,12 +187,12 @@ export class Replica {
     })
   }
 
-  #resource(session: FreshReadSession, sender: string): ResourceClient<Subject> {
+  #resource(session: FreshReadSession, sender: string, cacheIndex?: number): ResourceClient<Subject> {
     const { meter, fetch, script } = this.#context
     const kube = new KubeClient({
       baseURL: BASE,
       session,
-      fetch: sender === 'application' ? fetch : meter.wrap(sender, fetch),
+      fetch: sender === 'application' ? fetch : meter.wrap(sender, fetch, cacheIndex),
     })
     return kube.resource<Subject>('v1', script.resource)
   }
