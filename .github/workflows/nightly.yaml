@@ -46,9 +46,9 @@ jobs:
       - run: npx -y pnpm@12.21.0 install --frozen-lockfile
       - run: npx -y pnpm@12.21.0 suite correct-programs --seeds 4 --from $((GITHUB_RUN_NUMBER * 4))
       - run: npx -y pnpm@12.21.0 suite stalls --seeds 300 --from $((GITHUB_RUN_NUMBER * 300))
-      - run: npx -y pnpm@12.21.0 suite stalls --resilient --seeds 300 --from $((GITHUB_RUN_NUMBER * 300))
       - run: npx -y pnpm@12.21.0 suite stalls --steady-lag --seeds 30 --from $((GITHUB_RUN_NUMBER * 30))
       - run: npx -y pnpm@12.21.0 suite restarts --seeds 10 --from $((GITHUB_RUN_NUMBER * 10))
+      - run: npx -y pnpm@12.21.0 suite stalls --resilient --seeds 300 --from $((GITHUB_RUN_NUMBER * 300))
   checkers:
     runs-on: ubuntu-latest
     timeout-minutes: 30
