@@ -246,7 +246,8 @@ function laterMarginMs(pair: Pair): number {
 function mayFail(pair: Pair, noiseMs: number): boolean {
   const { step, condition, hasIdleCaches } = pair
   const isStalled = 'ms' in condition || (hasIdleCaches && step.read === 'cached list')
-  return isStalled && step.limit?.kind !== 'server timeout' && !isLost(pair, firstMarginMs(pair) + noiseMs - PROBE_MS)
+  const losesPin = isStalled || isPinTimeoutTooLow(pair)
+  return losesPin && step.limit?.kind !== 'server timeout' && !isLost(pair, firstMarginMs(pair) + noiseMs - PROBE_MS)
 }
 
 function isBypassed(pair: Pair): boolean {

@@ -244,7 +244,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    *
    * Pass `true` to share reads through undici, a `KubeClient` with `fetch` or `axios`, or your own fetch, dispatcher,
    * agent, axios adapter, `transport`, `httpApi` or authenticator. `Request` objects, axios streams and client-node
-   * clusters with `proxy-url` are never shared.
+   * clusters with `proxy-url` are never shared. Neither are an application's own routes, such as `/api/v1/users`.
    *
    * A read does not join a request that has been in flight for 400 ms, because that request may never end. A read with a
    * timeout or signal does not join a request that is waiting for a retry. A read that may wait for your own
