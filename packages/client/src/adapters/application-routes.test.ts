@@ -44,6 +44,7 @@ it("retries an application's routes, and warns once", async () => {
 
 it.each([
   ['a Kubernetes resource', PODS, throttled, false],
+  ['discovery behind a gateway', '/api/v1/proxy/prod/k8s/apis/apps/v1', throttled, false],
   ['a failure that it does not retry', USERS, reply(404), false],
   ['a route below a listed server', USERS, throttled, true],
 ])('does not warn of %s', async (_, path, failure, isListed) => {
@@ -84,4 +85,26 @@ it('lists a new object behind a prefix that looks like an API path', async () =>
   const body = JSON.stringify({ metadata: { name: 'theme' } })
   await settle(clock, fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body }))
   expect(await list()).toMatchObject({ items: [{ metadata: { name: 'theme' } }] })
+})
+
+it.each([
+  ['/api/v1/proxy/prod/k8s', 0],
+  ['/api/v1/proxy', 0],
+  ['/apis/cluster.karmada.io/v1alpha1/clusters/m1/proxy', 1],
+])('after clear() of a server, the cluster behind %s has %d pins', (prefix, count) => {
+  const session = instantSession()
+  session.importPins({ version: 1, servers: { [`hub${prefix}`]: { pods: '5' } } })
+  session.clear('hub')
+  expect(Object.keys(session.exportPins().servers)).toHaveLength(count)
+})
+
+it.each([
+  ['proxy', 0],
+  ['users', 1],
+])("with an imported pin of the gateway's /api/v1/%s, %d reads behind it are pinned", async (resource, count) => {
+  const cluster = `${server.url}/api/v1/proxy/prod/k8s`
+  const session = instantSession()
+  session.importPins({ version: 1, servers: { [cluster]: { pods: '5' }, [server.url]: { [resource]: '9' } } })
+  await session.fetch(`${cluster}${PODS}?resourceVersion=0`)
+  expect(session.stats().pinned).toBe(count)
 })

@@ -97,6 +97,21 @@ const applications: Record<string, Application> = {
     setUp: resendOn401,
     run: (http) => http.patch(`${PODS}/a`, {}).then(dataOf),
   },
+  'a resend with another instance that has axios-retry': {
+    replies: [reply(401), reply(503)],
+    setUp(http, axios) {
+      const other = axios.create()
+      retry(other)
+      resendOn401(http, other)
+    },
+    run: (http) => http.put(`${PODS}/a`, {}).then(dataOf),
+  },
+  'a single transformRequest that it calls again': {
+    async run(http) {
+      const { config } = await http.put(`${PODS}/a`, {}, { transformRequest: (data) => JSON.stringify(data) })
+      return (config.transformRequest as (data: unknown) => string)({ a: 1 })
+    },
+  },
   'a set of pending configs': {
     replies: [reply(200, POD), reply(404), lost],
     async run(http) {
@@ -284,4 +299,37 @@ describe.each([oldest, newest].map((axios) => [axios.VERSION, axios] as const))(
     Reflect.apply(attachFreshRead, undefined, [create(), instantSession({ warn }), { resilient: true }])
     expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('new FreshReadSession({ resilient: true })'))
   })
+})
+
+it('gives each attempt its own params', async () => {
+  const http = newest.create({
+    baseURL: server.url,
+    adapter(config) {
+      config.params.signature += '+'
+      return newest.getAdapter('http')(config)
+    },
+  })
+  attachFreshRead(http, instantSession())
+  server.replies.push(throttled)
+  await http.get(PODS, { params: { signature: '' } })
+  expect(server.requests[1]).toEqual(server.requests[0])
+})
+
+it('detaches after the application has wrapped its interceptors', async () => {
+  const http = newest.create({ baseURL: server.url })
+  const session = instantSession()
+  const detach = attachFreshRead(http, session)
+  for (const handler of http.interceptors.request.handlers!) handler.fulfilled = handler.fulfilled.bind(null)
+  detach()
+  await getPod(http)
+  expect(session.stats().sent).toBe(0)
+})
+
+it('rejoins through a single transformRequest, once for each resend', async () => {
+  const http = newest.create({ baseURL: server.url, transformRequest: (data) => `${data}+` })
+  const session = instantSession()
+  attachFreshRead(http, session)
+  const { config } = await http((await newest((await http.put(`${PODS}/a`, '')).config)).config)
+  expect(config.data).toBe('+++')
+  expect(session.stats().sent).toBe(3)
 })

@@ -48,8 +48,9 @@ export async function callAxios(config: Config, bare: BareInstance): Promise<Axi
   // flag: axios awaits before it calls fetch, and there a session cannot detect nesting across an `await`.
   if ([config.adapter].flat()[0] === 'fetch') attempt.fetchOptions = { ...config.fetchOptions, freshRead: false }
   // `request` copies its argument deeply, which overflows the stack if an interceptor has added a cyclic value. Pass only
-  // the fields that axios uses before the transforms, and add the others in a transform.
-  const { method, url, headers, paramsSerializer, signal, cancelToken, ...others } = attempt
+  // the fields that axios uses before the transforms, and add the others in a transform. `params` must be copied,
+  // because a custom adapter may change them.
+  const { method, url, headers, params, paramsSerializer, signal, cancelToken, ...others } = attempt
   function transformRequest(this: Config): unknown {
     return Object.assign(this, others).data
   }
@@ -58,6 +59,7 @@ export async function callAxios(config: Config, bare: BareInstance): Promise<Axi
       method,
       url,
       headers,
+      params,
       paramsSerializer,
       signal,
       cancelToken,

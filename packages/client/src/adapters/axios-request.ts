@@ -20,23 +20,23 @@ import { isStream } from './streams.ts'
  */
 const APPLICATION_PROXY = /\/(pods|services|nodes)\/[^/]+\/proxy(\/|$)/
 
+interface Sender {
+  readonly bare: BareInstance
+  readonly session: Requester
+  /** An instance without a session is resending the config. */
+  readonly isResent: boolean
+}
+
 /**
  * Sends `config`, which is a snapshot of the caller's `own` config. The response or error refers to `own`. The headers
  * that an adapter adds are not copied to it, because an old `Content-Length` would break a resend with another body.
  */
-export async function adaptRequest(
-  config: Config,
-  own: Config,
-  bare: BareInstance,
-  session: Requester,
-): Promise<AxiosResponse> {
+export async function adaptRequest(config: Config, own: Config, sender: Sender): Promise<AxiosResponse> {
   // Reject the last axios 0.x releases. Their instances look like 1.x, but they lack its AxiosHeaders.
   if (!config.headers.getContentType) throw new TypeError(UNSUPPORTED)
   try {
     const { response, error } =
-      config.freshRead === false
-        ? await bypassSession(config, bare, session)
-        : await enterSession(config, bare, session)
+      config.freshRead === false ? await bypassSession(config, sender) : await enterSession(config, sender)
     response.config = own
     if (error) throw Object.assign(error, { config: own })
     return response
@@ -49,11 +49,11 @@ export async function adaptRequest(
     // Put the caller's frames near the top of the stack. axios would only append them after the attempt's frames.
     throw withCallerStack(failure, config.signal as AbortSignal | undefined)
   } finally {
-    if (config['axios-retry']) own['axios-retry'] = config['axios-retry']
+    if (config['axios-retry']) Reflect.set(own, 'axios-retry', config['axios-retry'])
   }
 }
 
-function bypassSession(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResult> {
+function bypassSession(config: Config, { bare, session }: Sender): Promise<AxiosResult> {
   const outgoing = {
     session,
     method: config.method!,
@@ -64,7 +64,7 @@ function bypassSession(config: Config, bare: BareInstance, session: Requester): 
   return trackOutgoing(outgoing, () => callAxios(config, bare))
 }
 
-async function enterSession(config: Config, bare: BareInstance, session: Requester): Promise<AxiosResult> {
+async function enterSession(config: Config, { bare, session, isResent }: Sender): Promise<AxiosResult> {
   // `identity` is the part of the config that must be equal for two reads to share a request. It omits per-caller
   // settings. It also omits `params`, which are compared as part of the URL.
   const { signal, cancelToken, params: _, transformResponse: _transform, 'axios-retry': retry, ...identity } = config
@@ -93,7 +93,10 @@ async function enterSession(config: Config, bare: BareInstance, session: Request
       signal: linked?.signal ?? callerSignal,
       hasTimeout: config.timeout! > 0,
       earlierRetries: retry?.sessionRetries,
-      onUnrepeatable: () => (config['axios-retry'] = { ...retry, retries: 0 }),
+      onUnrepeatable() {
+        // An instance that the application has not attached keeps its own retry rules.
+        if (!isResent) config['axios-retry'] = { ...retry, retries: 0 }
+      },
       options: config.freshRead || undefined,
       identity: config.responseType !== 'stream' && [bare, identity],
       hasFixedIdentity: true,

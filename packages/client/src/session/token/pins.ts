@@ -1,6 +1,7 @@
 import { digest } from '../../lib/digest.ts'
 import { type Instant, instantAt } from '../../lib/instant.ts'
 import { describeValue } from '../../lib/validate.ts'
+import { hasGatewayPrefix } from '../../protocol/cluster.ts'
 import { CHANGED, type Fact, createFact } from '../tracker/facts.ts'
 import { hasUnconfirmedChange } from '../tracker/scope-tree.ts'
 import type { VersionTracker } from '../tracker/version-tracker.ts'
@@ -73,6 +74,7 @@ export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: In
   // the exporting session has seen nothing that they could contradict.
   if (pins.length === 0) return tracker.scopes.markClustersChanged(new Set())
   const named = new Set(pins.map((pin) => pin.cluster))
+  for (const cluster of named) if (pins.some((pin) => namesPrefixOf(pin, cluster))) named.delete(cluster)
   const isIncomplete = named.has(EVERYTHING_CHANGED.cluster)
   tracker.scopes.isIncomplete ||= isIncomplete
   // Mark every cluster without a pin as changed, because the exporting session may know it by a different URL.
@@ -87,6 +89,14 @@ export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: In
     for (const fact of pin.facts ?? [{ ...createFact({}, state, { isWrite: true }), isPin: true }])
       tracker.recordFact(pin, fact)
   }
+}
+
+/**
+ * Whether a pin's resource is part of a cluster's gateway prefix. Releases up to 0.6.0 store that cluster's writes in
+ * such a pin, so the cluster's own pins may be outdated.
+ */
+function namesPrefixOf(pin: Pin, cluster: string): boolean {
+  return hasGatewayPrefix(cluster, pin.cluster.split('#')[0]!) && cluster.includes(`/${pin.resource.split('.')[0]}`)
 }
 
 /**
