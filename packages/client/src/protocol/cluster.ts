@@ -29,8 +29,3 @@ export function clusterKey({ server, cluster }: Pick<RequestInfo, 'server' | 'cl
 export function resourceKey({ group, resource }: Pick<RequestInfo, 'group' | 'resource'>): string {
   return group && group !== 'events.k8s.io' ? `${resource}.${group}` : resource
 }
-
-/** Whether a cluster's key is `server` with a gateway's prefix, as opposed to another cluster behind its `proxy`. */
-export function hasGatewayPrefix(key: string, server: string): boolean {
-  return key.startsWith(server) && /^\/apis?\/(?!.*\/.*\/.*\/proxy(#|$))/.test(key.slice(server.length))
-}

@@ -1,7 +1,8 @@
 import { digest } from '../../lib/digest.ts'
 import { type Instant, instantAt } from '../../lib/instant.ts'
 import { describeValue } from '../../lib/validate.ts'
-import { hasGatewayPrefix } from '../../protocol/cluster.ts'
+import { resourceKey } from '../../protocol/cluster.ts'
+import { gatewayOf } from '../../protocol/request-path.ts'
 import { CHANGED, type Fact, createFact } from '../tracker/facts.ts'
 import { hasUnconfirmedChange } from '../tracker/scope-tree.ts'
 import type { VersionTracker } from '../tracker/version-tracker.ts'
@@ -73,8 +74,7 @@ export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: In
   // Without pins, mark all clusters as changed, but only for reads from the server. Cached reads need no check, because
   // the exporting session has seen nothing that they could contradict.
   if (pins.length === 0) return tracker.scopes.markClustersChanged(new Set())
-  const named = new Set(pins.map((pin) => pin.cluster))
-  for (const cluster of named) if (pins.some((pin) => namesPrefixOf(pin, cluster))) named.delete(cluster)
+  const named = coveredClusters(pins)
   const isIncomplete = named.has(EVERYTHING_CHANGED.cluster)
   tracker.scopes.isIncomplete ||= isIncomplete
   // Mark every cluster without a pin as changed, because the exporting session may know it by a different URL.
@@ -92,11 +92,16 @@ export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: In
 }
 
 /**
- * Whether a pin's resource is part of a cluster's gateway prefix. Releases up to 0.6.0 store that cluster's writes in
- * such a pin, so the cluster's own pins may be outdated.
+ * Returns the clusters whose pins cover all of the sender's writes. Releases up to 0.6.0 mistake a gateway's prefix for a
+ * resource, and store the cluster's writes in that resource's pin.
  */
-function namesPrefixOf(pin: Pin, cluster: string): boolean {
-  return hasGatewayPrefix(cluster, pin.cluster.split('#')[0]!) && cluster.includes(`/${pin.resource.split('.')[0]}`)
+function coveredClusters(pins: readonly Pin[]): Set<string> {
+  const pinned = new Set(pins.map(({ cluster, resource }) => `${cluster.split('#')[0]} ${resource}`))
+  const isCovered = (cluster: string): boolean => {
+    const gateway = gatewayOf(cluster)
+    return !gateway || !pinned.has(`${gateway.server} ${resourceKey(gateway)}`)
+  }
+  return new Set([...new Set(pins.map((pin) => pin.cluster))].filter(isCovered))
 }
 
 /**

@@ -1,7 +1,7 @@
 import type { Instant } from '../../lib/instant.ts'
 import { nextSequence } from '../../lib/sequence.ts'
-import { clusterKey, hasGatewayPrefix, resourceKey } from '../../protocol/cluster.ts'
-import type { RequestInfo } from '../../protocol/request-path.ts'
+import { clusterKey, resourceKey } from '../../protocol/cluster.ts'
+import { type RequestInfo, gatewayOf } from '../../protocol/request-path.ts'
 import { HEALTHY, type Lag } from './cache-lag.ts'
 import { CHANGED, type Fact, createFact, foldFacts, mergeFact, slotOf, versionOf, withoutItems } from './facts.ts'
 import { SweepSchedule, overBudget } from './item-budget.ts'
@@ -200,7 +200,7 @@ export class ScopeTree {
       return this.reset(this.#root)
     }
     for (const [key, cluster] of this.#root.children) {
-      if (key === server || key.startsWith(`${server}#`) || hasGatewayPrefix(key, server)) this.reset(cluster)
+      if (key === server || key.startsWith(`${server}#`) || gatewayOf(key)?.server === server) this.reset(cluster)
     }
   }
 
