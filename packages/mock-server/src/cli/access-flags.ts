@@ -5,7 +5,7 @@ import type { AuditPolicy } from '../apiserver/audit/policy.ts'
 import type { KubeServerOptions } from '../server/options.ts'
 import type { UserInfo } from '../lib/auth/users.ts'
 import { escapeControls, printError, printWarning } from '../lib/terminal.ts'
-import { readFlagFile } from './flag-values.ts'
+import { csvFields, readFlagFile } from './flag-values.ts'
 
 /** The flags for authentication, authorization and auditing. Most have the same names as kube-apiserver's flags. */
 export interface AccessFlags {
@@ -86,7 +86,7 @@ async function readTokens(file: string): Promise<Record<string, UserInfo>> {
   const owners = new Map<string, UserInfo>()
   for (const [i, line] of text.split(/\r\n?|\n/).entries()) {
     if (/^[\s,]*$/.test(line)) continue
-    const [token, username, uid, groups = ''] = fieldsOf(line)
+    const [token, username, uid, groups = ''] = csvFields(line)
     if (token === undefined || username === undefined || uid === undefined) {
       throw new Error(`--token-auth-file: line ${i + 1} must be token,user,uid or token,user,uid,"group1,group2"`)
     }
@@ -112,11 +112,4 @@ function tokenProblem(token: string, { username, groups }: UserInfo): string | u
 
 function warn(problem: string): void {
   printWarning(`freshread: warning: --token-auth-file: ${problem}`)
-}
-
-/** Splits a CSV line into fields. Inside a quoted field, `""` stands for a quote. */
-function fieldsOf(line: string): string[] {
-  return [...`,${line}`.matchAll(/,(?:"((?:[^"]|"")*)"|([^,]*))/g)].map(
-    ([, quoted, plain = '']) => quoted?.replaceAll('""', '"') ?? plain,
-  )
 }

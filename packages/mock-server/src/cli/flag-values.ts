@@ -48,3 +48,10 @@ export async function readFlagFile(flag: string, file: string): Promise<Buffer> 
     throw new Error(`${flag}: ${messageOf(cause)}`, { cause })
   }
 }
+
+/** Splits a CSV line into fields. Inside a quoted field, `""` stands for a quote. */
+export function csvFields(line: string): string[] {
+  return [...`,${line}`.matchAll(/,(?:"((?:[^"]|"")*)"|([^,]*))/g)].map(
+    ([, quoted, plain = '']) => quoted?.replaceAll('""', '"') ?? plain,
+  )
+}

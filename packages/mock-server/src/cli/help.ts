@@ -12,8 +12,8 @@ const GROUPS: Readonly<Record<string, string>> = {
     '--authorization-mode --token-auth-file --client-ca-file --client-certificate --anonymous-auth --audit-log-path ' +
     '--audit-policy-file',
   'Network and TLS:':
-    '--tls --no-tls --tls-cert-file --tls-private-key-file --bind --host-name --cors --path-prefix --no-control ' +
-    '--control-from',
+    '--tls --no-tls --tls-cert-file --tls-private-key-file --bind --host-name --cors --cors-allowed-origins ' +
+    '--path-prefix --no-control --control-from',
   'Admission and webhooks:':
     '--call-webhooks --webhook-service --enable-admission-plugins --disable-admission-plugins --allow-privileged',
   'API server and watch cache:':

@@ -2,7 +2,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { createProgram } from './program.ts'
 import { exposureWarning } from './serve-command.ts'
 import type { ExploreFlags } from './explore-command.ts'
-import type { ServerFlags } from './server-flags.ts'
+import { portOptions, type ServerFlags } from './server-flags.ts'
 
 /** Reads a command line: the flags that its command is given, or what is printed instead. */
 async function read(...args: string[]): Promise<ServerFlags | ExploreFlags | string> {
@@ -63,6 +63,12 @@ describe('the command line', () => {
     })
   })
 
+  it('reads --cors-allowed-origins as CSV, and passes it to serve()', async () => {
+    const args = ['//a$,"//b{1,2}$"', '', '//c:'].map((value) => `--cors-allowed-origins=${value}`)
+    const flags = (await read('serve', ...args)) as ServerFlags
+    expect(portOptions(flags).corsAllowedOrigins).toEqual(['//a$', '//b{1,2}$', '//c:'])
+  })
+
   it('accepts an expanded glob and --allow-privileged with or without a value', async () => {
     const flags = await read('serve', '--load', 'a', 'b', '--load', '-', '--allow-privileged=false')
     expect(flags).toMatchObject({ load: ['a', 'b', '-'], allowPrivileged: false })
@@ -112,6 +118,7 @@ describe('the command line', () => {
     [['--tuning', 'blockTimeout'], 'Expected name=number or name=true, got blockTimeout'],
     [['--webhook-service', 'a=http://b'], 'Expected namespace/name=https://host:port, got a=http://b'],
     [['--control-from', 'me'], 'Allowed choices are loopback, anyone'],
+    [['--cors-allowed-origins', '//a$,.*'], 'both ends of the host, such as //localhost(:|$), got ".*"'],
     [['--prot', '1'], "unknown option '--prot'"],
     [['there'], 'too many arguments'],
   ])('refuses %j', async (args, why) => {
@@ -160,6 +167,7 @@ describe('the command line', () => {
       exposureWarning((await read('serve', ...args)) as ServerFlags)
     expect(await open()).toBeUndefined()
     expect(await open('--bind', 'localhost')).toBeUndefined()
+    expect(await open('--cors-allowed-origins', '//a$')).toBe('Web pages from origins that match //a$ can use the API.')
     expect(await open('--cors', '*')).toBe('Web pages from any origin can use the API.')
     expect(await open('--bind', '0.0.0.0', '--etcd', 'http://10.0.0.1:2379')).toBe(
       'Anyone who can reach 0.0.0.0 can read and write all objects in http://10.0.0.1:2379 without credentials.\n' +

@@ -62,9 +62,12 @@ function certificateNotice({ tokenAuthFile, clientCaFile, clientCertificate }: S
 
 /** Returns a warning about the access that other machines or web pages have, or `undefined` if no warning is needed. */
 export function exposureWarning(flags: ServerFlags): string | undefined {
-  const { bind, control, controlFrom, etcd, cors = [] } = flags
+  const { bind, control, controlFrom, etcd, cors = [], corsAllowedOrigins = [] } = flags
+  const origins = [...cors, ...corsAllowedOrigins.map((pattern) => `origins that match ${pattern}`)]
   const pages =
-    cors.length === 0 ? [] : [`Web pages from ${cors.includes('*') ? 'any origin' : cors.join(', ')} can use the API.`]
+    origins.length === 0
+      ? []
+      : [`Web pages from ${cors.includes('*') ? 'any origin' : origins.join(', ')} can use the API.`]
   if (isLoopbackAddress(bind) || bind === 'localhost') return pages[0]
   const what = etcd === undefined ? 'all objects' : `all objects in ${etcd}`
   const authenticates = flags.preset

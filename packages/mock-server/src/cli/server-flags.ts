@@ -3,11 +3,12 @@ import { messageOf } from '@freshread/core/apiserver'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { OFF_BY_DEFAULT } from '../apiserver/resources/admission-plugins.ts'
 import type { ServeOptions } from '../hosts/http.ts'
+import { isOriginPattern } from '../hosts/node/origin-patterns.ts'
 import { CONTROLLERS, type ControllerName } from '../server/options.ts'
 import { ACCESS_FLAGS, type AccessFlags } from './access-flags.ts'
 import { addClusterFlags, type ClusterFlags } from './cluster-flags.ts'
 import { ETCD_FLAGS, type EtcdFlags } from './etcd-flags.ts'
-import { several, trueOrFalse, wholeNumber } from './flag-values.ts'
+import { csvFields, several, trueOrFalse, wholeNumber } from './flag-values.ts'
 import { addLoadFlags, type LoadFlags } from './load-flags.ts'
 import { TLS_FLAGS, type TlsFlags } from './tls-flags.ts'
 
@@ -24,6 +25,7 @@ export interface ServerFlags extends AccessFlags, ClusterFlags, EtcdFlags, LoadF
   readonly cors?: readonly string[]
   /** Set by the deprecated boolean forms of `--cors`, such as `--no-cors`. If set, it overrides the list in `cors`. */
   readonly booleanCors?: boolean
+  readonly corsAllowedOrigins?: readonly string[]
   readonly allowPrivileged?: boolean
   readonly allowForeignReset?: boolean
   readonly featureGates?: Readonly<Record<string, boolean>>
@@ -61,6 +63,11 @@ export function addServerFlags(command: Command, defaultPort: number): Command {
     .option('--bind <address>', 'Address to listen on; 0.0.0.0 exposes the API to the network', '127.0.0.1')
     .option('--host-name <names>', 'Host names to accept besides localhost and IP addresses', several)
     .option('--cors <origins>', 'Origins to allow besides local ones; * allows all, without cookies', several)
+    .option(
+      '--cors-allowed-origins <patterns>',
+      "Regular expressions for origins that get kube-apiserver's CORS headers",
+      originPatterns,
+    )
     .option('--feature-gates <gates>', 'Feature gates, such as WatchList=false', featureGates)
     .option('--emulated-version <version>', `Kubernetes version to emulate: ${emulatedVersions.join(', ')}`, version)
     .option('--seed <n>', 'Generate the same names and uids on every run', wholeNumber(0, 2_147_483_647))
@@ -108,6 +115,7 @@ export function portOptions(flags: ServerFlags): ServeOptions {
     ...(flags.pathPrefix !== undefined && { pathPrefix: flags.pathPrefix }),
     control: flags.control ? flags.controlFrom : 'off',
     ...(flags.cors && { cors: flags.booleanCors ?? flags.cors }),
+    ...(flags.corsAllowedOrigins && { corsAllowedOrigins: flags.corsAllowedOrigins }),
     ...(flags.hostName && { hostNames: flags.hostName }),
   }
 }
@@ -122,6 +130,16 @@ function maxEvents(text: string): number {
   const value = wholeNumber(0, 2 ** 31 - 1)(text)
   if (value > 0 && value < 100) throw new InvalidArgumentError('It must be 0 or at least 100.')
   return value
+}
+
+/** Parses `--cors-allowed-origins` as CSV, like kube-apiserver, so that a quoted pattern can contain a comma. */
+function originPatterns(text: string, before: readonly string[] = []): readonly string[] {
+  const patterns = text === '' ? [] : csvFields(text)
+  const invalid = patterns.find((pattern) => !isOriginPattern(pattern))
+  if (invalid === undefined) return [...before, ...patterns]
+  throw new InvalidArgumentError(
+    `Expected a regular expression that marks both ends of the host, such as //localhost(:|$), got "${invalid}".`,
+  )
 }
 
 function featureGates(text: string, before: Readonly<Record<string, boolean>> = {}): Record<string, boolean> {

@@ -18,6 +18,7 @@ import type { ControlAccess } from './node/control-guard.ts'
 import { certificateReader } from './node/client-certificate.ts'
 import { optionsBehindPort, securePort, warnIfAnyTokenIsAdmin } from './node/port-security.ts'
 import { createRouter } from './node/router.ts'
+import { isOriginPattern } from './node/origin-patterns.ts'
 import { isOrigin, type OriginPolicy } from './node/origin-policy.ts'
 import { kubeconfigFor } from './kubeconfig.ts'
 import { Listener } from './node/listener.ts'
@@ -46,11 +47,17 @@ export interface ServeOptions extends KubeServerOptions {
   readonly control?: ControlAccess
   /**
    * Origins whose web pages may use the API, such as `https://app.example`. `*` allows any origin, without credentials.
-   * Pages from this server or from a loopback address are always allowed. Default: none.
+   * Pages from a loopback address need no entry, unless you set `corsAllowedOrigins`. Default: none.
    *
    * Booleans are deprecated: `true` allows every origin, with credentials, and `false` sends no CORS headers at all.
    */
   readonly cors?: readonly string[] | boolean
+  /**
+   * Imitates kube-apiserver's `--cors-allowed-origins`: regular expressions in Go's syntax, such as `//localhost(:|$)`.
+   * A page from a matching origin gets the real server's CORS headers, even if `cors` lists it. It cannot read
+   * `Retry-After` or `Warning`, and cannot impersonate. Default: none.
+   */
+  readonly corsAllowedOrigins?: readonly string[]
   /**
    * Additional names to accept in the Host header. `localhost`, the `host` option and IP addresses are always accepted.
    * Any other name is rejected, to prevent DNS rebinding.
@@ -104,6 +111,10 @@ const options: Readonly<Record<string, (value: unknown) => string | undefined>> 
     typeof v === 'boolean' || (isStringArray(v) && v.every((origin) => origin === '*' || isOrigin(origin)))
       ? undefined
       : 'a list of origins such as https://app.example, or *',
+  corsAllowedOrigins: (v) =>
+    isStringArray(v) && v.every(isOriginPattern)
+      ? undefined
+      : 'a list of regular expressions that mark both ends of the host, such as //localhost(:|$)',
   hostNames: (v) =>
     isStringArray(v) && v.every((name) => /^[^\s:/]+$/.test(name)) ? undefined : 'a list of host names, without ports',
   clientCA: (v) => (isAuthority(v) ? undefined : 'certificates in PEM'),
@@ -161,7 +172,15 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
     const expected = value === undefined ? undefined : validate(value)
     if (expected !== undefined) throw new TypeError(`serve: option ${name} must be ${expected}, got ${String(value)}`)
   }
-  const { port = 0, host = '127.0.0.1', control = 'loopback', server: existing, cors = [], ...others } = given
+  const {
+    port = 0,
+    host = '127.0.0.1',
+    control = 'loopback',
+    server: existing,
+    cors = [],
+    corsAllowedOrigins,
+    ...others
+  } = given
   const { hostNames = [], tls: wantedTls, clientCA, clientCertificate, pathPrefix: prefix = '', ...rest } = others
   const pathPrefix = prefix.replace(/\/$/, '')
   const preset = existing ? serverBehind(existing)?.preset : rest.preset
@@ -182,7 +201,7 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
   const signerCA = certificate && (await internals?.cluster.signer())?.certificate
   const readCertificate = certificateReader(trusted, signerCA)
   const streams = new Set<BodyStream>()
-  const origins: OriginPolicy = { cors, hostNames: [host.toLowerCase(), ...names] }
+  const origins: OriginPolicy = { cors, corsAllowedOrigins, hostNames: [host.toLowerCase(), ...names] }
   const listener = new Listener(
     createRouter({ server, pathPrefix, control, origins, readCertificate, streams }),
     certificate,

@@ -28,3 +28,15 @@ export function corsHeaders(
     vary: 'Origin',
   }
 }
+
+/** The exact CORS headers that kube-apiserver sends to an allowed origin (`filters/cors.go`). */
+export function upstreamCorsHeaders(origin: string): Record<string, string> {
+  return {
+    'access-control-allow-origin': origin,
+    'access-control-allow-credentials': 'true',
+    'access-control-allow-methods': 'POST, GET, OPTIONS, PUT, DELETE, PATCH',
+    'access-control-allow-headers':
+      'Content-Type, Content-Length, Accept-Encoding, X-CSRF-Token, Authorization, X-Requested-With, If-Modified-Since',
+    'access-control-expose-headers': 'Date',
+  }
+}

@@ -1,11 +1,14 @@
 import { isIP } from 'node:net'
-import { corsHeaders } from './cors.ts'
+import { corsHeaders, upstreamCorsHeaders } from './cors.ts'
 import { isLoopbackName, nameOf } from './loopback.ts'
+import { matchesOrigin } from './origin-patterns.ts'
 
 /** The origins and host names that are allowed in addition to loopback. */
 export interface OriginPolicy {
   /** The allowed origins, such as `https://app.example`. `*` allows any origin, without credentials. */
   readonly cors: readonly string[] | boolean
+  /** Patterns for the origins that get kube-apiserver's CORS headers. */
+  readonly corsAllowedOrigins?: readonly string[] | undefined
   /** Allowed host names, in addition to `localhost` and IP addresses. */
   readonly hostNames: readonly string[]
 }
@@ -29,20 +32,34 @@ export function isOrigin(text: string): boolean {
  * any web page can send requests to a server that needs no credentials. The Host header is checked to prevent DNS
  * rebinding.
  */
-export function rejectionReason({ cors, hostNames }: OriginPolicy, { host, origin }: CorsHeaders): string | undefined {
+export function rejectionReason(
+  { cors, corsAllowedOrigins, hostNames }: OriginPolicy,
+  { host, origin }: CorsHeaders,
+): string | undefined {
   if (host !== undefined && !isAllowedHost(nameOf(host), hostNames)) {
     return `host name ${JSON.stringify(nameOf(host))} is not allowed: add it with --host-name (option hostNames)`
   }
   if (origin === undefined || isLocalOrigin(origin, host) || allows(cors, origin) || allows(cors, '*')) {
     return undefined
   }
-  return `origin ${JSON.stringify(origin)} is not allowed: add it with --cors (option cors)`
+  if (matchesOrigin(corsAllowedOrigins, origin)) return undefined
+  const flag = corsAllowedOrigins?.length
+    ? '--cors-allowed-origins (option corsAllowedOrigins)'
+    : '--cors (option cors)'
+  return `origin ${JSON.stringify(origin)} is not allowed: add it with ${flag}`
 }
 
 /** The CORS response headers for an allowed request. */
-export function corsHeadersFor({ cors }: OriginPolicy, headers: CorsHeaders): Record<string, string> {
+export function corsHeadersFor(
+  { cors, corsAllowedOrigins }: OriginPolicy,
+  headers: CorsHeaders,
+): Record<string, string> {
   const { host, origin, 'access-control-request-headers': requested } = headers
-  if (origin === undefined || cors === false) return {}
+  if (origin === undefined) return {}
+  if (matchesOrigin(corsAllowedOrigins, origin)) return upstreamCorsHeaders(origin)
+  if (cors === false) return {}
+  // With patterns, a local page must match too. Otherwise, a mistyped pattern would silently expose every header to it.
+  if (corsAllowedOrigins?.length && !allows(cors, origin) && !allows(cors, '*')) return {}
   const isNamed = isLocalOrigin(origin, host) || allows(cors, origin)
   return corsHeaders(isNamed ? origin : '*', requested)
 }

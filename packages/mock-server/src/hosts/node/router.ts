@@ -24,6 +24,7 @@ import {
   type RequestHead,
 } from './adapter.ts'
 import type { RequestListener } from './listener.ts'
+import { matchesOrigin } from './origin-patterns.ts'
 import { corsHeadersFor, rejectionReason, type OriginPolicy } from './origin-policy.ts'
 import { isDashboardRequest, respondPage } from './page.ts'
 import { upgradeSocket } from './websocket-upgrade.ts'
@@ -124,7 +125,10 @@ async function respond(
   const reason = rejectionReason(origins, head.headers)
   if (reason !== undefined) return forbidden(reason)
   const cors = corsHeadersFor(origins, head.headers)
-  if (isPreflight(head.method, head.headers)) return { status: 204, headers: cors }
+  // kube-apiserver treats every OPTIONS request from an allowed origin as a preflight.
+  const isUpstreamPreflight =
+    head.method === 'OPTIONS' && matchesOrigin(origins.corsAllowedOrigins, head.headers['origin'])
+  if (isUpstreamPreflight || isPreflight(head.method, head.headers)) return { status: 204, headers: cors }
   const result =
     pathPrefix === '' || `${head.path}/`.startsWith(`${pathPrefix}/`)
       ? await route(options, request, { ...head, path: head.path.slice(pathPrefix.length) || '/' }, signal)
