@@ -1,3 +1,4 @@
+import { isBrowserFetch } from '../../lib/platform.ts'
 import { KubeError, isNotFound } from '../kube-error.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import { isClientClosed } from '../transport/lifetime.ts'
@@ -94,11 +95,6 @@ interface Root {
   readonly groups?: List<{ readonly name: string; readonly versions?: List<Version>; preferredVersion?: Version }>
 }
 
-/** Requests aggregated discovery. Kubernetes 1.27 to 1.29 serve it only as v2beta1, and older servers ignore it. */
-const ACCEPT =
-  'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList,' +
-  'application/json;g=apidiscovery.k8s.io;v=v2beta1;as=APIGroupDiscoveryList,application/json'
-
 /** How long to retry one group's discovery. It is short, so that a broken APIService barely delays the other groups. */
 const GROUP_RETRY_MS = 1000
 
@@ -108,7 +104,7 @@ export async function discover(
   allVersions: boolean,
   options: CallOptions,
 ): Promise<DiscoveryResult> {
-  const getRoot = (path: string): Promise<Root> => getNonResource(client, path, options, ACCEPT)
+  const getRoot = (path: string): Promise<Root> => getNonResource(client, path, options, acceptAggregated())
   const roots = await Promise.all([
     // Tolerate a 404, because an extension API server has no core group.
     getRoot('/api').catch((error: unknown): Root | Promise<never> => (isNotFound(error) ? {} : Promise.reject(error))),
@@ -136,6 +132,17 @@ export async function discover(
     resources: allVersions ? resources : firstVersions(resources),
     failures: results.flatMap((result) => result.failures),
   }
+}
+
+/** Requests aggregated discovery. Kubernetes 1.27 to 1.29 serve it only as v2beta1, and older servers ignore it. */
+function acceptAggregated(): string {
+  // Across origins, an `Accept` of more than 128 bytes needs the preflight's permission, which kube-apiserver refuses.
+  const isBrowser = 'location' in globalThis && 'Request' in globalThis && isBrowserFetch()
+  const versions = isBrowser ? ['v2'] : ['v2', 'v2beta1']
+  const types = versions.map(
+    (version) => `application/json;g=apidiscovery.k8s.io;v=${version};as=APIGroupDiscoveryList`,
+  )
+  return [...types, 'application/json'].join(',')
 }
 
 function isAggregated({ kind }: Root): boolean {
