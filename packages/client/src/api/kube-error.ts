@@ -9,6 +9,7 @@ import { parseRequest } from '../protocol/request-path.ts'
 import { REDACTED, type Redact, secretRedactor } from '../protocol/redaction.ts'
 import { withoutUserInfo } from '../protocol/user-info.ts'
 import { asStatus } from '../retry/classify.ts'
+import { errorHeaders, withImpliedHeaders } from '../retry/implied-headers.ts'
 import { inheritHistory } from '../session/write-outcome.ts'
 
 /** The end of the Go layout that the server quotes when it cannot parse a MicroTime, such as a Lease's `renewTime`. */
@@ -99,15 +100,17 @@ export function errorFromBody(
   const request = { method, url: withoutUserInfo(url).replace(/\?.*/, '') }
   const status = asStatus(json) as Status | undefined
   // Prefer `path` to the full URL, because the server's base URL may itself contain an API path.
-  const redact = secretRedactor(parseRequest(method, path ? `http://server${path}` : request.url), body)
+  const info = parseRequest(method, path ? `http://server${path}` : request.url)
+  errorHeaders.set(response, withImpliedHeaders(info, response, text))
+  const redact = secretRedactor(info, body)
   if (!redact) return ownError(new KubeError(response.status, status, response, request, text))
   const safeStatus = status && redactMessages(status, redact)
   const safeText = safeStatus ? JSON.stringify(safeStatus) : redactBody(text, json, redact)
   const isSafe = safeText === (json ? JSON.stringify(json) : text) && !response.headers?.get?.('warning')
   if (isSafe) return ownError(new KubeError(response.status, status, response, request, text))
-  return ownError(
-    new KubeError(response.status, safeStatus, redactResponse(response, safeText, redact), request, safeText),
-  )
+  const safeResponse = redactResponse(response, safeText, redact)
+  errorHeaders.set(safeResponse, withImpliedHeaders(info, safeResponse, text))
+  return ownError(new KubeError(response.status, safeStatus, safeResponse, request, safeText))
 }
 
 function redactMessages(status: Status, redact: Redact): Status {

@@ -3,6 +3,7 @@
 import { causeOf, lastFailureOf } from '../lib/timeout-error.ts'
 import { fieldsOf, tryRead } from '../lib/thrown.ts'
 import { type HeaderLookup, headerValue } from '../protocol/headers.ts'
+import { errorHeaders } from './implied-headers.ts'
 import { retryAfterMs } from './retry-after.ts'
 
 /** The status and headers of an HTTP response. */
@@ -179,7 +180,7 @@ export function failureOf(error: unknown): Failure {
   if (typeof code !== 'number' || !('response' in Object(error))) return { status: 0 }
   // The error may come from another library, so use its body and headers only if reading them does not throw.
   const body = tryRead(() => (JSON.stringify(status) ? asStatus(status) : undefined))
-  const headers = fieldsOf(response).headers as HeaderLookup
+  const headers = errorHeaders.get(response as object) ?? (fieldsOf(response).headers as HeaderLookup)
   const hasLookup = tryRead(() => headerValue(headers, 'retry-after')) !== undefined
   // Ignore a 4xx without a Kubernetes reason or Status. It may come from another service, so it must not stop a watch
   // or an operator.

@@ -43,10 +43,10 @@ interface Content {
   readonly json: object | undefined
 }
 
-/** Buffers the body for the session, and returns it parsed. */
-export async function bufferReply(reply: Reply): Promise<object | undefined> {
+/** Buffers the body for the session, and returns it parsed. For an error that is not JSON, returns the text. */
+export async function bufferReply(reply: Reply): Promise<object | string | undefined> {
   reply.buffered ??= await readContent(reply)
-  return reply.buffered.json
+  return reply.buffered.json ?? (isOk(reply) ? undefined : reply.buffered.text)
 }
 
 /** Copies the parsed body for one caller of a shared read, so that its changes do not affect the other callers. */

@@ -3,6 +3,7 @@ import { jsonOf } from '../../lib/platform.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { type RequestInfo, isUnstoredSubresource } from '../../protocol/request-path.ts'
 import { type AnswerView, type AttemptResult, classify, forIdempotentWrite, responseIn } from '../../retry/classify.ts'
+import { withImpliedHeaders } from '../../retry/implied-headers.ts'
 import type { Repeat } from '../../retry/repeats.ts'
 import type { Answered, OwnExchange } from '../exchange.ts'
 import type { Sent } from '../pin/cache-observer.ts'
@@ -59,7 +60,10 @@ export async function receive<A extends Answered>(
 ): Promise<Received<A>> {
   // Never blame a watch's error on its pin, because the caller's original URL had a resourceVersion too.
   const isPinned = plan.pin !== undefined && request.verb !== 'watch'
-  const classified = ({ status, headers }: AnswerView, body: unknown): Received<A> => {
+  const classified = (response: AnswerView, content: unknown): Received<A> => {
+    const { status } = response
+    const headers = withImpliedHeaders(request, response, content)
+    const body = jsonOf(content)
     const outcome = classify(status, headers, body, clock.now(), isPinned || plan.isNamed)
     return { status, headers, body, outcome: isIdempotentWrite ? forIdempotentWrite(outcome, status) : outcome }
   }
@@ -72,10 +76,10 @@ export async function receive<A extends Answered>(
       if (isSuccess && exchange.needsWholeBody) await exchange.read(reply)
       return { status, headers, reply, outcome: { kind: isSuccess ? 'ok' : 'failed' } }
     }
-    return { ...classified(reply.response, jsonOf(await exchange.read(reply))), reply }
+    return { ...classified(reply.response, await exchange.read(reply)), reply }
   } catch (error) {
     const thrown = responseIn(error)
-    if (thrown) return { ...classified(thrown, jsonOf(thrown.body)), error }
+    if (thrown) return { ...classified(thrown, thrown.body), error }
     const isNetworkFailure = !exchange.signal?.aborted && exchange.isBroken(error)
     // Mark a network error as ours, so that the caller's stack trace can be added to it. Other errors may belong to the
     // application, and must not be modified.

@@ -1,0 +1,116 @@
+import { FakeClock } from '@freshread/core/testing'
+import { describe, expect, it } from 'vitest'
+import { BASE, LIST, after, setup, write } from '../../test/scripted-session.ts'
+import { type Scripted, configMap, scriptedFetch } from '../../test/scripted.ts'
+import { wrapFetch } from '../fetch.ts'
+import { FreshReadSession, Informer, KubeClient, type KubeError, classify, waitFor } from '../index.ts'
+import { failureOf, isFromApiServer, retryAfterOf } from './classify.ts'
+
+const TEXT = 'Too many requests, please try again later.\n'
+const THROTTLED = { status: 429, body: TEXT }
+const UNAVAILABLE = { status: 503, body: 'service unavailable\n' }
+const OK = configMap('a', '7')
+const NAMESPACE = '/api/v1/namespaces/default'
+
+function start(script: readonly Scripted[], resilient = false) {
+  const clock = new FakeClock(0)
+  const session = new FreshReadSession({ clock, random: () => 0, resilient })
+  const { fetch, sent } = scriptedFetch(clock, script)
+  const kube = new KubeClient({ baseURL: BASE, fetch, session })
+  const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
+  return { clock, kube, maps, sent, times: () => sent.map(({ at }) => at) }
+}
+
+function errorOf(response: Scripted, resource: string, body = {}): Promise<KubeError> {
+  return start([response])
+    .kube.request<never>({ method: 'POST', path: `${NAMESPACE}/${resource}`, body }, { maxWaitMs: 0 })
+    .catch((error: KubeError) => error)
+}
+
+describe.each<[string, Scripted, string, number[]]>([
+  ["the server's throttling", THROTTLED, 'configmaps', [0, 1000]],
+  ['a throttled token request', THROTTLED, 'serviceaccounts/a/token', [0, 1000]],
+  ['a longer Retry-After', { ...THROTTLED, headers: { 'retry-after': '4' } }, 'configmaps', [0, 4000]],
+  ['no newline', { status: 429, body: TEXT.trim() }, 'configmaps', [0]],
+  ['more text', { status: 429, body: TEXT + TEXT }, 'configmaps', [0]],
+  ['a JSON string', { status: 429, body: JSON.stringify(TEXT) }, 'configmaps', [0]],
+  ["a webhook's Status", { status: 429, body: { kind: 'Status', message: TEXT } }, 'configmaps', [0]],
+  ['another status', { status: 503, body: TEXT }, 'configmaps', [0]],
+  ['a proxied application', THROTTLED, 'services/a/proxy/orders', [0]],
+])('after %s', (_, response, resource, expected) => {
+  const path = `${NAMESPACE}/${resource}`
+
+  it(`KubeClient sends a write at ${expected.join(' and ')} ms`, async () => {
+    const { clock, kube, times } = start([response, OK])
+    await after(clock, 60_000, Promise.allSettled([kube.request({ method: 'POST', path, body: {} })]))
+    expect(times()).toEqual(expected)
+  })
+
+  it(`an adapter sends a write at ${expected.join(' and ')} ms`, async () => {
+    const { clock, fetch, times } = setup([response, OK])
+    await after(clock, 60_000, fetch(BASE + path, write))
+    expect(times()).toEqual(expected)
+  })
+
+  it('a loop finds the same delay in the error', async () => {
+    expect(retryAfterOf(await errorOf(response, resource), 0)).toBe(expected.at(-1))
+  })
+})
+
+describe('a hidden Retry-After', () => {
+  it.each<[string, (client: ReturnType<typeof start>) => unknown]>([
+    ['discovery', ({ kube }) => kube.kindOf('example.com/v1', 'things')],
+    ['a wait', ({ maps }) => waitFor(maps, 'a', () => false)],
+    ['an informer', ({ maps }) => new Informer(maps).start()],
+  ])('paces %s like a visible one', async (_, run) => {
+    const timesOf = async (response: Scripted): Promise<number[]> => {
+      const client = start([response])
+      void Promise.allSettled([run(client)])
+      await client.clock.step(2500)
+      await client.kube.close()
+      return client.times()
+    }
+    expect(await timesOf(THROTTLED)).toEqual(await timesOf({ ...THROTTLED, headers: { 'retry-after': '1' } }))
+  })
+
+  it('survives the redaction of a Secret', async () => {
+    const error = await errorOf(THROTTLED, 'secrets', { stringData: { password: 'please' } })
+    expect(error.message).not.toContain('please')
+    expect(retryAfterOf(error, 0)).toBe(1000)
+  })
+
+  it('does not repeat a write that was redirected', async () => {
+    const { clock, session } = setup([])
+    const { fetch, sent } = scriptedFetch(clock, [THROTTLED])
+    const redirecting: typeof fetch = async (...args) =>
+      Object.defineProperty(await fetch(...args), 'redirected', { value: true })
+    await after(clock, 60_000, wrapFetch(redirecting, session)(LIST, write))
+    expect(sent).toHaveLength(1)
+  })
+
+  it("is not added to the caller's response", async () => {
+    const { response } = await errorOf(THROTTLED, 'configmaps')
+    expect((response as Response).headers.has('retry-after')).toBe(false)
+  })
+
+  it('does not change the exported classify', () => {
+    expect(classify(429, new Headers(), TEXT, 0)).toEqual({ kind: 'throttled' })
+  })
+})
+
+describe.each([
+  ["the aggregator's 503", UNAVAILABLE, true],
+  ["a gateway's 503", { status: 503, body: 'Service Unavailable\n' }, false],
+  ['a 502 with the same text', { ...UNAVAILABLE, status: 502 }, false],
+])('%s without an Audit-Id', (_, response, isFromServer) => {
+  it(`${isFromServer ? 'does not hold' : 'holds'} a write to another API`, async () => {
+    const { clock, kube, maps, sent } = start([response, OK], true)
+    await Promise.allSettled([kube.request({ method: 'POST', path: '/apis/metrics.k8s.io/v1beta1/nodes', body: {} })])
+    await after(clock, 60_000, maps.create({ metadata: { name: 'a' } }))
+    expect(sent[1]!.method).toBe(isFromServer ? 'POST' : 'GET')
+  })
+
+  it('has the same source for a loop that catches the error', async () => {
+    expect(isFromApiServer(failureOf(await errorOf(response, 'configmaps')))).toBe(isFromServer)
+  })
+})

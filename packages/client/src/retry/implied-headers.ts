@@ -1,0 +1,32 @@
+// kube-apiserver exposes only the `Date` header to a page on another origin. Two of its errors have no Status either, so
+// their exact text is the only evidence of the headers that the retry rules need.
+import { isBytes, textOfBytes } from '../lib/platform.ts'
+import { sharedState } from '../lib/shared-state.ts'
+import { type HeaderLookup, headerValue } from '../protocol/headers.ts'
+import type { RequestInfo } from '../protocol/request-path.ts'
+
+const PLAIN_ERRORS = [
+  // Throttling rejects a request before its handler runs, so a write may be repeated (`priority-and-fairness.go`).
+  { status: 429, text: 'Too many requests, please try again later.\n', header: 'retry-after', value: '1' },
+  // An aggregated API is down (`handler_proxy.go`). Any Audit-Id shows that the API server itself has responded.
+  { status: 503, text: 'service unavailable\n', header: 'audit-id', value: 'hidden' },
+]
+
+/** The result of {@link withImpliedHeaders} for the `response` of each `KubeError`, which does not keep the text. */
+export const errorHeaders: WeakMap<object, HeaderLookup> = sharedState('error-headers', () => new WeakMap())
+
+/** Returns a response's headers, and any hidden header that its body implies. The response is not modified. */
+export function withImpliedHeaders(
+  request: RequestInfo | undefined,
+  { status, headers, redirected }: { status: number; headers: HeaderLookup; redirected?: boolean },
+  content: unknown,
+): HeaderLookup {
+  const known = PLAIN_ERRORS.find((error) => error.status === status)
+  // An application behind the `proxy` subresource can send any text, even after it has handled the request. After a
+  // redirect, the error may belong to the GET that followed an applied write.
+  if (!known || request?.subresource === 'proxy' || redirected) return headers
+  if ((isBytes(content) ? textOfBytes(content) : content) !== known.text) return headers
+  // A test double's headers may be missing, or be a plain object.
+  if (typeof headers?.get !== 'function') return headers
+  return { get: (name) => headerValue(headers, name) || (name === known.header ? known.value : undefined) }
+}
