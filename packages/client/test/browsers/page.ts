@@ -3,9 +3,10 @@ import { runChecks } from '../../../../scripts/browser/run-checks.ts'
 import { wrapFetch } from '../../src/fetch.ts'
 import { FreshReadSession, Informer, KubeClient, type ResourceClient } from '../../src/index.ts'
 
+const baseURL = new URLSearchParams(location.search).get('server') ?? ''
 const configMaps = (namespace: string, session = new FreshReadSession()): ResourceClient =>
-  new KubeClient({ baseURL: location.origin, session }).resource('v1', 'configmaps', { namespace })
-const pathOf = (namespace: string): string => `/api/v1/namespaces/${namespace}/configmaps`
+  new KubeClient({ baseURL: baseURL || location.origin, session }).resource('v1', 'configmaps', { namespace })
+const pathOf = (namespace: string): string => `${baseURL}/api/v1/namespaces/${namespace}/configmaps`
 const nameOfError = (call: Promise<unknown>): Promise<unknown> => call.then(String, (error: Error) => error.name)
 
 void runChecks({
