@@ -27,13 +27,11 @@ export class Doubt {
   /** An error that describes the latest failure. Other callers receive it, so it contains no request data. */
   lastError: unknown
   /**
-   * The start of the countdown after which a held write is sent to test the server (see `held-write.ts`). Each such
-   * write and each failed request restarts the countdown. A failed probe restarts it only if the outage was
-   * unconfirmed.
+   * The start of the countdown after which held writes stop relying on their probes alone (see `held-write.ts`). Each
+   * trial and each failed request restarts it. A failed probe restarts it only if the outage was unconfirmed, or if the
+   * API server itself sent the error.
    */
   triedAt: number = -Infinity
-  /** When a held write's probe last failed or got no response. */
-  probedAt: number = -Infinity
   /**
    * The sequence number of the latest probe failure. A successful probe is ignored if it was sent before this failure.
    * That rule does not apply to ordinary requests.

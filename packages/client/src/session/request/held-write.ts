@@ -5,11 +5,14 @@
 // credentials. A 404 comes from storage, and so releases all writes. A refusal such as a 403 releases only one write of
 // the same caller.
 //
-// Behind some gateways no probe succeeds, so the oldest write is eventually sent as a trial, as in a half-open circuit
-// breaker. Released writes are sent in growing batches, and in order within each identity and API group.
+// Some gateways turn the probe's 404 into an error. Once only probes have failed for a minute, every other probe is
+// therefore a GET of `/readyz`, whose 200 releases one write. If CORS may have hidden the 404, it may hide `/readyz`
+// too, so the oldest write is sent as a trial instead.
+//
+// Released writes are sent in growing batches, and in order within each identity and API group.
 import { withAnySignal } from '../../lib/any-signal.ts'
 import { delay, monotonicNow } from '../../lib/clock.ts'
-import { abortable, deadlineOf, withDeadline } from '../../lib/deadline.ts'
+import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { headerValue } from '../../protocol/headers.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
 import { isTimeout } from '../../retry/classify.ts'
@@ -18,7 +21,7 @@ import type { Doubt } from '../../retry/doubt.ts'
 import type { TrafficControl } from '../../retry/traffic-control.ts'
 import type { QueuedWrite, WriteQueue } from '../../retry/write-queue.ts'
 import type { Answered } from '../exchange.ts'
-import { type AttemptInput, type Received, receive } from './attempt.ts'
+import { type AttemptInput, type Received, outgoingOf, receive } from './attempt.ts'
 import { type AvailabilityObserver, isInterruption, mayBeCorsError } from './availability-observer.ts'
 import { trackOutgoing } from './nested-requests.ts'
 
@@ -27,7 +30,10 @@ const PROBE_NAME = 'freshread-probe'
 const PROBE_INTERVAL_MS = 2000
 /** A probe is cancelled after this long. Until then it runs alongside newer probes, as the server may only be slow. */
 const PROBE_TIMEOUT_MS = 20_000
-const TRIAL_AFTER_MS = 60_000
+/** If only probes have failed for this long, their 404 may be hidden. */
+const DISTRUST_PROBES_MS = 60_000
+/** Unlike `/version`, this path fails while etcd is down. */
+const READINESS_PATH = '/readyz'
 /** How often a write that is queued behind others checks whether the server may be down again. */
 const RECHECK_MS = 1000
 const IDENTITY_HEADERS = ['authorization', 'impersonate-user', 'impersonate-group']
@@ -53,7 +59,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   #failure: Received<A> | undefined
   /** The error from the last probe that hit the transport's own timeout. */
   #transportError: unknown
-  /** Lets the write be sent during a suspected outage: after a refused probe, or as a test of the server. */
+  /** Lets the write be sent in a suspected outage: after a refused probe or a ready server's 200, or as a trial. */
   #isReleased = false
   /** Ends the current step of the wait. */
   #step: AbortController | undefined
@@ -138,13 +144,8 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   }
 
   #isTrialDue(scope: Doubt): boolean {
-    const afterMs = Math.max(TRIAL_AFTER_MS, this.#write.settings.waitForServerMs)
-    if (scope.untriedMs(this.#now) < afterMs) return false
-    // If CORS may have hidden the probe's 404, the server may be up, and further probes cannot show that.
-    if (this.#failure && mayBeCorsError(this.#failure)) return true
-    // A trial fails during a real outage, so risk only a write that is about to run out of time anyway.
-    const leftMs = Math.min(this.#leftMs, deadlineOf(this.#write.signal)?.remainingMs() ?? Infinity)
-    return leftMs > 0 && leftMs <= PROBE_INTERVAL_MS
+    const afterMs = Math.max(DISTRUST_PROBES_MS, this.#write.settings.waitForServerMs)
+    return this.#mayBeBlockedByCors && scope.untriedMs(this.#now) >= afterMs
   }
 
   /** Runs one step of the wait. Resolves to `undefined` if `wake()` or the server's recovery interrupts it. */
@@ -172,12 +173,6 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
         this.#queue.releaseOne(this)
         return void scope.probesOn(this.#write.settings.clock).recordSuccess()
       }
-      const now = this.#now
-      // If nothing has tested the server for a minute, this failure may belong to a new outage. Restart the countdown
-      // after which a held write is sent as a trial.
-      const wasIdle = Math.min(scope.untriedMs(now), now - scope.probedAt) >= TRIAL_AFTER_MS
-      if (wasIdle && !mayBeCorsError(result)) scope.triedAt = now
-      scope.probedAt = now
       this.#failure = result
       if (this.#leftMs > (result.outcome.hintMs ?? 0)) return undefined
     }
@@ -192,16 +187,21 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
    * - Otherwise sends the probe out of turn, because the caller has no error to report yet.
    */
   async #probeInTurn(scope: Doubt, signal: AbortSignal): Promise<Received<A> | undefined> {
-    const { request, settings } = this.#write
+    const { exchange, request, settings } = this.#write
     const retryAfterMs = this.#failure?.outcome.hintMs
     if (retryAfterMs) await delay(settings.clock, retryAfterMs, signal)
+    // Do not await the check, because a hanging `/readyz` must not delay the probes. It rejects when the write leaves.
+    this.#checkReadiness(scope).catch(() => {})
     // Groups and identities take turns, so that a broken API or a throttled user does not starve the others.
     const hasTurn = await scope
       .probesOn(settings.clock)
       .waitForTurn(this.#leftMs, signal, request.group, undefined, this.flow)
     if (!hasTurn && this.#failure) return undefined
     const record = this.#observer.observeProbe(scope)
-    const probe = this.#probe().then((result) => {
+    // If the transport has its own timeout, give one probe no other time limit. If the server never responds, the
+    // caller can then receive the transport's usual timeout error.
+    const timeoutMs = exchange.hasTimeout && this.#probes.size === 0 ? Infinity : PROBE_TIMEOUT_MS
+    const probe = this.#probe(this.#url, timeoutMs).then((result) => {
       this.#probes.delete(probe)
       record(result)
       return result
@@ -214,26 +214,30 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     return result && !isTimeout(result.error) ? result : noResponse()
   }
 
-  #probe(): Promise<Received<A>> {
-    const { session, exchange, request, settings } = this.#write
-    const url = this.#url
+  /** Requests `/readyz` if that is due before the next probe. Ignores every failure, as a gateway may deny the path. */
+  async #checkReadiness(scope: Doubt): Promise<void> {
+    const dueInMs = (): number => DISTRUST_PROBES_MS - scope.untriedMs(this.#now)
+    if (this.#mayBeBlockedByCors || dueInMs() > PROBE_INTERVAL_MS) return
+    const { clock } = this.#write.settings
+    const { signal } = this.#ended
+    await delay(clock, Math.max(0, dueInMs()), signal)
+    // These requests have their own flow, so they alternate with the other probes.
+    if (!(await scope.probesOn(clock).waitForTurn(PROBE_INTERVAL_MS, signal, READINESS_PATH))) return
+    const { status } = await this.#probe(readinessUrl(this.#url, this.#write), PROBE_INTERVAL_MS)
+    if (status === 200 && this.#scope === scope && dueInMs() <= 0) this.#queue.releaseOne(this)
+  }
+
+  #probe(url: string, timeoutMs: number): Promise<Received<A>> {
+    const { exchange, request, settings } = this.#write
     const get = { ...this.#write, request: { ...request, verb: 'get' as const, name: PROBE_NAME, subresource: '' } }
-    const outgoing = {
-      session,
-      method: 'GET',
-      url,
-      headers: exchange.headers,
-      customTransport: exchange.customTransport,
-    }
+    const plan = { url, resourceVersion: undefined }
+    const outgoing = { ...outgoingOf(get, plan), method: 'GET', body: undefined }
     const send = async (signal: AbortSignal | undefined): Promise<Received<A>> => {
       const reply = trackOutgoing(outgoing, () => exchange.sendGet!(url, signal!))
-      const result = await abortable(receive(get, { url, resourceVersion: undefined }, reply), signal)
-      if (isTimeout(result.error)) this.#transportError = result.error
+      const result = await abortable(receive(get, plan, reply), signal)
+      if (isTimeout(result.error) && url === this.#url) this.#transportError = result.error
       return result
     }
-    // If the transport has its own timeout, give one probe no other time limit. If the server never responds, the
-    // caller can then receive the transport's usual timeout error.
-    const timeoutMs = exchange.hasTimeout && this.#probes.size === 0 ? Infinity : PROBE_TIMEOUT_MS
     const limits = { signal: this.#ended.signal, timeoutMs }
     const failed = (error: unknown): Received<A> => ({ status: 0, error, outcome: { kind: 'failed' } })
     return withDeadline(settings.clock, limits, send).catch(failed)
@@ -242,6 +246,10 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   /** The state of the cluster or API group whose suspected outage holds this write back. */
   get #scope(): Doubt | undefined {
     return this.#isReleased ? undefined : this.#observer.scopeInDoubt
+  }
+
+  get #mayBeBlockedByCors(): boolean {
+    return !!this.#failure && mayBeCorsError(this.#failure)
   }
 
   get #now(): number {
@@ -276,4 +284,11 @@ function probeUrl({ url, request: { version, namespace, resource } }: Write<Answ
   return start < 0
     ? undefined
     : withResourceVersion(`${path.slice(0, start)}${collection}/${PROBE_NAME}${query}`, undefined)
+}
+
+/** Replaces the API path of a probe's URL. It keeps a gateway's path prefix and the query. */
+function readinessUrl(probe: string, { request: { group, version } }: Write<Answered>): string {
+  const [path = '', query = ''] = probe.split(/(?=\?)/, 2)
+  const start = path.lastIndexOf(`/${group ? `apis/${group}` : 'api'}/${version}/`)
+  return `${path.slice(0, start)}${READINESS_PATH}${query}`
 }

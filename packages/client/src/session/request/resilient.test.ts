@@ -648,20 +648,81 @@ describe('held writes', () => {
       expect(end).toHaveProperty('value')
     })
 
-    it.each([{}, { timeoutMs: 45_000 }])(
-      'are sent as a trial just before their time ends, with %j',
-      async (options) => {
-        const { maps, at, clock } = start(({ now, isProbe }) => (now === 0 || isProbe ? fault : OK))
-        at(0, () => maps.create(NEW))
-        const end = at(30_000, () => maps.create(NEW, options))
-        await clock.step(90_000)
+    it.each([
+      [30_000, {}],
+      [30_000, { timeoutMs: 45_000 }],
+      [600, {}],
+    ])('are released by /readyz after a minute, if they start after %d ms with %j', async (startMs, options) => {
+      const { maps, at, clock } = start(({ now, isProbe }) => (now === 0 || isProbe ? fault : OK))
+      at(0, () => maps.create(NEW, { timeoutMs: 1 }))
+      const end = at(startMs, () => maps.create(NEW, options))
+      await clock.step(60_600)
+      expect(end).toHaveProperty('value')
+      expect(end.ms).toBeGreaterThanOrEqual(60_000)
+    })
+
+    it.each([fault, failure(403, 'denied'), failure(404, 'not found'), failure(500, '[-]etcd failed')])(
+      'are never sent into a 90 s outage in which /readyz gets %j',
+      async (readiness) => {
+        const { maps, at, clock, writes } = start(
+          (request) => (request.now >= 90_000 ? healthy(request) : request.path === '/readyz' ? readiness : fault),
+          { resilient: true, timeoutMs: 10_000 },
+        )
+        const create = (): Promise<unknown> =>
+          maps.create(NEW).catch((error) => (mayHaveBeenApplied(error) ? Promise.reject(error) : create()))
+        at(0, () => maps.get('a'))
+        const end = at(2000, create)
+        await clock.step(93_000)
         expect(end).toHaveProperty('value')
-        expect(end.ms).toBeGreaterThanOrEqual(28_000 + (options.timeoutMs ?? 60_000))
+        expect(writes()).toHaveLength(1)
       },
     )
   })
 
-  it('are not sent as a trial into a new outage after an idle minute', async () => {
+  it.each([1, 2, 50])('send /readyz as every other probe, if there are %d', async (count) => {
+    const { maps, at, clock, seen } = start(() => GATEWAY)
+    for (const ms of [0, ...Array(count).fill(30_000)]) at(ms, () => maps.create(NEW))
+    await clock.step(100_000)
+    const sent = seen.filter(({ now }) => now >= 70_000 && now < 72_000)
+    expect(sent.map(({ path }) => (path === '/readyz' ? 'r' : 'p')).join('')).toMatch(/^((rp){4}|(pr){4})$/)
+    expect(clock.pendingTimers).toBe(0)
+  })
+
+  it('are released one at a time by /readyz, oldest first', async () => {
+    let checks = 0
+    const { maps, at, clock, writes } = start(({ path }) => (path === '/readyz' && checks++ === 0 ? OK : GATEWAY))
+    for (const [index, name] of [...'abcd'].entries()) at(index * 10_000, () => maps.patch(name, {}))
+    await clock.step(100_000)
+    expect(writes().map(nameOf)).toEqual(['a', 'b'])
+  })
+
+  it.each(['/api/v1/nodes', METRICS])("to %s keep a gateway's prefix and query for /readyz", async (path) => {
+    const { session, fetch, at, clock } = start(
+      (request) =>
+        request.path === '/k8s/a/readyz?route=b' || (request.now > 0 && request.method === 'POST') ? OK : GATEWAY,
+      {},
+      { resilient: true },
+    )
+    const send = () => wrapFetch(fetch, session)(`${BASE}/k8s/a${path}?route=b`, { method: 'POST', body: '{}' })
+    at(0, send)
+    const end = at(30_000, send)
+    await clock.step(61_000)
+    expect(end.value.ok).toBe(true)
+  })
+
+  it.each([
+    ['wait for a failing aggregated API although the server is ready', failure(503, 'unavailable'), 75],
+    ['pass a gateway that changes only the status of a 404', failure(502, 'not found', { code: 404 }), 60],
+  ])('%s', async (_, probe, seconds) => {
+    const { kube, at, clock, writes } = start((request) =>
+      request.path.startsWith(METRICS) && request.now < 75_000 ? probe : healthy(request),
+    )
+    for (const ms of [0, 30_000]) at(ms, () => kube.request({ method: 'POST', path: METRICS, body: {} }))
+    await clock.step(80_000)
+    expect(Math.floor(writes()[1]!.now / 1000)).toBe(seconds)
+  })
+
+  it('are not sent into a new outage after an idle minute', async () => {
     const { maps, at, clock } = start((request) => (request.now < 106_000 ? GATEWAY : healthy(request)))
     at(0, () => maps.create(NEW))
     const end = at(100_000, () => maps.create(NEW))
