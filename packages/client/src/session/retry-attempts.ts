@@ -22,7 +22,7 @@ export interface Attempts<T extends Result>
   extends
     Pick<RequestInfo, 'server' | 'cluster'>,
     Pick<Destination, 'isStarting' | 'wasAllowed'>,
-    Pick<Retryable<T>, 'onDelay'> {
+    Pick<Retryable<T>, 'onDelay' | 'overrideStep'> {
   /** Sends one attempt. Pass `options` to the session, so that it reports all attempts as one request. */
   attempt(options: RequestOptions): Promise<T>
   readonly session: Partial<SessionEmitter>
@@ -84,6 +84,7 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
       return { ...result, outcome: retried.outcomeOf(result.outcome) }
     },
     ...(onDelay && { onDelay }),
+    ...(attempts.overrideStep && { overrideStep: attempts.overrideStep }),
     describeFailure: ({ outcome, refusal, status }, earlier) => ({
       outcome,
       verb: hasEffect ? 'create' : 'get',

@@ -1,28 +1,33 @@
 import { KubeError } from '../../api/kube-error.ts'
 import type { CallOptions, KubeSender } from '../../api/transport/kube-request.ts'
 import { OPTIONAL_READ, asProbe } from '../../api/transport/optional-read.ts'
-import { outlast } from '../../api/transport/outlast.ts'
+import { type Operation, outlast } from '../../api/transport/outlast.ts'
 import { collectionPath } from '../../api/transport/paths.ts'
 import type { BoundCall } from '../../api/transport/lifetime.ts'
-import { bindToClient } from '../../api/transport/transport.ts'
+import { bindToClient, settingsOf } from '../../api/transport/transport.ts'
 import { startTimer } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { startRealTimer } from '../../lib/real-timer.ts'
 import type { KubeList } from '../../protocol/kube-types.ts'
+import { waitFor } from '../../retry/policy.ts'
 import { SINGLE_ATTEMPT } from '../../session/options.ts'
+import type { Attempts, Result } from '../../session/retry-attempts.ts'
 
 /** The total time for all reads of one diagnosis. It is well below the 5 s default timeout of test runners. */
 export const TIME_LIMIT_MS = 2000
 /** Only one page is read, so a list of this length may be incomplete. */
 export const MAX_ITEMS = 500
+/** How long to retry a list on which the wait's result depends. A longer `waitForServerMs` overrides it. */
+const RESULT_RETRY_MS = 30_000
 
 export interface BriefReadsOptions {
   readonly isProbe?: boolean
   /**
-   * Turns on retries for the list requests of one resource. Use it when the wait's result depends on that list. `forMs`
-   * limits the retries, and defaults to the usual limit for reads. Retry delays do not count against `TIME_LIMIT_MS`.
+   * Turns on retries for the list requests of one resource. Use it when the wait's result depends on that list. `leftMs`
+   * is the rest of the wait's timeout. Without it, the list gets the usual retries of a read. Retry delays do not count
+   * against `TIME_LIMIT_MS`.
    */
-  readonly result?: { readonly resource: string; readonly forMs: number | undefined } | undefined
+  readonly result?: { readonly resource: string; readonly leftMs: number | undefined } | undefined
 }
 
 /**
@@ -69,8 +74,8 @@ export class BriefReads {
       return abortable(this.#client.request<KubeList<T>>({ method: 'GET', path, query }, options), signal)
     }
     const onDelay = (): undefined => (this.#stopTimers = void this.#stopTimers?.())
-    const { resource, forMs } = this.#options.result ?? {}
-    const limits = forMs !== undefined && { forMs, options: { maxWaitMs: forMs } }
+    const { resource, leftMs } = this.#options.result ?? {}
+    const limits = leftMs !== undefined && retryLimits(this.#client, leftMs)
     try {
       const sent =
         name === resource ? outlast(this.#client, { path, signal, onDelay, ...limits }, send) : send(SINGLE_ATTEMPT)
@@ -79,6 +84,20 @@ export class BriefReads {
       if (error instanceof KubeError && error.code === 403) this.forbidden.add(name)
       return undefined
     }
+  }
+}
+
+/** Limits the retries of a list. Its last Retry-After may end after the limit, but not after the wait's timeout. */
+function retryLimits(client: KubeSender, leftMs: number): Partial<Operation> & Pick<Attempts<Result>, 'overrideStep'> {
+  const forMs = Math.min(leftMs, Math.max(RESULT_RETRY_MS, settingsOf(client).waitForServerMs))
+  return {
+    forMs,
+    options: { maxWaitMs: forMs },
+    overrideStep({ outcome: { hintMs } }, step, timing) {
+      const exceedsLimit = step.action === 'give-up' && step.reason === 'deadline' && timing.elapsedMs < forMs
+      if (!hintMs || !exceedsLimit) return undefined
+      return waitFor(hintMs, { ...timing, budget: { ...timing.budget, maxWaitMs: leftMs } })
+    },
   }
 }
 

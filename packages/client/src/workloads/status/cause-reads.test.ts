@@ -84,3 +84,13 @@ it('explains 16 objects at once, within two seconds for all namespaces', async (
   expect(lines).toHaveLength(JOBS)
   expect(lists).toMatchObject({ mostOpen: 32, open: 0, lastEndMs: 3000 })
 })
+
+it.each([
+  [{ namespaces: JOBS, podsMs: 1500 }, '24 of 40'],
+  [{ podsMs: 60_000 }, '40 of 40'],
+  [{ eventsMs: 60_000 }, undefined],
+  [{}, undefined],
+])('counts the causes that it has left out with %j', async (options, count) => {
+  const { lines } = await timeOut(options)
+  expect(/Left out (.*) causes/.exec(lines.at(-1)!)?.[1]).toBe(count)
+})

@@ -16,9 +16,17 @@ interface Search<T> {
 /** Finds the pods, ReplicaSets and Events of one object. If `shared` is set, several diagnoses reuse the same lists. */
 export class CauseReads extends BriefReads {
   shared: SharedLists | undefined
+  /** Whether a list has failed, or was not sent in time. */
+  isIncomplete = false
 
   /** Returns `undefined` if the read fails. */
   async find<T>(apiVersion: string, name: string, search: Search<T>): Promise<T[] | undefined> {
+    const found = await this.#search(apiVersion, name, search)
+    this.isIncomplete ||= !found
+    return found
+  }
+
+  async #search<T>(apiVersion: string, name: string, search: Search<T>): Promise<T[] | undefined> {
     const { selectors, sharedSelectors, matches } = search
     if (this.shared && sharedSelectors) {
       const key = JSON.stringify([name, sharedSelectors])

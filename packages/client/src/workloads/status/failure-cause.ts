@@ -44,7 +44,7 @@ export async function findCause(
     readonly history?: FailureHistory | undefined
     readonly shared?: SharedLists | undefined
   },
-): Promise<{ readonly text: string; readonly failure?: Failure | undefined }> {
+): Promise<{ readonly text: string; readonly failure?: Failure | undefined; readonly isIncomplete?: boolean }> {
   const { uid, namespace } = object.metadata ?? {}
   const path = `${resource.apiVersion}/${resource.name}`
   const isWorkload = (isWorkloads(resource) || path === 'apps/v1/replicasets') && (object as Workload).spec?.selector
@@ -59,7 +59,7 @@ export async function findCause(
       : { sentences: [await explainOther!(reads, object as Pod)] }
     const forbidden = [...reads.forbidden].sort().join(' and ')
     const remedy = forbidden && `For more detail, allow "list" on ${forbidden}`
-    return { text: [...sentences, remedy].filter(Boolean).join('. '), failure }
+    return { text: [...sentences, remedy].filter(Boolean).join('. '), failure, isIncomplete: reads.isIncomplete }
   } catch {
     // Ignore an exception from a malformed object, so that the caller still gets the wait's own error.
     return { text: '' }

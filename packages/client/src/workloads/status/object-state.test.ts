@@ -43,3 +43,10 @@ it.each([
 ])('describes %j', (object, description) => {
   expect(describeState(object)).toBe(description)
 })
+
+it('shortens a condition, and removes control characters', () => {
+  const conditions = [{ type: 'A', status: 'False', message: `a\r\n${'b'.repeat(600)}`, observedGeneration: 1 }]
+  expect(describeState({ metadata: { generation: 2 }, status: { phase: 'c\nd', conditions } })).toBe(
+    `last phase: c d; A=False: a ${'b'.repeat(489)}…: outdated`,
+  )
+})

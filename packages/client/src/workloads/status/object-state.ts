@@ -1,5 +1,6 @@
 import type { JobStatus } from '../../api/types/objects.generated.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
+import { quote } from './pod-problem.ts'
 
 interface ContainerStatus {
   readonly name: string
@@ -55,11 +56,11 @@ function stateParts(object: ObjectWithStatus): unknown[] {
   const { metadata, status } = object
   const containers = [...entriesOf(status?.initContainerStatuses), ...entriesOf(status?.containerStatuses)]
   const describeCondition = (condition: Condition): string => {
-    const notes = [condition.reason, condition.message, isOutdated(object, condition) && 'outdated'].filter(Boolean)
-    return [`${condition.type}=${condition.status}`, ...notes].join(': ')
+    const text = quote(`${condition.type}=${condition.status}`, condition.reason, condition.message)
+    return isOutdated(object, condition) ? `${text}: outdated` : text
   }
   const parts = [
-    status?.phase && `last phase: ${status.phase}`,
+    status?.phase && quote('last phase', status.phase),
     metadata?.deletionTimestamp && `terminating, finalizers: ${metadata.finalizers?.join(', ') || 'none'}`,
     ...containers.map(({ name, state }) => state?.waiting && `container ${name}: ${state.waiting.reason ?? 'waiting'}`),
     ...entriesOf(status?.conditions).map(describeCondition),

@@ -34,6 +34,35 @@ it.each([
   },
 )
 
+const FAILED_POD = {
+  metadata: { name: 'p', uid: 'p', ownerReferences: [FAILED_JOB.metadata] },
+  status: { phase: 'Failed', containerStatuses: [{ name: 'c', state: { terminated: { exitCode: 3 } } }] },
+}
+
+it.each([
+  { status: 429, seconds: 32, times: 1, exitCode: 3, withinMs: 48_000 },
+  { status: 503, seconds: 32, times: 1, exitCode: 3, withinMs: 48_000 },
+  { status: 429, seconds: 90, times: 1, exitCode: 3, withinMs: 135_000 },
+  { status: 429, seconds: 18, times: 2, exitCode: 3, withinMs: 54_000 },
+  { status: 429, seconds: 32, times: 2, exitCode: undefined, withinMs: 48_000 },
+  { status: 429, seconds: 601, times: 1, exitCode: undefined, withinMs: 0 },
+])(
+  'waitForJob reports the exit code $exitCode if its pod list gets $times of $status with Retry-After: $seconds',
+  async ({ status, seconds, times, exitCode, withinMs }) => {
+    let lists = 0
+    const { kube, clock } = stubClient(({ pathname }) => {
+      if (pathname.endsWith('/jobs/a')) return Response.json(FAILED_JOB)
+      if (!pathname.endsWith('/pods')) return Response.json({ items: [] })
+      if (lists++ < times) return new Response('', { status, headers: { 'retry-after': String(seconds) } })
+      return Response.json({ items: [FAILED_POD] })
+    })
+    const jobs = kube.resource('batch/v1', 'jobs', { namespace: 'n' })
+    const failed = waitForJob(jobs, 'a', { timeoutMs: 600_000 }).catch((error) => error)
+    await clock.step(withinMs)
+    expect((await failed).failure.exitCode).toBe(exitCode)
+  },
+)
+
 it.each([
   [404, isNotFound],
   [429, isTooManyRequests],

@@ -66,11 +66,20 @@ describe('isReady', () => {
 
   it.each([
     [null, 'null'],
-    ['True', '"True"'],
+    ['True', 'a string'],
+    [1234, 'a number'],
     [Promise.resolve(true), 'a promise. Remove "async" from it'],
   ])('must not return %s', async (verdict, text) => {
     await expect(serve(custom()).wait(() => verdict as never)).rejects.toEqual(
       new TypeError(`waitForManifests: isReady must return true, false or undefined for App a, got ${text}`),
+    )
+  })
+
+  it.each([{}, job('a', '')])('reports the conditions on one short line if it returns false (%#)', async (fields) => {
+    const message = `one\n\u001B[31mtwo${'x'.repeat(30_000)}`
+    const conditions = [...'ABC'].map((type) => ({ type, status: 'False', message }))
+    await expect(serve(custom({ conditions }, fields)).wait(() => false)).rejects.toThrow(
+      /^\P{Cc}{1,200}A=False: one \[31mtwox{1,500}…\)$/u,
     )
   })
 

@@ -3,12 +3,13 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { findTransport } from '../../api/transport/transport.ts'
 import { ownError } from '../../lib/caller-stack.ts'
 import { codedError } from '../../lib/coded-error.ts'
-import { describeValue } from '../../lib/validate.ts'
+import { describeSecret } from '../../lib/validate.ts'
 import { isNewWarning, logWarning } from '../../lib/warnings.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
 import { isExpiredJob } from '../status/expired-job.ts'
 import { isPods, isWorkloads } from '../status/failure-cause.ts'
 import { describeJob, describeState } from '../status/object-state.ts'
+import { quote } from '../status/pod-problem.ts'
 import { readinessOf } from '../status/readiness.ts'
 import { COMPLETE, type RolloutStatus, progressing } from '../status/rollout-status.ts'
 import { findUnhealthySign } from '../status/unhealthy-sign.ts'
@@ -49,7 +50,8 @@ export function readyGoal(
   let verdict: boolean | undefined
   const statusOf = (object: KubeObject): RolloutStatus => {
     if (verdict === undefined) return builtInStatusOf(object)
-    return verdict ? COMPLETE : progressing(`isReady returned false; ${(isJob ? describeJob : describeState)(object)}`)
+    if (verdict) return COMPLETE
+    return progressing(quote(`isReady returned false; ${(isJob ? describeJob : describeState)(object)}`))
   }
   const describe = (object: KubeObject): string => statusOf(object).detail
   // For a pod, describe only the general state. `WaitDiagnosis` appends the specific problem to the error later.
@@ -93,7 +95,7 @@ function checkVerdict(verdict: unknown, object: KubeObject): boolean | undefined
   if (verdict === undefined || typeof verdict === 'boolean') return verdict
   // Suppress an unhandled rejection if `isReady` returned a promise. The TypeError below reports the mistake.
   Promise.resolve(verdict).catch(() => {})
-  const given = 'then' in Object(verdict) ? 'a promise. Remove "async" from it' : describeValue(verdict)
+  const given = 'then' in Object(verdict) ? 'a promise. Remove "async" from it' : describeSecret(verdict)
   const problem = `isReady must return true, false or undefined for ${describeObject(object)}, got ${given}`
   throw ownError(new TypeError(`waitForManifests: ${problem}`))
 }

@@ -1,5 +1,4 @@
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
-import { settingsOf } from '../../api/transport/transport.ts'
 import { setMessage } from '../../lib/timeout-error.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { SharedLists } from '../status/cause-reads.ts'
@@ -7,9 +6,6 @@ import { findCause } from '../status/failure-cause.ts'
 import { describeState } from '../status/object-state.ts'
 import type { FailureHistory } from '../status/job-failure.ts'
 import type { WaitProgress } from './wait-progress.ts'
-
-/** How long to retry listing a failed Job's pods to find its exit code. A longer `waitForServerMs` overrides it. */
-const EXIT_CODE_MS = 30_000
 
 export interface DiagnosisOptions<T> {
   /** The goal's text in a timeout message, such as "to be ready" in "waiting for Pod default/a to be ready". */
@@ -22,6 +18,8 @@ export interface DiagnosisOptions<T> {
 
 /** Writes the message of a failed wait: the object's last state, and the cause in its pods and Events. */
 export class WaitDiagnosis<T extends KubeObject> {
+  /** Whether `withCause` found no cause because its reads failed or ran out of time. */
+  isCauseOmitted = false
   readonly #resource: ResourceClient<T>
   readonly #name: string
   readonly #progress: WaitProgress<T>
@@ -80,16 +78,16 @@ export class WaitDiagnosis<T extends KubeObject> {
     // After an abort, no request can be sent, so give up unless `shared` may already hold the list results.
     if (!object || (signal?.aborted && !shared)) return error
     const history = error === this.#failure ? this.#options.history : undefined
-    const limitMs = Math.max(EXIT_CODE_MS, settingsOf(this.#resource.client).waitForServerMs)
-    const { text: cause, failure } = await findCause(this.#resource, object, signal, {
+    const { text, failure, isIncomplete } = await findCause(this.#resource, object, signal, {
       history,
       shared,
       // Retry the pod lists of a failed Job, because callers rely on its exit code.
-      result: history && { resource: 'pods', forMs: leftMs && Math.min(leftMs, limitMs) },
+      result: history && { resource: 'pods', leftMs },
     })
     if (failure && 'failure' in error) error.failure = failure
     // Keep the wait's error even if the signal aborted the reads, because the wait failed first.
-    if (cause) setMessage(error, `${error.message}. ${cause}`)
+    if (text) setMessage(error, `${error.message}. ${text}`)
+    else this.isCauseOmitted = !!isIncomplete
     return error
   }
 }

@@ -256,7 +256,10 @@ class ManifestWait {
     )
     stopTimers()
     call.end()
-    setMessage(error, [...errors.values()].map(({ message }) => message).join('\n'))
+    const lines = [...errors.values()].map(({ message }) => message).join('\n')
+    const omitted = [...errors.keys()].filter(({ diagnosis }) => diagnosis.isCauseOmitted).length
+    const note = `Left out ${omitted} of ${errors.size} causes, because listing pods and Events failed or took too long. Use "kubectl describe" for those objects`
+    setMessage(error, omitted > 0 ? `${lines}. ${note}` : lines)
     return error
   }
 }
