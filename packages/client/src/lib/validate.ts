@@ -62,7 +62,7 @@ export function withMethods(...methods: readonly string[]): Rule {
  */
 export function validateOptions<T extends object>(owner: string, options: T | undefined, rules: Rules<T>): T {
   if (options && typeof options !== 'object') {
-    throw ownError(new TypeError(`${owner}: options must be an object, got ${describeValue(options)}`))
+    throw ownError(new TypeError(`${owner}: options must be an object, got ${describeSecret(options)}`))
   }
   const given: Record<string, unknown> = {}
   for (const [name, value] of Object.entries(options ?? {})) {
@@ -94,13 +94,20 @@ export function checkOption(owner: string, name: string, value: unknown, rule: R
   throw ownError(new TypeError(`${owner}: option "${name}" must be ${rule.expected}, got ${given}${remedy}`))
 }
 
-/** Like `describeValue`, but hides a string's content, which may be a credential. */
+/**
+ * Like `describeValue`, but names only the type of a string or a number. Use it for a possible credential, and for the
+ * result of any callback that may receive a Secret.
+ */
 export function describeSecret(value: unknown): string {
-  return typeof value === 'string' ? 'a string' : describeValue(value)
+  return ['string', 'number', 'bigint'].includes(typeof value) ? `a ${typeof value}` : describeValue(value)
 }
 
-/** A short rendering for error messages. Objects are not printed, because they may hold credentials. */
+/** Matches an object that is serialized as JSON or YAML. */
+const SERIALIZED_OBJECT = /\{\s*"|\n[ \t]*[\w.-]+:\s/
+
+/** A short rendering for error messages. Objects may hold credentials, so they are not printed, even if serialized. */
 export function describeValue(value: unknown): string {
+  if (typeof value === 'string' && SERIALIZED_OBJECT.test(value)) return '<JSON or YAML text>'
   if (typeof value === 'string') return JSON.stringify(value.length > 60 ? `${value.slice(0, 60)}…` : value)
   if (typeof value === 'function') return 'a function'
   if (Array.isArray(value)) return 'an array'

@@ -1,5 +1,5 @@
 import { endedBy, interruptible } from '../../lib/interruptible.ts'
-import { checkOption, describeValue, isRecord, ofType, wholeNumber } from '../../lib/validate.ts'
+import { checkOption, describeSecret, describeValue, isRecord, ofType, wholeNumber } from '../../lib/validate.ts'
 import { warnOnce } from '../../lib/warnings.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 import type { KubeList, KubeObject, Status, WatchEvent } from '../../protocol/kube-types.ts'
@@ -696,7 +696,10 @@ async function* eventsOf<T extends KubeObject>(
 
 function contentTypeOf(type: PatchType = 'merge'): string {
   if (!Object.hasOwn(PATCH_TYPES, type)) {
-    const given = typeof type === 'string' ? type : describeValue(type)
+    // Quote only what resembles a patch type, because misplaced arguments can put a Secret's data here.
+    const isLikeType =
+      typeof type === 'string' && /^(application|json|merge|strategic|apply|patch|replace|yaml|[-+/])+$/i.test(type)
+    const given = isLikeType ? type : describeSecret(type)
     const types = Object.keys(PATCH_TYPES).join(', ')
     throw new TypeError(`patch: type must be one of ${types}, got ${given}. ${PATCH_ARGUMENTS}`)
   }

@@ -12,7 +12,7 @@ const app = ({ metadata }: KubeObject) => [metadata!.labels!['app']!]
 describe.each<[string, (object: KubeObject) => unknown, string]>([
   ['throws', app, 'Cannot read properties'],
   ['returns nothing', ({ metadata }) => metadata?.labels?.['app'], 'expected an array of strings, got undefined'],
-  ['returns a number', ({ metadata }) => (metadata?.labels ? new Set(['web']) : 7), 'array of strings, got 7'],
+  ['returns a number', ({ metadata }) => (metadata?.labels ? new Set(['web']) : 7), 'array of strings, got a number'],
 ])('an index function that %s for one object', (_, index, reason) => {
   const indexes = { app: index as typeof app, all: () => ['all'] }
 

@@ -1,5 +1,5 @@
 import { messageOf } from '../../lib/platform.ts'
-import { describeValue } from '../../lib/validate.ts'
+import { describeSecret } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 
 /** Returns the values under which an object is indexed. */
@@ -120,7 +120,7 @@ function callIndex<T extends KubeObject>({ valuesOf }: Index<T>, object: T): rea
   // A function in plain JavaScript may return one string, which must not be indexed by its characters.
   if (typeof values === 'string') return [values]
   if (Symbol.iterator in Object(values)) return [...values]
-  throw new TypeError(`expected an array of strings, got ${describeValue(values)}`)
+  throw new TypeError(`expected an array of strings, got ${describeSecret(values)}`)
 }
 
 /** Adds an object to an index. Returns false if the index function failed for that object. */

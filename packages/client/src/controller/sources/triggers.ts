@@ -2,7 +2,7 @@ import { storeKey } from '../../cache/store/object-key.ts'
 import type { ChangeListener } from '../../cache/views/view-of-informers.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
-import { describeValue } from '../../lib/validate.ts'
+import { describeSecret } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { ControllerRunOptions } from '../options.ts'
 import type { Predicate } from '../objects/predicates.ts'
@@ -185,6 +185,6 @@ function checkKeys(keys: readonly string[]): readonly string[] {
   const all = isList ? [...keys] : []
   const invalid = all.findIndex((key) => typeof key !== 'string')
   if (isList && invalid < 0) return all
-  const got = isList ? `one that contains ${describeValue(all[invalid])}` : describeValue(keys)
+  const got = isList ? `one that contains ${describeSecret(all[invalid])}` : describeValue(keys)
   throw new TypeError(`Controller.watches: a mapping must return an array such as ["namespace/name"], got ${got}`)
 }

@@ -11,7 +11,7 @@
 import { parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
 import { digest } from '../../lib/digest.ts'
-import { describeValue, isRecord } from '../../lib/validate.ts'
+import { describeSecret, isRecord } from '../../lib/validate.ts'
 import { KEPT_VALUES } from '../webhooks/conversion.ts'
 
 const FORMAT = 1
@@ -25,7 +25,7 @@ export interface KeptValue {
 }
 
 export function keyOf(name: string): string {
-  if (typeof name !== 'string') throw new TypeError(`a kept value's name must be a string, got ${describeValue(name)}`)
+  if (typeof name !== 'string') throw new TypeError(`a kept value's name must be a string, got ${describeSecret(name)}`)
   if (VALID_NAME.test(name)) return KEPT_VALUES + name
   const start = name.replace(/[^a-z\d]+/gi, '-').replace(/^-/, '') || 'x'
   return `${KEPT_VALUES}${start.slice(0, 50)}.${digest(` ${name}`)}0`

@@ -1,7 +1,7 @@
 import { copyJSON, deepEqual, parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject, Status } from '../../index.ts'
 import { abortable } from '../../lib/deadline.ts'
-import { describeValue, isRecord } from '../../lib/validate.ts'
+import { describeSecret, isRecord } from '../../lib/validate.ts'
 import { type UsedResource, declareUse } from '../../registries/resource-uses.ts'
 import type { UserInfo } from '../../types.ts'
 import {
@@ -150,7 +150,7 @@ async function runMutate(review: Review, context: AdmissionContext): Promise<Out
   const denials: AdmissionProblem[] = []
   const deny = (message: string): never => {
     if (typeof message !== 'string')
-      throw new TypeError(`admissionWebhook: deny() takes a string, got ${describeValue(message)}`)
+      throw new TypeError(`admissionWebhook: deny() takes a string, got ${describeSecret(message)}`)
     denials.push({ message })
     throw new Error(`The request was denied: ${message}`)
   }
@@ -161,7 +161,7 @@ async function runMutate(review: Review, context: AdmissionContext): Promise<Out
     if (denials.length > 0) return { problems: denials }
     if (result !== undefined && result !== value.object) {
       throw new TypeError(
-        `admissionWebhook: "mutate" must edit the object in place and return nothing, got ${describeValue(result)}`,
+        `admissionWebhook: "mutate" must edit the object in place and return nothing, got ${describeSecret(result)}`,
       )
     }
     const json = restore(parseJSON(stringifyJSON(value.object))) as KubeObject
@@ -191,11 +191,11 @@ function argumentsOf({ object, oldObject }: Objects): Rounded<Objects> {
 
 function checkProblems(result: unknown = []): readonly AdmissionProblem[] {
   const expected = 'admissionWebhook: "validate" must return nothing or an array of { field, message }'
-  if (!Array.isArray(result)) throw new TypeError(`${expected}, got ${describeValue(result)}`)
+  if (!Array.isArray(result)) throw new TypeError(`${expected}, got ${describeSecret(result)}`)
   for (const [index, item] of (result as unknown[]).entries()) {
     const { field = '', message } = Object(item) as Partial<AdmissionProblem>
     if (typeof field === 'string' && typeof message === 'string') continue
-    throw new TypeError(`${expected} with string values; item ${index} is ${describeValue(item)}`)
+    throw new TypeError(`${expected} with string values; item ${index} is ${describeSecret(item)}`)
   }
   return result as AdmissionProblem[]
 }

@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../index.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
-import { describeValue, isRecord } from '../../lib/validate.ts'
+import { describeSecret, isRecord } from '../../lib/validate.ts'
 import type { WarningSession } from '../../lib/warnings.ts'
 import { type ReviewContext, reviewHandler } from './review.ts'
 import type { Webhook } from './webhook.ts'
@@ -99,7 +99,7 @@ export function conversionWebhook({ crd, convert }: ConversionOptions): Webhook 
  */
 export function convertedObject(source: KubeObject, result: unknown, apiVersion: string): KubeObject {
   if (!isRecord(result)) {
-    throw new TypeError(`the conversion function must return an object with a spec, got ${describeValue(result)}`)
+    throw new TypeError(`the conversion function must return an object with a spec, got ${describeSecret(result)}`)
   }
   const metadata = { ...source.metadata }
   for (const field of ['labels', 'annotations'] as const) {
