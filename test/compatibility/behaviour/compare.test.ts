@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { NO_FAILURE, type Observation } from '../../consistency/operations/recording/observation.ts'
-import { type PermittedDifference, compare, judge } from './compare.ts'
+import { type PermittedDifference, compare, judge, misfiled } from './compare.ts'
 import { report } from './report.ts'
 
 function observed(facts = {}, amounts = {}, operation = 'get'): Observation {
@@ -33,8 +33,9 @@ describe('compare', () => {
   })
 
   it.for([
-    ['ms', 1000, 1999, []],
-    ['ms', 1000, 2000, ['ms: more']],
+    ['ms', 1000, 1099, []],
+    ['ms', 1000, 1101, ['ms: more']],
+    ['ms', 10_000, 9000, ['ms: fewer']],
     ['ms', 0, 99, []],
     ['ms', 250, 0, ['ms: fewer']],
     ['requests', 4, 3, []],
@@ -80,6 +81,22 @@ describe('judge', () => {
     expect(judge([difference('get', 'a'), difference('list', 'b')], [entry]).unused).toEqual(['"b" (Why)'])
   })
 })
+
+it.for([
+  ['other requests', 'requests: more', '', 0],
+  ['other requests', 'value.a: 1 -> absent', 'Slower', 1],
+  ['corrected result', 'result: threw Error -> succeeded', '', 0],
+  ['corrected result', 'result: succeeded -> threw Error', '', 1],
+  ['trade-off', 'ms: more', '', 1],
+  ['trade-off', 'ms: more', 'Upgrading', 1],
+  ['trade-off', 'ms: more', 'Slower', 0],
+] as const)(
+  'an entry of the kind "%s" for "%s" with the row "%s" has %d problems',
+  ([kind, change, upgradeRow, count]) => {
+    const entry = { kind, reason: 'Why', cases: /^/, changes: [change], upgradeRow }
+    expect(misfiled([entry], '# Upgrading\n| Slower | Wait |')).toHaveLength(count)
+  },
+)
 
 it('reports crashes first, and the changes of the same cases together', () => {
   const slower = ['get', 'list'].flatMap((name) => [difference(name, 'ms: more'), difference(name, 'requests: more')])

@@ -10,9 +10,14 @@ export interface Difference {
 }
 
 export interface PermittedDifference {
-  /** Why the change does not break the first promise in docs/reference/compatibility.md. */
-  readonly kind: 'corrected result' | 'security fix' | 'new member or event' | 'other requests'
+  /**
+   * Why the change is permitted by docs/reference/compatibility.md. A `trade-off` makes some program worse, for example
+   * because two releases contradict each other.
+   */
+  readonly kind: 'corrected result' | 'security fix' | 'new member or event' | 'other requests' | 'trade-off'
   readonly reason: string
+  /** Text from the change's row in docs/reference/upgrading.md. A trade-off needs it, and so does any lost success. */
+  readonly upgradeRow?: string
   /** Matches the names of the cases. */
   readonly cases: RegExp
   /** The permitted changes, exactly as the report prints them. The check fails if one no longer occurs. */
@@ -21,11 +26,10 @@ export interface PermittedDifference {
 
 type Change = Omit<Difference, 'case'>
 
-/**
- * Durations are not compared if both are below this limit. Otherwise, a change from 0 ms to 1 ms would count as
- * doubling.
- */
+/** Durations are not compared if both are below this limit. Otherwise, a change from 0 ms to 1 ms would count. */
 const MIN_MS = 100
+/** The factor from which a change is reported. The clock and the jitter are fixed, so durations need little margin. */
+const FACTORS = { ms: 1.1, requests: 2, writes: 2 }
 /**
  * When a case's result changes, only these facts are reported. Other differences are assumed to follow from the result.
  */
@@ -77,11 +81,10 @@ function changedFacts(before: Observation['facts'], after: Observation['facts'])
     .map((path) => ({ change: `${path}: ${before[path] ?? 'absent'} -> ${after[path] ?? 'absent'}` }))
 }
 
-/** Reports durations and counts that changed by a factor of two or more. Jitter alone can add up to 50%. */
 function changedAmounts(before: Observation['amounts'], after: Observation['amounts']): Change[] {
   return (['ms', 'requests', 'writes'] as const).flatMap((name) => {
     const [from, to] = [before[name], after[name]]
-    if (Math.max(from, to) < Math.max(2 * Math.min(from, to), name === 'ms' ? MIN_MS : 1)) return []
+    if (Math.max(from, to) < Math.max(FACTORS[name] * Math.min(from, to), name === 'ms' ? MIN_MS : 1)) return []
     return [{ change: `${name}: ${to > from ? 'more' : 'fewer'}`, detail: `${from} -> ${to}` }]
   })
 }
@@ -101,4 +104,16 @@ export function judge(
     unexplained: differences.filter((difference) => !rules.some(({ matches }) => matches(difference))),
     unused: rules.filter(({ matches }) => !differences.some(matches)).map(({ name }) => name),
   }
+}
+
+/** Describes each entry whose kind contradicts its changes, or whose row is missing from the page about upgrading. */
+export function misfiled(permitted: readonly PermittedDifference[], upgradePage: string): string[] {
+  const rows = upgradePage.split('\n').filter((line) => line.startsWith('|'))
+  return permitted.flatMap(({ kind, reason, upgradeRow, changes }) => {
+    if (kind === 'other requests' && changes.some((change) => /^(result|value|stored|uncaught)\b/.test(change)))
+      return `"${reason}" changes a result, so its kind cannot be "other requests"`
+    const isLoss = kind === 'trade-off' || changes.some((change) => change.startsWith('result: succeeded ->'))
+    const hasRow = upgradeRow && rows.some((row) => row.includes(upgradeRow))
+    return isLoss && !hasRow ? `"${reason}" is a loss, so "upgradeRow" must quote its row in upgrading.md` : []
+  })
 }

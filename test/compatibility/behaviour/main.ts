@@ -4,15 +4,16 @@
 //   --to       the later build (default: today's)
 //   --verbose  lists every case of each difference
 //   PATTERN    a regular expression for the names of cases, such as 'followLogs; defaults; 408'
-import { mkdtempSync, rmSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { readOptions } from '../../../scripts/options.ts'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
+import { ROOT } from '../../../scripts/packaging/workspace.ts'
 import { caseName } from '../../consistency/operations/recording/observation.ts'
 import { lastRelease } from '../releases.ts'
 import { observe, tarballsOf } from './builds.ts'
-import { compare, judge } from './compare.ts'
+import { compare, judge, misfiled } from './compare.ts'
 import { PERMITTED_DIFFERENCES } from './permitted-differences.ts'
 import { report, summarize } from './report.ts'
 
@@ -38,7 +39,8 @@ const { compared, skipped, differences } = compare(...(await Promise.all(runs)))
 const count = compared.filter((each) => pattern.test(caseName(each))).length
 const selected = differences.filter((each) => pattern.test(caseName(each.case)))
 const { unexplained, unused } = judge(selected, release === lastRelease && !to ? PERMITTED_DIFFERENCES : [])
-const problems = report(unexplained, verbose)
+const upgradePage = readFileSync(join(ROOT, 'docs/reference/upgrading.md'), 'utf8')
+const problems = [...report(unexplained, verbose), ...misfiled(PERMITTED_DIFFERENCES, upgradePage)]
 if (positionals.length === 0) problems.push(...unused.map((name) => `Permitted, but no longer found: ${name}`))
 if (count === 0) problems.push(`No case matches ${pattern}. A name looks like "${caseName(compared[0]!)}"`)
 

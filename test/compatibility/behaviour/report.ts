@@ -1,7 +1,14 @@
 import { caseName } from '../../consistency/operations/recording/observation.ts'
 import type { Difference } from './compare.ts'
 
-const MOST_SERIOUS_FIRST = [/^uncaught/, /^result.*kept running$/, /^result/, /^(stored|writes)/, /^(value|error)/, /^/]
+const MOST_SERIOUS_FIRST = [
+  /^uncaught/,
+  /^result.*kept running$/,
+  /^result/,
+  /^(stored|sent|writes)/,
+  /^(value|error)/,
+  /^/,
+]
 const MAX_NAMES = 8
 
 const rankOf = ({ change }: Difference): number => MOST_SERIOUS_FIRST.findIndex((pattern) => pattern.test(change))

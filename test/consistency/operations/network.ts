@@ -21,6 +21,14 @@ export interface Attempt {
   readonly request: string
   readonly at: number
   readonly fault: Fault | 'custom' | undefined
+  /** The content of a write or a handshake. */
+  readonly content: Content | undefined
+}
+
+export interface Content {
+  readonly query: string
+  readonly type?: string | undefined
+  readonly body?: string
 }
 
 /** An interruption begins at a time, or at the `nth` occurrence of a request, counted from 0. */
@@ -55,7 +63,7 @@ export class Network extends EventEmitter {
     const { url: href, method = 'GET', signal } = input instanceof Request ? input : { url: String(input), ...init }
     signal?.throwIfAborted()
     const url = new URL(href)
-    const fault = this.#attempt(method, url)
+    const fault = this.#attempt(method, url, method === 'GET' ? undefined : await contentOf(url, input, init))
     if (fault) {
       if (fault.isApplied && method !== 'GET') await this.#server.fetch(input, init)
       if (fault.delayMs) await this.#delay(fault.delayMs, signal)
@@ -74,7 +82,7 @@ export class Network extends EventEmitter {
     const url = new URL(href)
     const events = new EventEmitter()
     const socket = Object.assign(new FakeWebSocket(), { on: events.on.bind(events) })
-    const failure = this.#attempt('WS', url)?.create()
+    const failure = this.#attempt('WS', url, { query: url.search })?.create()
     setImmediate(() => {
       if (failure instanceof Response) {
         const fields = { statusCode: failure.status, headers: Object.fromEntries(failure.headers), socket: {} }
@@ -99,7 +107,7 @@ export class Network extends EventEmitter {
     for (const stream of this.#openStreams) stream.error(new TypeError('terminated', { cause }))
   }
 
-  #attempt(method: string, url: URL): CustomFault | undefined {
+  #attempt(method: string, url: URL, content: Content | undefined): CustomFault | undefined {
     const { pathname } = url
     const request = `${method} ${identify(url)}`
     const [start, at] = [this.#start, this.#clock.now()]
@@ -108,7 +116,7 @@ export class Network extends EventEmitter {
     }
     const fault =
       this.beganAt === undefined ? undefined : this.#interruption?.faultAt(at - this.beganAt, this.#failures, pathname)
-    this.attempts.push({ request, at, fault: typeof fault === 'object' ? 'custom' : fault })
+    this.attempts.push({ request, at, content, fault: typeof fault === 'object' ? 'custom' : fault })
     if (!fault) return undefined
     this.#failures++
     if (typeof fault === 'object') return fault
@@ -123,6 +131,15 @@ export class Network extends EventEmitter {
     await promise
     signal?.removeEventListener('abort', resolve)
     signal?.throwIfAborted()
+  }
+}
+
+async function contentOf(url: URL, input: string | URL | Request, init: RequestInit = {}): Promise<Content> {
+  const { headers, body } = input instanceof Request ? input.clone() : init
+  return {
+    query: url.search,
+    type: new Headers(headers).get('content-type') ?? undefined,
+    body: typeof body === 'string' ? body : await new Response(body).text(),
   }
 }
 

@@ -47,7 +47,7 @@ const ofKind =
 const [read, write, wait, stream] = [ofKind('Read'), ofKind('Write'), ofKind('Wait'), ofKind('Stream')]
 
 const ON_POD = { given: [pod(RUNNING)] }
-const ON_APP = { given: [DEPLOYMENT], isRepeatable: true }
+const ON_APP = { given: [DEPLOYMENT] }
 const OWN_LIMITS = { hasClientTimeout: false }
 const EXEC = { ...ON_POD, ...OWN_LIMITS }
 const CHANGES: Details = { meanwhile: (kube) => maps({ kube }).patch('a', CHANGE, 'merge') }
@@ -151,7 +151,6 @@ const WRITES = [
   }),
   write('migrateStorage', (w) => migrateStorage(w.kube, MIGRATED as never), {
     given: [CRD, APP],
-    isRepeatable: true,
     except: [/^GET \/apis\/example.com\/v1$/, 'Wait'],
     realIo: 'each',
   }),

@@ -2,9 +2,9 @@
 // test/compatibility/behaviour runs this harness on tarballs and without vitest, so it must use only public names.
 import { setImmediate as nextTask, setTimeout as sleep } from 'node:timers/promises'
 import { FreshReadSession, KubeCache, KubeClient, type KubeObject } from '@freshread/client'
-import { MemoryKV } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
-import { type KubeServer, createKubeServer } from '@freshread/mock-server'
+import type { KubeServer } from '@freshread/mock-server'
+import { type Lag, NAMESPACE, startCluster } from './cluster.ts'
 import type { Interruption, Settings } from './interruptions.ts'
 import { type Attempt, Network, type Start } from './network.ts'
 
@@ -12,7 +12,7 @@ export const BASE = 'http://kube.test'
 /** The time after an operation's start at which another client makes the change in `meanwhile`. */
 export const MEANWHILE_MS = 500
 const HORIZON_MS = 300_000
-const MAX_REAL_WAIT_MS = 5000
+const MAX_REAL_WAIT_MS = 15_000
 /** With `realIo: 'each'`, the fake clock advances in steps of this length, and waits for real I/O between them. */
 export const IO_STEP_MS = 500
 
@@ -54,8 +54,6 @@ export interface Operation {
   readonly hasClientTimeout?: boolean | RegExp
   /** Whether the operation keeps retrying a permanent 403, as an informer does. */
   readonly outlastsDenial?: boolean
-  /** Whether the next run can reuse the same objects, because the operation's writes do not affect it. */
-  readonly isRepeatable?: boolean
   /** Marks a cached read. Its watch may still supply the result after the read's own retries have ended. */
   readonly isCached?: boolean
   /**
@@ -69,6 +67,7 @@ export interface Case {
   readonly settings: Settings
   readonly interruption?: Interruption
   readonly start?: Start
+  readonly lag?: Lag
   /** The time limit of the run. An operation that has not ended by then has the result 'kept running'. */
   readonly horizonMs?: number
 }
@@ -107,54 +106,30 @@ export function startsOf({ only = /./, meanwhile }: Operation, { attempts }: Run
   return watch ? [...starts, { request: watch, atMs: MEANWHILE_MS / 2 }] : starts
 }
 
-/** Starts a server that all cases of an operation share. After a case has written, the next uses a new namespace. */
+/** Starts a server that the cases of an operation share. Each case begins with the same objects. */
 export async function prepare(operation: Operation): Promise<Player> {
-  const clock = new FakeClock()
-  const storage = new MemoryKV({ clock })
-  const server = createKubeServer({ clock, storage })
-  await server.ready()
-  const empty = server.control.snapshot()
-  let [namespaces, isClean] = [0, false]
+  const { given = [] } = operation
+  const shared = await startCluster(given, new FakeClock())
   const play: Player['play'] = async (testCase) => {
-    if (!isClean) {
-      const namespace = `run-${++namespaces}`
-      const objects = (operation.given ?? []).map((object) =>
-        object.kind === 'CustomResourceDefinition'
-          ? object
-          : { ...object, metadata: { ...object.metadata, namespace } },
-      )
-      await server.load([{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } }, ...objects])
-    }
-    const stored: Record<string, unknown> = {}
-    const watch = storage.watch({
-      key: '/registry/',
-      prefix: true,
-      startRevision: storage.revision + 1,
-      onResponse(response) {
-        if (response.type !== 'events') return
-        for (const { type, kv } of response.events) stored[kv.key] = type === 'put' ? kv.value.object : null
-      },
-    })
-    const run = await runOnce(operation, server, `run-${namespaces}`, testCase)
-    watch.cancel()
-    const keys = Object.keys(stored)
-    isClean = keys.length === 0 || (!!operation.isRepeatable && !operation.meanwhile)
-    // A new namespace isolates the next case from everything except CRDs, which are cluster-scoped. Restoring the
-    // server is slow, so do it only if the case involved a CRD.
-    if (!isClean && keys.some((key) => key.includes('example.com'))) await server.control.restore(empty)
+    const clock = new FakeClock(0)
+    // The shared server's clock stands still, so a lag needs a server on the client's clock.
+    const cluster = testCase.lag ? await startCluster(given, clock, testCase.lag) : shared
+    await cluster.reset()
+    const run = await runOnce(operation, cluster.server, clock, testCase)
+    const stored = cluster.changes()
+    if (cluster !== shared) await cluster.close()
     return { ...run, stored }
   }
-  return { play, close: () => server.close().then(() => storage.close()) }
+  return { play, close: shared.close }
 }
 
-async function runOnce(operation: Operation, server: KubeServer, namespace: string, testCase: Case): Promise<Run> {
+async function runOnce(operation: Operation, server: KubeServer, clock: FakeClock, testCase: Case): Promise<Run> {
   const { timeoutMs, ...options } = testCase.settings
   const { horizonMs = HORIZON_MS } = testCase
-  const clock = new FakeClock(0)
   const network = new Network(server, clock, testCase.interruption, testCase.start)
   const session = new FreshReadSession({ clock, random: () => 0.5, warn() {}, share: true, ...options })
   const { fetch, webSocket } = network
-  const kube = new KubeClient({ baseURL: BASE, namespace, fetch, webSocket, session, timeoutMs })
+  const kube = new KubeClient({ baseURL: BASE, namespace: NAMESPACE, fetch, webSocket, session, timeoutMs })
   const cache = new KubeCache()
   const stop = new AbortController()
   let giveUps = 0
@@ -162,7 +137,7 @@ async function runOnce(operation: Operation, server: KubeServer, namespace: stri
 
   let change: Promise<unknown> | undefined
   const admin = (): KubeClient =>
-    new KubeClient({ baseURL: BASE, namespace, fetch: (url, init) => server.fetch(url, init) })
+    new KubeClient({ baseURL: BASE, namespace: NAMESPACE, fetch: (url, init) => server.fetch(url, init) })
   const timer = clock.setTimeout(() => void (change = operation.meanwhile?.(admin())), MEANWHILE_MS)
 
   const state: { run?: Run } = {}

@@ -1,7 +1,7 @@
 // Chooses which combinations of operation, request, failure and settings to record. Recording all would be too slow.
 import type { Interruption, Settings } from '../interruptions.ts'
 import { type Case, type Operation, type Run, startsOf } from '../run.ts'
-import { FAILURES } from './faults.ts'
+import { FAILURES, HIDING_GATEWAYS, LAGS, OUTAGES } from './faults.ts'
 
 /** Longer than every operation's timeout. */
 const HORIZON_MS = 160_000
@@ -39,21 +39,55 @@ export const REPRESENTATIVES: Readonly<Record<string, RegExp>> = {
   'a list after a write': ALL,
 }
 
+/** The operations that also run under a steady lag. They cover each way of reading from the watch cache. */
+export const UNDER_LAG: readonly string[] = [
+  'ResourceClient.list',
+  'ResourceClient.watch',
+  'ResourceClient.deleteCollection',
+  'waitFor (with timeoutMs)',
+  'waitForJob (with timeoutMs)',
+  'Informer.whenSynced',
+  'CacheView.list',
+  'wrapFetch, FreshReadSession.request (a read)',
+  'a list after a write',
+  'a fetch at version 0 after a write',
+  'an apply of an updated CRD',
+]
+
+/** Programs with their own failures. Other operations already cover the usual failures of their requests. */
+export const OWN_FAILURES: Readonly<Record<string, readonly Interruption[]>> = {
+  'a create that is repeated while unsent': [...OUTAGES, ...HIDING_GATEWAYS],
+  'an apply with the default options': [],
+  'an apply of an updated CRD': [],
+  'an apply of an updated CRD and an invalid object': [],
+  'deleteManifests of a Job': [],
+}
+
 /** The failures that are injected into every request of every operation. */
 const COMMON = new Set(['429 for 8 s once', 'lost response once', 'gateway 503 always'])
 
 export function casesOf(operation: Operation, settings: Settings, healthy: Run): Case[] {
+  const lags = UNDER_LAG.includes(operation.name) ? LAGS.map((lag) => ({ lag })) : []
+  return [...interruptionsOf(operation, settings, healthy), ...lags].map((each) => ({
+    ...each,
+    settings,
+    horizonMs: HORIZON_MS,
+  }))
+}
+
+function interruptionsOf(operation: Operation, settings: Settings, healthy: Run): Partial<Case>[] {
   const starts = startsOf(operation, healthy)
   return starts.flatMap((start, index) => {
     const isRepeated = starts.slice(0, index).some(({ request }) => request === start.request)
     const isRepresentative = !isRepeated && REPRESENTATIVES[operation.name]?.test(start.request)
     const isSelected = ({ name }: Interruption): boolean => {
-      if (isRepresentative) return true
       const isBrief = name.endsWith(' once')
       // With `resilient`, inject a permanent failure only at the first request, because it causes hundreds of retries.
       if (settings.resilient) return COMMON.has(name) && (isBrief || index === 0)
       return COMMON.has(name) || (isBrief && index === 0)
     }
-    return FAILURES.filter(isSelected).map((interruption) => ({ settings, interruption, start, horizonMs: HORIZON_MS }))
+    const failures =
+      OWN_FAILURES[operation.name] ?? (isRepresentative ? [...FAILURES, ...OUTAGES] : FAILURES.filter(isSelected))
+    return failures.map((interruption) => ({ interruption, start }))
   })
 }

@@ -1,19 +1,17 @@
 // Reduces values and errors to the facts that a program may rely on. Messages are not among them.
 import { isConflict, isGone, isKubeError, isNotFound, mayHaveBeenApplied, triesOf } from '@freshread/client'
 import * as core from '@freshread/core'
+import type { Attempt } from '../network.ts'
 
 export type Fact = readonly [path: string, value: string]
 
 /** Fields whose values depend on earlier cases, the machine or the real time. Only their presence is recorded. */
-const VOLATILE_FIELD =
-  /(\.(uid|resourceVersion|continue|holderIdentity|reportingInstance)|applyset.kubernetes.io\/(id|part-of))$/
+const VOLATILE_FIELD = /\.(uid|resourceVersion|continue|holderIdentity|reportingInstance)$/
 
-/**
- * Masks the numbers in the names of Namespaces and Events, which depend on earlier cases, and the digits of timestamps.
- */
+/** Masks the numbers in the names of Events, and the digits of timestamps. */
 function withoutNumbers(text: string): string {
   return text
-    .replaceAll(/(?<=\brun-)\d+|(?<=\.)[\da-f]{16}\b/g, 'N')
+    .replaceAll(/(?<=\.)[\da-f]{16}\b/g, 'N')
     .replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, (time) => time.replaceAll(/\d/g, '0'))
 }
 
@@ -26,6 +24,30 @@ export function factsOf(path: string, value: unknown): Fact[] {
   const type = value.constructor?.name ?? 'Object'
   const entries = type === 'Object' || type === 'Array' ? Object.entries(value) : []
   return [[path, type], ...entries.flatMap(([key, each]) => factsOf(`${path}.${withoutNumbers(key)}`, each))]
+}
+
+/** Returns the query, content type and body of each write. A repetition with the same facts is recorded once. */
+export function factsOfWrites(attempts: readonly Attempt[]): Fact[] {
+  const writes = attempts.filter(({ content }) => content)
+  return [...Map.groupBy(writes, ({ request }) => withoutNumbers(request))].flatMap(([request, group]) => {
+    const variants = distinct(group.map(({ content }) => content!)).map(({ query, type, body }) => {
+      const parameters = new URLSearchParams(query)
+      const values = Object.fromEntries([...parameters.keys()].map((name) => [name, parameters.getAll(name).join()]))
+      return factsOf('', { query: values, type, body: body ? JSON.parse(body, maskPatchOperation) : undefined })
+    })
+    return distinct(variants).flatMap((facts, index) =>
+      facts.map(([path, value]): Fact => [`sent.${request} #${index + 1}${path}`, value]),
+    )
+  })
+}
+
+function distinct<T>(values: readonly T[]): T[] {
+  return [...new Map(values.map((value) => [JSON.stringify(value), value])).values()]
+}
+
+/** Masks a volatile field in a JSON Patch, where the operation's path names the field. */
+function maskPatchOperation(this: { path?: unknown }, key: string, value: unknown): unknown {
+  return key === 'value' && value && VOLATILE_FIELD.test(String(this.path).replaceAll('/', '.')) ? 'present' : value
 }
 
 const CLIENT_GUARDS = { isKubeError, isNotFound, isConflict, isGone, mayHaveBeenApplied }

@@ -1,5 +1,13 @@
 // The rows of "What is retried" in docs/client/retries.md, and errors of other libraries.
-import { type CustomFault, type Fault, type Interruption, resetConnection, statusResponse } from '../interruptions.ts'
+import type { Lag } from '../cluster.ts'
+import {
+  type CustomFault,
+  type Fault,
+  type Interruption,
+  outage,
+  resetConnection,
+  statusResponse,
+} from '../interruptions.ts'
 
 const after = (seconds: number) => ({ 'retry-after': String(seconds) })
 const status = (...parts: Parameters<typeof statusResponse>): CustomFault => ({
@@ -59,3 +67,19 @@ export const FAILURES: readonly Interruption[] = Object.entries(FAULTS).flatMap(
     { name: `${name} always`, needs: {}, faultAt: (_, count) => nth(count) },
   ]
 })
+
+/** Outages that end before and after the minute for which `resilient` waits. */
+export const OUTAGES: readonly Interruption[] = [outage(20), outage(20, 502), outage(90), outage(90, 502)]
+
+/** Gateways that fail for five seconds, and afterwards only for the requests that test whether the server is back. */
+export const HIDING_GATEWAYS: readonly Interruption[] = Object.entries({
+  'hidden 404': /freshread-probe/,
+  'hidden 404 and readyz': /freshread-probe|readyz/,
+}).map(([name, hidden]) => ({
+  name,
+  needs: {},
+  faultAt: (ms, _, path) => (ms < 5000 || hidden.test(path) ? 502 : undefined),
+}))
+
+/** Both lags exceed the three seconds for which the server waits for its cache. The longer one outlasts a pin. */
+export const LAGS: readonly Lag[] = [4000, 20_000].flatMap((ms) => [true, false].map((hasGate) => ({ ms, hasGate })))

@@ -1,12 +1,13 @@
 // Usage: node main.ts FILE [PATTERN]
 // Writes the behaviour of the installed packages to FILE, with one line for each case whose name matches PATTERN.
+import './slow-real-timers.ts'
 import { openSync, writeSync } from 'node:fs'
 import { FreshReadSession } from '@freshread/client'
 import type { Settings } from '../interruptions.ts'
 import { OPERATIONS } from '../operations.ts'
 import { type Case, IO_STEP_MS, type Operation, type Run, prepare } from '../run.ts'
 import { casesOf } from './cases.ts'
-import { classOf, factsOf, factsOfError } from './facts.ts'
+import { classOf, factsOf, factsOfError, factsOfWrites } from './facts.ts'
 import { NO_FAILURE, type Observation, caseName } from './observation.ts'
 import { Observer } from './observer.ts'
 import { PROGRAMS } from './programs.ts'
@@ -31,11 +32,13 @@ function isSupported(settings: Settings): boolean {
   }
 }
 
-function labelsOf({ name }: Operation, { settings, interruption, start }: Case) {
+function labelsOf({ name }: Operation, { settings, interruption, start, lag }: Case) {
   return {
     operation: name,
     settings: settings.resilient ? 'resilient' : 'defaults',
-    failure: interruption?.name ?? NO_FAILURE,
+    failure: lag
+      ? `lag of ${lag.ms / 1000} s ${lag.hasGate ? 'with' : 'without'} the gate`
+      : (interruption?.name ?? NO_FAILURE),
     start: !start ? '' : 'nth' in start ? `${start.request} #${start.nth + 1}` : `${start.atMs} ms`,
   }
 }
@@ -51,8 +54,6 @@ function stableMs({ realIo }: Operation, ms: number): number {
 async function recordOperation(operation: Operation): Promise<void> {
   const { play, close } = await prepare({
     ...operation,
-    // Use new objects for each case, because repeating a write on the same object would store no change.
-    isRepeatable: false,
     async run(world) {
       observer.follow(world.session)
       return operation.run(world)
@@ -67,6 +68,7 @@ async function recordOperation(operation: Operation): Promise<void> {
       facts: Object.fromEntries([
         ['result', result === 'failed' ? `threw ${classOf(error)}` : result],
         ...(result === 'failed' ? factsOfError(error) : factsOf('value', value)),
+        ...factsOfWrites(attempts),
         // If the operation sent no write, ignore stored changes, because `meanwhile` made them.
         ...factsOf('stored', writes > 0 ? stored : {}),
         // Record emitted events only for streams. Other operations use informers only internally.

@@ -1,6 +1,7 @@
-// Behaviour that no single operation shows: pinned reads, shared budgets, and failures of the user's own functions.
-import { Controller, Informer, KubeClient, wrapFetch } from '@freshread/client'
-import { configMap } from '../fixtures.ts'
+// Behaviour that no single operation shows: defaults, pinned reads, shared state, and failures of the user's functions.
+import assert from 'node:assert/strict'
+import { Controller, Informer, KubeClient, deleteManifests, mayHaveBeenApplied, wrapFetch } from '@freshread/client'
+import { APP, CRD, JOB, configMap } from '../fixtures.ts'
 import { maps, path, until } from '../operations.ts'
 import { BASE, type Operation, type World } from '../run.ts'
 
@@ -14,7 +15,42 @@ async function callService({ network }: World): Promise<void> {
   if (!response.ok) throw Object.assign(new Error('The service failed'), { code: response.status, response })
 }
 
+/** Adds an integer field to the CRD, and applies an object that sets it. */
+function applyUpdatedCrd({ kube }: World, size: number): Promise<unknown> {
+  const schema = { openAPIV3Schema: { type: 'object', properties: { size: { type: 'integer', minimum: 1 } } } }
+  const crd = { ...CRD, spec: { ...CRD.spec, versions: [{ ...CRD.spec.versions[0], schema }] } }
+  const app = { ...APP, size }
+  return kube.apply([crd, app], { fieldManager: 'checker', force: true })
+}
+
 export const PROGRAMS: readonly Operation[] = [
+  { name: 'an apply with the default options', kind: 'Write', run: (w) => w.kube.apply(given) },
+  { name: 'deleteManifests of a Job', kind: 'Write', given: [JOB], run: (w) => deleteManifests(w.kube, [JOB]) },
+  { name: 'an apply of an updated CRD', kind: 'Write', given: [CRD], run: (w) => applyUpdatedCrd(w, 1) },
+  {
+    name: 'an apply of an updated CRD and an invalid object',
+    kind: 'Write',
+    given: [CRD],
+    run: (w) => assert.rejects(applyUpdatedCrd(w, 0), /is invalid/),
+  },
+  {
+    name: 'a create that is repeated while unsent',
+    kind: 'Write',
+    given,
+    only: /^GET/,
+    async run(w) {
+      // The read lets the client notice an outage before the first write.
+      await Promise.allSettled([maps(w).get('a', { timeoutMs: 3000 })])
+      for (;;) {
+        try {
+          return await maps(w).create(configMap('new'), { timeoutMs: 10_000 })
+        } catch (error) {
+          if (mayHaveBeenApplied(error)) throw error
+          await until((done) => w.clock.setTimeout(done, 1000))
+        }
+      }
+    },
+  },
   {
     ...AFTER_WRITE,
     name: 'a list after a write',
