@@ -1,4 +1,5 @@
 import { changedLogs } from './changed-logs.ts'
+import { changedMessages } from './changed-messages.ts'
 import { changedRetries } from './changed-retries.ts'
 import { changedWarnings } from './changed-warnings.ts'
 import type { ExpectedDifference } from './difference.ts'
@@ -50,6 +51,7 @@ const impossibleNamespace = newWarning(
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
   ...changedLogs,
+  ...changedMessages,
   ...changedRetries,
   ...changedWarnings,
   {

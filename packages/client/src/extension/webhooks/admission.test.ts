@@ -254,6 +254,7 @@ describe('a failing function', () => {
     ['validate', ['too long'], 'item 0 is a string'],
     ['validate', [{ field: ['spec'], message: 'a' }], 'item 0 is an object'],
     ['mutate', { ...pod }, 'must edit the object in place'],
+    ['mutate', 'password', 'got a string'],
     ['mutate', false, 'must edit the object in place'],
   ])('denies if %s returns %j', async (option, result, message) => {
     const onError = vi.fn()

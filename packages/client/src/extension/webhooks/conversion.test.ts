@@ -51,6 +51,7 @@ it.each<[string, () => unknown]>([
   ['no schedule', () => Promise.reject(new Error('no schedule'))],
   ['Error: wrapped', () => Promise.reject(new Error(new Error('wrapped').stack))],
   ['the conversion function must return an object with a spec, got undefined', () => {}],
+  ['the conversion function must return an object with a spec, got a string', () => 'password'],
 ])('names the object but not the stack of a failure: %s', async (message, convert) => {
   const onError = vi.fn()
   expect((await review([widget()], convert, { onError })).result).toEqual({

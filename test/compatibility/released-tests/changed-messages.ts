@@ -1,0 +1,23 @@
+// Adjusts the released tests that expect an error to print a callback's result.
+import { type ExpectedDifference, since } from './difference.ts'
+
+const SECRET_RESULT = "The error printed a callback's result, which can be a Secret's data."
+
+export const changedMessages: readonly ExpectedDifference[] = [
+  ...since(['cf41204', 'v0.6.0'], 'src/cache/[store/]indexes.test.ts', 'security fix', SECRET_RESULT, [
+    'strings, got 7',
+    'strings, got a number',
+  ]),
+  ...since(
+    ['v0.1.0', 'v0.6.0'],
+    'src/extension/webhooks/admission.test.ts',
+    'security fix',
+    SECRET_RESULT,
+    ['got "too long"', 'got a string'],
+    ['item 0 is "too long"', 'item 0 is a string'],
+  ),
+  ...since(['v0.6.0', 'v0.6.0'], 'src/workloads/wait/ready-goal.test.ts', 'security fix', SECRET_RESULT, [
+    `['True', '"True"']`,
+    "['True', 'a string']",
+  ]),
+]
