@@ -1,4 +1,36 @@
 import type { PermittedDifference } from './compare.ts'
 
 /** How today's packages may differ from the last release. Recording a release empties this list. */
-export const PERMITTED_DIFFERENCES: readonly PermittedDifference[] = []
+export const PERMITTED_DIFFERENCES: readonly PermittedDifference[] = [
+  {
+    kind: 'corrected result',
+    reason: 'A held write is no longer sent into an outage of over a minute',
+    cases: /^a create that is repeated while unsent; resilient; 90 s of /,
+    changes: [
+      'result: threw KubeError -> succeeded',
+      'stored./registry/configmaps/run/new: absent -> Object',
+      'writes: fewer',
+    ],
+  },
+  {
+    kind: 'trade-off',
+    reason: 'A route that hides every probe looks like an outage, so its writes stay held as in 0.5.0',
+    upgradeRow: 'hides both a 404 and `/readyz`',
+    cases: /^a create that is repeated while unsent; resilient; hidden 404 and readyz;/,
+    changes: ['result: succeeded -> kept running', 'stored./registry/configmaps/run/new: Object -> absent'],
+  },
+  {
+    kind: 'corrected result',
+    reason: "A long Retry-After no longer loses a failed Job's exit code",
+    cases: /^waitForJob \(with timeoutMs\); \w+; 429 for 90 s once; from GET \/api\/v1\/pods/,
+    changes: ['result: threw AssertionError -> succeeded'],
+  },
+  {
+    kind: 'trade-off',
+    reason: "If the pod list fails again after that Retry-After, the Job's error has been delayed in vain",
+    upgradeRow: "A failed Job's error can wait for a long `Retry-After`",
+    cases:
+      /^waitForJob \(with timeoutMs\); \w+; (429 for 90 s|doubling 429|shutdown 503) always; from GET \/api\/v1\/pods/,
+    changes: ['ms: more', 'session.retry: 0 -> some', 'session.wait: 0 -> some', 'session.waitedMs: 0 -> some'],
+  },
+]
