@@ -185,6 +185,6 @@ function checkKeys(keys: readonly string[]): readonly string[] {
   const all = isList ? [...keys] : []
   const invalid = all.findIndex((key) => typeof key !== 'string')
   if (isList && invalid < 0) return all
-  const got = isList ? `one that contains ${describeSecret(all[invalid])}` : describeValue(keys)
+  const got = isList ? `one that contains ${describeSecret(all[invalid])}` : describeSecret(keys)
   throw new TypeError(`Controller.watches: a mapping must return an array such as ["namespace/name"], got ${got}`)
 }

@@ -4,7 +4,7 @@ import { OPTIONAL_READ, asProbe } from '../../api/transport/optional-read.ts'
 import { type Operation, outlast } from '../../api/transport/outlast.ts'
 import { collectionPath } from '../../api/transport/paths.ts'
 import type { BoundCall } from '../../api/transport/lifetime.ts'
-import { bindToClient, settingsOf } from '../../api/transport/transport.ts'
+import { bindToClient } from '../../api/transport/transport.ts'
 import { startTimer } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { startRealTimer } from '../../lib/real-timer.ts'
@@ -17,17 +17,17 @@ import type { Attempts, Result } from '../../session/retry-attempts.ts'
 export const TIME_LIMIT_MS = 2000
 /** Only one page is read, so a list of this length may be incomplete. */
 export const MAX_ITEMS = 500
-/** How long to retry a list on which the wait's result depends. A longer `waitForServerMs` overrides it. */
-const RESULT_RETRY_MS = 30_000
 
 export interface BriefReadsOptions {
   readonly isProbe?: boolean
   /**
-   * Turns on retries for the list requests of one resource. Use it when the wait's result depends on that list. `leftMs`
-   * is the rest of the wait's timeout. Without it, the list gets the usual retries of a read. Retry delays do not count
-   * against `TIME_LIMIT_MS`.
+   * Turns on retries for the list requests of one resource. Use it when the wait's result depends on that list. `forMs`
+   * limits the retries, and defaults to the usual limit for reads. The last Retry-After may end as late as `leftMs`.
+   * Retry delays do not count against `TIME_LIMIT_MS`.
    */
-  readonly result?: { readonly resource: string; readonly leftMs: number | undefined } | undefined
+  readonly result?:
+    | { readonly resource: string; readonly forMs: number | undefined; readonly leftMs?: number | undefined }
+    | undefined
 }
 
 /**
@@ -74,8 +74,8 @@ export class BriefReads {
       return abortable(this.#client.request<KubeList<T>>({ method: 'GET', path, query }, options), signal)
     }
     const onDelay = (): undefined => (this.#stopTimers = void this.#stopTimers?.())
-    const { resource, leftMs } = this.#options.result ?? {}
-    const limits = leftMs !== undefined && retryLimits(this.#client, leftMs)
+    const { resource, forMs, leftMs } = this.#options.result ?? {}
+    const limits = forMs !== undefined && retryLimits(forMs, leftMs)
     try {
       const sent =
         name === resource ? outlast(this.#client, { path, signal, onDelay, ...limits }, send) : send(SINGLE_ATTEMPT)
@@ -87,9 +87,11 @@ export class BriefReads {
   }
 }
 
-/** Limits the retries of a list. Its last Retry-After may end after the limit, but not after the wait's timeout. */
-function retryLimits(client: KubeSender, leftMs: number): Partial<Operation> & Pick<Attempts<Result>, 'overrideStep'> {
-  const forMs = Math.min(leftMs, Math.max(RESULT_RETRY_MS, settingsOf(client).waitForServerMs))
+/** Retries for `forMs`. A Retry-After that arrives in that time is honoured if it ends within `leftMs`. */
+function retryLimits(
+  forMs: number,
+  leftMs: number = forMs,
+): Partial<Operation> & Pick<Attempts<Result>, 'overrideStep'> {
   return {
     forMs,
     options: { maxWaitMs: forMs },

@@ -1,4 +1,5 @@
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { settingsOf } from '../../api/transport/transport.ts'
 import { setMessage } from '../../lib/timeout-error.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { SharedLists } from '../status/cause-reads.ts'
@@ -6,6 +7,9 @@ import { findCause } from '../status/failure-cause.ts'
 import { describeState } from '../status/object-state.ts'
 import type { FailureHistory } from '../status/job-failure.ts'
 import type { WaitProgress } from './wait-progress.ts'
+
+/** How long to retry listing a failed Job's pods to find its exit code. A longer `waitForServerMs` overrides it. */
+const EXIT_CODE_MS = 30_000
 
 export interface DiagnosisOptions<T> {
   /** The goal's text in a timeout message, such as "to be ready" in "waiting for Pod default/a to be ready". */
@@ -78,11 +82,12 @@ export class WaitDiagnosis<T extends KubeObject> {
     // After an abort, no request can be sent, so give up unless `shared` may already hold the list results.
     if (!object || (signal?.aborted && !shared)) return error
     const history = error === this.#failure ? this.#options.history : undefined
+    const limitMs = Math.max(EXIT_CODE_MS, settingsOf(this.#resource.client).waitForServerMs)
     const { text, failure, isIncomplete } = await findCause(this.#resource, object, signal, {
       history,
       shared,
       // Retry the pod lists of a failed Job, because callers rely on its exit code.
-      result: history && { resource: 'pods', leftMs },
+      result: history && { resource: 'pods', forMs: leftMs && Math.min(leftMs, limitMs), leftMs },
     })
     if (failure && 'failure' in error) error.failure = failure
     // Keep the wait's error even if the signal aborted the reads, because the wait failed first.
