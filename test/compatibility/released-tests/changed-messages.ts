@@ -4,6 +4,10 @@ import { type ExpectedDifference, since } from './difference.ts'
 const SECRET_RESULT = "The error printed a callback's result, which can be a Secret's data."
 
 export const changedMessages: readonly ExpectedDifference[] = [
+  ...since(['cf41204', 'v0.6.0'], 'src/controller/[sources/]source-failures.test.ts', 'security fix', SECRET_RESULT, [
+    `'"a/b"'`,
+    "'a string'",
+  ]),
   ...since(['cf41204', 'v0.6.0'], 'src/cache/[store/]indexes.test.ts', 'security fix', SECRET_RESULT, [
     'strings, got 7',
     'strings, got a number',

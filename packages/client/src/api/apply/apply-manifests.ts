@@ -39,8 +39,8 @@ import { warnOfUnusedNamespace } from './unused-namespace.ts'
  *
  * After it has written CRDs, `apply` waits until the server's watch cache and discovery have them. If the schema of an
  * updated CRD rejects one of the input's objects, that object is retried after the others. These waits share two seconds,
- * or `timeoutMs` if that is less, but each rejected object is resent at least once.
- * A dry run does not wait. A busy server can still use the old schema a moment longer.
+ * or `timeoutMs` if that is less, but each rejected object is resent at least once. A dry run does not wait. A busy
+ * server can still use the old schema a moment longer.
  *
  * If a CRD has been recreated with another scope or name, `apply` looks the kind up again and resends the object.
  *

@@ -170,7 +170,11 @@ describe('watches()', () => {
   it.each<[string, (object: KubeObject) => readonly string[] | Promise<readonly string[]>, string]>([
     ['throws', throwFor('bad'), 'bad object'],
     ['rejects', async (object) => throwFor('bad')(object), 'bad object'],
-    ['returns a string', ({ metadata }) => (metadata?.name === 'bad' ? ('a/b' as never) : ['default/good']), '"a/b"'],
+    [
+      'returns a string',
+      ({ metadata }) => (metadata?.name === 'bad' ? ('a/b' as never) : ['default/good']),
+      'a string',
+    ],
     [
       'returns a hole',
       ({ metadata }) => [metadata?.name === 'bad' ? (undefined as never) : 'default/good'],
