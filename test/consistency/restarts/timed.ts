@@ -151,13 +151,8 @@ function judge(name: string, result: TimedResult, { interruption, latencyMs, req
   const isIdempotent = operation === 'idempotent update' && STACKS[name]!.hasOptions
   const mayRunOutOfTime = until - from > WAIT_MS && until - startedAt > WAIT_MS
   const mayFail = mayRunOutOfTime || (!isIdempotent && lost.length > 0)
-  // After holding writes back for a minute, the session may send one to test whether the server is back. Allow only one
-  // such write, because no interruption here lasts long enough for two.
-  const trial = requests.find(
-    ({ writer, isInterrupted, sentAt }) => writer && isInterrupted && sentAt >= knownAt + WAIT_MS,
-  )
   const broken = {
-    'a write was sent into a known interruption': lost.some((write) => write.sentAt > knownAt && write !== trial),
+    'a write was sent into a known interruption': lost.some((write) => write.sentAt > knownAt),
     // Count the requests, because a repeated update leaves no trace in the stored objects.
     'a write was sent twice': writes.length > 1 && !isIdempotent,
   }
