@@ -7,7 +7,10 @@ import { isStarting } from './readiness.ts'
 import { bindToClient, findTransport } from './transport.ts'
 
 /** Describes the request that {@link outlast} retries, and how long to keep retrying. */
-export interface Operation extends Pick<Attempts<Result>, 'method' | 'path' | 'signal' | 'forMs' | 'onDelay'> {
+export interface Operation extends Pick<
+  Attempts<Result>,
+  'method' | 'path' | 'signal' | 'forMs' | 'onDelay' | 'overrideStep'
+> {
   /** The options that the caller has passed. */
   readonly options?: RequestOptions
   /** Also retries timeouts, 408 and most 5xx, for an operation that must survive server failures. Default false. */

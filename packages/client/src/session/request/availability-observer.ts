@@ -47,7 +47,9 @@ export class AvailabilityObserver {
       // Ignore the timeout of a read with a resourceVersion, which may have been waiting for the watch cache.
       const isLate = result.status === 0 && isTimeout(result.error) && result.plan.resourceVersion === undefined
       let evidence: Evidence = 'none'
-      if (isInterruption(result)) evidence = 'failure'
+      // The caller's own `timeout` parameter can expire on a server that is merely slow.
+      const isOwnTimeout = result.status === 504 && request.query.has('timeout') && isFromApiServer(result)
+      if (isInterruption(result)) evidence = isOwnTimeout ? 'timeout' : 'failure'
       else if (result.status === 0 && (isLate || this.#cluster.isSilent(sendTime, this.#now))) evidence = 'timeout'
       // A pinned attempt that won a race was served by the watch cache, so it does not prove that storage is up.
       else if (needsStorage && !result.plan.pin && isFromStorage(result, request.verb !== 'get')) evidence = 'proof'

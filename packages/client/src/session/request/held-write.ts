@@ -223,8 +223,10 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     await delay(clock, Math.max(0, dueInMs()), signal)
     // These requests have their own flow, so they alternate with the other probes.
     if (!(await scope.probesOn(clock).waitForTurn(PROBE_INTERVAL_MS, signal, READINESS_PATH))) return
-    const { status } = await this.#probe(readinessUrl(this.#url, this.#write), PROBE_INTERVAL_MS)
-    if (status === 200 && this.#scope === scope && dueInMs() <= 0) this.#queue.releaseOne(this)
+    const { status, headers = new Map() } = await this.#probe(readinessUrl(this.#url, this.#write), PROBE_INTERVAL_MS)
+    // A web server may return its application's page for any unknown path.
+    const isReady = status === 200 && !headerValue(headers, 'content-type').includes('html')
+    if (isReady && this.#scope === scope && dueInMs() <= 0) this.#queue.releaseOne(this)
   }
 
   #probe(url: string, timeoutMs: number): Promise<Received<A>> {

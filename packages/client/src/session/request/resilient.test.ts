@@ -661,22 +661,25 @@ describe('held writes', () => {
       expect(end.ms).toBeGreaterThanOrEqual(60_000)
     })
 
-    it.each([fault, failure(403, 'denied'), failure(404, 'not found'), failure(500, '[-]etcd failed')])(
-      'are never sent into a 90 s outage in which /readyz gets %j',
-      async (readiness) => {
-        const { maps, at, clock, writes } = start(
-          (request) => (request.now >= 90_000 ? healthy(request) : request.path === '/readyz' ? readiness : fault),
-          { resilient: true, timeoutMs: 10_000 },
-        )
-        const create = (): Promise<unknown> =>
-          maps.create(NEW).catch((error) => (mayHaveBeenApplied(error) ? Promise.reject(error) : create()))
-        at(0, () => maps.get('a'))
-        const end = at(2000, create)
-        await clock.step(93_000)
-        expect(end).toHaveProperty('value')
-        expect(writes()).toHaveLength(1)
-      },
-    )
+    it.each([
+      fault,
+      failure(403, 'denied'),
+      failure(404, 'not found'),
+      failure(500, '[-]etcd failed'),
+      { headers: { 'content-type': 'text/html' }, body: '<html>' },
+    ])('are never sent into a 90 s outage in which /readyz gets %j', async (readiness) => {
+      const { maps, at, clock, writes } = start(
+        (request) => (request.now >= 90_000 ? healthy(request) : request.path === '/readyz' ? readiness : fault),
+        { resilient: true, timeoutMs: 10_000 },
+      )
+      const create = (): Promise<unknown> =>
+        maps.create(NEW).catch((error) => (mayHaveBeenApplied(error) ? Promise.reject(error) : create()))
+      at(0, () => maps.get('a'))
+      const end = at(2000, create)
+      await clock.step(93_000)
+      expect(end).toHaveProperty('value')
+      expect(writes()).toHaveLength(1)
+    })
   })
 
   it.each([1, 2, 50])('send /readyz as every other probe, if there are %d', async (count) => {
@@ -720,6 +723,17 @@ describe('held writes', () => {
     for (const ms of [0, 30_000]) at(ms, () => kube.request({ method: 'POST', path: METRICS, body: {} }))
     await clock.step(80_000)
     expect(Math.floor(writes()[1]!.now / 1000)).toBe(seconds)
+  })
+
+  it("are released by a slow probe while a read keeps exceeding the caller's own server timeout", async () => {
+    const timedOut = { ...failure(504, 'Timeout', { details: { retryAfterSeconds: 1 } }), after: 500 }
+    const { kube, maps, at, clock } = start(({ path, isProbe }) =>
+      isProbe ? { ...ABSENT, after: 3000 } : path.includes('timeout') ? timedOut : OK,
+    )
+    at(0, () => kube.request({ method: 'GET', path: '/api/v1/pods', query: { timeout: '500ms' } }))
+    const end = at(1000, () => maps.create(NEW))
+    await clock.step(70_000)
+    expect(end.ms).toBe(4000)
   })
 
   it('are not sent into a new outage after an idle minute', async () => {

@@ -11,7 +11,6 @@ import { startRealTimer } from '../../lib/real-timer.ts'
 import type { KubeList } from '../../protocol/kube-types.ts'
 import { waitFor } from '../../retry/policy.ts'
 import { SINGLE_ATTEMPT } from '../../session/options.ts'
-import type { Attempts, Result } from '../../session/retry-attempts.ts'
 
 /** The total time for all reads of one diagnosis. It is well below the 5 s default timeout of test runners. */
 export const TIME_LIMIT_MS = 2000
@@ -88,10 +87,7 @@ export class BriefReads {
 }
 
 /** Retries for `forMs`. A Retry-After that arrives in that time is honoured if it ends within `leftMs`. */
-function retryLimits(
-  forMs: number,
-  leftMs: number = forMs,
-): Partial<Operation> & Pick<Attempts<Result>, 'overrideStep'> {
+function retryLimits(forMs: number, leftMs: number = forMs): Partial<Operation> {
   return {
     forMs,
     options: { maxWaitMs: forMs },
