@@ -8,13 +8,6 @@ const NAMED_VERSION = 'A consistent read is retried at the version that its 429 
 const AT_VERSION = "'?resourceVersion=7&resourceVersionMatch=NotOlderThan'"
 
 export const changedRetries: readonly ExpectedDifference[] = [
-  ...since(
-    ['v0.6.0', 'v0.6.0'],
-    'src/session/request/resilient.test.ts',
-    'request cost',
-    'A request of /readyz releases the held write, which succeeds earlier than its trial did.',
-    ['toBeGreaterThanOrEqual(28_000 + (options.timeoutMs ?? 60_000))', 'toBeGreaterThanOrEqual(60_000)'],
-  ),
   ...(
     [
       ['51fb0dd', 'cf41204', 'connect'],

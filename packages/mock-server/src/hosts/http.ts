@@ -114,7 +114,7 @@ const options: Readonly<Record<string, (value: unknown) => string | undefined>> 
   corsAllowedOrigins: (v) =>
     isStringArray(v) && v.every(isOriginPattern)
       ? undefined
-      : 'a list of regular expressions that mark both ends of the host, such as //localhost(:|$)',
+      : "an array of strings with regular expressions that mark both ends of the host, such as ['//localhost(:|$)']",
   hostNames: (v) =>
     isStringArray(v) && v.every((name) => /^[^\s:/]+$/.test(name)) ? undefined : 'a list of host names, without ports',
   clientCA: (v) => (isAuthority(v) ? undefined : 'certificates in PEM'),

@@ -150,3 +150,28 @@ describe('after the 429 of a lagging cache', () => {
     expect(queries().at(-2)).toBe(expected)
   })
 })
+
+it("the mock's journal does not blame a resumed pin for a later write", async () => {
+  const { clock, maps, others, server, timed } = await startLagging(6000, {
+    server: GATE,
+    session: { resilient: true },
+  })
+  await maps.create(GENERATED)
+  await server.load({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'other' } })
+  clock.setTimeout(() => void others.create(GENERATED), 1000)
+  await timed(maps.list({ resourceVersion: '0' }).all())
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: false })
+})
+
+it.each([
+  ['precedes the Retry-After', 0, {}],
+  ['has another selector', 1000, { labelSelector: '!absent' }],
+])("the mock's journal does not take a read for a retry if it %s", async (_, delayMs, options) => {
+  const { clock, maps, others, server, timed } = await startLagging(5000)
+  const at = { resourceVersion: (await others.create(GENERATED)).metadata.resourceVersion!, maxWaitMs: 0 }
+  await timed(maps.list(at).all())
+  await others.create(GENERATED)
+  await clock.step(delayMs)
+  await timed(maps.list({ ...at, ...options }).all())
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
+})

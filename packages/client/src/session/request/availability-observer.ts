@@ -8,7 +8,7 @@ import { isComparable } from '../../protocol/resource-version.ts'
 import type { ClusterState } from '../../retry/cluster-state.ts'
 import type { SendTime, Doubt, Evidence } from '../../retry/doubt.ts'
 import { outageError } from '../../retry/outage-cause.ts'
-import { awaitedVersion, isClusterWide, isFromApiServer, isTimeout } from '../../retry/classify.ts'
+import { awaitedVersion, isClusterWide, isTimeout } from '../../retry/classify.ts'
 import { isNotServing, reportsAdmissionFailure } from '../../retry/refusals.ts'
 import { metadataOf } from '../observe-stream.ts'
 import type { Attempt, AttemptInput, Received, SentAs } from './attempt.ts'
@@ -47,9 +47,7 @@ export class AvailabilityObserver {
       // Ignore the timeout of a read with a resourceVersion, which may have been waiting for the watch cache.
       const isLate = result.status === 0 && isTimeout(result.error) && result.plan.resourceVersion === undefined
       let evidence: Evidence = 'none'
-      // The caller's own `timeout` parameter can expire on a server that is merely slow.
-      const isOwnTimeout = result.status === 504 && request.query.has('timeout') && isFromApiServer(result)
-      if (isInterruption(result)) evidence = isOwnTimeout ? 'timeout' : 'failure'
+      if (isInterruption(result)) evidence = 'failure'
       else if (result.status === 0 && (isLate || this.#cluster.isSilent(sendTime, this.#now))) evidence = 'timeout'
       // A pinned attempt that won a race was served by the watch cache, so it does not prove that storage is up.
       else if (needsStorage && !result.plan.pin && isFromStorage(result, request.verb !== 'get')) evidence = 'proof'
@@ -64,7 +62,7 @@ export class AvailabilityObserver {
       // A failed probe may confirm a suspected outage, but must not start or prolong one. Behind some gateways, every
       // probe fails even though other requests succeed.
       const hasFailed = isInterruption(result) && scope.isUnconfirmed(this.#now) && !mayBeCorsError(result)
-      if (hasFailed || isReportedOutage(result)) for (const each of [scope, this.#group]) each.triedAt = this.#now
+      if (hasFailed) for (const each of [scope, this.#group]) each.triedAt = this.#now
       const evidence = isFromStorage(result, false) ? 'proof' : hasFailed ? 'failure' : 'none'
       if (isInterruption(result)) scope.probeFailure = nextSequence()
       else if (sendTime.sequence < scope.probeFailure) return
@@ -110,14 +108,6 @@ export function isInterruption(result: Received<unknown>): boolean {
   const { status, outcome } = result
   const isTimedOut = outcome.kind === 'failed' && (status === 504 || status === 408)
   return (outcome.kind === 'unavailable' || isTimedOut) && !reportsAdmissionFailure(result)
-}
-
-/**
- * Whether the API server itself has failed a probe, so that no gateway hides a 404. `/readyz` can succeed meanwhile, for
- * example while an aggregated API is down. A gateway that changes only the status leaves the 404 in the body.
- */
-function isReportedOutage(result: Received<unknown>): boolean {
-  return isInterruption(result) && isFromApiServer(result) && (Object(result.body) as Status).code !== 404
 }
 
 /**

@@ -10,15 +10,15 @@ export async function get(scope: RequestScope): Promise<VerbResult> {
   const { resource, namespace, name, trace, signal } = scope
   const resourceVersion = firstValue(scope.query, 'resourceVersion') ?? ''
   const key = keyOf(resource, namespace, name)
-  const checkStale = resourceVersion === '' ? undefined : beginStaleCheck(scope, { key, recursive: false })
+  const checkStale = beginStaleCheck(scope, { key, recursive: false, canBeStale: resourceVersion !== '' })
   try {
     const object = await scope.host.storageOf(resource).get(key, { resourceVersion, trace, signal })
-    checkStale?.()
+    checkStale()
     return { type: 'object', code: 200, object }
   } catch (cause) {
     recordNamedVersion(scope, key, cause)
     const error = interpretGetError(cause, resource, name)
-    checkStale?.(error)
+    checkStale(error)
     throw error
   }
 }

@@ -2,12 +2,14 @@ import { type KeyValue, type SelectionPredicate, isTooLargeResourceVersion } fro
 import { isNotFound } from '@freshread/core/apiserver'
 import type { RequestScope } from '../../request/scope.ts'
 import { takeNamedVersion } from './named-versions.ts'
-import { recordTimedOutRead, takeEarlierBacklog } from './timed-out-reads.ts'
+import { recordTimedOutRead, takeBacklog } from './timed-out-reads.ts'
 
 /** The storage key or key prefix that a read covers, and the read's selectors. */
 interface ReadRange {
   readonly key: string
   readonly recursive: boolean
+  /** Whether the read accepts any state at or after its resourceVersion. */
+  readonly canBeStale: boolean
   readonly predicate?: SelectionPredicate
 }
 
@@ -15,13 +17,12 @@ interface ReadRange {
  * Detects a stale read from the watch cache. A read is stale if the cache lacks a change that affects the result and
  * was committed before the read began.
  *
- * Call this before a read that has a resourceVersion. Afterwards, call the returned function with the read's error,
- * if any. It sets `trace.stale`. Returns `undefined` if no changes are being held back from the cache.
+ * Call this before a read. Afterwards, call the returned function with the read's error,
+ * if any. It sets `trace.stale`.
  */
-export function beginStaleCheck(scope: RequestScope, range: ReadRange): ((error?: unknown) => void) | undefined {
-  const { host, resource, trace } = scope
-  const backlog = takeEarlierBacklog(scope, range.key) ?? host.cacheBacklog(resource)
-  if (backlog === undefined) return undefined
+export function beginStaleCheck(scope: RequestScope, range: ReadRange): (error?: unknown) => void {
+  const { resource, trace } = scope
+  const backlog = takeBacklog(scope, range.key)
   const key = `/registry${range.key}`
   const isInRange = (other: string): boolean => (range.recursive ? other.startsWith(`${key}/`) : other === key)
   // If the resource has a conversion webhook, ignore the selectors and assume that every change in the key range
@@ -29,16 +30,16 @@ export function beginStaleCheck(scope: RequestScope, range: ReadRange): ((error?
   const predicate = resource.conversion === undefined ? range.predicate : undefined
   const isSelected = (version: KeyValue | undefined): boolean => {
     try {
-      return version !== undefined && (predicate?.matches(backlog.decode(version.value)) ?? true)
+      return version !== undefined && (predicate?.matches(backlog!.decode(version.value)) ?? true)
     } catch {
       // An object that cannot be decoded would make an up-to-date read fail, so it counts as affecting the result.
       return true
     }
   }
   return (error) => {
-    if (isTooLargeResourceVersion(error)) recordTimedOutRead(scope, range.key, backlog)
-    if (error && !isNotFound(error)) return
-    if (trace.source !== 'cache' || takeNamedVersion(scope, range.key)) return
+    if (isTooLargeResourceVersion(error) || trace.fallback === 'skipped') recordTimedOutRead(scope, range.key, backlog)
+    if (!range.canBeStale || (error && !isNotFound(error))) return
+    if (trace.source !== 'cache' || takeNamedVersion(scope, range.key) || !backlog) return
     const changes = new Map<string, { cached: KeyValue | undefined; stored: KeyValue | undefined }>()
     for (const { type, kv, previous } of backlog.remaining()) {
       if (!isInRange(kv.key)) continue
