@@ -1,6 +1,13 @@
-import type { KubeServerOptions } from '@freshread/mock-server'
+import type { FakeClock } from '@freshread/core/testing'
+import type { KubeServer, KubeServerOptions } from '@freshread/mock-server'
 import { onTestFinished } from 'vitest'
-import { FreshReadSession, KubeClient, type KubeClientOptions, type SessionOptions } from '../src/index.ts'
+import {
+  FreshReadSession,
+  KubeClient,
+  type KubeClientOptions,
+  type ResourceClient,
+  type SessionOptions,
+} from '../src/index.ts'
 import { BASE, settle, startCluster } from './cluster.ts'
 import { type ConfigMap, clientOf } from './kube.ts'
 
@@ -13,8 +20,21 @@ interface Options {
   readonly client?: Partial<KubeClientOptions>
 }
 
+interface LaggingCluster {
+  readonly clock: FakeClock
+  readonly server: KubeServer
+  readonly session: FreshReadSession
+  readonly maps: ResourceClient<ConfigMap>
+  readonly others: ResourceClient<ConfigMap>
+  readonly warnings: string[]
+  /** Lets time pass until `promise` settles. Returns its value or error, and the time that it took. */
+  readonly timed: <T>(promise: Promise<T>) => Promise<{ value?: T; error?: unknown; ms: number }>
+  /** Creates an object now, and another every second. */
+  readonly keepWriting: (writer: ResourceClient<ConfigMap>) => Promise<ConfigMap>
+}
+
 /** A mock server whose cache lags by `lagMs`, and ConfigMap clients with two separate sessions. */
-export async function startLagging(lagMs: number, options: Options = {}) {
+export async function startLagging(lagMs: number, options: Options = {}): Promise<LaggingCluster> {
   const cluster = await startCluster(options.server)
   const { clock, kube: server } = cluster
   onTestFinished(cluster.close)
@@ -26,8 +46,7 @@ export async function startLagging(lagMs: number, options: Options = {}) {
   const maps = mapsOf(new KubeClient({ baseURL: BASE, session, fetch, ...options.client }))
   server.control.lag(lagMs)
 
-  /** Lets time pass until `promise` settles. Returns its value or error, and the time that it took. */
-  const timed = <T>(promise: Promise<T>): Promise<{ value?: T; error?: unknown; ms: number }> => {
+  const timed: LaggingCluster['timed'] = (promise) => {
     const startedAt = clock.now()
     const result = promise.then(
       (value) => ({ value, ms: clock.now() - startedAt }),
@@ -35,8 +54,7 @@ export async function startLagging(lagMs: number, options: Options = {}) {
     )
     return settle(clock, result)
   }
-  /** Creates a ConfigMap now, and another every second. */
-  const keepWriting = (writer: typeof maps): Promise<ConfigMap> => {
+  const keepWriting: LaggingCluster['keepWriting'] = (writer) => {
     clock.setTimeout(() => void keepWriting(writer), 1000)
     return writer.create(GENERATED)
   }

@@ -4,6 +4,19 @@ import type { PermittedDifference } from './compare.ts'
 export const PERMITTED_DIFFERENCES: readonly PermittedDifference[] = [
   {
     kind: 'corrected result',
+    reason: "After the gate's 429, a list returns to its pin instead of waiting for the lag again",
+    cases: /^a list after a write; defaults; lag of 20 s with the gate/,
+    changes: ['result: threw KubeError -> succeeded'],
+  },
+  {
+    kind: 'trade-off',
+    reason: 'A later page outlasts a lag, so the same 504 comes later from a frozen cache',
+    upgradeRow: 'comes later if the cache never reaches it',
+    cases: /^ResourceClient.list; resilient; lagging cache 504 always; from GET \S+continue/,
+    changes: ['ms: more', 'session.give-up.policy: emitted -> absent', 'session.give-up.deadline: absent -> emitted'],
+  },
+  {
+    kind: 'corrected result',
     reason: 'A held write is no longer sent into an outage of over a minute',
     cases: /^a create that is repeated while unsent; resilient; 90 s of /,
     changes: [

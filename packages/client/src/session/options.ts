@@ -63,7 +63,7 @@ export function waitsForAdmission(settings: Settings): boolean {
   return !!settings.resilient && !(SKIPS_ADMISSION in settings)
 }
 
-/** Marks a read whose caller falls back after the 504 of a lagging cache, so that more attempts would only delay it. */
+/** Marks a read whose caller may fall back after the 504 of a lagging cache, so that more attempts would only delay it. */
 export const HAS_OWN_FALLBACK: unique symbol = /* @__PURE__ */ Symbol.for('freshread.hasOwnFallback')
 
 /** Whether options include {@link SINGLE_ATTEMPT}. */
@@ -248,7 +248,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    *
    * A read does not join a request that has been in flight for 400 ms, because that request may never end. A read with a
    * timeout or signal does not join a request that is waiting for a retry. A read that may wait for your own
-   * `resourceVersion` until its time limit is not shared.
+   * `resourceVersion` until its time limit joins only a request that has not been sent yet.
    *
    * If callers join an attempt that is already in flight, the first caller can still abort it. The others then send the
    * request again, within their remaining time.

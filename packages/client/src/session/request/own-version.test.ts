@@ -2,6 +2,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { GENERATED, startLagging } from '../../../test/lagging-cluster.ts'
 import { listAll } from '../../cache/watch/list-watch.ts'
 import { Informer, triesOf } from '../../index.ts'
+import { withDeadline } from '../../lib/deadline.ts'
 
 const RESILIENT = { session: { resilient: true } }
 const IMPOSSIBLE = { resourceVersion: '999999' }
@@ -51,6 +52,18 @@ it.each([
 ])('a get has two attempts with %s', async (_, options, call) => {
   const { maps, timed } = await startLagging(0, options)
   expect(triesOf((await timed(maps.get('a', { ...IMPOSSIBLE, ...call }))).error)).toHaveLength(2)
+})
+
+it('reads that start together share their attempts', async () => {
+  const { maps, session, timed } = await startLagging(0, RESILIENT)
+  await timed(Promise.allSettled([1, 2, 3].map(() => maps.get('a', IMPOSSIBLE))))
+  expect(session.stats()).toMatchObject({ shared: 2, sent: 8 })
+})
+
+it.each([{}, RESILIENT])("a get does not use up a reconcile's time with %j", async (options) => {
+  const { clock, maps, timed } = await startLagging(0, options)
+  const read = withDeadline(clock, { timeoutMs: 30_000 }, (signal) => maps.get('a', { ...IMPOSSIBLE, signal }))
+  expect((await timed(read)).ms).toBe(7000)
 })
 
 it("a cache's list stops paging after five attempts", async () => {

@@ -11,12 +11,13 @@ import type { Read } from './read.ts'
  * The caller must have chosen that time, because the cache may never reach the version. With a timeout that the session
  * cannot see, a longer wait could replace the 504 with another error.
  */
-export function waitsForOwnVersion({ request, settings, time, pinning }: Read<Answered>): boolean {
+export function waitsForOwnVersion({ request, exchange, settings, time, pinning }: Read<Answered>): boolean {
   const { verb, query } = request
   const isLaterPage = verb === 'list' && !!query.get('continue')
   const hasOwnVersion = isLaterPage || (isObjectRead(request) && isComparable(query.get('resourceVersion')))
   if (!hasOwnVersion || pinning.hasHiddenTimeout || HAS_OWN_FALLBACK in settings) return false
   const { timeoutMs, maxWaitMs } = time.initial
-  const hasChosenMaxWait = settings.resilient || settings.hasDefaultMaxWait === false
-  return timeoutMs < Infinity || (hasChosenMaxWait && maxWaitMs < Infinity)
+  // Only a `KubeClient` has a timeout for one call. An adapter's deadline belongs to a reconcile or a webhook.
+  if (timeoutMs < Infinity) return !!exchange.isOutermost
+  return maxWaitMs < Infinity && (settings.resilient || settings.hasDefaultMaxWait === false)
 }

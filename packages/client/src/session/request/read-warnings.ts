@@ -66,7 +66,7 @@ export function reportPoll(tracker: VersionTracker, call: Read<Answered>, attemp
   if (resource.pollsFromEtcd < MAX_POLLS_FROM_ETCD) return
   const message =
     `FreshRead: ${MAX_POLLS_FROM_ETCD} lists of ${request.resource} at resourceVersion=0 in a row have scanned etcd, ` +
-    'because the watch cache lags behind their pins. Read from a view of a KubeCache instead of polling, ' +
-    'or let the lists wait for the cache with "pinTimeoutMs: Infinity" and no signal'
+    'because the watch cache lags behind their pins. Read from a view of a KubeCache whose "waitMs" exceeds the lag, ' +
+    'or let the lists wait for the cache with "pinTimeoutMs: Infinity", without a signal or a short "timeoutMs"'
   warnOnce(session, 'pin', message, 'polls')
 }

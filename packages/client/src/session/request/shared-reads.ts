@@ -23,9 +23,7 @@ interface Leader<A extends Answered> {
 }
 
 /** Whether identical concurrent reads may use one request. */
-export function isShareable({ exchange, request, settings, waitsForOwnVersion }: Read<Answered>): boolean {
-  // Such a read retries until just before its own deadline, which another caller's request would not respect.
-  if (waitsForOwnVersion) return false
+export function isShareable({ exchange, request, settings }: Read<Answered>): boolean {
   return (settings.share ?? !exchange.customTransport) && isObjectRead(request) && Boolean(exchange.identity)
 }
 
@@ -105,6 +103,10 @@ function identityOf({ exchange: { method, identity, options }, request }: Read<A
 
 /** Whether `call` can share the leader's request. The response must arrive in time, and be fresh enough for `call`. */
 function canJoin(leader: Read<Answered>, call: Read<Answered>): boolean {
+  // A read that waits for the caller's version retries until just before its deadline, so both must end together.
+  if (leader.waitsForOwnVersion !== call.waitsForOwnVersion) return false
+  if (call.waitsForOwnVersion)
+    return !leader.lastAttempt && !leader.pinning.outlasts(call.pinning) && !call.pinning.outlasts(leader.pinning)
   const sentAt = leader.inFlight?.baseline.sentAt
   // Do not join a slow request, which may be hanging on a dead connection.
   if (sentAt && elapsedMs(sentAt, instantNow(leader.settings.clock)) >= MAYBE_STUCK_MS) return false
