@@ -103,7 +103,7 @@ export function describeSecret(value: unknown): string {
 }
 
 /** Matches an object that is serialized as JSON or YAML. */
-const SERIALIZED_OBJECT = /\{\s*"|\n[ \t]*[\w.-]+:\s/
+const SERIALIZED_OBJECT = /\{\s*("|[\w.-]+:\s)|\n[ \t]*[\w.-]+:\s/
 
 /** A short rendering for error messages. Objects may hold credentials, so they are not printed, even if serialized. */
 export function describeValue(value: unknown): string {

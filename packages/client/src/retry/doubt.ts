@@ -28,8 +28,7 @@ export class Doubt {
   lastError: unknown
   /**
    * The start of the countdown after which held writes stop relying on their probes alone (see `held-write.ts`). Each
-   * trial and each failed request restarts it. A failed probe restarts it only if the outage was unconfirmed, or if the
-   * API server itself sent the error.
+   * trial and each failed request restarts it. A failed probe restarts it only if the outage was unconfirmed.
    */
   triedAt: number = -Infinity
   /**

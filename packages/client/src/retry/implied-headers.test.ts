@@ -101,6 +101,7 @@ describe('a hidden Retry-After', () => {
 describe.each([
   ["the aggregator's 503", UNAVAILABLE, true],
   ["a gateway's 503", { status: 503, body: 'Service Unavailable\n' }, false],
+  ['the same text with visible headers', { ...UNAVAILABLE, headers: { 'x-content-type-options': 'nosniff' } }, false],
   ['a 502 with the same text', { ...UNAVAILABLE, status: 502 }, false],
 ])('%s without an Audit-Id', (_, response, isFromServer) => {
   it(`${isFromServer ? 'does not hold' : 'holds'} a write to another API`, async () => {
@@ -111,6 +112,15 @@ describe.each([
   })
 
   it('has the same source for a loop that catches the error', async () => {
-    expect(isFromApiServer(failureOf(await errorOf(response, 'configmaps')))).toBe(isFromServer)
+    const sent = start([response]).kube.request({
+      method: 'POST',
+      path: '/apis/metrics.k8s.io/v1beta1/nodes',
+      body: {},
+    })
+    expect(isFromApiServer(failureOf(await sent.catch((error) => error)))).toBe(isFromServer)
   })
+})
+
+it("the aggregator's text for a core resource comes from a gateway", async () => {
+  expect(isFromApiServer(failureOf(await errorOf(UNAVAILABLE, 'configmaps')))).toBe(false)
 })

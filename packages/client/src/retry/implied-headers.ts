@@ -28,5 +28,7 @@ export function withImpliedHeaders(
   if ((isBytes(content) ? textOfBytes(content) : content) !== known.text) return headers
   // A test double's headers may be missing, or be a plain object.
   if (typeof headers?.get !== 'function') return headers
+  // A gateway in Go can send the same 503. That is likely if no header is hidden, or the API cannot be aggregated.
+  if (status === 503 && (request?.group === '' || headerValue(headers, 'x-content-type-options'))) return headers
   return { get: (name) => headerValue(headers, name) || (name === known.header ? known.value : undefined) }
 }

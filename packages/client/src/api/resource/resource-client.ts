@@ -4,6 +4,7 @@ import { warnOnce } from '../../lib/warnings.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 import type { KubeList, KubeObject, Status, WatchEvent } from '../../protocol/kube-types.ts'
 import { isStep } from '../../session/options.ts'
+import { rememberDoubt } from '../../session/write-outcome.ts'
 import { createOrUpdate } from './create-or-update.ts'
 import { deleteShard } from './delete-shard.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
@@ -589,7 +590,12 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     // group).
     if (!object.kind && (contentType === PATCH_TYPES.apply || /\..*\//.test(this.apiVersion))) {
       const { signal, timeoutMs } = options
-      this.#kind ??= await this.client.kindOf(this.apiVersion, this.name, { signal, timeoutMs })
+      try {
+        this.#kind ??= await this.client.kindOf(this.apiVersion, this.name, { signal, timeoutMs })
+      } catch (error) {
+        rememberDoubt(error, false)
+        throw error
+      }
     }
     const typed =
       object.apiVersion && object.kind

@@ -12,10 +12,10 @@
 // Released writes are sent in growing batches, and in order within each identity and API group.
 import { withAnySignal } from '../../lib/any-signal.ts'
 import { delay, monotonicNow } from '../../lib/clock.ts'
-import { abortable, withDeadline } from '../../lib/deadline.ts'
+import { abortable, deadlineOf, withDeadline } from '../../lib/deadline.ts'
 import { headerValue } from '../../protocol/headers.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
-import { isTimeout } from '../../retry/classify.ts'
+import { awaitedVersion, isFromApiServer, isTimeout } from '../../retry/classify.ts'
 import type { CallTime } from '../../retry/call-time.ts'
 import type { Doubt } from '../../retry/doubt.ts'
 import type { TrafficControl } from '../../retry/traffic-control.ts'
@@ -145,7 +145,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
 
   #isTrialDue(scope: Doubt): boolean {
     const afterMs = Math.max(DISTRUST_PROBES_MS, this.#write.settings.waitForServerMs)
-    return this.#mayBeBlockedByCors && scope.untriedMs(this.#now) >= afterMs
+    return !!this.#failure && mayBeCorsError(this.#failure) && scope.untriedMs(this.#now) >= afterMs
   }
 
   /** Runs one step of the wait. Resolves to `undefined` if `wake()` or the server's recovery interrupts it. */
@@ -168,7 +168,9 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     const result = await this.#probeInTurn(scope, signal)
     if (result) {
       onProbe(result)
-      if (!isInterruption(result) && result.outcome.kind !== 'throttled') {
+      // A lagging cache's 429 does not apply to writes.
+      const isThrottled = result.outcome.kind === 'throttled' && !awaitedVersion(result.body)
+      if (!isInterruption(result) && !isThrottled) {
         this.#failure = undefined
         this.#queue.releaseOne(this)
         return void scope.probesOn(this.#write.settings.clock).recordSuccess()
@@ -217,16 +219,31 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   /** Requests `/readyz` if that is due before the next probe. Ignores every failure, as a gateway may deny the path. */
   async #checkReadiness(scope: Doubt): Promise<void> {
     const dueInMs = (): number => DISTRUST_PROBES_MS - scope.untriedMs(this.#now)
-    if (this.#mayBeBlockedByCors || dueInMs() > PROBE_INTERVAL_MS) return
+    if (!this.#mayHide404 || dueInMs() > PROBE_INTERVAL_MS) return
     const { clock } = this.#write.settings
     const { signal } = this.#ended
     await delay(clock, Math.max(0, dueInMs()), signal)
     // These requests have their own flow, so they alternate with the other probes.
     if (!(await scope.probesOn(clock).waitForTurn(PROBE_INTERVAL_MS, signal, READINESS_PATH))) return
-    const { status, headers = new Map() } = await this.#probe(readinessUrl(this.#url, this.#write), PROBE_INTERVAL_MS)
+    const result = await this.#probe(readinessUrl(this.#url, this.#write), PROBE_INTERVAL_MS)
+    if (this.#showsReadiness(result) && this.#scope === scope && dueInMs() <= 0) this.#queue.releaseOne(this)
+  }
+
+  #showsReadiness(result: Received<A>): boolean {
     // A web server may return its application's page for any unknown path.
-    const isReady = status === 200 && !headerValue(headers, 'content-type').includes('html')
-    if (isReady && this.#scope === scope && dueInMs() <= 0) this.#queue.releaseOne(this)
+    if (result.status !== 200 || headerValue(result.headers!, 'content-type').includes('html')) return false
+    // A gateway may have its own `/readyz`, so without an Audit-Id, risk only a write that is about to fail anyway.
+    const leftMs = Math.min(this.#leftMs, deadlineOf(this.#write.signal)?.remainingMs() ?? Infinity)
+    return isFromApiServer(result) || leftMs <= PROBE_INTERVAL_MS
+  }
+
+  /** Whether a gateway may have turned the latest probe's 404 into its error, so that `/readyz` can say more. */
+  get #mayHide404(): boolean {
+    const failure = this.#failure
+    if (!failure || mayBeCorsError(failure)) return false
+    // An aggregated API, whose group always has a dot, can hang or fail while the API server is ready.
+    const isDown = isTimeout(failure.error) || (isFromApiServer(failure) && failure.status !== 502)
+    return !(isDown && this.#write.request.group.includes('.'))
   }
 
   #probe(url: string, timeoutMs: number): Promise<Received<A>> {
@@ -248,10 +265,6 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   /** The state of the cluster or API group whose suspected outage holds this write back. */
   get #scope(): Doubt | undefined {
     return this.#isReleased ? undefined : this.#observer.scopeInDoubt
-  }
-
-  get #mayBeBlockedByCors(): boolean {
-    return !!this.#failure && mayBeCorsError(this.#failure)
   }
 
   get #now(): number {

@@ -3,7 +3,7 @@ import axios, { type AxiosAdapter, AxiosError } from 'axios'
 import fc from 'fast-check'
 import { describe, expect, it, vi } from 'vitest'
 import { BASE, LIST } from '../../../test/scripted-session.ts'
-import { type Scripted, configMap, scriptedFetch } from '../../../test/scripted.ts'
+import { LIST_NOT_YET, type Scripted, configMap, scriptedFetch } from '../../../test/scripted.ts'
 import { wrapFetch } from '../../adapters/fetch.ts'
 import type { ApplyError } from '../../api/apply/apply-manifests.ts'
 import { KubeClient, type KubeClientOptions } from '../../api/kube-client.ts'
@@ -15,6 +15,7 @@ import type { SessionOptions } from '../options.ts'
 import { mayHaveBeenApplied } from '../write-outcome.ts'
 
 const OK = configMap('a', '7')
+const READY = { ...OK, headers: { 'audit-id': '1' } }
 const NEW = { metadata: { name: 'a' } }
 const GATEWAY = { status: 502, body: '<html>' }
 const HANGS = { after: 3_600_000 }
@@ -648,12 +649,24 @@ describe('held writes', () => {
       expect(end).toHaveProperty('value')
     })
 
+    it.each([{}, { timeoutMs: 45_000 }])(
+      'are sent just before their time ends if /readyz has no Audit-Id, with %j',
+      async (options) => {
+        const { maps, at, clock } = start(({ now, isProbe }) => (now === 0 || isProbe ? fault : OK))
+        at(0, () => maps.create(NEW))
+        const end = at(30_000, () => maps.create(NEW, options))
+        await clock.step(90_000)
+        expect(end).toHaveProperty('value')
+        expect(end.ms).toBeGreaterThanOrEqual(28_000 + (options.timeoutMs ?? 60_000))
+      },
+    )
+
     it.each([
       [30_000, {}],
       [30_000, { timeoutMs: 45_000 }],
       [600, {}],
     ])('are released by /readyz after a minute, if they start after %d ms with %j', async (startMs, options) => {
-      const { maps, at, clock } = start(({ now, isProbe }) => (now === 0 || isProbe ? fault : OK))
+      const { maps, at, clock } = start(({ now, isProbe }) => (now === 0 || isProbe ? fault : READY))
       at(0, () => maps.create(NEW, { timeoutMs: 1 }))
       const end = at(startMs, () => maps.create(NEW, options))
       await clock.step(60_600)
@@ -693,7 +706,7 @@ describe('held writes', () => {
 
   it('are released one at a time by /readyz, oldest first', async () => {
     let checks = 0
-    const { maps, at, clock, writes } = start(({ path }) => (path === '/readyz' && checks++ === 0 ? OK : GATEWAY))
+    const { maps, at, clock, writes } = start(({ path }) => (path === '/readyz' && checks++ === 0 ? READY : GATEWAY))
     for (const [index, name] of [...'abcd'].entries()) at(index * 10_000, () => maps.patch(name, {}))
     await clock.step(100_000)
     expect(writes().map(nameOf)).toEqual(['a', 'b'])
@@ -702,7 +715,7 @@ describe('held writes', () => {
   it.each(['/api/v1/nodes', METRICS])("to %s keep a gateway's prefix and query for /readyz", async (path) => {
     const { session, fetch, at, clock } = start(
       (request) =>
-        request.path === '/k8s/a/readyz?route=b' || (request.now > 0 && request.method === 'POST') ? OK : GATEWAY,
+        request.path === '/k8s/a/readyz?route=b' || (request.now > 0 && request.method === 'POST') ? READY : GATEWAY,
       {},
       { resilient: true },
     )
@@ -715,20 +728,23 @@ describe('held writes', () => {
 
   it.each([
     ['wait for a failing aggregated API although the server is ready', failure(503, 'unavailable'), 75],
+    ['wait for a hanging aggregated API although the server is ready', HANGS, 76],
     ['pass a gateway that changes only the status of a 404', failure(502, 'not found', { code: 404 }), 60],
   ])('%s', async (_, probe, seconds) => {
     const { kube, at, clock, writes } = start((request) =>
-      request.path.startsWith(METRICS) && request.now < 75_000 ? probe : healthy(request),
+      request.path.startsWith(METRICS) && request.now < 75_000
+        ? probe
+        : { ...healthy(request), headers: READY.headers },
     )
     for (const ms of [0, 30_000]) at(ms, () => kube.request({ method: 'POST', path: METRICS, body: {} }))
     await clock.step(80_000)
     expect(Math.floor(writes()[1]!.now / 1000)).toBe(seconds)
   })
 
-  it("are released by a slow probe while a read keeps exceeding the caller's own server timeout", async () => {
+  it("are released by a lagging cache's 429 while a read keeps exceeding the caller's own server timeout", async () => {
     const timedOut = { ...failure(504, 'Timeout', { details: { retryAfterSeconds: 1 } }), after: 500 }
     const { kube, maps, at, clock } = start(({ path, isProbe }) =>
-      isProbe ? { ...ABSENT, after: 3000 } : path.includes('timeout') ? timedOut : OK,
+      isProbe ? LIST_NOT_YET : path.includes('timeout') ? timedOut : OK,
     )
     at(0, () => kube.request({ method: 'GET', path: '/api/v1/pods', query: { timeout: '500ms' } }))
     const end = at(1000, () => maps.create(NEW))
@@ -825,4 +841,12 @@ it.each([
   at(0, () => maps.create(NEW, { idempotent: true }))
   await clock.step(10_000)
   expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(cause))
+})
+
+it('a create that times out while it looks up its kind is not in doubt', async () => {
+  const { kube, clock } = start(() => GATEWAY, { resilient: true, timeoutMs: 10_000 })
+  const leases = kube.resource('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
+  const isInDoubt = leases.create(NEW).catch(mayHaveBeenApplied)
+  await clock.step(10_000)
+  expect(await isInDoubt).toBe(false)
 })
