@@ -70,7 +70,7 @@ export interface InformerOptions<T> extends Selection {
    * uses it everywhere except in browsers, which cannot decompress that stream from kube-apiserver 1.37.
    *
    * If the watch fails, the informer lists in pages of 500 without reporting an error. If the server ignores WatchList,
-   * the informer takes a minute to notice. Set `false` to avoid that delay.
+   * the informer takes a minute to notice, and then warns. Set `false` to avoid that delay.
    */
   readonly watchList?: 'auto' | boolean
   /** Milliseconds between lists that recover lost events. Only differences are emitted. Default 0: never. */

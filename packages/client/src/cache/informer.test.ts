@@ -1,5 +1,6 @@
 import { assert, asyncProperty, array, constantFrom } from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
+import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { CONFIG_MAPS, type Cluster, breakConnection, settle, startCluster } from '../../test/cluster.ts'
 import { type ConfigMap, clientOf } from '../../test/kube.ts'
 import { Informer, type InformerOptions } from './informer.ts'
@@ -452,6 +453,7 @@ describe('an informer', () => {
   it.each([true, false])(
     'falls back to one where the server does not know the question, with bookmarks: %j',
     async (has) => {
+      if (!has) expectWarning('waited a minute for its WatchList')
       await run(maps.create(map('a')))
       const ignore = (request: Request): Response | Promise<Response> => {
         cluster.instead.push(ignore)

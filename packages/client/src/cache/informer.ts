@@ -63,6 +63,8 @@ export interface InformerInternals<T extends KubeObject> {
   readonly observers: Set<() => void>
   /** Set if the informer runs only for a wait such as `waitFor`. */
   servesWait?: boolean
+  /** Lets a wait poll while a WatchList is loading. */
+  onWatchList?(settled: AbortSignal): void
 }
 
 function internals(): WeakMap<object, unknown> {
@@ -171,6 +173,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       connection: this.#connection,
       repair: this.#repair,
       observers: this.#observers,
+      isView,
       hasTransform: transform !== undefined,
       reflector: () => this.#reflector,
       stopReason: () => this.#stopReason,
@@ -241,6 +244,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
    * It reloads the whole collection after:
    * - A 410, or three rejected, unreadable or empty watches.
    * - A process pause of five minutes.
+   * - Every watch, if the list had no resourceVersion.
    * - An etcd restore. Either the session notices it, or the informer does once a resumed watch is silent for 5 s.
    *
    * A reload emits only the differences, so an object that was created and deleted in the meantime is never emitted. If
@@ -390,6 +394,8 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       isAwaited: () => this.#freshness.isAwaited,
       onConnect: () => this.emit('connect'),
       onLoading: (isMostRecent) => progress.onLoading(isMostRecent),
+      onWatchList: (settled) => internalsOf(this).onWatchList?.(settled),
+      onWatchListTimeout: () => this.#warnOfWatchListTimeout(),
       onList: (list) => progress.onList(list),
       currentVersion: (signal) => progress.currentVersion(signal),
       onLoaded: () => progress.onLoaded(),
@@ -437,6 +443,18 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       'informer',
       `FreshRead: the Informer of ${name} (${apiVersion}): ${error.message}${suffix}`,
       error.cause,
+    )
+  }
+
+  #warnOfWatchListTimeout(): void {
+    if (internalsOf(this).servesWait) return
+    const { client, apiVersion, name } = this.resource
+    warnOnce(
+      client.session,
+      'informer',
+      `FreshRead: the Informer of ${name} (${apiVersion}) waited a minute for its WatchList, and lists instead. ` +
+        'A proxy may drop bookmarks or buffer watches, or the server may have queued the load. ' +
+        'To list at once, pass watchList: false',
     )
   }
 

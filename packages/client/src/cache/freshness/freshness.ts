@@ -63,7 +63,7 @@ export class Freshness<T extends KubeObject> {
     this.#parts = { ...options, judge, goals, waiters, missed, server, feed, lookups, reporter }
     this.progress = new StoreProgress(this.#parts)
     this.#reads = new CachedReads(this.#parts)
-    this.#waits = new LastingWaits(this.#parts)
+    this.#waits = new LastingWaits(this.#parts, this.progress)
   }
 
   /** Whether the resource is known to be namespaced, from a stored object or one of the session's responses. */

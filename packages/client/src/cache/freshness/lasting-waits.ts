@@ -1,11 +1,13 @@
 import { nextSequence } from '../../lib/sequence.ts'
+import { warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { isOlder } from '../../protocol/resource-version.ts'
+import { isComparable, isOlder } from '../../protocol/resource-version.ts'
 import { CHANGED, type Fact, createFact } from '../../session/tracker/facts.ts'
 import { type Finding, type Goal, MAX_RECHECKED } from './goal.ts'
 import type { Parts } from './parts.ts'
 import { MAX_PENDING_OBJECTS } from './pending-facts.ts'
 import { reachGoal } from './reach-goal.ts'
+import type { StoreProgress } from './store-progress.ts'
 
 /** The target of a wait: the session's writes, every client's writes so far, a resource version, or given facts. */
 export type WaitTarget =
@@ -25,9 +27,11 @@ export function isAwaited({ state, name, isWrite }: Fact): boolean {
  */
 export class LastingWaits<T extends KubeObject> {
   readonly #parts: Parts<T>
+  readonly #progress: StoreProgress<T>
 
-  constructor(parts: Parts<T>) {
+  constructor(parts: Parts<T>, progress: StoreProgress<T>) {
     this.#parts = parts
+    this.#progress = progress
   }
 
   async wait(target: WaitTarget, signal: AbortSignal | undefined): Promise<void> {
@@ -36,9 +40,14 @@ export class LastingWaits<T extends KubeObject> {
       return this.#waitForVersion(target.resourceVersion, signal)
     const { goals, lookups, waiters, reflector, stopReason } = this.#parts
     const goal = this.#goalOf(this.#factsOf(target))
+    const { lastWrite } = this.#parts.feed
     return reachGoal({
       judge: () => goals.judge(goal),
-      onFresh: (findings) => this.#makeLasting(findings),
+      onFresh: (findings) => {
+        this.#makeLasting(findings)
+        if (target === 'server') this.#warnIfUnproven('waitForServer', goal.facts[0]!)
+        if (target === 'session' && lastWrite) this.#warnIfUnproven('waitForSession', lastWrite)
+      },
       async onDue() {
         if (stopReason()) throw stopReason()
         // Wait for the first load separately, so that a slow load is not mistaken for a stalled watch.
@@ -74,6 +83,23 @@ export class LastingWaits<T extends KubeObject> {
   #goalOf(facts: readonly Fact[]): Goal {
     const { judge, tracker } = this.#parts.feed
     return { scope: judge.subject, facts, tracker, isLasting: true, startedAt: nextSequence(), sentAfter: 0 }
+  }
+
+  /** Warns if the wait for `change` has ended only because an incomparable version counts as reached. */
+  #warnIfUnproven(method: 'waitForServer' | 'waitForSession', change: Fact): void {
+    const { store, resource, isView } = this.#parts
+    const { loadedAt, isListComparable } = this.#progress
+    // A later load or a delivered deletion is proof without versions.
+    if (change.sequence < loadedAt || (change.state.kind === 'gone' && !store.find(change))) return
+    const isStoreComparable = isComparable(store.resourceVersion)
+    if (isStoreComparable && (method === 'waitForSession' || isListComparable)) return
+    // Such a view already reads from the server.
+    if (isView && !isStoreComparable) return
+    const subject = `${resource.name} (${resource.apiVersion})`
+    const message =
+      `FreshRead: ${method}() cannot compare the resourceVersions of ${subject}, so the store may be stale. ` +
+      'Read from the server, or through a KubeCache view, whose reads ask the server while it has no numeric version'
+    warnOnce(resource.client.session, 'informer', message, subject)
   }
 
   /** After a wait succeeds, makes the store ignore late events that would take it back to an older state. */

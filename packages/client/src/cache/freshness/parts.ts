@@ -24,6 +24,7 @@ export interface FreshnessOptions<T extends KubeObject> {
   readonly repair: WatchRepair
   /** Called after each batch of events, error and change of the connection state. */
   readonly observers: Set<() => void>
+  readonly isView: boolean
   readonly hasTransform: boolean
   /** Returns the reflector, or `undefined` if the informer is not running. */
   reflector(): Reflector<T> | undefined

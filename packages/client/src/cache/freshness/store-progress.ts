@@ -19,6 +19,9 @@ import { isFresh } from './verdict.ts'
 
 /** Handles a store's loads, events and lookup results. It records the store's history, and wakes waiting callers. */
 export class StoreProgress<T extends KubeObject> {
+  /** The last load reflects every change that was known before this sequence number. */
+  loadedAt = 0
+  isListComparable = false
   readonly #parts: Parts<T>
   /** The load in progress reflects every change that was known before this sequence number. Unset between loads. */
   #loadingAt: number | undefined
@@ -35,6 +38,7 @@ export class StoreProgress<T extends KubeObject> {
 
   /** Receives a list before the store does. */
   onList({ metadata: { resourceVersion }, items }: KubeList<T>): void {
+    this.isListComparable = isComparable(resourceVersion)
     if (!isComparable(resourceVersion)) return
     const { feed, judge, goals, store, selection, reporter } = this.#parts
     // Keep the list's items only if they will be used. Other informers of this resource compare the items with their
@@ -55,7 +59,7 @@ export class StoreProgress<T extends KubeObject> {
 
   onLoaded(): void {
     const { goals } = this.#parts
-    goals.currentAt = this.#loadingAt ?? goals.currentAt
+    this.loadedAt = goals.currentAt = this.#loadingAt ?? goals.currentAt
     this.#loadingAt = undefined
   }
 

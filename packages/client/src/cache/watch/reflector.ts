@@ -22,6 +22,9 @@ import { IdleTimer } from './idle-timer.ts'
  * | `watch` | A watch from the store's version | `watch` | `watch`; start over on 410 or repeated failures |
  *
  * A request whose failure is transient and brief is sent again, without a report or a change of state.
+ *
+ * If the list had no version, `list` follows every watch. Such a server may start each watch from the present, as
+ * OpenShift does for Projects, so a resumed watch would lose changes.
  */
 type State<T> =
   | { readonly name: 'watch-list'; readonly objects: Map<string, T>; previous?: T | undefined }
@@ -82,6 +85,12 @@ interface ReflectorOptions<T extends KubeObject> {
   onConnect(): void
   /** Called before a full load. If `isMostRecent` is false, the loaded state may be as old as the store's. */
   onLoading(isMostRecent: boolean): void
+  /**
+   * Called before each WatchList request. `settled` aborts when its load finishes or fails. After a timeout, it aborts
+   * only when the reflector stops, because a proxy that buffered this watch will also buffer the next.
+   */
+  onWatchList(settled: AbortSignal): void
+  onWatchListTimeout(): void
   /** The list is about to replace the store's contents. */
   onList(list: KubeList<T>): void
   onLoaded(): void
@@ -119,7 +128,9 @@ export class Reflector<T extends KubeObject> {
   readonly #request: RetriedRequest
   #state!: State<T>
   #useWatchList: boolean
+  #watchListSettled: AbortController | undefined
   #isSynced = false
+  #hasListVersion = false
   /** Consecutive connections that made no progress. */
   #failures = 0
   #emptyWatches = 0
@@ -164,6 +175,7 @@ export class Reflector<T extends KubeObject> {
 
   stop(): void {
     this.#stopped.abort()
+    this.#watchListSettled?.abort()
     this.#connection?.abort()
     this.skipBackoff()
   }
@@ -280,6 +292,8 @@ export class Reflector<T extends KubeObject> {
     // Use the wall clock, because node:test's fake timers do not advance the monotonic clock. If the wall clock jumps,
     // at worst one reconnect delay is skipped.
     const expiresAt = clock.now() + MIN_TIMEOUT_SECONDS * 1000
+    if (this.#state.name !== 'watch-list' && !this.#hasListVersion)
+      this.#state = { name: 'list', notOlderThan: MOST_RECENT }
     const state = this.#state
     let failure: unknown
     this.#outageAt = undefined
@@ -354,10 +368,10 @@ export class Reflector<T extends KubeObject> {
   }
 
   #recover(outcome: Outcome): void {
-    const { resourceVersion } = this.#store
+    if (!this.#hasListVersion) return
     // After a transient error, retry the same request. The version may still be valid, and relisting would add load.
-    if (resourceVersion && isTransient(outcome)) return
-    if (this.#state.name === 'list' || !resourceVersion) this.#state = { name: 'list', notOlderThan: MOST_RECENT }
+    if (isTransient(outcome)) return
+    if (this.#state.name === 'list') this.#state = { name: 'list', notOlderThan: MOST_RECENT }
     else if (outcome.kind === 'gone' || this.#failures + 1 >= MAX_RESUME_ATTEMPTS) this.#startOver()
   }
 
@@ -365,8 +379,7 @@ export class Reflector<T extends KubeObject> {
     if (this.#state.name === 'watch-list') throw new WatchListIgnored()
     const { resourceVersion } = this.#store
     this.#emptyWatches = wasHealthy ? 0 : this.#emptyWatches + 1
-    // Resume only if the store has a version, which some aggregated APIs do not provide. Otherwise list again.
-    if (resourceVersion && this.#emptyWatches < MAX_RESUME_ATTEMPTS) return
+    if (this.#emptyWatches < MAX_RESUME_ATTEMPTS) return
     this.#emptyWatches = 0
     this.#state = { name: 'list', notOlderThan: resourceVersion }
   }
@@ -379,16 +392,14 @@ export class Reflector<T extends KubeObject> {
     } = this.#options
     const { signal } = connection
     const sendInitialEvents = this.#state.name === 'watch-list'
-    const resourceVersion = sendInitialEvents ? MOST_RECENT : this.#store.resourceVersion
+    const resourceVersion = sendInitialEvents || !this.#hasListVersion ? MOST_RECENT : this.#store.resourceVersion
     const timeoutSeconds = Math.round(MIN_TIMEOUT_SECONDS * (1 + random()))
     const onOverdue = (): void => connection.abort(new Error(`The watch outlasted its timeout of ${timeoutSeconds} s`))
     const cancelOverdue = startTimer(clock, onOverdue, timeoutSeconds * 1000 + WATCH_GRACE_MS)
     const checkResumed = (): void => void this.#probe(connection).catch(() => {})
     const cancelResumeCheck = isResumed ? startTimer(clock, checkResumed, RESUME_CHECK_MS) : undefined
     const idle = new IdleTimer(clock, IDLE_MS, () => void this.#onIdle(connection))
-    const initialIdle = sendInitialEvents
-      ? new IdleTimer(clock, WATCH_LIST_IDLE_MS, () => connection.abort(new WatchListIgnored()))
-      : undefined
+    const initialIdle = sendInitialEvents ? this.#startWatchListTimeout(connection) : undefined
     const onOpen = (): void => {
       this.#briefFailures.reset()
       this.#request.reset()
@@ -433,6 +444,23 @@ export class Reflector<T extends KubeObject> {
     }
   }
 
+  #startWatchListTimeout(connection: AbortController): Pick<IdleTimer, 'touch' | 'stop'> {
+    const settled = (this.#watchListSettled = new AbortController())
+    const timer = new IdleTimer(this.#options.settings.clock, WATCH_LIST_IDLE_MS, () => {
+      if (connection.signal.aborted) return
+      connection.abort(new WatchListIgnored())
+      this.#options.onWatchListTimeout()
+    })
+    this.#options.onWatchList(settled.signal)
+    return {
+      touch: () => timer.touch(),
+      stop() {
+        timer.stop()
+        if (!(connection.signal.reason instanceof WatchListIgnored)) settled.abort()
+      },
+    }
+  }
+
   #onEvent(event: StoreEvent<T>, signal: AbortSignal): void {
     const state = this.#state
     if (state.name !== 'watch-list') {
@@ -455,7 +483,11 @@ export class Reflector<T extends KubeObject> {
 
   #replace(list: KubeList<T>, signal: AbortSignal): void {
     this.#options.onList(list)
-    this.#store.replace(list, signal)
+    // Without a list version, keep the events' version, which `waitForSession()` compares with writes. Discard it after
+    // starting over, because the server's versions may have gone backwards.
+    const resourceVersion = list.metadata.resourceVersion || (this.#isSynced ? this.#store.resourceVersion : '')
+    this.#store.replace({ ...list, metadata: { resourceVersion } }, signal)
+    this.#hasListVersion = Boolean(list.metadata.resourceVersion)
     this.#state = { name: 'watch' }
     this.#options.onLoaded()
     if (!this.#isSynced) {

@@ -7,6 +7,7 @@ import { Informer, internalsOf } from '../../cache/informer.ts'
 import { onAbort } from '../../lib/signal.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { followStore } from './follow-store.ts'
+import { pollIfStalled } from './poll-if-stalled.ts'
 import { type ReadyGoal, type ReadyOptions, readyGoal } from './ready-goal.ts'
 import { TrackedObject } from './tracked-object.ts'
 
@@ -57,7 +58,7 @@ export class ManifestObject extends TrackedObject<KubeObject> {
     return this.isReady
   }
 
-  /** Updates the object's state from the watch. `object` is `undefined` if the watch's store does not have it. */
+  /** Updates the object's state from the watch or a poll. `object` is `undefined` if it is missing there. */
   follow(object: KubeObject | undefined): void {
     if (this.#watched && this.#watched.object === object) return
     this.#watched = { object }
@@ -148,7 +149,14 @@ export class ManifestCollection {
         objects.get(name)?.follow(informer.store.get(name, informer.resource.namespace))
       onChange()
     }
-    followStore(informer, check, (error) => this.#ended.abort(error))
+    const checkList = (items: readonly KubeObject[]): void => {
+      const listed = new Map(items.map((item) => [item.metadata?.name, item]))
+      for (const [name, object] of objects) object.follow(listed.get(name))
+      onChange()
+    }
+    const fail = (error: Error): void => this.#ended.abort(error)
+    pollIfStalled(informer, checkList, fail)
+    followStore(informer, check, fail)
     onAbort(this.#ended.signal, () => informer.stop())
   }
 }

@@ -13,6 +13,7 @@ import { briefWaitMs, timeLeftMs } from '../../retry/time-left.ts'
 import { Informer } from '../../cache/informer.ts'
 import { followStore } from './follow-store.ts'
 import { ObjectFinder } from './object-finder.ts'
+import { pollIfStalled } from './poll-if-stalled.ts'
 import { TrackedObject, type WaitGoal } from './tracked-object.ts'
 
 interface WaitTarget<T extends KubeObject> extends WaitGoal<T> {
@@ -82,6 +83,7 @@ export class ObjectWait<T extends KubeObject> {
       }
       onAbort(target.ended, () => reject(target.ended.reason as Error))
       this.#listIfStalled(onObjects, timeLeftMs(signal), ended.signal)
+      pollIfStalled(informer, onObjects, reject)
       followStore(informer, () => onObjects(informer.store.list()), reject)
     })
     try {

@@ -1,0 +1,41 @@
+import { outlast } from '../../api/transport/outlast.ts'
+import { collectionPath } from '../../api/transport/paths.ts'
+import { type Informer, internalsOf } from '../../cache/informer.ts'
+import { startWatchdog } from '../../lib/clock.ts'
+import { onAbort } from '../../lib/signal.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { isOlder } from '../../protocol/resource-version.ts'
+
+const POLL_INTERVAL_MS = 5000
+
+/**
+ * Lists an informer's selection while its WatchList is pending, and from its timeout until the informer stops. Behind a
+ * proxy that drops bookmarks or buffers responses, a WatchList never finishes. It stays open nevertheless, because the
+ * server may only have queued it.
+ *
+ * @param onError receives the error that `onObjects` throws
+ */
+export function pollIfStalled<T extends KubeObject>(
+  informer: Informer<T>,
+  onObjects: (objects: readonly T[]) => void,
+  onError: (error: Error) => void,
+): void {
+  const { resource, selection, store } = informer
+  const { client, namespace } = resource
+  internalsOf(informer).onWatchList = (signal) => {
+    const schedule = (): (() => void) =>
+      startWatchdog(client.session.options.clock, () => void poll().catch(onError), POLL_INTERVAL_MS)
+    const poll = async (): Promise<void> => {
+      const operation = { path: collectionPath(resource, namespace), signal, forMs: Infinity }
+      const list = await outlast(client, operation, (call) =>
+        resource.list({ ...selection, ...call, consistent: true }).all(),
+      ).catch(() => undefined)
+      // A failure ends only the polling, because a role without `list` can still finish the WatchList.
+      if (!list || signal.aborted) return
+      cancel = schedule()
+      if (!isOlder(list.metadata.resourceVersion, store.resourceVersion)) onObjects(list.items)
+    }
+    let cancel = schedule()
+    onAbort(signal, () => cancel())
+  }
+}
