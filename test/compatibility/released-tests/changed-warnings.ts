@@ -27,6 +27,14 @@ const CONTAINER_PATCHES: Readonly<Record<string, readonly string[]>> = {
 }
 
 export const changedWarnings: readonly ExpectedDifference[] = [
+  ...['51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0', 'v0.4.0', 'v0.5.0', 'v0.6.0'].map((release) =>
+    allowInFile(
+      release,
+      'client/src/cache/informer.test.ts',
+      'waited a minute for its WatchList',
+      'An informer silently took a minute to load.',
+    ),
+  ),
   allowInFile(
     'v0.5.0',
     'client/src/workloads/wait/verdicts.test.ts',
