@@ -17,7 +17,22 @@ export const TIME_LIMIT_MS = 2000
 /** Only one page is read, so a list of this length may be incomplete. */
 export const MAX_ITEMS = 500
 
+type Selectors = Readonly<Record<string, string>>
+
+/** Caches one namespace's list results while several objects are diagnosed. The key is the resource and selectors. */
+export type SharedLists = Map<string, Promise<unknown[] | undefined>>
+
+interface Search<T> {
+  readonly selectors: Selectors
+  /** Broader selectors, for a list that the diagnoses of several objects can share. */
+  readonly sharedSelectors: Selectors | undefined
+  readonly matches: (item: T) => boolean
+  readonly isProbe?: boolean | undefined
+}
+
 export interface BriefReadsOptions {
+  /** Lets several diagnoses reuse the same lists. */
+  readonly shared?: SharedLists | undefined
   readonly isProbe?: boolean
   /**
    * Turns on retries for the list requests of one resource. Use it when the wait's result depends on that list. `forMs`
@@ -36,6 +51,8 @@ export interface BriefReadsOptions {
 export class BriefReads {
   /** The resources whose list request got a 403. */
   readonly forbidden: Set<string> = new Set()
+  /** Whether a list has failed, or was not sent in time. */
+  isIncomplete = false
   readonly #client: KubeSender
   readonly #namespace: string
   readonly #call: BoundCall
@@ -55,12 +72,36 @@ export class BriefReads {
     this.#call.end()
   }
 
+  /** Returns `undefined` if the read fails. */
+  async find<T>(apiVersion: string, name: string, search: Search<T>): Promise<T[] | undefined> {
+    const found = await this.#search(apiVersion, name, search)
+    this.isIncomplete ||= !found
+    return found
+  }
+
+  async #search<T>(apiVersion: string, name: string, search: Search<T>): Promise<T[] | undefined> {
+    const { selectors, sharedSelectors, matches } = search
+    const { shared } = this.#options
+    if (shared && sharedSelectors) {
+      const key = JSON.stringify([name, sharedSelectors])
+      if (!shared.has(key)) shared.set(key, this.#list(apiVersion, name, sharedSelectors, search))
+      const page = (await shared.get(key)) as T[] | undefined
+      if (!page) return undefined
+      const found = page.filter(matches)
+      // Use the shared page only if no match can be on a later page. Matches are adjacent, because they share a name
+      // prefix and lists are sorted by name. Even a full page therefore suffices if another item follows the last
+      // match.
+      if (page.length < MAX_ITEMS || (found.length > 0 && found.at(-1) !== page.at(-1))) return found
+    }
+    return (await this.#list<T>(apiVersion, name, selectors, search))?.filter(matches)
+  }
+
   /** Returns the first page, or `undefined` if the read fails. The session's events report the failure. */
-  async list<T>(
+  async #list<T>(
     apiVersion: string,
     name: string,
-    selectors: Readonly<Record<string, string>>,
-    { isProbe = this.#options.isProbe }: { readonly isProbe?: boolean | undefined } = {},
+    selectors: Selectors,
+    { isProbe = this.#options.isProbe }: Search<T>,
   ): Promise<T[] | undefined> {
     const { signal } = this.#call
     if (signal.aborted) return undefined

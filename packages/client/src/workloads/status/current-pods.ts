@@ -11,7 +11,7 @@ import type {
 } from '../../api/types/objects.generated.ts'
 import { isEqualJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import type { CauseReads } from './cause-reads.ts'
+import type { BriefReads } from './brief-reads.ts'
 
 export type Workload = Deployment | StatefulSet | DaemonSet | Job
 
@@ -25,7 +25,7 @@ export interface PodOwner {
 
 /** Finds the owner of the current revision's pods, or `undefined` if that revision is unknown or has no owner yet. */
 export async function findPodOwner(
-  reads: CauseReads,
+  reads: BriefReads,
   resource: string,
   workload: Workload,
 ): Promise<PodOwner | undefined> {
@@ -56,7 +56,7 @@ export async function findPodOwner(
 
 /** Lists the pods that `object` owns, except Succeeded pods. With `resourceVersion`, lists them as of that version. */
 export async function podsOf(
-  reads: CauseReads,
+  reads: BriefReads,
   object: PodOwner['object'],
   resourceVersion?: string,
 ): Promise<Pod[] | undefined> {
@@ -70,12 +70,12 @@ export async function podsOf(
   })
 }
 
-async function findNewReplicaSet(reads: CauseReads, deployment: Deployment): Promise<ReplicaSet | undefined> {
+async function findNewReplicaSet(reads: BriefReads, deployment: Deployment): Promise<ReplicaSet | undefined> {
   const matching = (await replicaSetsOf(reads, deployment))?.filter((set) => hasCurrentTemplate(set, deployment))
   return matching?.find(({ spec }) => spec?.replicas) ?? matching?.[0]
 }
 
-export async function replicaSetsOf(reads: CauseReads, deployment: Deployment): Promise<ReplicaSet[] | undefined> {
+export async function replicaSetsOf(reads: BriefReads, deployment: Deployment): Promise<ReplicaSet[] | undefined> {
   return reads.find<ReplicaSet>('apps/v1', 'replicasets', {
     selectors: { labelSelector: matchSelector(deployment.spec?.selector) },
     sharedSelectors: {},

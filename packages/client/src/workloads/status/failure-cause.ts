@@ -8,8 +8,7 @@
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { Event, Job, Pod } from '../../api/types/objects.generated.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
-import type { BriefReadsOptions } from './brief-reads.ts'
-import { CauseReads, type SharedLists } from './cause-reads.ts'
+import { BriefReads, type BriefReadsOptions } from './brief-reads.ts'
 import { type PodOwner, type Workload, findPodOwner, podsOf } from './current-pods.ts'
 import { Severity, containerProblem, podProblem, quote } from './pod-problem.ts'
 import { type Failure, type FailureHistory, type PodFailure, findFailure } from './job-failure.ts'
@@ -42,7 +41,6 @@ export async function findCause(
   signal: AbortSignal | undefined,
   options: BriefReadsOptions & {
     readonly history?: FailureHistory | undefined
-    readonly shared?: SharedLists | undefined
   },
 ): Promise<{ readonly text: string; readonly failure?: Failure | undefined; readonly isIncomplete?: boolean }> {
   const { uid, namespace } = object.metadata ?? {}
@@ -51,8 +49,7 @@ export async function findCause(
   const explainOther = isPods(resource) ? explainPod : path === 'v1/persistentvolumeclaims' ? explainClaim : undefined
   // Skip an object without a uid or namespace. It comes from a test stub, which expects no further requests.
   if (!uid || !namespace || !(isWorkload || explainOther)) return { text: '' }
-  const reads = new CauseReads(resource.client, namespace, signal, options)
-  reads.shared = options.shared
+  const reads = new BriefReads(resource.client, namespace, signal, options)
   try {
     const { sentences, failure }: Explanation = isWorkload
       ? await explainWorkload(reads, resource.name, object as Workload, options.history)
@@ -71,19 +68,19 @@ export async function findCause(
 /**
  * Describes a pod's problem and warning Events. Omits the phase and conditions, which the wait's message already has.
  */
-async function explainPod(reads: CauseReads, pod: Pod): Promise<Sentence> {
+async function explainPod(reads: BriefReads, pod: Pod): Promise<Sentence> {
   const { severity, text } = (pod.status?.reason ? podProblem(pod) : containerProblem(pod)) ?? {}
   const events = await eventsOf(reads, { uid: pod.metadata!.uid! }, { among: 'type=Warning' })
   return sentence('Pod', pod, [severity ? text : undefined, describeWarnings(events)])
 }
 
-async function explainClaim(reads: CauseReads, claim: KubeObject): Promise<Sentence> {
+async function explainClaim(reads: BriefReads, claim: KubeObject): Promise<Sentence> {
   const events = await eventsOf(reads, { uid: claim.metadata!.uid! }, { among: 'type=Warning' })
   return sentence('PersistentVolumeClaim', claim, [describeWarnings(events)])
 }
 
 async function explainWorkload(
-  reads: CauseReads,
+  reads: BriefReads,
   resource: string,
   workload: Workload,
   history: FailureHistory | undefined,
@@ -137,7 +134,7 @@ function failedCondition(workload: Workload): Sentence {
   return failed && quote(failed.reason, failed.message)
 }
 
-async function explainWorstPod(reads: CauseReads, owner: PodOwner, pods: readonly Pod[]): Promise<Sentence> {
+async function explainWorstPod(reads: BriefReads, owner: PodOwner, pods: readonly Pod[]): Promise<Sentence> {
   const ranked = pods
     .map((pod) => {
       const { severity, text } = podProblem(pod)
@@ -157,7 +154,7 @@ async function explainWorstPod(reads: CauseReads, owner: PodOwner, pods: readonl
 
 /** Explains a Job's deleted pod from the pod's Events, which outlive it. The Job's Events supply the pod's name. */
 async function explainDeletedPod(
-  reads: CauseReads,
+  reads: BriefReads,
   job: Workload,
   jobEvents: readonly Event[],
   cause: PodFailure | undefined,

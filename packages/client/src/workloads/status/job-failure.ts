@@ -2,7 +2,7 @@
 import { isRealExit, isSidecar } from './container-status.ts'
 import { describeExit, quote } from './pod-problem.ts'
 import type { ContainerStateTerminated, Job, Pod } from '../../api/types/objects.generated.ts'
-import type { CauseReads } from './cause-reads.ts'
+import type { BriefReads } from './brief-reads.ts'
 import { podsOf } from './current-pods.ts'
 
 /** Why a Job failed. Each member is absent if it is unknown. */
@@ -46,7 +46,7 @@ export class FailureHistory {
    * Reads the last state of failed pods that have since been deleted, by listing pods at an earlier resourceVersion of
    * the Job. Finds nothing if that version was compacted, or if pods and Jobs are in different etcd clusters.
    */
-  async removedPods(reads: CauseReads, job: Job, existing: readonly Pod[]): Promise<Pod[]> {
+  async removedPods(reads: BriefReads, job: Job, existing: readonly Pod[]): Promise<Pod[]> {
     const lists = this.#counts.map(async ({ resourceVersion, uids }) => {
       const removed = uids.filter((uid) => !existing.some(({ metadata }) => metadata?.uid === uid))
       if (removed.length === 0) return []

@@ -1,7 +1,7 @@
 import { matchFields } from '../../api/resource/selectors.ts'
 import type { Event } from '../../api/types/objects.generated.ts'
 import { compareResourceVersions } from '../../protocol/resource-version.ts'
-import type { CauseReads } from './cause-reads.ts'
+import type { BriefReads } from './brief-reads.ts'
 import { quote } from './pod-problem.ts'
 
 /**
@@ -11,7 +11,7 @@ import { quote } from './pod-problem.ts'
  * Event that the caller needs.
  */
 export async function eventsOf(
-  reads: CauseReads,
+  reads: BriefReads,
   object: { readonly uid: string } | { readonly kind: string; readonly name: string },
   { isProbe, among }: { readonly isProbe?: boolean; readonly among?: string },
 ): Promise<Event[]> {

@@ -9,7 +9,7 @@ import { delay, monotonicNow } from '../../lib/clock.ts'
 import type { BoundCall } from '../../api/transport/lifetime.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
 import { TIME_LIMIT_MS } from '../status/brief-reads.ts'
-import { CauseReads } from '../status/cause-reads.ts'
+import { BriefReads } from '../status/brief-reads.ts'
 import { hasCurrentTemplate, replicaSetsOf } from '../status/current-pods.ts'
 
 const DEFAULT_DEADLINE_SECONDS = 600
@@ -63,7 +63,7 @@ export class ProgressDeadline {
     const { clock } = this.#client.session.options
     const forMs = this.#retriesEndAt === undefined ? undefined : Math.max(0, this.#retriesEndAt - monotonicNow(clock))
     const result = { resource: 'replicasets', forMs }
-    const reads = new CauseReads(this.#client, deployment.metadata!.namespace!, signal, { isProbe: true, result })
+    const reads = new BriefReads(this.#client, deployment.metadata!.namespace!, signal, { isProbe: true, result })
     const sets = await replicaSetsOf(reads, deployment).finally(reads.end)
     if (reads.forbidden.size > 0) return delay(clock, MIN_WAIT_MS, signal)
     const isCurrent = sets?.some((set) => set.metadata?.name === name && hasCurrentTemplate(set, deployment))
