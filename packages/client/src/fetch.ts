@@ -10,7 +10,7 @@
 
 export { wrapFetch } from './adapters/fetch.ts'
 export type { Fetch, FreshRequestInit } from './adapters/fetch.ts'
-export { triesOf } from './session/exchange.ts'
+export { triesOf } from './session/history.ts'
 export { mayHaveBeenApplied } from './session/write-outcome.ts'
 export type { RequestOptions, SessionOptions } from './session/options.ts'
 export { FreshReadSession } from './session/fresh-read-session.ts'

@@ -187,9 +187,9 @@ export { RetryBudget } from './retry/budget.ts'
 export type { RetryBudgetOptions } from './retry/budget.ts'
 export type { Outcome as ResponseOutcome, StatusLike } from './retry/classify.ts'
 export type { GiveUpReason, Reason } from './retry/policy.ts'
-export { triesOf } from './session/exchange.ts'
+export { triesOf } from './session/history.ts'
 export { mayHaveBeenApplied } from './session/write-outcome.ts'
-export type { Try } from './session/exchange.ts'
+export type { Try } from './session/history.ts'
 
 // Web services: session tokens across replicas, and a proxy for browsers.
 export { freshReadToken } from './integrations/middleware/token-middleware.ts'

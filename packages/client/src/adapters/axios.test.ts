@@ -5,7 +5,7 @@ import axiosRetry from 'axios-retry'
 import { describe, expect, it, vi } from 'vitest'
 import { settle } from '../../test/cluster.ts'
 import { NOT_YET, type Scripted, configMap, configMapList, scriptedFetch } from '../../test/scripted.ts'
-import { triesOf } from '../session/exchange.ts'
+import { triesOf } from '../session/history.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { attachFreshRead } from './axios.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { DELETED, LIST_NOT_YET, type Scripted, configMap, configMapList } from '../../test/scripted.ts'
 import { BASE, LIST, OBJECT, after, setup, write } from '../../test/scripted-session.ts'
-import { triesOf } from './exchange.ts'
+import { triesOf } from './history.ts'
 import type { FreshReadSession } from './fresh-read-session.ts'
 import type { SessionEvents } from './session-events.ts'
 

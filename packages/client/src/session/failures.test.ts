@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { LIST_NOT_YET, type Scripted, configMap, configMapList } from '../../test/scripted.ts'
 import { BASE, LIST, OBJECT, setup, write, after } from '../../test/scripted-session.ts'
 import { wrapFetch } from '../adapters/fetch.ts'
-import { triesOf } from './exchange.ts'
+import { triesOf } from './history.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 
 describe('429', () => {

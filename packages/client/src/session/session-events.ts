@@ -3,7 +3,7 @@ import type { Emitter } from '../lib/emitter.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import type { Outcome } from '../retry/classify.ts'
 import type { GiveUpReason, Reason } from '../retry/policy.ts'
-import type { Try } from './exchange.ts'
+import type { Try } from './history.ts'
 
 /** The fields common to events about an attempt. */
 export interface RequestEvent {

@@ -1,7 +1,7 @@
 // Remembers, for the error of each failed write, whether the write may have taken effect.
 import { sharedState } from '../lib/shared-state.ts'
 import { fieldsOf } from '../lib/thrown.ts'
-import { partsOf, rememberTries, triesOf } from './exchange.ts'
+import { partsOf, rememberTries, triesOf } from './history.ts'
 
 const doubts = /* @__PURE__ */ sharedState('writeDoubts', () => new WeakMap<object, boolean>())
 

@@ -8,7 +8,7 @@ import {
   configMapList,
 } from '../../../test/scripted.ts'
 import { LIST, OBJECT, PINNED_GET, PINNED_LIST, setup, write, after } from '../../../test/scripted-session.ts'
-import { triesOf } from '../exchange.ts'
+import { triesOf } from '../history.ts'
 import { FreshReadSession } from '../fresh-read-session.ts'
 import { type Evidence, HEALTHY, admissionOf, isBehind, nextLag } from './cache-lag.ts'
 
