@@ -38,7 +38,7 @@ it.each(Object.keys(TIMED_STACKS).map((name, seed) => ({ name, seed })))(
 const treatAs = (verb: 'get' | 'create') =>
   vi
     .spyOn(TrafficControl.prototype, 'applyStartUpRule')
-    .mockImplementation(({ outcome }) => ({ outcome, verb, replayable: true, earlier: 0 }))
+    .mockImplementation(() => ({ verb, replayable: true, earlier: 0 }))
 
 it.each([
   ['a write was applied twice', 'fetch', () => treatAs('get')],

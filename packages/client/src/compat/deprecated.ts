@@ -105,11 +105,11 @@ export function classify(
   pinned?: boolean,
 ): Outcome {
   if (typeof headers === 'function') return classifyLegacy(status, { get: headers }, body, now)
-  return classification.classify(status, headers ?? new Map(), body, now, pinned)
+  return classification.classified({ status, headers, body }, now, { source: pinned ? 'pin' : 'caller' }).outcome
 }
 
 function classifyLegacy(status: number, headers: HeaderLookup, body: unknown, now: number): Outcome {
-  const outcome = classification.classify(status, headers, body, now)
+  const { outcome } = classification.classified({ status, headers, body }, now)
   const failure = classification.asStatus(body)
   if (status === 409 && failure?.reason !== 'AlreadyExists') return { kind: 'conflict' }
   if (status === 429) {

@@ -1,5 +1,5 @@
 import type { RequestInfo } from '../protocol/request-path.ts'
-import type { AnswerView } from '../retry/classify.ts'
+import type { ResponseHead } from '../retry/classify.ts'
 import { type Answered, type Exchange, type ExchangeRequest, type ResponseAccess } from '../session/exchange.ts'
 import { inheritHistory } from '../session/write-outcome.ts'
 import { metadataOf } from '../session/observe-stream.ts'
@@ -14,7 +14,7 @@ interface LegacyView {
 }
 
 /** The status and headers of an HTTP response. */
-export type CompatibleView = (AnswerView & Partial<LegacyView>) | (LegacyView & Partial<AnswerView>)
+export type CompatibleView = (ResponseHead & Partial<LegacyView>) | (LegacyView & Partial<ResponseHead>)
 
 /**
  * Describes one request that a custom adapter passes to a session. Its `send` method must resolve to an object with

@@ -15,6 +15,7 @@ import { CONSISTENT, type ReadRequirement } from '../session/tracker/version-tra
 import { type Lag, LegacyKnowledge, type Moment } from './legacy-knowledge.ts'
 import { publicOptions } from './options.ts'
 import { findOverrides } from './override-detection.ts'
+import { classify } from '../retry/classify.ts'
 
 /** The argument of the deprecated `run` and `plan`. */
 export interface LegacyCall {
@@ -90,7 +91,13 @@ export class HookedCore extends SessionCore {
       ? this.#session.run(legacy)
       : this.inheritedRun(legacy))
     const kind = answer && returned.status < 400 ? 'ok' : 'failed'
-    const result: CallResult<A> = { ...defaults, ...returned, outcome: { kind }, reply: answer as A }
+    const result: CallResult<A> = {
+      ...defaults,
+      facts: classify(returned, 0),
+      ...returned,
+      outcome: { kind },
+      reply: answer as A,
+    }
     if (!isRead(request) && !this.#sent.has(request)) observeWrite(this.context, call, result)
     return call.deliver(result)
   }
@@ -109,7 +116,7 @@ export class HookedCore extends SessionCore {
       const isUnpinned = ownPlan().resourceVersion === undefined && this.inheritedPlan(legacy).resourceVersion
       sent = effective(legacy, isUnpinned ? '' : undefined)
       legacy.sentWith = sent.resourceVersion
-      return { ...sent, resourceVersion: sent.resourceVersion || undefined }
+      return { url: sent.url, resourceVersion: sent.resourceVersion || undefined, source: sent.pin ? 'pin' : 'caller' }
     }
     this.#sent.add(legacy.request)
     try {
@@ -128,12 +135,13 @@ export class HookedCore extends SessionCore {
     if (needed) required = { kind: 'at-least', version: needed, writtenAt: calledAt }
     else if (needed === undefined && !unpinned && moment.needed !== '')
       required = this.context.tracker.requiredFreshness(addressOf(request))
-    const { resourceVersion = '', ...plan } = planRead(
-      { url: exchange.url, request, settings: options, calledAt },
-      required,
-    )
+    const {
+      url,
+      resourceVersion = '',
+      source,
+    } = planRead({ url: exchange.url, request, settings: options, calledAt }, required)
     const isCurrent = !resourceVersion && (isObjectRead(request) || !isRead(request))
-    return { ...plan, ...moment, resourceVersion, isCurrent }
+    return { url, ...(source === 'pin' && { pin: resourceVersion }), ...moment, resourceVersion, isCurrent }
   }
 
   #overrides(name: keyof Hooks): boolean {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { classify } from './classify.ts'
+import { classify } from '../index.ts'
 
 const NOW = Date.UTC(2026, 0, 1)
 

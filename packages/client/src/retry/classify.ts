@@ -1,5 +1,5 @@
-// Classifies failures. `classify` has the default rules for a call, which match the table in the manual. `widen` treats
-// more failures as transient, for loops that must keep running.
+// Says what a response means. `classify` finds the facts in the response alone, and nothing changes them afterwards.
+// `outcomeOf` names those facts for one request, with the strings that events and `triesOf` report.
 import { causeOf, lastFailureOf } from '../lib/timeout-error.ts'
 import { fieldsOf, tryRead } from '../lib/thrown.ts'
 import { type HeaderLookup, headerValue } from '../protocol/headers.ts'
@@ -7,7 +7,7 @@ import { errorHeaders } from './implied-headers.ts'
 import { retryAfterMs } from './retry-after.ts'
 
 /** The status and headers of an HTTP response. */
-export interface AnswerView {
+export interface ResponseHead {
   readonly status: number
   readonly headers: HeaderLookup
 }
@@ -55,12 +55,51 @@ export interface Outcome {
   readonly continueToken?: string | undefined
 }
 
-export interface AttemptResult extends Failure {
+/** What happened to an attempt, whichever request it belongs to. */
+export interface ResponseFacts {
+  readonly responder: 'none' | 'gateway' | 'api-server'
+  /**
+   * Whether the same request can succeed later. Every call retries a `narrow` failure, as the manual's table says. Only
+   * `resilient` calls and long-running loops retry a `wide` one, such as the 500 for an unreachable kubelet or webhook.
+   */
+  readonly transience: 'none' | 'wide' | 'narrow'
+  /** Present if the watch cache is behind, with any versions that the message names. */
+  readonly cache?: { readonly awaited: string | undefined; readonly current: string | undefined } | undefined
+  readonly retryAfterMs?: number | undefined
+  /** The client should slow down. */
+  readonly isThrottled?: boolean
+  /** The server or a gateway has stopped waiting for the result. */
+  readonly isTimedOut?: boolean
+  /** The server is working, even if it has refused this request. */
+  readonly isServing?: boolean
+}
+
+/** Where an attempt's resource version comes from. The last two follow a lagging cache's 429 (`ConsistentRetry`). */
+export type VersionSource = 'caller' | 'pin' | 'named' | 'resumed-pin'
+
+/** The properties of a request that affect the name of its outcome. */
+export interface OutcomeRules {
+  readonly source?: VersionSource | undefined
+  /** The write may be repeated even after the API server's own 504, although it may have been applied. */
+  readonly idempotent?: boolean | undefined
+  /** A timeout and a `wide` failure count as an outage, for a loop that must keep running. */
+  readonly isWide?: boolean | undefined
+  /** The attempt has failed, but is no sign of an outage, whatever its status. */
+  readonly isFinal?: boolean
+}
+
+/** What came back from one attempt: a response or an error. An error may carry a status too. */
+export interface AttemptResponse<A = unknown> extends Failure {
+  readonly facts: ResponseFacts
   readonly outcome: Outcome
+  /** The adapter's own response. */
+  readonly reply?: A
   readonly error?: unknown
   /** The write was held back and never sent. This is the result of its probe request, which is already recorded. */
   readonly isUnsent?: boolean
 }
+
+type Unclassified<A> = Omit<AttemptResponse<A>, 'facts' | 'outcome'>
 
 /** Matches the errors of a lagging or initializing cache. Older servers that read from etcd say "future revision". */
 const BEHIND = /VersionTooLarge|too large resource version|\(re\)initializing|future revision/i
@@ -76,34 +115,85 @@ const SIZE_OR_SPACE =
 const DISRUPTION_BUDGET = /\bDisruptionBudget\b|disruption budget/i
 const PERMANENT: ReadonlySet<number> = new Set([400, 401, 403, 404, 405])
 const PIN_REJECTIONS: ReadonlySet<number> = new Set([400, 422, 500, 501])
+/** The statuses with which a gateway reports that it cannot reach the API server. */
+const GATEWAY_FAILURES: ReadonlySet<number> = new Set([502, 503, 504])
+const SUCCESS: ResponseFacts = { responder: 'api-server', transience: 'none', isServing: true }
 
-/**
- * Classifies an HTTP response.
- *
- * @param now milliseconds since the epoch, for a Retry-After that is a date
- * @param pinned whether the session added the request's resource version
- */
-export function classify(status: number, headers: HeaderLookup, body: unknown, now: number, pinned?: boolean): Outcome {
-  if (status < 400) return { kind: 'ok' }
+/** @param now milliseconds since the epoch, for a Retry-After that is a date */
+export function classify(response: Failure, now: number): ResponseFacts {
+  const { status, headers, body } = response
+  if (status < 400) return SUCCESS
   const failure = asStatus(body)
-  if (status === 410) return { kind: 'gone', continueToken: failure?.metadata?.continue }
-
-  const hintMs = retryAfterMs(headers, failure?.details?.retryAfterSeconds, now)
-  const hasRetryAfter = hintMs !== undefined
-  const isBehind = mentions(failure, BEHIND)
-  if (status === 429) {
-    if (mentions(failure, DISRUPTION_BUDGET)) return { kind: 'failed' }
-    return { kind: pinned && isBehind && hasRetryAfter ? 'behind' : 'throttled', hintMs }
+  const delayMs = retryAfterMs(headers ?? new Map(), failure?.details?.retryAfterSeconds, now)
+  const isBehind = (status === 429 || status >= 500) && mentions(failure, BEHIND)
+  const current = /, current: (\d+)/.exec(failure?.message ?? '')?.[1]
+  return {
+    responder: isFromApiServer(response) ? 'api-server' : 'gateway',
+    transience: transienceOf(status, failure, delayMs !== undefined),
+    cache: isBehind ? { awaited: awaitedVersion(body), current } : undefined,
+    retryAfterMs: delayMs,
+    isThrottled: status === 429,
+    isTimedOut: status === 504,
+    isServing: status < 500,
   }
-  if (status >= 500 && isBehind) return { kind: hasRetryAfter ? 'behind' : 'storage-behind', hintMs }
+}
+
+function transienceOf(status: number, failure: StatusLike | undefined, hasDelay: boolean): ResponseFacts['transience'] {
+  if (status === 429) return mentions(failure, DISRUPTION_BUDGET) ? 'none' : 'narrow'
+  if (status >= 500 && (hasDelay || isStorageFailure(failure))) return 'narrow'
+  // A 504 with a Status is the API server's own timeout.
+  if (GATEWAY_FAILURES.has(status) && !(status === 504 && failure)) return 'narrow'
+  return status === 408 || (status >= 500 && status !== 501) ? 'wide' : 'none'
+}
+
+function outcomeOf({ status, body, error }: Unclassified<unknown>, facts: ResponseFacts, rules: OutcomeRules): Outcome {
+  const { cache, transience, retryAfterMs: hintMs } = facts
+  const isOutage = rules.isWide && (isWidelyTransient(facts) || fieldsOf(error).name === 'TimeoutError')
+  if (isOutage) return { kind: 'unavailable', hintMs }
+  if (rules.isFinal) return { kind: 'failed', hintMs }
+  if (facts.responder === 'none') return { kind: transience === 'narrow' ? 'unavailable' : 'failed' }
+  if (status < 400) return { kind: 'ok' }
+  if (facts.isThrottled && transience === 'none') return { kind: 'failed' }
+  const isPinned = rules.source === 'pin'
+  if (facts.isThrottled) return { kind: isPinned && cache && hintMs !== undefined ? 'behind' : 'throttled', hintMs }
+
+  // The retries of a 429 keep its name, and an error about their version is not the caller's.
+  const isRetry = followsLag429(rules)
   // A 504 without a readable Status may be a gateway's, or the API server's in protobuf. Assume a lagging cache only if
-  // the read was pinned and the response has a Retry-After.
-  if (status === 504 && !failure) return { kind: pinned && hasRetryAfter ? 'behind' : 'unavailable', hintMs }
-  if (status === 502 || status === 503) return { kind: 'unavailable', hintMs }
-  if (status >= 500 && (hasRetryAfter || isStorageFailure(failure))) return { kind: 'unavailable', hintMs }
-  // Keep the Retry-After of a 408, because callers that use `isWidelyTransient` retry it.
+  // the session chose the version.
+  const isBehind = cache || ((isPinned || isRetry) && facts.isTimedOut && !asStatus(body))
+  if (isBehind && hintMs !== undefined) return { kind: isRetry ? 'throttled' : 'behind', hintMs }
+  if (isRetry && (cache || status === 410)) return { kind: 'rejected' }
+  if (cache) return { kind: 'storage-behind', hintMs }
+  if (status === 410) return { kind: 'gone', continueToken: asStatus(body)?.metadata?.continue }
+  if (transience === 'narrow' || (rules.idempotent && facts.isTimedOut)) return { kind: 'unavailable', hintMs }
+  // Keep the Retry-After of a 408, because a `resilient` call retries it.
   if (status === 408) return { kind: 'failed', hintMs }
-  return { kind: pinned && PIN_REJECTIONS.has(status) ? 'rejected' : 'failed' }
+  return { kind: (isPinned || isRetry) && PIN_REJECTIONS.has(status) ? 'rejected' : 'failed' }
+}
+
+/** Adds the facts and the outcome to a response. */
+export function classified<A = never>(
+  response: Unclassified<A>,
+  now: number,
+  rules: OutcomeRules = {},
+): AttemptResponse<A> {
+  const facts = classify(response, now)
+  return { ...response, facts, outcome: outcomeOf(response, facts, rules) }
+}
+
+/** Describes an attempt without a response. */
+export function noResponse(
+  error?: unknown,
+  isNetworkFailure = false,
+  rules: OutcomeRules = {},
+): AttemptResponse<never> {
+  const facts = { responder: 'none', transience: isNetworkFailure ? 'narrow' : 'none' } as const
+  return { status: 0, error, facts, outcome: outcomeOf({ status: 0, error }, facts, rules) }
+}
+
+export function followsLag429({ source }: OutcomeRules): boolean {
+  return source === 'named' || source === 'resumed-pin'
 }
 
 export function isStorageFailure(failure: StatusLike | undefined): boolean {
@@ -112,31 +202,27 @@ export function isStorageFailure(failure: StatusLike | undefined): boolean {
   return isFromStorage && !mentions(failure, SIZE_OR_SPACE)
 }
 
-/**
- * Reclassifies the API server's own 504 as retryable. The write may already have been applied, so this is safe only for
- * an idempotent write.
- */
-export function forIdempotentWrite(outcome: Outcome, status: number): Outcome {
-  return outcome.kind === 'failed' && status === 504 ? { kind: 'unavailable' } : outcome
+/** Whether `resilient` calls and long-running loops treat a response as a transient failure of the server. */
+export function isWidelyTransient({ transience, isThrottled }: ResponseFacts): boolean {
+  return transience !== 'none' && !isThrottled
 }
 
 /**
- * Whether a status is transient for `resilient` calls and long-running loops, which retry more than other calls. 500 is
- * included, because the API server returns it when a kubelet or webhook is unreachable.
+ * Whether a failure suggests an outage. This includes a timeout of the server or a gateway, because the next write would
+ * probably also time out, with an unknown outcome.
  */
-export function isWidelyTransient(status: number): boolean {
-  return status === 408 || (status >= 500 && status !== 501)
-}
-
-/** Reclassifies a timeout, or any status that {@link isWidelyTransient} accepts, as `unavailable`. */
-export function widen(outcome: Outcome, status: number, error: unknown): Outcome {
-  const isRetryable = isWidelyTransient(status) || fieldsOf(error).name === 'TimeoutError'
-  return isRetryable ? { kind: 'unavailable', hintMs: outcome.hintMs } : outcome
+export function suggestsOutage({ status, outcome: { kind } }: AttemptResponse): boolean {
+  return kind === 'unavailable' || (kind === 'failed' && (status === 504 || status === 408))
 }
 
 /** Whether the same request can succeed later. */
 export function isTransient({ kind }: Outcome): boolean {
   return kind === 'throttled' || kind === 'unavailable'
+}
+
+/** Whether a pinned read would have had this response without its pin too. The pin may have caused any other error. */
+export function isPinIndependent({ status }: Failure): boolean {
+  return status < 300 || [401, 403, 404].includes(status)
 }
 
 /** Whether the request is wrong or not allowed, so that a retry is unlikely to help. */
@@ -148,9 +234,8 @@ export function isPermanent(error: unknown): boolean {
  * Whether a failure is a network error or a gateway's error. The plain-text 503 for an aggregated API does not count,
  * because its Audit-Id header shows that it came from the API server.
  */
-export function isUnreachable(failure: Failure, { kind }: Outcome): boolean {
-  const isFromGateway = [502, 503, 504].includes(failure.status) && !isFromApiServer(failure)
-  return kind === 'unavailable' && (failure.status === 0 || isFromGateway)
+export function isUnreachable({ status, facts: { responder }, outcome }: AttemptResponse): boolean {
+  return outcome.kind === 'unavailable' && (status === 0 || (responder === 'gateway' && GATEWAY_FAILURES.has(status)))
 }
 
 /** Whether an error comes from the API server. A 502 without an Audit-Id is a gateway's, even with a Status body. */
@@ -158,9 +243,14 @@ export function isFromApiServer({ status, headers, body }: Failure): boolean {
   return hasHeader(headers, 'audit-id') || (status !== 502 && !!asStatus(body))
 }
 
+/** Whether the API server has chosen an error's status. A 502 is a gateway's, even if it has kept the server's headers. */
+export function isServerFailure({ status, facts }: AttemptResponse): boolean {
+  return facts.responder === 'api-server' && status !== 502
+}
+
 /** Whether a failure affects the whole cluster. A 503 from the API server may affect only one aggregated API. */
-export function isClusterWide(failure: Failure, outcome: Outcome): boolean {
-  return failure.status !== 503 || isUnreachable(failure, outcome)
+export function isClusterWide(failure: AttemptResponse): boolean {
+  return failure.status !== 503 || isUnreachable(failure)
 }
 
 /** Detects a gateway by its `Server` or `Via` header, which kube-apiserver never sends. Not every gateway adds one. */
@@ -190,12 +280,11 @@ export function failureOf(error: unknown): Failure {
 
 /** The Retry-After of a `KubeError`, or of the last failure before a timeout, in milliseconds. It is 0 without one. */
 export function retryAfterOf(error: unknown, now: number): number {
-  const { status, headers = new Map(), body } = failureOf(lastFailureOf(error) ?? error)
-  return Math.max(0, classify(status, headers, body, now).hintMs ?? 0)
+  return Math.max(0, classified(failureOf(lastFailureOf(error) ?? error), now).outcome.hintMs ?? 0)
 }
 
 /** Extracts the response from an error of undici's `responseError()` or `RetryAgent`, even if fetch wrapped it. */
-export function responseIn(error: unknown): (AnswerView & { readonly body: unknown }) | undefined {
+export function responseIn(error: unknown): (ResponseHead & { readonly body: unknown }) | undefined {
   const { statusCode: status, headers, body } = fieldsOf(fieldsOf(error).statusCode ? error : causeOf(error))
   if (typeof status !== 'number' || status < 400 || !headers) return undefined
   return { status, headers: { get: (name) => fieldsOf(headers)[name] }, body }
@@ -223,7 +312,7 @@ export function isVersionTooLarge(body: unknown): boolean {
  * Whether a 429 may mean that the watch cache is initializing. For a YAML, protobuf or CBOR body, returns true without
  * parsing it, because ordinary throttling would have a plain-text body.
  */
-export function mayBeInitializing(body: unknown, headers: HeaderLookup = new Map()): boolean {
+export function mayBeInitializing({ body, headers = new Map() }: Failure): boolean {
   return (
     mentions(asStatus(body), /\(re\)initializing/i) || /yaml|protobuf|cbor/.test(headerValue(headers, 'content-type'))
   )
@@ -232,11 +321,6 @@ export function mayBeInitializing(body: unknown, headers: HeaderLookup = new Map
 /** Extracts the version that the watch cache did not reach from a "Too large resource version" error. */
 export function awaitedVersion(body: unknown): string | undefined {
   return /too large resource version: (\d+)/i.exec(asStatus(body)?.message ?? '')?.[1]
-}
-
-/** Extracts the watch cache's current version from a "Too large resource version" error. */
-export function cachedVersion(body: unknown): string | undefined {
-  return /, current: (\d+)/.exec(asStatus(body)?.message ?? '')?.[1]
 }
 
 /** Searches a Status's reason, message and causes, because server versions differ in where they explain an error. */

@@ -24,18 +24,14 @@ export interface SendTime {
 export type Evidence = 'failure' | 'timeout' | 'proof' | 'none'
 
 export class Doubt {
-  /** An error that describes the latest failure. Other callers receive it, so it contains no request data. */
-  lastError: unknown
+  #lastError: unknown
   /**
    * The start of the countdown after which held writes stop relying on their probes alone (see `held-write.ts`). Each
    * trial and each failed request restarts it. A failed probe restarts it only if the outage was unconfirmed.
    */
-  triedAt: number = -Infinity
-  /**
-   * The sequence number of the latest probe failure. A successful probe is ignored if it was sent before this failure.
-   * That rule does not apply to ordinary requests.
-   */
-  probeFailure = 0
+  #triedAt = -Infinity
+  /** The sequence number of the latest probe failure. */
+  #probeFailure = 0
   #probes: ProbeQueue | undefined
   /** The sequence number of the latest failure, or 0 if a later request has proved that the server is up. */
   #failure = 0
@@ -68,10 +64,27 @@ export class Doubt {
     return (this.#probes ??= new ProbeQueue(clock, ROUND_MS))
   }
 
-  /** Returns the time since `triedAt`, or since the oldest pending request became overdue if that is more recent. */
+  /** Returns the time since the countdown began, or since the oldest pending request became overdue if that is more recent. */
   untriedMs(now: number): number {
     const [oldest] = this.#unanswered
-    return now - Math.max(this.triedAt, (oldest?.at ?? -Infinity) + SILENCE_MS)
+    return now - Math.max(this.#triedAt, (oldest?.at ?? -Infinity) + SILENCE_MS)
+  }
+
+  /** An error that describes the latest failure. Other callers receive it, so it contains no request data. */
+  get lastError(): unknown {
+    return this.#lastError
+  }
+
+  /** Restarts the countdown of {@link untriedMs}, after a trial or after a failure that `error` describes. */
+  restartCountdown(now: number, error: unknown = this.#lastError): void {
+    this.#triedAt = now
+    this.#lastError = error
+  }
+
+  /** Records the end of a probe. Returns false for a success that was sent before another probe failed. */
+  acceptProbe({ sequence }: SendTime, hasFailed: boolean): boolean {
+    if (hasFailed) this.#probeFailure = nextSequence()
+    return hasFailed || sequence > this.#probeFailure
   }
 
   expectResponse(sendTime: SendTime): void {
@@ -96,7 +109,7 @@ export class Doubt {
   #recordProof({ sequence }: SendTime, now: number): void {
     // Only a request sent after the failure proves a recovery, because a stopping server still finishes earlier ones.
     if (sequence > this.#failure) this.#failure = 0
-    if (this.#failure === 0) this.lastError = undefined
+    if (this.#failure === 0) this.#lastError = undefined
     this.#hasTimedOut = false
     this.#answeredAt = now
     // Stop tracking requests that are already overdue. Otherwise, they would mark the server as down again after

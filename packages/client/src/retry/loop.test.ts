@@ -2,16 +2,13 @@ import { FakeClock } from '@freshread/core/testing'
 import { expect, it } from 'vitest'
 import { RetryBudget } from './budget.ts'
 import { CallTime } from './call-time.ts'
-import type { AttemptResult, Outcome } from './classify.ts'
+import { type AttemptResponse, classified, noResponse } from './classify.ts'
 import { RetryLoop } from './loop.ts'
 import { TrafficControl } from './traffic-control.ts'
 import type { Verb } from '../protocol/request-path.ts'
 
-const OK: AttemptResult = { status: 200, outcome: { kind: 'ok' } }
-const failure = (status: number, kind: Outcome['kind'], hintMs?: number): AttemptResult => ({
-  status,
-  outcome: { kind, hintMs },
-})
+const OK = classified({ status: 200 }, 0)
+const failure = (status: number) => (status ? classified({ status }, 0) : noResponse())
 
 interface Conditions {
   readonly verb?: Verb
@@ -21,13 +18,13 @@ interface Conditions {
 }
 
 /** Runs a request whose attempts return `respond()`, and logs each attempt and decision. */
-async function run(respond: () => AttemptResult, conditions: Conditions = {}) {
+async function run(respond: () => AttemptResponse, conditions: Conditions = {}) {
   const endless = new AbortController()
   const { verb = 'get', deadline = 30_000, retryBudget = new RetryBudget(), signal = endless.signal } = conditions
   const clock = new FakeClock(0)
   const log: string[] = []
   const time = new CallTime({ clock, maxWaitMs: deadline, pinTimeoutMs: Infinity }, signal)
-  const loop = new RetryLoop<AttemptResult>({
+  const loop = new RetryLoop<AttemptResponse>({
     settings: { clock, random: () => 0 },
     time,
     traffic: new TrafficControl({ clock, retryBudget, cluster: 'c', resource: 'pods' }, time),
@@ -36,7 +33,7 @@ async function run(respond: () => AttemptResult, conditions: Conditions = {}) {
       if (log.push(`send at ${clock.now()}`) > 100) endless.abort(new Error('The loop does not end'))
       return respond()
     },
-    describeFailure: ({ outcome }, earlier) => ({ outcome, verb, replayable: true, earlier }),
+    describeFailure: (_, earlier) => ({ verb, replayable: true, earlier }),
     onFailure: (_failed, { action }) => log.push(action),
     onGiveUp: (reason) => log.push(`because of ${reason}`),
   })
@@ -50,7 +47,7 @@ it.each<[string, Conditions, string[]]>([
   ['deadline', { deadline: 600 }, ['wait', 'send at 250']],
   ['retry-budget', { retryBudget: new RetryBudget({ capacity: 1 }) }, ['wait', 'send at 250']],
 ])('gives up because of the %s, and returns the last attempt', async (reason, conditions, retries) => {
-  const unavailable = failure(503, 'unavailable')
+  const unavailable = failure(503)
   expect(await run(() => unavailable, conditions)).toEqual({
     result: unavailable,
     log: ['send at 0', ...retries, 'give-up', `because of ${reason}`],
@@ -58,7 +55,7 @@ it.each<[string, Conditions, string[]]>([
 })
 
 it('does not report a permanent failure as giving up', async () => {
-  expect((await run(() => failure(403, 'failed'))).log).toEqual(['send at 0', 'surface'])
+  expect((await run(() => failure(403))).log).toEqual(['send at 0', 'surface'])
 })
 
 it('does not retry an attempt that throws', async () => {
@@ -71,7 +68,7 @@ it('does not retry an attempt that throws', async () => {
 
 it('returns a success that races with an abort, because the write has been applied', async () => {
   const stop = new AbortController()
-  const respond = (): AttemptResult => {
+  const respond = (): AttemptResponse => {
     stop.abort()
     return OK
   }
@@ -87,6 +84,6 @@ it.each([
 ])('refills the budget after the status %i: %s', async (status, isRefilled) => {
   const retryBudget = new RetryBudget({ capacity: 1, refillPerSuccess: 1 })
   retryBudget.trySpend('c')
-  await run(() => failure(status, 'failed'), { retryBudget })
+  await run(() => failure(status), { retryBudget })
   expect(retryBudget.trySpend('c')).toBe(isRefilled)
 })

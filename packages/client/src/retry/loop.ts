@@ -1,8 +1,8 @@
 // `retry/` decides whether and when a failed request is sent again. `RetryLoop.run` sends, classifies, decides, waits and
 // repeats. Each kind of rule has one place:
 //
-// - `classify.ts` reduces a response to an `Outcome`, such as `throttled`. An attempt returns that with its result.
-// - `policy.ts` chooses a delay for that outcome, or stops. It is a pure function.
+// - `classify.ts` finds the facts in a response, and names its outcome, such as `throttled`. An attempt returns both.
+// - `policy.ts` combines them with the request's state, and chooses a delay or stops. It is a pure function.
 // - `refusals.ts` and `unsent.ts` prove that a write had no effect. Other writes are resent only if `idempotent`.
 // - `call-time.ts` tracks the time limits of one call.
 // - `traffic-control.ts` has the shared state: the retry budget, the queues that pace retries, and the cluster's state.
@@ -15,34 +15,41 @@ import pRetry from 'p-retry'
 import { anySignal } from '../lib/any-signal.ts'
 import { type Clock, delay } from '../lib/clock.ts'
 import type { CallTime } from './call-time.ts'
-import type { AttemptResult, Outcome } from './classify.ts'
-import { type Classification, type GiveUpReason, type Step, type Timing, nextDelay } from './policy.ts'
+import type { AttemptResponse, Outcome } from './classify.ts'
+import { type GiveUpReason, type RequestState, type Step, type Timing, nextDelay, ruleFor } from './policy.ts'
 import type { Delay, TrafficControl } from './traffic-control.ts'
 
 /** `fall-back` sends a different request instead of a retry, so it needs neither the retry budget nor a queue. */
 export type NextStep = Step | { readonly action: 'fall-back'; readonly ms: number }
 
+/** An earlier attempt that may still be running. If it gets a usable response, the next `attempt()` returns that. */
+export interface Overlap {
+  /** Aborts at such a response, which ends a delay early. */
+  readonly won: AbortSignal | undefined
+  /** Resolves to whether it has won. The loop waits for this before it stops. */
+  readonly outcome: Promise<boolean> | undefined
+  /** The time until its Retry-After ends. It may grow during a delay. */
+  readonly minDelayMs: number
+}
+
 /** A request that can be attempted repeatedly. */
-export interface Retryable<T extends AttemptResult> {
+export interface Retryable<T extends AttemptResponse> {
   readonly settings: { readonly clock: Clock; readonly random: () => number }
   readonly time: CallTime
   readonly traffic: TrafficControl
   /** Aborts the retry loop. The property may return a different signal for a later attempt. */
   readonly retrySignal: AbortSignal | undefined
-  /** The minimum delay before the next attempt, regardless of the last response. It may grow during a delay. */
-  readonly minDelayMs?: number
+  readonly overlap?: Overlap
   /** Sends one attempt. A rejection ends the loop. */
   attempt(): Promise<T>
   /** Describes a failure for the policy. `earlier` counts the retries after the same kind of outcome. */
-  describeFailure(failed: T, earlier: number): Classification
+  describeFailure(failed: T, earlier: number): RequestState
   /** Lets the request replace the retry policy's `step`. Returns `undefined` to keep that step. */
   overrideStep?(failed: T, step: Step, timing: Timing): NextStep | undefined
   /** Called after each failed attempt, before the delay. */
   onFailure(failed: T, step: NextStep, isOverridden: boolean): void
   /** Called as a delay begins. It may return a signal that ends the delay early. */
   onDelay?(failed: T): AbortSignal | undefined
-  /** Called before the loop stops after a failure. If it resolves to true, the loop runs another attempt instead. */
-  beforeStop?(): Promise<boolean> | undefined
   onGiveUp(reason: GiveUpReason): void
 }
 
@@ -50,7 +57,7 @@ export interface Retryable<T extends AttemptResult> {
 class AttemptFailed extends Error {}
 
 /** Repeats one request for as long as the policy, the budget and the deadline allow. */
-export class RetryLoop<T extends AttemptResult> {
+export class RetryLoop<T extends AttemptResponse> {
   readonly #request: Retryable<T>
   readonly #maxRetries: number
   readonly #retries: Partial<Record<Outcome['kind'], number>> = {}
@@ -73,9 +80,9 @@ export class RetryLoop<T extends AttemptResult> {
       return result
     }
     const prepareRetry = async (failed: T, isFirstRetry: boolean): Promise<boolean> => {
-      const step = this.#decide(failed, this.#classify(failed))
+      const step = this.#decide(failed)
       if ('ms' in step && (await this.#wait(failed, step, isFirstRetry))) return true
-      const continues = request.beforeStop?.()
+      const continues = request.overlap?.outcome
       if (continues && (await continues)) return true
       if (step.action !== 'surface') request.onGiveUp(step.action === 'give-up' ? step.reason : 'deadline')
       return false
@@ -94,22 +101,18 @@ export class RetryLoop<T extends AttemptResult> {
     })
   }
 
-  #classify(failed: T): Classification {
-    const { traffic, minDelayMs = 0 } = this.#request
-    const { outcome, ...state } = this.#request.describeFailure(failed, this.#retries[failed.outcome.kind] ?? 0)
-    const hintMs = minDelayMs > Math.max(0, outcome.hintMs ?? 0) ? minDelayMs : outcome.hintMs
-    return traffic.applyStartUpRule({ ...state, outcome: { ...outcome, hintMs } })
-  }
-
-  #decide(failed: T, { outcome, ...state }: Classification): NextStep {
+  #decide(failed: T): NextStep {
     const request = this.#request
-    const { time, traffic, settings } = request
-    const timing = { ...time.afterFailure(outcome), random: settings.random() }
-    const proposed = nextDelay(outcome, state, timing)
+    const { time, traffic, settings, overlap } = request
+    const earlier = this.#retries[failed.outcome.kind] ?? 0
+    const state = traffic.applyStartUpRule(request.describeFailure(failed, earlier))
+    const rule = ruleFor(failed, state, overlap?.minDelayMs ?? 0)
+    const timing = { ...time.afterFailure(rule), random: settings.random() }
+    const proposed = nextDelay(rule, state, timing)
     const override = request.overrideStep?.(failed, proposed, timing)
     const step = override ?? traffic.charge(proposed)
     request.onFailure(failed, step, override !== undefined)
-    if (step.action === 'wait') this.#retries[failed.outcome.kind] = (this.#retries[failed.outcome.kind] ?? 0) + 1
+    if (step.action === 'wait') this.#retries[failed.outcome.kind] = earlier + 1
     return step
   }
 
@@ -118,12 +121,12 @@ export class RetryLoop<T extends AttemptResult> {
     const request = this.#request
     const { time, traffic, settings } = request
     if (step.pacing === 'outage') traffic.recordOutage(failed)
-    const skipped = request.onDelay?.(failed)
+    const skipped = request.overlap?.won ?? request.onDelay?.(failed)
     const linked = skipped && anySignal([request.retrySignal, skipped])
     const signal = linked?.signal ?? request.retrySignal
     try {
       if (step.ms > 0) await delay(settings.clock, step.ms, signal)
-      const moreMs = step.ms > 0 ? (request.minDelayMs ?? 0) : 0
+      const moreMs = step.ms > 0 ? (request.overlap?.minDelayMs ?? 0) : 0
       if (moreMs > 0 && time.elapsedMs + moreMs > time.budget.maxWaitMs) return false
       if (moreMs > 0) await delay(settings.clock, moreMs, signal)
       return await traffic.waitForTurn(step, failed, isFirstRetry, signal)

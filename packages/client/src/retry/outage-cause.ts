@@ -1,10 +1,10 @@
 // Describes an interruption. Other users and logs receive these descriptions, so they quote neither a URL nor a body.
 import { fieldsOf } from '../lib/thrown.ts'
 import { causeOf } from '../lib/timeout-error.ts'
-import { type AttemptResult, asStatus, isStorageFailure, isTimeout, isUnreachable } from './classify.ts'
+import { type AttemptResponse, asStatus, isStorageFailure, isTimeout, isUnreachable } from './classify.ts'
 import { reportsAdmissionFailure } from './refusals.ts'
 
-export function outageError({ status, error }: AttemptResult): Error {
+export function outageError({ status, error }: AttemptResponse): Error {
   if (status > 0) return new Error(`The server responded with ${status}`)
   const { code } = fieldsOf(causeOf(error) ?? error)
   if (typeof code !== 'string')
@@ -13,18 +13,18 @@ export function outageError({ status, error }: AttemptResult): Error {
 }
 
 /** Describes an outage for a warning, as a phrase that follows the words "the API server". */
-export function describeOutage(failed: AttemptResult, resource: string): string {
+export function describeOutage(failed: AttemptResponse, resource: string): string {
   if (failed.status === 0 && isTimeout(failed.error)) return 'is unreachable (it does not respond)'
   if (failed.status === 0) return `is unreachable (${outageError(failed).message.replace('The', 'the')})`
   return `returns ${failed.status} for ${resource} (${causeOfResponse(failed)})`
 }
 
-function causeOfResponse(failed: AttemptResult): string {
+function causeOfResponse(failed: AttemptResponse): string {
   const status = asStatus(failed.body)
   if (reportsAdmissionFailure(failed))
     return /failed calling [a-z ]+"[\w.-]+"/.exec(status!.message!)?.[0] ?? 'admission has timed out'
   if (isStorageFailure(status)) return 'its storage is unavailable'
-  if (isUnreachable(failed, failed.outcome)) return 'a gateway cannot reach it'
+  if (isUnreachable(failed)) return 'a gateway cannot reach it'
   if (failed.status === 403) return 'it may still be loading its RBAC rules'
   return failed.status === 503 ? 'it is starting or stopping, or the backend is down' : 'it cannot complete requests'
 }

@@ -2,7 +2,7 @@
 import { type Verb, isRead } from '../protocol/request-path.ts'
 import { type Schedule, doubled, withJitter } from './backoff.ts'
 import type { CallBudget } from './call-time.ts'
-import type { Outcome } from './classify.ts'
+import type { AttemptResponse, Outcome } from './classify.ts'
 import { MIN_SERVER_WAIT_MS, STALLED_ATTEMPT_MS } from './time-left.ts'
 
 interface LimitedSchedule extends Schedule {
@@ -82,10 +82,6 @@ export interface RequestState {
   readonly ownVersionWaitMs?: number | undefined
 }
 
-export interface Classification extends RequestState {
-  readonly outcome: Outcome
-}
-
 /** The time and randomness that the policy needs. They are passed in, so that the policy is a pure function. */
 export interface Timing {
   readonly budget: CallBudget
@@ -97,6 +93,14 @@ export interface Timing {
 export const NO_RETRY: Step = { action: 'give-up', reason: 'policy' }
 
 const SURFACE: Step = { action: 'surface' }
+
+/** Selects the rule of {@link nextDelay} and the delay for a failure. Events still report the failure's own outcome. */
+export function ruleFor({ facts, outcome }: AttemptResponse, { refusal }: RequestState, minDelayMs: number): Outcome {
+  if (refusal === 'starting') return { kind: 'unavailable' }
+  // A 429 asks the client to slow down, even if it also says that the cache is behind.
+  const kind = outcome.kind === 'behind' && facts.isThrottled ? 'throttled' : outcome.kind
+  return { kind, hintMs: minDelayMs > Math.max(0, outcome.hintMs ?? 0) ? minDelayMs : outcome.hintMs }
+}
 
 export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timing: Timing): Step {
   const { replayable, earlier, idempotent, refusal, isLasting, isWidelyTransient } = request

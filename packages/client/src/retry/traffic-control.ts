@@ -4,11 +4,11 @@ import { logWarning } from '../lib/warnings.ts'
 import { withoutUserInfo } from '../protocol/user-info.ts'
 import { type RetryBudget, waitersBucket } from './budget.ts'
 import type { CallTime } from './call-time.ts'
-import { type AttemptResult, isFromApiServer, isUnreachable } from './classify.ts'
+import { type AttemptResponse, isUnreachable } from './classify.ts'
 import { type ClusterState, clusterStateOf } from './cluster-state.ts'
 import { describeOutage } from './outage-cause.ts'
 import { StartUpGrace } from './start-up.ts'
-import type { Classification, Pacing, Step } from './policy.ts'
+import type { RequestState, Pacing, Step } from './policy.ts'
 import type { ProbeQueue, Turn } from './probe-queue.ts'
 import { mayBeStartUpDenial, refusesImpersonation } from './refusals.ts'
 import { SLOW_MS } from './time-left.ts'
@@ -57,7 +57,7 @@ export class TrafficControl {
   }
 
   /** Records an attempt's result. Returns a promise if it must first check whether a 403 is from a starting server. */
-  recordAttempt(attempt: AttemptResult): Promise<void> | void {
+  recordAttempt(attempt: AttemptResponse): Promise<void> | void {
     this.#isStartUpDenial = false
     if (attempt.isUnsent) return
     const mayWait = this.#time.budget.waitForServerMs > 0 && mayBeStartUpDenial(attempt)
@@ -65,7 +65,7 @@ export class TrafficControl {
   }
 
   /** Records a 403. It is blamed on a starting server only during a grace period, because the denial may be real. */
-  async #recordDenial(attempt: AttemptResult): Promise<void> {
+  async #recordDenial(attempt: AttemptResponse): Promise<void> {
     const now = this.#now
     this.state.recordContact(true, now)
     this.#isStartUpDenial =
@@ -74,7 +74,7 @@ export class TrafficControl {
     this.recordResult(attempt, this.#isStartUpDenial)
   }
 
-  async #isStarting(denial: AttemptResult, now: number): Promise<boolean> {
+  async #isStarting(denial: AttemptResponse, now: number): Promise<boolean> {
     const { isStarting } = this.#destination
     if (!refusesImpersonation(denial)) return this.state.isStarting(now, isStarting)
     // Do not share this readiness check with other calls. If impersonation is forbidden, even a ready server fails it.
@@ -82,21 +82,21 @@ export class TrafficControl {
   }
 
   /** Treats the 403 of a starting server as an outage. */
-  applyStartUpRule(failure: Classification): Classification {
-    return this.#isStartUpDenial ? { ...failure, outcome: { kind: 'unavailable' }, refusal: 'starting' } : failure
+  applyStartUpRule(failure: RequestState): RequestState {
+    return this.#isStartUpDenial ? { ...failure, refusal: 'starting' } : failure
   }
 
   /** Records what an attempt or a probe shows about the server. */
-  recordResult(attempt: AttemptResult, isStartUpDenial = false): void {
+  recordResult(attempt: AttemptResponse, isStartUpDenial = false): void {
     const { retryBudget, cluster, resource } = this.#destination
     const { state } = this
-    const { status, outcome } = attempt
-    const isDown = isUnreachable(attempt, outcome)
-    if (status > 0 || isDown) state.recordContact(!isDown, this.#now)
+    const { responder, isServing, isThrottled } = attempt.facts
+    const isDown = isUnreachable(attempt)
+    if (responder !== 'none' || isDown) state.recordContact(!isDown, this.#now)
     if (isDown) this.#grace.renew()
     // A 404 or 409 also shows that the server is processing requests. A 429 shows only that its outage is over.
-    const isAvailable = status > 0 && status < 500 && !isStartUpDenial
-    const isProcessed = isAvailable && status !== 429
+    const isAvailable = isServing && !isStartUpDenial
+    const isProcessed = isAvailable && !isThrottled
     if (isAvailable) state.recordSuccess(resource)
     if (isProcessed) retryBudget.refill(cluster)
     if (!this.#admission) return
@@ -107,7 +107,7 @@ export class TrafficControl {
   }
 
   /** Records that the call is about to wait for the server, and logs an outage that lasts. */
-  recordOutage(failed: AttemptResult): void {
+  recordOutage(failed: AttemptResponse): void {
     const { cluster, resource, warn, clock } = this.#destination
     if (!warn || !this.state.recordFailure(failed.status ? resource : undefined, this.#now)) return
     const problem = describeOutage(failed, resource)
@@ -131,7 +131,7 @@ export class TrafficControl {
   /** Waits in the queue that paces a retry, if it has one. Resolves to false if the call's time ends first. */
   async waitForTurn(
     { pacing, isDefaultRetry }: Delay,
-    failed: AttemptResult,
+    failed: AttemptResponse,
     isFirstRetry: boolean,
     signal: AbortSignal | undefined,
   ): Promise<boolean> {
@@ -142,7 +142,7 @@ export class TrafficControl {
       const skipsQueue =
         isDefaultRetry &&
         this.#time.hasWaitOption &&
-        isFromApiServer(failed) &&
+        failed.facts.responder === 'api-server' &&
         this.#trySpend(waitersBucket(this.#destination.cluster))
       // Queue by status code, so that writes that keep failing on a broken webhook do not delay other calls.
       const isAdmitted = skipsQueue || (await this.#enqueue(pacing, waitForServerMs, signal, failed.status))

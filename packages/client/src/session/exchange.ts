@@ -1,11 +1,11 @@
 import type { HeaderLookup } from '../protocol/headers.ts'
-import type { AnswerView } from '../retry/classify.ts'
+import type { ResponseHead } from '../retry/classify.ts'
 import type { Listener } from './observe-stream.ts'
 import type { RequestOptions } from './options.ts'
 
 /** An adapter's own representation of a response. The session needs only its status and headers. */
 export interface Answered {
-  readonly response: AnswerView
+  readonly response: ResponseHead
 }
 
 /** A request that an adapter hands to a session. `A` is the adapter's response type. */

@@ -6,7 +6,7 @@ import { withLastFailure } from '../lib/timeout-error.ts'
 import { clusterKey, resourceKey } from '../protocol/cluster.ts'
 import { type RequestInfo, parseRequest } from '../protocol/request-path.ts'
 import { CallTime } from '../retry/call-time.ts'
-import { type AttemptResult, isWidelyTransient } from '../retry/classify.ts'
+import { type AttemptResponse, isWidelyTransient } from '../retry/classify.ts'
 import { RetryLoop, type Retryable } from '../retry/loop.ts'
 import type { RequestState } from '../retry/policy.ts'
 import { type Destination, TrafficControl } from '../retry/traffic-control.ts'
@@ -16,7 +16,7 @@ import { CallLog } from './request/call-log.ts'
 import { RetriedRequest } from './request/retried-request.ts'
 import { type SessionEmitter, createCounters } from './session-events.ts'
 
-export interface Result extends AttemptResult, Pick<RequestState, 'refusal'> {}
+export interface Result extends AttemptResponse, Pick<RequestState, 'refusal'> {}
 
 export interface Attempts<T extends Result>
   extends
@@ -85,13 +85,12 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
     },
     ...(onDelay && { onDelay }),
     ...(attempts.overrideStep && { overrideStep: attempts.overrideStep }),
-    describeFailure: ({ outcome, refusal, status }, earlier) => ({
-      outcome,
+    describeFailure: ({ facts, refusal }, earlier) => ({
       verb: hasEffect ? 'create' : 'get',
       replayable: true,
       earlier,
       refusal,
-      isWidelyTransient: settings.resilient && isWidelyTransient(status),
+      isWidelyTransient: settings.resilient && isWidelyTransient(facts),
       isLasting: forMs !== undefined,
     }),
     onFailure(failed, step) {

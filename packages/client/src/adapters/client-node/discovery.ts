@@ -1,10 +1,10 @@
 import { jsonOf } from '../../lib/platform.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
-import { classify } from '../../retry/classify.ts'
+import { type AttemptResponse, classified, noResponse } from '../../retry/classify.ts'
 import type { Answered, Exchange, Requester } from '../../session/exchange.ts'
 import type { ResolvedOptions } from '../../session/options.ts'
-import { type Result, retryAttempts } from '../../session/retry-attempts.ts'
+import { retryAttempts } from '../../session/retry-attempts.ts'
 import type { SessionEmitter } from '../../session/session-events.ts'
 
 /** Matches a `/version` or discovery URL, and captures the server and the path. */
@@ -26,15 +26,15 @@ export async function requestWithDiscovery<A extends Answered>(
   if (!options || !listed || !path) return session.request(exchange)
 
   const signal = standardSignal(exchange.signal)
-  const attempt = async (): Promise<Result & { readonly reply?: A }> => {
+  const attempt = async (): Promise<AttemptResponse<A>> => {
     try {
       const reply = await session.request(exchange)
       const { status, headers } = reply.response
       const body = status < 400 ? undefined : jsonOf(await exchange.read(reply))
-      return { status, headers, reply, body, outcome: classify(status, headers, body, options.clock.now()) }
+      return classified({ status, headers, reply, body }, options.clock.now())
     } catch (error) {
       const isNetworkFailure = !signal?.aborted && exchange.isBroken(error)
-      return { status: 0, error, outcome: { kind: isNetworkFailure ? 'unavailable' : 'failed' } }
+      return noResponse(error, isNetworkFailure)
     }
   }
   const { reply, error } = await retryAttempts({

@@ -86,7 +86,7 @@ export async function unlessDown<T>(context: ManifestContext, step: () => Promis
       !lastFailureOf(error) &&
       isTimeout(error) &&
       triesOf(error)?.at(-1)?.outcome === 'unavailable'
-    if (hasWaited && (wasHeld || isUnreachable(failed, failed.outcome))) context.outage = error
+    if (hasWaited && (wasHeld || isUnreachable(failed))) context.outage = error
     if (reportsAdmissionFailure(failed)) skipAdmissionWaits(call)
     throw error
   }

@@ -5,6 +5,7 @@ import { failedAttempt } from './failed-attempt.ts'
 import type { CallOptions, KubeSender } from './kube-request.ts'
 import { isStarting } from './readiness.ts'
 import { bindToClient, findTransport } from './transport.ts'
+import { classified } from '../../retry/classify.ts'
 
 /** Describes the request that {@link outlast} retries, and how long to keep retrying. */
 export interface Operation extends Pick<
@@ -39,7 +40,7 @@ export async function outlast<T>(
   const { clock, waitForServerMs } = sender.settings
   const attempt = (single: RequestOptions): Promise<Returned<T>> =>
     call({ ...single, signal }).then(
-      (value) => ({ status: 200, outcome: { kind: 'ok' }, value }),
+      (value) => ({ ...classified({ status: 200 }, 0), value }),
       (error: unknown) => failedAttempt(error, clock.now(), usesResilientRules && !signal?.aborted),
     )
   // `close()` ends a delay, but lets a request in flight finish.

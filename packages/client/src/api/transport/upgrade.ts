@@ -4,7 +4,7 @@ import { abortable, deadlineOf } from '../../lib/deadline.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { baseUrl } from '../../protocol/request-path.ts'
-import { asStatus } from '../../retry/classify.ts'
+import { asStatus, classified, noResponse } from '../../retry/classify.ts'
 import { isNodeUnreachable } from '../../retry/refusals.ts'
 import { wasUnsent } from '../../retry/unsent.ts'
 import type { RequestOptions, Settings } from '../../session/options.ts'
@@ -106,18 +106,18 @@ function openOnce(transport: Transport, { request, protocols, signal }: Upgrade)
     }
   }
   return transport.withHeaders(signal, connect).then(
-    (connection) => ({ status: 101, outcome: { kind: 'ok' }, connection }),
+    (connection) => ({ ...classified({ status: 101 }, 0), connection }),
     (error: unknown): Opening => {
       const result = failedAttempt(error, clock.now())
       const isUnsent = isNetworkFailure(failed?.cause) && wasUnsent(failed)
-      if (isUnsent && !signal?.aborted) return { ...result, outcome: { kind: 'unavailable' }, refusal: 'unsent' }
+      if (isUnsent && !signal?.aborted) return { ...noResponse(error, true), refusal: 'unsent' }
       const { status, text = '' } = failed?.refusal ?? {}
       if (status === result.status && status < 500) return result
       // An unreachable node is not a cluster outage, so fail instead of waiting for the cluster. A `resilient` call
       // still retries briefly.
       if (status && result.status >= 500 && isNodeUnreachable({ status, body: jsonOf(text) }))
-        return { ...result, outcome: { ...result.outcome, kind: 'failed' }, refusal: 'node-unreachable' }
-      return { status: 0, outcome: { kind: 'failed' }, error }
+        return { ...classified(result, clock.now(), { isFinal: true }), refusal: 'node-unreachable' }
+      return noResponse(error)
     },
   )
 }

@@ -3,15 +3,14 @@
 import { monotonicNow } from '../../lib/clock.ts'
 import { hasHiddenDeadline } from '../../lib/deadline.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
-import { ANY_VERSION, isComparable } from '../../protocol/resource-version.ts'
+import { ANY_VERSION } from '../../protocol/resource-version.ts'
 import type { CallTime } from '../../retry/call-time.ts'
-import { type AttemptResult, mayBeInitializing } from '../../retry/classify.ts'
+import { type AttemptResponse, mayBeInitializing } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
 import { type Step, type Timing, waitFor } from '../../retry/policy.ts'
-import type { Answered } from '../exchange.ts'
 import type { Address } from '../tracker/scope-tree.ts'
 import { CONSISTENT, type VersionTracker } from '../tracker/version-tracker.ts'
-import { CacheObserver, type Sent } from './cache-observer.ts'
+import { CacheObserver } from './cache-observer.ts'
 import { KeptPin } from './kept-pin.ts'
 import {
   type AttemptLimits,
@@ -25,7 +24,7 @@ import {
   nextPin,
 } from './next-pin.ts'
 import { fallbackDelayMs, pinMsLeft } from './pin-time.ts'
-import { type Plan, type PlanInput, isPoll, lacksLimit, planRead } from './read-planner.ts'
+import { type AttemptRequest, type Plan, type PlanInput, isPoll, lacksLimit, pinOf, planRead } from './read-planner.ts'
 
 /** The tolerance for comparing deadlines. Calls with equal timeouts reach the session at slightly different times. */
 const CLOCK_SLACK_MS = 50
@@ -36,14 +35,7 @@ interface PinningInput extends PlanInput {
   readonly time: CallTime
 }
 
-type Failure = Sent & AttemptResult & { readonly body?: unknown; readonly reply?: Answered }
-
-/** Callbacks for an abandoned attempt that ends without supplying the call's result. */
-export interface AbandonedAttemptListener {
-  onLoss(): void
-  /** Called if the abandoned attempt responds shortly after the attempt that supplied the result. */
-  onCloseSecond?(): void
-}
+type Failure = AttemptRequest & AttemptResponse
 
 export class ReadPinning {
   readonly observer: CacheObserver
@@ -103,24 +95,16 @@ export class ReadPinning {
   get resumablePin(): string | undefined {
     if (!this.dropReason) return undefined
     const mayResume = this.kept.version || this.#input.request.query.get('resourceVersion') === ANY_VERSION
-    return mayResume ? planRead(this.#input, this.kept.required).pin : undefined
+    return mayResume ? pinOf(planRead(this.#input, this.kept.required)) : undefined
   }
 
   /** Returns the time limits for the planned attempt. If this drops the pin, the caller must call `plan()` again. */
   beforeAttempt(plan: Plan): AttemptLimits {
-    if (!plan.pin || plan.pin === ANY_VERSION) return NO_LIMITS
+    if (plan.source !== 'pin' || plan.resourceVersion === ANY_VERSION) return NO_LIMITS
     const isOvertaken = this.#input.request.verb === 'list' && this.#mayBypass(plan) && this.kept.isOvertaken
     const situation = this.observe({ kind: isOvertaken ? 'overtaken' : 'sending' }, plan)
-    if (this.#pin.name === 'probing') this.observer.record('probe-sent', { plan, sentAt: this.#now })
+    if (this.#pin.name === 'probing') this.observer.record('probe-sent', plan, monotonicNow(this.#input.settings.clock))
     return attemptLimits(this.#pin, situation)
-  }
-
-  /** Drops the pin of an attempt that has had no response in time. */
-  abandon(sent: Sent): AbandonedAttemptListener {
-    const now = this.#now
-    this.observe({ kind: 'no-response' }, sent.plan)
-    const onLoss = (): void => this.observer.recordMiss(sent, now)
-    return this.dropReason === 'slow-probe' ? { onLoss, onCloseSecond: () => this.afterSuccess(sent) } : { onLoss }
   }
 
   /**
@@ -132,17 +116,17 @@ export class ReadPinning {
     const observation = this.#observationOf(failed, retry)
     // Use the initial time limits. If a 429 has extended them, the extra time must not be spent waiting for the pin.
     if (observation) this.observe(observation, failed.plan, { ...timing, budget: this.#input.time.initial })
-    if (observation?.kind === 'cut-off') this.observer.record('lost', failed)
-    if (failed.status === 504 && isComparable(failed.plan.pin)) this.kept.version = failed.plan.pin
+    if (observation?.kind === 'cut-off') this.observer.record('lost', failed.plan, failed.sentAt)
+    if (failed.facts.isTimedOut) this.kept.keep(failed.plan)
     this.observer.recordFailure(failed)
     return this.dropReason === before ? undefined : this.#stepAfterDrop(failed, retry, timing)
   }
 
-  afterSuccess(sent: Sent): void {
+  afterSuccess(sent: AttemptRequest): void {
     if (this.dropReason === 'rejected') this.observer.recordRejection()
     this.observer.recordSuccess(sent, this.dropReason === 'out-of-time')
     const hasProbed = this.#pin.name === 'probing' || this.dropReason === 'slow-probe'
-    if (hasProbed && isPoll(this.#input.request)) this.observer.record('poll-served', sent)
+    if (hasProbed && isPoll(this.#input.request)) this.observer.record('poll-served', sent.plan, sent.sentAt)
   }
 
   /** Advances the pin's state machine, and returns the `Situation` that was passed to it. */
@@ -152,7 +136,7 @@ export class ReadPinning {
       verb: this.#input.request.verb,
       mayBypass: this.#mayBypass(plan),
       hasHiddenTimeout: this.hasHiddenTimeout,
-      cache: this.observer.report(plan.pin ?? ANY_VERSION),
+      cache: this.observer.report(pinOf(plan) ?? ANY_VERSION),
     }
     this.#pin = nextPin(this.#pin, observation, situation)
     return situation
@@ -171,27 +155,28 @@ export class ReadPinning {
   }
 
   #observationOf(failed: Failure, retry: Step): Observation | undefined {
-    const { plan, status, outcome, body, reply } = failed
-    if (status === 429 && mayBeInitializing(body, reply?.response.headers) && lacksLimit(plan, this.#input.request))
+    const { plan, facts, outcome } = failed
+    if (facts.isThrottled && mayBeInitializing(failed) && lacksLimit(plan, this.#input.request))
       return { kind: 'needs-limit' }
-    if (plan.pin === undefined) return undefined
+    if (plan.source !== 'pin') return undefined
     if (this.#mayBypass(plan) && this.observer.isCutOff(failed)) return { kind: 'cut-off' }
     return { kind: 'failure', outcome, retry }
   }
 
-  #stepAfterDrop({ status, outcome: { hintMs } }: Failure, retry: Step, timing: Timing): NextStep | undefined {
+  #stepAfterDrop({ facts, outcome: { hintMs } }: Failure, retry: Step, timing: Timing): NextStep | undefined {
     const { request, settings } = this.#input
     const why = this.dropReason
     // The session's change to the request caused this error, so fall back even with `fallback: 'error'`.
     if (why === 'rejected' || why === 'needs-limit') return { action: 'fall-back', ms: 0 }
     if (why === 'cut-off') {
-      if (status === 504 && hintMs === undefined) return { action: 'fall-back', ms: 0 }
+      if (facts.isTimedOut && hintMs === undefined) return { action: 'fall-back', ms: 0 }
       // The pin may or may not have caused this failure. Keep the backoff delay, but do not charge the retry budget.
       return retry.action === 'wait' && retry.pacing === 'retry-budget' ? { action: 'wait', ms: retry.ms } : undefined
     }
     if (settings.fallback === 'error')
       return { action: 'give-up', reason: why === 'cannot-wait' ? 'deadline' : 'policy' }
-    if (status !== 429) return { action: 'fall-back', ms: why === 'missed' ? fallbackDelayMs(request.verb, timing) : 0 }
+    if (!facts.isThrottled)
+      return { action: 'fall-back', ms: why === 'missed' ? fallbackDelayMs(request.verb, timing) : 0 }
 
     // Wait for the 429's Retry-After before the consistent read, because unpinned requests are throttled too. The limit
     // for this wait is the caller's timeout if known, and otherwise `maxWaitMs`. A `resilient` call always uses
@@ -208,9 +193,5 @@ export class ReadPinning {
 
   #timing(random: number = this.isTimed ? this.#input.settings.random() : 0): Timing {
     return { budget: this.#input.time.initial, elapsedMs: this.#input.time.elapsedMs, random }
-  }
-
-  get #now(): number {
-    return monotonicNow(this.#input.settings.clock)
   }
 }

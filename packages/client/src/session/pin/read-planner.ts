@@ -3,17 +3,26 @@ import { resourceKey } from '../../protocol/cluster.ts'
 import { type RequestInfo, isObjectRead, isTrue, withResourceVersion } from '../../protocol/request-path.ts'
 import { ANY_VERSION } from '../../protocol/resource-version.ts'
 import type { Settings } from '../options.ts'
-import type { ReadRequirement } from '../tracker/version-tracker.ts'
+import type { Baseline, ReadRequirement } from '../tracker/version-tracker.ts'
+import type { VersionSource } from '../../retry/classify.ts'
 
 /** The URL and resource version of one attempt. */
 export interface Plan {
   readonly url: string
   /** The `resourceVersion` parameter in `url`, if any. */
   readonly resourceVersion: string | undefined
-  /** Equal to `resourceVersion` if that is the session's pin, and otherwise absent. */
-  readonly pin?: string | undefined
-  /** An earlier 429 has named a version. The attempt asks for that, or for an older `pin`. See `ConsistentRetry`. */
-  readonly isNamed?: boolean
+  /** Where `resourceVersion` comes from. */
+  readonly source?: VersionSource | undefined
+}
+
+/** What one attempt has sent. */
+export interface AttemptRequest {
+  readonly plan: Plan
+  readonly sentAt: number
+  /** The version tracker's state at send time, with which the response is compared. */
+  readonly baseline: Baseline
+  /** When the response headers arrived. The time to download the body says nothing about the watch cache. */
+  respondedAt?: number
 }
 
 /** A request as the caller wrote it. */
@@ -30,7 +39,7 @@ export function planRead(input: PlanInput, required: ReadRequirement): Plan {
   const { url, request } = input
   const given = request.query.get('resourceVersion') || undefined
   const chosen = canChangeVersion(request, given) ? chooseVersion(input, given, required) : given
-  if (chosen === given) return { url, resourceVersion: given }
+  if (chosen === given) return { url, resourceVersion: given, source: given ? 'caller' : undefined }
   // Add `resourceVersionMatch=NotOlderThan` to a pinned list, because a list with a `limit` defaults to an exact match.
   // Add it to a watch too, because `sendInitialEvents` requires it.
   const needsMatch = request.verb === 'watch' || (request.verb === 'list' && chosen && chosen !== ANY_VERSION)
@@ -39,8 +48,13 @@ export function planRead(input: PlanInput, required: ReadRequirement): Plan {
   return {
     url: withResourceVersion(unpaged ? withoutLimit(url) : url, chosen, match),
     resourceVersion: chosen,
-    pin: chosen,
+    source: chosen ? 'pin' : undefined,
   }
+}
+
+/** Returns the plan's pin, if the read could drop it. */
+export function pinOf({ resourceVersion, source }: Plan): string | undefined {
+  return source === 'pin' ? resourceVersion : undefined
 }
 
 /** Whether the request is a list at `resourceVersion=0`, which applications usually repeat. */

@@ -8,11 +8,12 @@ import { isComparable } from '../../protocol/resource-version.ts'
 import type { ClusterState } from '../../retry/cluster-state.ts'
 import type { SendTime, Doubt, Evidence } from '../../retry/doubt.ts'
 import { outageError } from '../../retry/outage-cause.ts'
-import { awaitedVersion, isClusterWide, isTimeout } from '../../retry/classify.ts'
+import { type AttemptResponse, isClusterWide, isTimeout, suggestsOutage } from '../../retry/classify.ts'
 import { isNotServing, reportsAdmissionFailure } from '../../retry/refusals.ts'
 import { metadataOf } from '../observe-stream.ts'
-import type { Attempt, AttemptInput, Received, SentAs } from './attempt.ts'
+import type { Attempt, AttemptInput } from './attempt.ts'
 import type { Answered } from '../exchange.ts'
+import { type AttemptRequest, pinOf } from '../pin/read-planner.ts'
 
 export class AvailabilityObserver {
   readonly #cluster: Doubt
@@ -50,22 +51,21 @@ export class AvailabilityObserver {
       if (isInterruption(result)) evidence = 'failure'
       else if (result.status === 0 && (isLate || this.#cluster.isSilent(sendTime, this.#now))) evidence = 'timeout'
       // A pinned attempt that won a race was served by the watch cache, so it does not prove that storage is up.
-      else if (needsStorage && !result.plan.pin && isFromStorage(result, request.verb !== 'get')) evidence = 'proof'
-      for (const scope of this.#record(sendTime, result, evidence, true)) scope.triedAt = this.#now
+      else if (needsStorage && !pinOf(result.plan) && isFromStorage(result, request.verb !== 'get')) evidence = 'proof'
+      this.#record(sendTime, result, evidence, true)
     }
   }
 
   /** Records a probe's result. A failed probe of one API group does not mark the cluster as down. */
-  observeProbe(scope: Doubt): (result: Received<unknown>) => void {
+  observeProbe(scope: Doubt): (result: AttemptResponse) => void {
     const sendTime = this.#sendTimeNow()
     return (result) => {
       // A failed probe may confirm a suspected outage, but must not start or prolong one. Behind some gateways, every
       // probe fails even though other requests succeed.
       const hasFailed = isInterruption(result) && scope.isUnconfirmed(this.#now) && !mayBeCorsError(result)
-      if (hasFailed) for (const each of [scope, this.#group]) each.triedAt = this.#now
+      if (hasFailed) scope.restartCountdown(this.#now)
       const evidence = isFromStorage(result, false) ? 'proof' : hasFailed ? 'failure' : 'none'
-      if (isInterruption(result)) scope.probeFailure = nextSequence()
-      else if (sendTime.sequence < scope.probeFailure) return
+      if (!scope.acceptProbe(sendTime, isInterruption(result))) return
       this.#record(sendTime, result, evidence, scope === this.#cluster)
     }
   }
@@ -73,22 +73,19 @@ export class AvailabilityObserver {
   /**
    * Records that storage is up if a consistent list returned a version, which the server must have read from storage.
    */
-  recordList({ plan, sentAt, baseline }: SentAs, version: unknown): void {
-    if (baseline.isConsistent && !plan.isNamed && isComparable(version))
+  recordList({ plan, sentAt, baseline }: AttemptRequest, version: unknown): void {
+    if (baseline.isConsistent && plan.source !== 'named' && isComparable(version))
       this.#cluster.record({ at: sentAt, sequence: baseline.tick }, 'proof', this.#now)
   }
 
-  /** Records evidence for the API group and the cluster. Returns whichever of them it has marked as possibly down. */
-  #record(sendTime: SendTime, result: Received<unknown>, evidence: Evidence, mayBlameCluster: boolean): Doubt[] {
+  /** Records evidence for the API group and the cluster. */
+  #record(sendTime: SendTime, result: AttemptResponse, evidence: Evidence, mayBlameCluster: boolean): void {
     const hasFailed = evidence === 'failure' || evidence === 'timeout'
-    const concernsCluster =
-      mayBlameCluster && (isClusterWide(result, result.outcome) || isNotServing(this.#call.request, result))
+    const concernsCluster = mayBlameCluster && (isClusterWide(result) || isNotServing(this.#call.request, result))
     this.#group.record(sendTime, result.status > 0 && !isInterruption(result) ? 'proof' : evidence, this.#now)
     this.#cluster.record(sendTime, hasFailed && !concernsCluster ? 'none' : evidence, this.#now)
-    if (!hasFailed) return []
-    const blamed = concernsCluster ? [this.#group, this.#cluster] : [this.#group]
-    for (const scope of blamed) scope.lastError = outageError(result)
-    return blamed
+    if (hasFailed) this.#group.restartCountdown(this.#now, outageError(result))
+    if (hasFailed && concernsCluster) this.#cluster.restartCountdown(this.#now, outageError(result))
   }
 
   #sendTimeNow(): SendTime {
@@ -100,20 +97,15 @@ export class AvailabilityObserver {
   }
 }
 
-/**
- * Whether a failure suggests an outage. This includes the API server's own timeout (504), because the next write would
- * probably also time out, with an unknown outcome.
- */
-export function isInterruption(result: Received<unknown>): boolean {
-  const { status, outcome } = result
-  const isTimedOut = outcome.kind === 'failed' && (status === 504 || status === 408)
-  return (outcome.kind === 'unavailable' || isTimedOut) && !reportsAdmissionFailure(result)
+/** Whether a failure suggests an outage of more than an admission webhook. */
+export function isInterruption(result: AttemptResponse): boolean {
+  return suggestsOutage(result) && !reportsAdmissionFailure(result)
 }
 
 /**
  * Whether a network error may be a response that CORS has blocked. Such an error has no code, or axios's generic one.
  */
-export function mayBeCorsError(result: Received<unknown>): boolean {
+export function mayBeCorsError(result: AttemptResponse): boolean {
   const { code } = fieldsOf(outageError(result))
   return result.status === 0 && (code === undefined || code === 'ERR_NETWORK')
 }
@@ -122,9 +114,9 @@ export function mayBeCorsError(result: Received<unknown>): boolean {
  * Whether a response proves that the API server can reach its storage. A successful read must contain a resource
  * version, because APIs such as metrics have no storage. A 404 must name an object, or it could come from a gateway.
  */
-function isFromStorage({ status, body }: Received<unknown>, isWrite: boolean): boolean {
+function isFromStorage({ status, body, facts }: AttemptResponse, isWrite: boolean): boolean {
   // A lagging cache's 429 names the revision that the server has just read from storage.
-  if (status === 429) return awaitedVersion(body) !== undefined
+  if (facts.isThrottled) return facts.cache?.awaited !== undefined
   if (status === 404 || status === 409) return Boolean((Object(body) as Status).details?.name)
   return status >= 200 && status < 300 && (isWrite || isComparable(metadataOf(body)?.resourceVersion))
 }

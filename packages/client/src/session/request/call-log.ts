@@ -4,14 +4,13 @@ import { withoutCredentials } from '../../lib/without-credentials.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
 import type { TimeLimit } from '../../retry/call-time.ts'
-import { type Outcome, isVersionTooLarge } from '../../retry/classify.ts'
+import { type AttemptResponse, type Outcome, isVersionTooLarge, noResponse } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
 import type { GiveUpReason } from '../../retry/policy.ts'
 import type { Try } from '../history.ts'
 import type { DropReason } from '../pin/next-pin.ts'
 import type { Plan } from '../pin/read-planner.ts'
 import type { AttemptEvent, Counters, SessionEmitter } from '../session-events.ts'
-import type { Received } from './attempt.ts'
 
 const ABANDONED = 'The pinned read ran out of time; a consistent read follows'
 
@@ -88,7 +87,8 @@ export class CallLog {
     })
   }
 
-  sent(method: string, { url, pin }: Plan): AttemptEvent {
+  sent(method: string, { url, resourceVersion, source }: Plan): AttemptEvent {
+    const pin = source === 'pin' || source === 'resumed-pin' ? resourceVersion : undefined
     const { events, counters } = this.#outputs
     const event = { request: this.request, attempt: this.started(), method: method.toUpperCase(), url, pin }
     counters.sent++
@@ -97,24 +97,20 @@ export class CallLog {
     return event
   }
 
-  received(event: AttemptEvent, { status, outcome, error }: Received<unknown>, durationMs: number): void {
+  received(event: AttemptEvent, { status, outcome, error }: AttemptResponse, durationMs: number): void {
     const details = { status, outcome, error: withoutCredentials(error, false), durationMs }
     this.#outputs.events.emit('response', { ...details, ...event })
   }
 
   /** Reports an abandoned attempt as `behind` with the status 0, because listeners expect a `response` per attempt. */
   abandoned(event: AttemptEvent, plan: Plan, durationMs: number): void {
-    const report = {
-      status: 0,
-      outcome: { kind: 'behind' },
-      error: new DOMException(ABANDONED, 'TimeoutError'),
-    } as const
+    const report = { ...noResponse(new DOMException(ABANDONED, 'TimeoutError')), outcome: { kind: 'behind' } } as const
     this.received(event, report, durationMs)
     this.failed({ ...report, plan }, { action: 'fall-back', ms: 0 })
   }
 
   /** Reports a 410 or a 429. */
-  refused({ outcome, body }: Received<unknown>): void {
+  refused({ outcome, body }: AttemptResponse): void {
     const { events } = this.#outputs
     const event = { request: this.request, attempt: this.#attempt }
     if (outcome.kind === 'gone') events.emit('gone', { ...event, outcome })
@@ -126,7 +122,7 @@ export class CallLog {
 
   /** Records a failed attempt, and emits `wait` or `unpin` if another follows. Pass `why` if the pin was dropped. */
   failed(
-    { outcome, status, plan }: Received<unknown> & { readonly plan?: Plan },
+    { outcome, status, facts, plan }: AttemptResponse & { readonly plan?: Plan },
     step: NextStep,
     why?: DropReason,
   ): void {
@@ -135,7 +131,7 @@ export class CallLog {
     const kind = step.action === 'wait' && step.pacing === 'outage' ? 'unavailable' : outcome.kind
     const reason = why ? reasonOf(why) : kind
     const waitedMs = 'ms' in step ? step.ms : 0
-    this.#outcome = reason === outcome.kind ? outcome : { ...(status === 429 && outcome), kind: reason }
+    this.#outcome = reason === outcome.kind ? outcome : { ...(facts.isThrottled && outcome), kind: reason }
     this.hasOpenAttempt = false
     this.tries.push({ resourceVersion: plan?.resourceVersion ?? '', status, outcome: reason, waitedMs })
     counters.waitedMs += waitedMs

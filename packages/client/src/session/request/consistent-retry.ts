@@ -9,7 +9,7 @@
 import { type Instant, instantNow } from '../../lib/instant.ts'
 import { isObjectRead, withResourceVersion } from '../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable, isOlder } from '../../protocol/resource-version.ts'
-import { awaitedVersion, cachedVersion } from '../../retry/classify.ts'
+import { followsLag429 } from '../../retry/classify.ts'
 import { MIN_SERVER_WAIT_MS } from '../../retry/time-left.ts'
 import type { Answered } from '../exchange.ts'
 import type { Plan } from '../pin/read-planner.ts'
@@ -57,47 +57,44 @@ export class ConsistentRetry<A extends Answered> implements SeenLag<A> {
     // Forget the version after a rewind or `clear()`, because restored storage may never reach it.
     if (this.named?.epoch !== this.#tracker.epoch) this.named = undefined
     if (!this.named || this.named.recheck === 'due' || plan.resourceVersion === ANY_VERSION) return plan
-    const pin = isOlder(resumablePin, this.named.version) ? resumablePin : undefined
-    const version = pin ?? this.named.version
+    const source = isOlder(resumablePin, this.named.version) ? 'resumed-pin' : 'named'
+    const version = source === 'named' ? this.named.version : resumablePin
     const match = this.#read.request.verb === 'list' ? 'NotOlderThan' : undefined
-    return { url: withResourceVersion(plan.url, version, match), resourceVersion: version, pin, isNamed: true }
+    return { url: withResourceVersion(plan.url, version, match), resourceVersion: version, source }
   }
 
-  /** Updates `named` from an attempt's response. Returns the attempt, reclassified for the retry policy if needed. */
-  record(attempt: Attempt<A>): Attempt<A> {
-    const { plan, outcome, body } = attempt
+  /** Updates `named` from an attempt's response. */
+  record(attempt: Attempt<A>): void {
+    const { plan, outcome, facts } = attempt
     const { named } = this
-    if (!plan.isNamed) {
+    if (!followsLag429(plan)) {
       this.named = named ? { ...named, recheck: 'done' } : this.#versionNamedBy(attempt)
-      if (attempt.status === 429) this.current = cachedVersion(body) ?? this.current
-      return attempt
-    }
-    if (named && isOlder(cachedVersion(body), cachedVersion(named.attempt.body)))
+      if (facts.isThrottled) this.current = facts.cache?.current ?? this.current
+    } else if (outcome.kind === 'rejected') {
+      this.named = undefined
+      this.#wasRejected = true
+    } else if (named && isOlder(facts.cache?.current, named.attempt.facts.cache?.current)) {
       this.named = { recheck: 'due', ...named }
-    if (outcome.kind === 'behind') return { ...attempt, outcome: { ...outcome, kind: 'throttled' } }
-    if (!['rejected', 'storage-behind', 'gone'].includes(outcome.kind)) return attempt
-    this.named = undefined
-    this.#wasRejected = true
-    return { ...attempt, outcome: { kind: 'rejected' } }
+    }
   }
 
   /** Replaces a retry's 504 with the original 429, because the 504 is about a version that the caller never sent. */
   forCaller(attempt: Attempt<A>): Attempt<A> {
-    const isStillBehind = attempt.outcome.kind === 'throttled' && attempt.status !== 429
+    const isStillBehind = attempt.outcome.kind === 'throttled' && !attempt.facts.isThrottled
     return (isStillBehind && this.named?.attempt) || attempt
   }
 
   #versionNamedBy(attempt: Attempt<A>): NamedVersion<A> | undefined {
     const { request, settings, exchange } = this.#read
-    const { status, plan, body, sentAt } = attempt
-    if (status !== 429 || plan.resourceVersion !== undefined || !isObjectRead(request)) return undefined
+    const { facts, plan, sentAt } = attempt
+    if (!facts.isThrottled || plan.resourceVersion !== undefined || !isObjectRead(request)) return undefined
     if (settings.pin === false || this.#wasRejected) return undefined
-    const version = awaitedVersion(body)
+    const version = facts.cache?.awaited
     const receivedAt = instantNow(settings.clock)
     if (!isComparable(version)) return undefined
     // A test's stub may invent a version that the server never reaches, so require a sign of real lag.
     const hasWaited = receivedAt.monotonic - sentAt >= MIN_SERVER_WAIT_MS
-    if (!hasWaited && !this.#isCatchingUp(cachedVersion(body), version)) return undefined
+    if (!hasWaited && !this.#isCatchingUp(facts.cache?.current, version)) return undefined
     if (exchange.canChangeUrl?.() === false) return undefined
     return { version, attempt, receivedAt, epoch: this.#tracker.epoch }
   }

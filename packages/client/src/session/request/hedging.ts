@@ -3,157 +3,198 @@
 // The pinned attempt may be waiting for a stalled cache, or the server may be slow for every request. With a slow
 // server, starting over could miss a deadline that the pinned attempt would have met. That attempt therefore keeps
 // running, and the first result wins.
-import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
+import { monotonicNow, startTimer } from '../../lib/clock.ts'
 import { onAbort } from '../../lib/signal.ts'
-import { type LinkedSignal, anySignal, releaseWith } from '../../lib/any-signal.ts'
+import { anySignal, releaseWith } from '../../lib/any-signal.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
-import { type AnswerView, responseIn } from '../../retry/classify.ts'
-import { retryAfterMs } from '../../retry/retry-after.ts'
+import { type ResponseHead, classify, isPinIndependent, responseIn } from '../../retry/classify.ts'
+import { MAYBE_STUCK_MS } from '../../retry/time-left.ts'
 import type { Answered } from '../exchange.ts'
 import type { AttemptLimits } from '../pin/next-pin.ts'
-import type { AbandonedAttemptListener } from '../pin/read-pinning.ts'
+import type { ReadPinning } from '../pin/read-pinning.ts'
 import type { AttemptEvent } from '../session-events.ts'
-import type { AttemptInput, SentAs } from './attempt.ts'
+import { type Attempt, receive } from './attempt.ts'
+import type { Call } from './call.ts'
+import type { Overlap } from '../../retry/loop.ts'
+import type { AttemptRequest, Plan } from '../pin/read-planner.ts'
 
 /** An attempt whose body has not been read yet. */
 export interface InFlight<A> {
-  readonly sentAs: SentAs
+  readonly sent: AttemptRequest
   readonly reply: Promise<A>
-  /** Cancels the attempt. It is absent unless the attempt may race with another. */
-  readonly controller: AbortController | undefined
+  /** The attempt in whose name the response is reported. */
+  readonly reported: { readonly event: AttemptEvent; readonly sentAt: number }
+  readonly recordAvailability: ((attempt: Attempt<unknown>) => void) | undefined
 }
 
-/** Provides the signal for one of two racing attempts. It aborts if the caller aborts or the other attempt wins. */
-export class Cancellation {
-  readonly signal: AbortSignal
-  readonly #controller = new AbortController()
-  readonly #linked: LinkedSignal | undefined
-
-  constructor(callerSignal: AbortSignal | undefined) {
-    // Link only the caller's signal. The controller's abort listener (see `attach`) references the call, so linking the
-    // controller too would keep the call in memory for as long as the caller's signal lives.
-    this.#linked = callerSignal && anySignal([callerSignal])
-    this.signal = (this.#linked ?? this.#controller).signal
-  }
-
-  /** Returns the controller that cancels `reply`. */
-  attach<A extends Answered>(call: AttemptInput<A>, reply: Promise<A>): AbortController {
-    const linked = this.#linked
-    const { signal } = this.#controller
-    // The caller must be able to abort while reading the body, so the signals stay linked after the response arrives.
-    // For a finite body, unlink them when `call` is garbage-collected. That is safe because a list's observer
-    // references `call` during the read. Other streams have no such observer.
-    if (linked) reply.then(({ response }) => hasFiniteBody(response) && releaseWith(call, linked)).catch(linked.release)
-    onAbort(signal, () => {
-      linked?.abort(signal.reason)
-      // A transport may ignore the signal. Reading its response frees the connection.
-      reply.then((late) => hasFiniteBody(late.response) && call.exchange.read(late)).catch(() => {})
-    })
-    return this.#controller
-  }
+export interface PlannedAttempt {
+  readonly plan: Plan
+  readonly limits: AttemptLimits
 }
 
-/** Resolves to whether the attempt has a response or an error within `ms`. */
-export function endsWithin(call: AttemptInput<Answered>, { reply }: InFlight<unknown>, ms: number): Promise<boolean> {
-  return new Promise((resolve) => {
-    const cancelTimer = startTimer(call.settings.clock, () => resolve(false), ms)
-    const end = (): void => {
-      cancelTimer()
-      resolve(true)
-    }
-    reply.then(end, end)
-  })
+interface RacingRead<A extends Answered> extends Call<A> {
+  readonly pinning: ReadPinning
+  planAttempt(): PlannedAttempt
+  send(plan: Plan, signal?: AbortSignal): InFlight<A>
 }
 
-/** A pinned attempt that the call has stopped waiting for. It keeps running, and may still supply the result. */
-export class AbandonedAttempt<A extends Answered> {
-  readonly attempt: InFlight<A>
-  readonly event: AttemptEvent
-  /** Resolves when this attempt has a usable response, has failed or has been cancelled. */
-  readonly ended: Promise<void>
-  /** If this attempt received a Retry-After, the monotonic time at which that delay ends. */
-  retryAt: number | undefined
-  readonly #won = new AbortController()
-  /** Aborts when this attempt has a usable response. */
-  readonly won: AbortSignal = this.#won.signal
-  /** A later attempt has supplied the result. */
-  isOutrun = false
-  readonly #clock: Clock
-  readonly #listener: AbandonedAttemptListener
+interface Cancellable<A> extends InFlight<A> {
+  readonly controller: AbortController
+}
 
-  constructor(
-    clock: Clock,
-    attempt: InFlight<A>,
-    event: AttemptEvent,
-    { abandonMs, cancelMs }: AttemptLimits,
-    listener: AbandonedAttemptListener,
-  ) {
-    const cancelled = attempt.controller!.signal
-    this.attempt = attempt
-    this.event = event
-    this.#clock = clock
-    this.#listener = listener
-    this.ended = new Promise((resolve) => {
-      onAbort(anySignal([cancelled, this.won]).signal, () => {
-        if (cancelled.aborted) listener.onLoss()
-        resolve()
-      })
-    })
-    this.#cancelAfter(cancelMs - abandonMs)
-    attempt.reply.then(({ response }) => this.#noteRetryAfter(response)).catch(() => {})
-    // Accept only a success, 401, 403 or 404 as the result. The pin may have caused any other error.
-    void hasStatus(attempt, (status) => status < 300 || [401, 403, 404].includes(status)).then((isResult) => {
-      if (!isResult || cancelled.aborted) return this.cancel()
-      this.#won.abort()
-      if (!this.isOutrun) return
-      listener.onCloseSecond?.()
-      this.cancel()
-    })
+/** Sends a read's attempts, and races a slow pinned attempt against the consistent ones that follow it. */
+export class Race<A extends Answered> implements Overlap {
+  won: AbortSignal | undefined
+  outcome: Promise<boolean> | undefined
+  readonly #read: RacingRead<A>
+  /** The pinned attempt that the read has stopped waiting for, until either side supplies the result. */
+  #abandoned: Cancellable<A> | undefined
+  #retryAt = -Infinity
+
+  constructor(read: RacingRead<A>) {
+    this.#read = read
   }
 
-  /** Whether this attempt has neither failed nor been cancelled. */
-  get isAlive(): boolean {
-    return !this.attempt.controller!.signal.aborted
+  /** Whether an abandoned attempt can still win. */
+  get isOpen(): boolean {
+    return this.#abandoned?.controller.signal.aborted === false
+  }
+
+  get minDelayMs(): number {
+    return this.#retryAt - this.#now
+  }
+
+  /** Resolves to the request whose response the read should use. */
+  async send({ plan, limits }: PlannedAttempt): Promise<InFlight<A>> {
+    if (this.won?.aborted) return { ...this.#close(), recordAvailability: undefined }
+    if (this.isOpen) return this.#firstOf(this.#start(plan))
+    if (limits.abandonMs === Infinity) return this.#read.send(plan)
+    const pinned = this.#start(plan)
+    if (await this.#endsWithin(pinned, limits.abandonMs)) return pinned
+    this.#abandon(pinned, limits)
+    this.#read.retrySignal?.throwIfAborted()
+    // The pin has been dropped, so this sends the consistent read.
+    return this.send(this.#read.planAttempt())
   }
 
   cancel(): void {
-    this.attempt.controller!.abort()
+    this.#abandoned?.controller.abort()
   }
 
-  /**
-   * Resolves to whichever responds first, this attempt or `current`. If `current` fails with a transient error, this
-   * attempt keeps running.
-   */
-  async race(current: InFlight<A>): Promise<InFlight<A>> {
-    const isFinal = hasStatus(current, (status) => status < 500 && status !== 429)
-    await Promise.race([this.ended, isFinal])
-    if (this.won.aborted) {
-      current.controller!.abort()
-      return this.attempt
+  /** Sends a request that ends if the caller aborts, or if the other request wins. */
+  #start(plan: Plan): Cancellable<A> {
+    const read = this.#read
+    const controller = new AbortController()
+    // Link only the caller's signal. The controller's abort listener references the call, so linking the controller too
+    // would keep the call in memory for as long as the caller's signal lives.
+    const linked = read.retrySignal && anySignal([read.retrySignal])
+    const request = read.send(plan, (linked ?? controller).signal)
+    const { reply } = request
+    // The caller must be able to abort while reading the body, so the signals stay linked after the response arrives.
+    // For a finite body, unlink them when `read` is garbage-collected. That is safe because a list's observer
+    // references it meanwhile. Other streams have no such observer.
+    if (linked) reply.then(({ response }) => hasFiniteBody(response) && releaseWith(read, linked)).catch(linked.release)
+    onAbort(controller.signal, () => {
+      linked?.abort(controller.signal.reason)
+      // A transport may ignore the signal. Reading its response frees the connection.
+      reply.then((late) => hasFiniteBody(late.response) && read.exchange.read(late)).catch(() => {})
+    })
+    return { ...request, controller }
+  }
+
+  #endsWithin({ reply }: InFlight<A>, ms: number): Promise<boolean> {
+    return new Promise((resolve) => {
+      const cancelTimer = startTimer(this.#read.settings.clock, () => resolve(false), ms)
+      const end = (): void => {
+        cancelTimer()
+        resolve(true)
+      }
+      reply.then(end, end)
+    })
+  }
+
+  /** Drops the pin of an attempt that has had no response in time. The attempt keeps running. */
+  #abandon(pinned: Cancellable<A>, { abandonMs, cancelMs }: AttemptLimits): void {
+    const { pinning, log } = this.#read
+    const { sent, reported, controller } = pinned
+    const now = this.#now
+    const won = new AbortController()
+    pinning.observe({ kind: 'no-response' }, sent.plan)
+    this.#abandoned = pinned
+    this.won = won.signal
+    this.outcome = new Promise((resolve) => {
+      onAbort(anySignal([controller.signal, won.signal]).signal, () => {
+        if (!won.signal.aborted) pinning.observer.recordMiss(sent, now)
+        resolve(won.signal.aborted)
+      })
+    })
+    this.#cancelAfter(cancelMs - abandonMs)
+    this.#follow(pinned, won).catch(() => controller.abort())
+    log.abandoned(reported.event, sent.plan, now - sent.sentAt)
+  }
+
+  /** Waits for the abandoned attempt's response. The attempt then either wins or is cancelled. */
+  async #follow(pinned: Cancellable<A>, won: AbortController): Promise<void> {
+    const { pinning } = this.#read
+    const head = await headOf(pinned)
+    if (head && !isPinIndependent(head)) await this.#noteRetryAfter(pinned, head)
+    else if (head && !pinned.controller.signal.aborted) {
+      won.abort()
+      if (this.#abandoned) return
+      if (pinning.dropReason === 'slow-probe') pinning.afterSuccess(pinned.sent)
     }
-    this.isOutrun = await isFinal
-    // Cancel this attempt if it lost the race. If it is a probe, first let it run for as long as the winner took,
-    // because a slightly later response still shows that the cache is healthy.
-    if (this.isOutrun)
-      this.#cancelAfter(this.#listener.onCloseSecond ? monotonicNow(this.#clock) - current.sentAs.sentAt : 0)
+    pinned.controller.abort()
+  }
+
+  /** Delays the next attempt as the abandoned one's error asks. The cache's 504 applies only to pinned attempts. */
+  async #noteRetryAfter({ sent, reply }: InFlight<A>, { status, headers }: ResponseHead): Promise<void> {
+    // Use the header at once, because the body may never arrive.
+    const { retryAfterMs, isTimedOut } = classify({ status, headers }, this.#read.settings.clock.now())
+    if (retryAfterMs && !isTimedOut) this.#retryAt = this.#now + retryAfterMs
+    this.#cancelAfter(MAYBE_STUCK_MS)
+    const { facts, outcome } = await receive<A>(this.#read, sent.plan, reply)
+    const isFromCache = facts.isTimedOut && outcome.kind === 'behind' && facts.responder === 'api-server'
+    if (facts.retryAfterMs && !isFromCache) this.#retryAt = this.#now + facts.retryAfterMs
+  }
+
+  /** Resolves to whichever responds first. After a transient error of `current`, the abandoned attempt keeps running. */
+  async #firstOf(current: Cancellable<A>): Promise<InFlight<A>> {
+    const responded = headOf(current).then((head) => head && classify({ status: head.status }, 0))
+    await Promise.race([this.outcome, responded])
+    if (this.won!.aborted) {
+      current.controller.abort()
+      const { sent, reply } = this.#close()
+      return { ...current, sent, reply }
+    }
+    const facts = await responded
+    if (!facts?.isServing || facts.isThrottled) return current
+    // Let a probe run for as long as the winner took, because a slightly later response still shows a healthy cache.
+    this.#cancelAfter(this.#read.pinning.dropReason === 'slow-probe' ? this.#now - current.sent.sentAt : 0)
+    this.#close()
     return current
   }
 
   #cancelAfter(ms: number): void {
-    if (ms <= 0 || this.won.aborted) this.cancel()
-    else void this.ended.then(startTimer(this.#clock, () => this.cancel(), ms))
+    const controller = this.#abandoned?.controller
+    if (ms <= 0 || this.won?.aborted) controller?.abort()
+    else void this.outcome?.then(startTimer(this.#read.settings.clock, () => controller!.abort(), ms))
   }
 
-  /** Remembers the Retry-After of a 429 or 503. A 504's Retry-After is ignored, as it applies only to pinned reads. */
-  #noteRetryAfter({ status, headers }: AnswerView): void {
-    const ms = status === 429 || status === 503 ? retryAfterMs(headers, undefined, this.#clock.now()) : undefined
-    if (ms) this.retryAt = monotonicNow(this.#clock) + ms
+  /** Ends the race, and returns the abandoned attempt. */
+  #close(): InFlight<A> {
+    const abandoned = this.#abandoned!
+    this.#abandoned = this.won = this.outcome = undefined
+    return abandoned
+  }
+
+  get #now(): number {
+    return monotonicNow(this.#read.settings.clock)
   }
 }
 
-async function hasStatus({ reply }: InFlight<Answered>, test: (status: number) => boolean): Promise<boolean> {
-  const status = await reply
-    .then(({ response }) => response.status)
-    .catch((error: unknown) => responseIn(error)?.status)
-  return status !== undefined && test(status)
+function headOf({ reply }: InFlight<Answered>): Promise<ResponseHead | undefined> {
+  return reply.then(
+    ({ response }) => response,
+    (error: unknown) => responseIn(error),
+  )
 }

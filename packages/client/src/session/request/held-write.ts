@@ -15,13 +15,13 @@ import { delay, monotonicNow } from '../../lib/clock.ts'
 import { abortable, deadlineOf, withDeadline } from '../../lib/deadline.ts'
 import { headerValue } from '../../protocol/headers.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
-import { awaitedVersion, isFromApiServer, isTimeout } from '../../retry/classify.ts'
+import { type AttemptResponse, isFromApiServer, isServerFailure, isTimeout, noResponse } from '../../retry/classify.ts'
 import type { CallTime } from '../../retry/call-time.ts'
 import type { Doubt } from '../../retry/doubt.ts'
 import type { TrafficControl } from '../../retry/traffic-control.ts'
 import type { QueuedWrite, WriteQueue } from '../../retry/write-queue.ts'
 import type { Answered } from '../exchange.ts'
-import { type AttemptInput, type Received, outgoingOf, receive } from './attempt.ts'
+import { type AttemptInput, outgoingOf, receive } from './attempt.ts'
 import { type AvailabilityObserver, isInterruption, mayBeCorsError } from './availability-observer.ts'
 import { trackOutgoing } from './nested-requests.ts'
 
@@ -53,10 +53,10 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   readonly #observer: AvailabilityObserver
   readonly #queue: WriteQueue
   readonly #url: string
-  readonly #probes = new Set<Promise<Received<A>>>()
+  readonly #probes = new Set<Promise<AttemptResponse<A>>>()
   readonly #ended = new AbortController()
   /** The latest probe of this write, if it has failed. */
-  #failure: Received<A> | undefined
+  #failure: AttemptResponse<A> | undefined
   /** The error from the last probe that hit the transport's own timeout. */
   #transportError: unknown
   /** Lets the write be sent in a suspected outage: after a refused probe or a ready server's 200, or as a trial. */
@@ -91,7 +91,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
    * Resolves to `undefined` when the write may be sent, or to a failure if its time runs out. The failure always comes
    * from this write's own probe, so it has the form that the caller's HTTP client produces.
    */
-  async wait(onProbe: (result: Received<A>) => void): Promise<Received<A> | undefined> {
+  async wait(onProbe: (result: AttemptResponse<A>) => void): Promise<AttemptResponse<A> | undefined> {
     const { signal, settings } = this.#write
     let hasPlaceOnRamp = false
     for (;;) {
@@ -139,7 +139,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   /** Releases one write to test the server, if a trial is due. The queue may choose an older write than this one. */
   #startsTrial(scope: Doubt): boolean {
     const hasStarted = !this.isReady && this.#isTrialDue(scope) && this.#queue.startTrial(scope)
-    if (hasStarted) scope.triedAt = this.#now
+    if (hasStarted) scope.restartCountdown(this.#now)
     return hasStarted
   }
 
@@ -163,13 +163,13 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   async #testScope(
     scope: Doubt,
     signal: AbortSignal,
-    onProbe: (result: Received<A>) => void,
-  ): Promise<Received<A> | undefined> {
+    onProbe: (result: AttemptResponse<A>) => void,
+  ): Promise<AttemptResponse<A> | undefined> {
     const result = await this.#probeInTurn(scope, signal)
     if (result) {
       onProbe(result)
       // A lagging cache's 429 does not apply to writes.
-      const isThrottled = result.outcome.kind === 'throttled' && !awaitedVersion(result.body)
+      const isThrottled = result.outcome.kind === 'throttled' && !result.facts.cache?.awaited
       if (!isInterruption(result) && !isThrottled) {
         this.#failure = undefined
         this.#queue.releaseOne(this)
@@ -188,7 +188,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
    * - After an earlier probe has failed, resolves to `undefined`.
    * - Otherwise sends the probe out of turn, because the caller has no error to report yet.
    */
-  async #probeInTurn(scope: Doubt, signal: AbortSignal): Promise<Received<A> | undefined> {
+  async #probeInTurn(scope: Doubt, signal: AbortSignal): Promise<AttemptResponse<A> | undefined> {
     const { exchange, request, settings } = this.#write
     const retryAfterMs = this.#failure?.outcome.hintMs
     if (retryAfterMs) await delay(settings.clock, retryAfterMs, signal)
@@ -213,7 +213,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     const result = await withDeadline(settings.clock, limits, (limited) => abortable(first, limited)).catch(() =>
       signal.throwIfAborted(),
     )
-    return result && !isTimeout(result.error) ? result : noResponse()
+    return result && !isTimeout(result.error) ? result : silence()
   }
 
   /** Requests `/readyz` if that is due before the next probe. Ignores every failure, as a gateway may deny the path. */
@@ -229,7 +229,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     if (this.#showsReadiness(result) && this.#scope === scope && dueInMs() <= 0) this.#queue.releaseOne(this)
   }
 
-  #showsReadiness(result: Received<A>): boolean {
+  #showsReadiness(result: AttemptResponse<A>): boolean {
     // A web server may return its application's page for any unknown path.
     if (result.status !== 200 || headerValue(result.headers!, 'content-type').includes('html')) return false
     // A gateway may have its own `/readyz`, so without an Audit-Id, risk only a write that is about to fail anyway.
@@ -242,24 +242,23 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     const failure = this.#failure
     if (!failure || mayBeCorsError(failure)) return false
     // An aggregated API, whose group always has a dot, can hang or fail while the API server is ready.
-    const isDown = isTimeout(failure.error) || (isFromApiServer(failure) && failure.status !== 502)
+    const isDown = isTimeout(failure.error) || isServerFailure(failure)
     return !(isDown && this.#write.request.group.includes('.'))
   }
 
-  #probe(url: string, timeoutMs: number): Promise<Received<A>> {
+  #probe(url: string, timeoutMs: number): Promise<AttemptResponse<A>> {
     const { exchange, request, settings } = this.#write
     const get = { ...this.#write, request: { ...request, verb: 'get' as const, name: PROBE_NAME, subresource: '' } }
     const plan = { url, resourceVersion: undefined }
     const outgoing = { ...outgoingOf(get, plan), method: 'GET', body: undefined }
-    const send = async (signal: AbortSignal | undefined): Promise<Received<A>> => {
+    const send = async (signal: AbortSignal | undefined): Promise<AttemptResponse<A>> => {
       const reply = trackOutgoing(outgoing, () => exchange.sendGet!(url, signal!))
       const result = await abortable(receive(get, plan, reply), signal)
       if (isTimeout(result.error) && url === this.#url) this.#transportError = result.error
       return result
     }
     const limits = { signal: this.#ended.signal, timeoutMs }
-    const failed = (error: unknown): Received<A> => ({ status: 0, error, outcome: { kind: 'failed' } })
-    return withDeadline(settings.clock, limits, send).catch(failed)
+    return withDeadline(settings.clock, limits, send).catch((error: unknown) => noResponse(error))
   }
 
   /** The state of the cluster or API group whose suspected outage holds this write back. */
@@ -283,9 +282,9 @@ function flowOf({ request, exchange: { headers } }: Write<Answered>): string {
 }
 
 /** The result of a probe that got no response. It counts as a network error, not as the caller's own timeout. */
-function noResponse<A>(): Received<A> {
+function silence<A>(): AttemptResponse<A> {
   const error = new Error('The API server did not respond while this write was waiting for it')
-  return { status: 0, error: Object.assign(error, { code: 'ETIMEDOUT' }), outcome: { kind: 'unavailable' } }
+  return noResponse(Object.assign(error, { code: 'ETIMEDOUT' }), true)
 }
 
 /**

@@ -3,7 +3,7 @@ import { hasFiniteBody } from '../../protocol/headers.ts'
 import { isUnstoredSubresource, isTrue } from '../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable } from '../../protocol/resource-version.ts'
 import { awaitedVersion } from '../../retry/classify.ts'
-import type { Attempt, SentAs } from './attempt.ts'
+import type { Attempt } from './attempt.ts'
 import type { Read } from './read.ts'
 import type { Answered } from '../exchange.ts'
 import { CHANGED, type State } from '../tracker/facts.ts'
@@ -12,6 +12,7 @@ import { reportIdleCache } from './read-warnings.ts'
 import { listedName, stateAtVersion, stateOfNotFound, stateOfObject } from './response-state.ts'
 import { type Address, addressOf } from '../tracker/scope-tree.ts'
 import { type Baseline, type VersionTracker, addressIn } from '../tracker/version-tracker.ts'
+import type { AttemptRequest } from '../pin/read-planner.ts'
 
 /**
  * Records a read's result in the tracker, and returns the response for the caller. A list or watch is recorded later,
@@ -70,11 +71,11 @@ class ReadObserver {
     this.#publish(this.#address, stateOfObject(object, this.#address.resource), object)
   }
 
-  listListener(sentAs: SentAs): Listener {
+  listListener(sent: AttemptRequest): Listener {
     const endPending = this.#tracker.recordPendingList(this.#address)
     const onMetadata = (metadata: Metadata): void => {
       endPending()
-      this.#call.availability?.recordList(sentAs, metadata.resourceVersion)
+      this.#call.availability?.recordList(sent, metadata.resourceVersion)
       if (this.#tracker.recordRead(this.#call.request, metadata, this.#baseline) === 'rewound') return
       this.#publishList(metadata.resourceVersion)
       reportIdleCache(this.#call, metadata.resourceVersion)

@@ -1,25 +1,23 @@
 // Runs a get, list or watch. The methods are in the order in which they run:
 //
 // 1. `execute` joins an identical read, or else starts the loop.
-// 2. `attempt` sends the read with its pin. If the pin runs out of time, it hedges with a consistent read.
+// 2. `attempt` plans the read's version, sends it, and records the response.
 // 3. After a failure, the loop calls `describeFailure`, asks the policy, and lets `overrideStep` drop the pin.
 // 4. `deliver` records the final response.
 import { monotonicNow } from '../../lib/clock.ts'
 import type { Instant } from '../../lib/instant.ts'
 import { isObjectRead } from '../../protocol/request-path.ts'
-import { isTimeout } from '../../retry/classify.ts'
+import { type AttemptResponse, followsLag429, isTimeout } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
-import type { Classification, Step, Timing } from '../../retry/policy.ts'
+import type { RequestState, Step, Timing } from '../../retry/policy.ts'
 import type { Answered, SignalSend } from '../exchange.ts'
 import type { Try } from '../history.ts'
-import type { AttemptLimits } from '../pin/next-pin.ts'
 import { ReadPinning } from '../pin/read-pinning.ts'
-import type { Plan } from '../pin/read-planner.ts'
-import type { AttemptEvent } from '../session-events.ts'
-import { type Attempt, type SentAs, outgoingOf, receive, unanswered } from './attempt.ts'
+import type { AttemptRequest, Plan } from '../pin/read-planner.ts'
+import { type Attempt, outgoingOf, receive, withoutResponse } from './attempt.ts'
 import { Call, type CallContext, type CallResult } from './call.ts'
 import { ConsistentRetry } from './consistent-retry.ts'
-import { AbandonedAttempt, Cancellation, type InFlight, endsWithin } from './hedging.ts'
+import { type InFlight, type PlannedAttempt, Race } from './hedging.ts'
 import { trackOutgoing } from './nested-requests.ts'
 import { observeNotFound, observeRead } from './observe-read.ts'
 import { waitsForOwnVersion } from './own-version.ts'
@@ -43,8 +41,8 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     retriedRequestOf(this.settings)?.lagSeenBy<A>(this.log),
   )
   readonly waitsForOwnVersion: boolean = waitsForOwnVersion(this)
-  inFlight: SentAs | undefined
-  abandoned: AbandonedAttempt<A> | undefined
+  readonly overlap: Race<A> = new Race<A>(this)
+  inFlight: AttemptRequest | undefined
   leader: Read<A> | undefined
   sharedSignal: AbortSignal | undefined
 
@@ -70,50 +68,23 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     try {
       return this.withHistory(this.consistentRetry.forCaller(await this.createLoop().run()))
     } finally {
-      this.abandoned?.cancel()
+      this.overlap.cancel()
     }
   }
 
   async attempt(): Promise<Attempt<A>> {
-    const { exchange, log, pinning } = this
-    if (this.abandoned?.won.aborted)
-      return this.#recordCacheHealth(await this.#receive(this.abandoned.attempt, this.abandoned.event))
-
-    const { plan, limits } = this.#choosePin()
-    const sentAs = (this.inFlight = this.#stamp(plan))
-    this.lastAttempt = unanswered(sentAs)
-    const event = log.sent(exchange.method, plan)
-    const earlier = this.abandoned?.isAlive ? this.abandoned : undefined
-    const mayHedge = limits.abandonMs < Infinity
-    const needsStorage = this.request.verb === 'get' && plan.resourceVersion === undefined
-    const recordAvailability = this.availability?.observeAttempt(needsStorage)
-    const cancellation = mayHedge || earlier ? new Cancellation(this.retrySignal) : undefined
-    const signal = cancellation?.signal ?? this.sharedSignal
-    const send: SignalSend<A> = exchange.send
-    const reply = trackOutgoing(outgoingOf(this, plan), async () => {
-      const response = await (signal && send.acceptsSignal ? send(plan.url, signal) : exchange.send(plan.url))
-      sentAs.respondedAt = monotonicNow(this.settings.clock)
-      return response
-    })
-    const started = { sentAs, reply, controller: cancellation?.attach<A>(this, reply) }
-
-    if (mayHedge && !(await endsWithin(this, started, limits.abandonMs))) {
-      this.abandoned = new AbandonedAttempt(this.settings.clock, started, event, limits, pinning.abandon(sentAs))
-      log.abandoned(event, plan, this.msSince(sentAs))
-      this.retrySignal?.throwIfAborted()
-      // The pin has been dropped, so this sends the consistent read.
-      return this.attempt()
-    }
-    const attempt = await this.#receive(earlier ? await earlier.race(started) : started, event, sentAs)
-    recordAvailability?.(attempt)
-    return this.#recordCacheHealth(attempt)
+    const planned = this.planAttempt()
+    // The race calls `send`. If the pin runs out of time, it also plans and sends a consistent read.
+    const request = await this.overlap.send(planned)
+    return this.#record(request, await this.#receive(request))
   }
 
   plan(): Plan {
     return this.pinning.plan()
   }
 
-  #choosePin(): { readonly plan: Plan; readonly limits: AttemptLimits } {
+  /** Chooses the next attempt's version, and how long it may wait for its pin. */
+  planAttempt(): PlannedAttempt {
     const { pinning } = this
     const plan = this.consistentRetry.apply(this.plan(), pinning.resumablePin)
     const wasDropped = pinning.dropReason !== undefined
@@ -123,51 +94,58 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     return { plan: this.plan(), limits }
   }
 
-  /**
-   * Captures the send time and the tracker's baseline. If the plan's version comes from an earlier 429, the baseline of
-   * that earlier attempt is reused.
-   */
-  #stamp(plan: Plan): SentAs {
+  send(plan: Plan, raceSignal?: AbortSignal): InFlight<A> {
+    const { exchange, request } = this
+    const sent = (this.inFlight = this.#stamp(plan))
+    this.lastAttempt = withoutResponse(sent)
+    const event = this.log.sent(exchange.method, plan)
+    const needsStorage = request.verb === 'get' && plan.resourceVersion === undefined
+    const recordAvailability = this.availability?.observeAttempt(needsStorage)
+    const signal = raceSignal ?? this.sharedSignal
+    const send: SignalSend<A> = exchange.send
+    const reply = trackOutgoing(outgoingOf(this, plan), async () => {
+      const response = await (signal && send.acceptsSignal ? send(plan.url, signal) : exchange.send(plan.url))
+      sent.respondedAt = monotonicNow(this.settings.clock)
+      return response
+    })
+    return { sent, reply, reported: { event, sentAt: sent.sentAt }, recordAvailability }
+  }
+
+  /** Captures the send time and the tracker's baseline. A named version reuses the baseline of its 429's attempt. */
+  #stamp(plan: Plan): AttemptRequest {
     const isConsistent = isObjectRead(this.request) && plan.resourceVersion === undefined
-    const sentAs = this.sentNow(plan, isConsistent)
+    const sent = this.sentNow(plan, isConsistent)
     if (isConsistent && this.request.verb === 'list')
-      this.context.tracker.scopes.resolve(this.address).resource.consistentListTick = sentAs.baseline.tick
-    return plan.isNamed && !plan.pin ? { ...sentAs, baseline: this.consistentRetry.named!.attempt.baseline } : sentAs
+      this.context.tracker.scopes.resolve(this.address).resource.consistentListTick = sent.baseline.tick
+    return plan.source === 'named' ? { ...sent, baseline: this.consistentRetry.named!.attempt.baseline } : sent
   }
 
-  /**
-   * Reads an attempt's result, and emits the `response` event.
-   *
-   * @param timed the attempt from whose start the event's `durationMs` is measured
-   */
-  async #receive({ sentAs, reply }: InFlight<A>, event: AttemptEvent, timed = sentAs): Promise<Attempt<A>> {
-    if (sentAs === this.abandoned?.attempt.sentAs || this.abandoned?.isOutrun) this.abandoned = undefined
-    this.inFlight = sentAs
-    this.lastAttempt = unanswered(sentAs)
-    const received = await receive<A>(this, sentAs.plan, reply)
-    const attempt = (this.lastAttempt = this.consistentRetry.record({ ...sentAs, ...received }))
-    this.log.received(event, attempt, this.msSince(timed))
-    return attempt
+  /** Reads and classifies a response, which may belong to an earlier request than the latest. */
+  #receive({ sent, reply }: InFlight<A>): Promise<AttemptResponse<A>> {
+    if (sent !== this.inFlight) this.lastAttempt = withoutResponse(sent)
+    this.inFlight = sent
+    return receive<A>(this, sent.plan, reply)
   }
 
-  /** Updates the watch cache's health after a success or a missing response. `overrideStep` handles HTTP errors. */
-  #recordCacheHealth(attempt: Attempt<A>): Attempt<A> {
+  /** Reports a response, and records what it shows about the server. `overrideStep` handles a pin's HTTP errors. */
+  #record({ sent, reported, recordAvailability }: InFlight<A>, response: AttemptResponse<A>): Attempt<A> {
+    const attempt = (this.lastAttempt = { ...sent, ...response })
+    this.consistentRetry.record(attempt)
+    this.log.received(reported.event, attempt, this.msSince(reported))
+    recordAvailability?.(attempt)
     if (attempt.outcome.kind === 'ok') this.pinning.afterSuccess(attempt)
-    else if (attempt.status === 0) this.pinning.observer.recordSilence(attempt, attempt.error)
+    else if (attempt.facts.responder === 'none') this.pinning.observer.recordSilence(attempt, attempt.error)
     this.reportWarnings(attempt)
     reportPoll(this.context.tracker, this, attempt)
     return attempt
   }
 
-  override describeFailure(failed: Attempt<A>, earlier: number): Classification {
-    const { status, outcome } = failed
-    const classified = super.describeFailure(failed, earlier)
-    if (outcome.kind !== 'behind') return classified
+  override describeFailure(failed: Attempt<A>, earlier: number): RequestState {
+    const state = super.describeFailure(failed, earlier)
+    if (failed.outcome.kind !== 'behind') return state
     const unpinnedMisses = this.log.tries.filter((each) => each.outcome === 'behind' && each.resourceVersion === '')
     return {
-      ...classified,
-      // A 429 asks the client to slow down, even if it also says that the cache is behind.
-      outcome: status === 429 ? { ...outcome, kind: 'throttled' } : outcome,
+      ...state,
       // After the pin is dropped, count only unpinned failures, so that the consistent read gets its own retries.
       earlier: this.pinning.dropReason ? unpinnedMisses.length : earlier,
       ownVersionWaitMs: this.waitsForOwnVersion ? this.msSince(failed) : undefined,
@@ -175,7 +153,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   }
 
   overrideStep(failed: Attempt<A>, step: Step, timing: Timing): NextStep | undefined {
-    if (failed.plan.isNamed && failed.outcome.kind === 'rejected') return { action: 'wait', ms: 0 }
+    if (followsLag429(failed.plan) && failed.outcome.kind === 'rejected') return { action: 'wait', ms: 0 }
     return this.pinning.afterFailure(failed, step, timing)
   }
 
@@ -183,22 +161,6 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     this.lastFailure = this.consistentRetry.forCaller(failed)
     if ('ms' in step) this.inFlight = undefined
     this.logFailure(failed, step, isOverridden && step.action !== 'wait' ? this.pinning.dropReason : undefined)
-  }
-
-  /** Returns a signal that ends the retry delay early if an abandoned attempt supplies the result. */
-  onDelay(): AbortSignal | undefined {
-    return this.abandoned?.won
-  }
-
-  /** If an abandoned attempt has received a Retry-After, the time until that delay ends. */
-  get minDelayMs(): number {
-    return (this.abandoned?.retryAt ?? -Infinity) - monotonicNow(this.settings.clock)
-  }
-
-  /** Before the read fails, waits for any abandoned attempt. Resolves to true if that attempt supplies the result. */
-  beforeStop(): Promise<boolean> | undefined {
-    const { abandoned } = this
-    return abandoned?.ended.then(() => abandoned.won.aborted)
   }
 
   /** Records the final response and returns it. Earlier attempts are not recorded, as the caller never sees them. */

@@ -1,10 +1,10 @@
 import type { Instant } from '../../lib/instant.ts'
 import type { Answered } from '../exchange.ts'
 import type { ReadPinning } from '../pin/read-pinning.ts'
-import type { SentAs } from './attempt.ts'
 import type { Call, CallResult } from './call.ts'
 import type { ConsistentRetry } from './consistent-retry.ts'
-import type { AbandonedAttempt } from './hedging.ts'
+import type { Race } from './hedging.ts'
+import type { AttemptRequest } from '../pin/read-planner.ts'
 
 /** `ReadCall` as its helpers see it, declared here to avoid an import cycle. Only `SharedReads` sets its members. */
 export interface Read<A extends Answered> extends Call<A> {
@@ -13,9 +13,8 @@ export interface Read<A extends Answered> extends Call<A> {
   /** Time, not the number of attempts, limits the wait for the caller's resource version or continue token. */
   readonly waitsForOwnVersion: boolean
   /** The attempt in flight; `undefined` while the read waits to be sent. */
-  readonly inFlight: SentAs | undefined
-  /** A pinned attempt that has run out of time, but may still supply the result. */
-  readonly abandoned: AbandonedAttempt<A> | undefined
+  readonly inFlight: AttemptRequest | undefined
+  readonly overlap: Race<A>
   /** When the call was made, which decides whether it falls within `pinWindowMs` of a write. */
   calledAt: Instant
   /** The read whose request this one has joined. */

@@ -2,12 +2,12 @@
 // loop passes one `RetriedRequest` to all those calls. They are then reported as one request, with one history.
 import { elapsedMs, instantNow } from '../../lib/instant.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
-import type { Outcome } from '../../retry/classify.ts'
+import { type AttemptResponse, type Outcome, followsLag429 } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
 import type { Answered } from '../exchange.ts'
 import type { Try } from '../history.ts'
 import { RETRIED_REQUEST, type RequestOptions, SINGLE_ATTEMPT, type Settings } from '../options.ts'
-import type { Attempt, AttemptInput, Received } from './attempt.ts'
+import type { Attempt, AttemptInput } from './attempt.ts'
 import type { CallLog } from './call-log.ts'
 import type { NamedVersion, SeenLag } from './consistent-retry.ts'
 
@@ -67,7 +67,7 @@ export class RetriedRequest {
    */
   outcomeOf(ofError: Outcome): Outcome {
     const attempt = this.#latest?.lastAttempt
-    return attempt?.plan.isNamed && ofError.kind === 'throttled' ? attempt.outcome : ofError
+    return attempt && followsLag429(attempt.plan) && ofError.kind === 'throttled' ? attempt.outcome : ofError
   }
 
   /**
@@ -75,19 +75,19 @@ export class RetriedRequest {
    *
    * @param fallback the log for a failure that the session has not seen, such as that of discovery
    */
-  failed(failure: Received<unknown>, step: NextStep, fallback?: CallLog): CallLog | undefined {
+  failed(failure: AttemptResponse, step: NextStep, fallback?: CallLog): CallLog | undefined {
     const call = this.#latest
     const attempt = (call?.leader ?? call)?.lastAttempt
     // If the read joined another call's request, report the failure under that call's request.
     const log = call?.leader?.log.withHistory(this.tries) ?? call?.log ?? fallback
-    log?.failed({ ...attempt, status: attempt?.status ?? failure.status, outcome: failure.outcome }, step)
+    log?.failed({ ...(attempt ?? failure), outcome: failure.outcome }, step)
     this.#latest = undefined
     this.#failed = call
     return log
   }
 
   /** Logs a stream's failed attempt, which is retried after `ms`. Without `ms`, the failure is final. */
-  retryAfter(failure: Received<unknown>, ms: number | undefined): void {
+  retryAfter(failure: AttemptResponse, ms: number | undefined): void {
     this.failed(failure, ms ? { action: 'wait', ms } : { action: 'surface' })
     if (!ms) this.reset()
   }

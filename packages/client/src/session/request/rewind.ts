@@ -6,12 +6,13 @@ import type { Answered } from '../exchange.ts'
 import { metadataOf } from '../observe-stream.ts'
 import { addressOf } from '../tracker/scope-tree.ts'
 import type { VersionTracker } from '../tracker/version-tracker.ts'
+import { pinOf } from '../pin/read-planner.ts'
 
 export function suggestsRewind({ request, pinning, log }: Read<Answered>, last: Attempt<Answered>): boolean {
   if (!last.reply || request.verb !== 'get' || log.giveUpReason) return false
   // Suspect a storage restore if the read gave up on a pin that the server had not reached. Also suspect one if a 504
   // was followed by an unpinned 404. Unlike an object, a 404 has no version that would reveal the restore.
-  return pinning.wasMissed || (pinning.observer.hasReceived504 && last.status === 404 && !last.plan.pin)
+  return pinning.wasMissed || (pinning.observer.hasReceived504 && last.status === 404 && !pinOf(last.plan))
 }
 
 /**

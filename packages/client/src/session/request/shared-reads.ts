@@ -113,13 +113,13 @@ function canJoin(leader: Read<Answered>, call: Read<Answered>): boolean {
   // Do not join a leader that retries at the version from an earlier 429. It may miss writes made since then.
   if (leader.consistentRetry.named !== call.consistentRetry.named) return false
   // Do not join while the leader's abandoned attempt can still win. Its pin may be too old for this caller.
-  if (leader.abandoned?.isAlive) return false
+  if (leader.overlap.isOpen) return false
   // A caller with a timeout does not join a leader that is waiting to retry. The delay could outlast the timeout, even
   // if the server has already recovered.
   const isWaitingToRetry = !leader.inFlight && leader.log.tries.length > 0
   if (isWaitingToRetry && (call.pinning.hasHiddenTimeout || deadlineOf(call.signal))) return false
-  const { resourceVersion: offered, pin } = leader.inFlight?.plan ?? leader.plan()
-  if (isComparable(pin) && !leader.pinning.isInTimeFor(call.pinning)) return false
+  const { resourceVersion: offered, source } = leader.inFlight?.plan ?? leader.plan()
+  if (source === 'pin' && isComparable(offered) && !leader.pinning.isInTimeFor(call.pinning)) return false
   // Join a consistent read only before it is sent. After that, its response may miss a more recent write.
   if (offered === undefined) return !leader.inFlight
   const needed = call.plan().resourceVersion

@@ -9,6 +9,7 @@ import { addressOf } from '../tracker/scope-tree.ts'
 import type { VersionTracker } from '../tracker/version-tracker.ts'
 import { sendCheck } from './attempt.ts'
 import type { Read } from './read.ts'
+import { type Plan, pinOf } from '../pin/read-planner.ts'
 
 const WATCH_PARAMETER = /([?&])(watch|sendInitialEvents|allowWatchBookmarks|timeoutSeconds)(=[^&#]*)?(?=[&#]|$)/g
 
@@ -19,10 +20,10 @@ const WATCH_PARAMETER = /([?&])(watch|sendInitialEvents|allowWatchBookmarks|time
 export function versionToCheck(tracker: VersionTracker, watch: Read<Answered>): string | undefined {
   const { request, settings } = watch
   if (request.verb !== 'watch' || settings.fallback === 'error' || settings.consistent) return undefined
-  const { url, pin } = watch.plan()
+  const plan = watch.plan()
   const { lag } = tracker.scopes.resolve(addressOf(request)).resource
-  if (url === watch.url || !isOpen(lag)) return undefined
-  const version = pin ?? lag.missed
+  if (plan.url === watch.url || !isOpen(lag)) return undefined
+  const version = pinOf(plan) ?? lag.missed
   return isNewer(version, lag.served) ? version : undefined
 }
 
@@ -35,11 +36,11 @@ export async function checkCacheForWatch(watch: Read<Answered>, version: string)
   const sentAt = monotonicNow(settings.clock)
   // Treat the request as a get, so that its body is read and its connection is freed.
   const input = { ...watch, request: { ...request, verb: 'get' as const } }
-  const plan = { url, resourceVersion: version, pin: version }
+  const plan: Plan = { url, resourceVersion: version, source: 'pin' }
   const { outcome } = await sendCheck(input, plan)
-  if (outcome.kind === 'ok') pinning.observer.record('served', { plan, sentAt })
+  if (outcome.kind === 'ok') pinning.observer.record('served', plan, sentAt)
   if (outcome.kind !== 'behind') return
-  pinning.observer.record('missed', { plan, sentAt })
+  pinning.observer.record('missed', plan, sentAt)
   pinning.observe({ kind: 'stalled-watch' }, plan)
   watch.log.bypassed('stalled-watch')
 }

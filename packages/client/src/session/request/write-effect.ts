@@ -35,8 +35,8 @@ export function refusalOf(
  * a server is starting or overloaded.
  */
 export function hidesEffect(request: RequestInfo, failed: Attempt<Answered>): boolean {
-  const { status, repeat } = failed
-  if (repeat === 'redirect' || (repeat === 'lost-response' && status !== 0 && status !== 429)) return true
+  const { status, facts, repeat } = failed
+  if (repeat === 'redirect' || (repeat === 'lost-response' && status !== 0 && !facts.isThrottled)) return true
   // Retrying a partly applied collection delete that has a `limit` would delete more objects than the limit.
   return isPartialDeletion(request, failed) && Number(request.query.get('limit')) > 0 && !request.query.get('continue')
 }
