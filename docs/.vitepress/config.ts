@@ -135,6 +135,7 @@ const manualSidebar = [
       { text: 'Contributing', link: '/CONTRIBUTING' },
       { text: 'Architecture', link: '/internals/architecture' },
       { text: 'One write and one read', link: '/internals/pinned-read' },
+      { text: 'The timing of a pin', link: '/internals/pin-timing' },
       { text: 'The cost of cached reads', link: '/internals/freshness' },
       { text: 'Tests', link: '/test' },
       { text: 'Recording a real server', link: '/test/conformance/oracle' },

@@ -116,7 +116,7 @@ const READS: Record<string, Read[]> = {
   'After another read has met the stall': getAndList({ isSecond: true }),
 }
 
-it.each(rowsOf('internals/pinned-read.md', ['Read', 'Pinned attempts']))('%s', async (read, attempts, time) => {
+it.each(rowsOf('internals/pin-timing.md', ['Read', 'Pinned attempts']))('%s', async (read, attempts, time) => {
   for (const { url = OBJECT, response = NOT_YET, pinTimeoutMs = Infinity, isSecond, ...limits } of READS[read]!) {
     const respond = ({ searchParams }: URL) => (searchParams.has('resourceVersion') ? response : configMap('a', '7'))
     const { fetch, clock, session } = setup([respond], { pinTimeoutMs })
