@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { NOT_YET, configMap } from '../../test/scripted.ts'
+import { NOT_YET, type Scripted, configMap } from '../../test/scripted.ts'
 import { LIST, OBJECT, after, setup, write } from '../../test/scripted-session.ts'
 import { attachDebugLog } from './debug-log.ts'
 
@@ -28,4 +28,22 @@ it('logs no credentials from the URL, headers, body or error message', async () 
   await expect(fetch('https://me:hunter2@h/api/v1/pods?token=hunter2#hunter2', init)).rejects.toThrow('hunter2')
   expect(lines).toHaveLength(2)
   expect(lines.join()).not.toContain('hunter2')
+})
+
+it.each(['a recovery', 'its time limit'])('counts and logs the time of a hold that ends with %s', async (end) => {
+  const respond = (): Scripted => (clock.now() < 5000 || end !== 'a recovery' ? { status: 502 } : configMap('a', '7'))
+  const { fetch, clock, session } = setup([respond], {
+    resilient: true,
+    waitForServerMs: end === 'a recovery' ? 60_000 : 5000,
+    warn() {},
+  })
+  await fetch(LIST, write)
+  const lines: string[] = []
+  attachDebugLog(session, (line) => lines.push(line))
+  await after(clock, 6000, fetch(LIST, write))
+  expect(session.stats().waitedMs).toBe(5000)
+  expect(lines.slice(0, 2)).toEqual([
+    'freshread #1 holding the write: the server is unavailable',
+    'freshread #1 held for 5000 ms',
+  ])
 })

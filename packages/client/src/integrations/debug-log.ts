@@ -1,8 +1,9 @@
 import { checkSession } from '../adapters/check-session.ts'
+import { monotonicNow } from '../lib/clock.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import type { GiveUpReason, Reason } from '../retry/policy.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import { exhaustedLimits } from '../session/request/call-log.ts'
+import { exhaustedLimits, holds } from '../session/request/call-log.ts'
 import type { AttemptEvent } from '../session/session-events.ts'
 import { errorType, redactUrl } from './redact.ts'
 import { subscribe } from './subscribe.ts'
@@ -33,8 +34,13 @@ export function attachDebugLog(session: FreshReadSession, log: (line: string) =>
   const callNumbers = new WeakMap<RequestInfo, number>()
   /** A description of each request's latest response, if it is more specific than the `reason` of the `wait` event. */
   const details = new WeakMap<RequestInfo, string | undefined>()
+  const heldSince = new WeakMap<RequestInfo, number>()
   let calls = 0
   const write = (request: RequestInfo, message: string): void => {
+    // A held write emits no events, so its next line marks the end of the hold.
+    const since = heldSince.get(request)
+    heldSince.delete(request)
+    if (since !== undefined) write(request, `held for ${Math.round(monotonicNow(session.options.clock) - since)} ms`)
     if (!callNumbers.has(request)) callNumbers.set(request, ++calls)
     log(`freshread #${callNumbers.get(request)} ${message}`)
   }
@@ -52,8 +58,12 @@ export function attachDebugLog(session: FreshReadSession, log: (line: string) =>
     throttled({ request, outcome }) {
       if (outcome.behind) details.set(request, EXPLANATIONS.behind)
     },
-    wait: ({ request, reason, delayMs }) =>
-      write(request, `waiting ${Math.round(delayMs)} ms: ${details.get(request) ?? EXPLANATIONS[reason]}`),
+    wait(event) {
+      const { request, reason, delayMs } = event
+      const action = holds.has(event) ? 'holding the write' : `waiting ${Math.round(delayMs)} ms`
+      write(request, `${action}: ${details.get(request) ?? EXPLANATIONS[reason]}`)
+      if (holds.has(event)) heldSince.set(request, monotonicNow(session.options.clock))
+    },
     unpin: ({ request, reason }) => write(request, `dropping the pin: ${EXPLANATIONS[reason]}`),
     'give-up'(event) {
       const limit = exhaustedLimits.get(event) ?? 'maxWaitMs'

@@ -124,7 +124,7 @@ export interface SessionStats extends Readonly<Record<keyof SessionEvents, numbe
   readonly pinned: number
   /** Calls that joined another call's request. */
   readonly shared: number
-  /** The sum of the delays scheduled between attempts. */
+  /** The sum of the delays scheduled between attempts, and of the times for which writes were held. */
   readonly waitedMs: number
 }
 

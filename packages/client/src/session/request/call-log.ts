@@ -20,6 +20,9 @@ export const exhaustedLimits: WeakMap<object, TimeLimit> = /* @__PURE__ */ share
   () => new WeakMap(),
 )
 
+/** The `wait` events of held writes. */
+export const holds: WeakSet<object> = /* @__PURE__ */ sharedState('holds', () => new WeakSet())
+
 interface Outputs {
   readonly events: SessionEmitter
   readonly counters: Counters
@@ -79,12 +82,9 @@ export class CallLog {
 
   /** Emits `wait` for a write that is held until the server is up. `delayMs` is 0, because the delay is unknown. */
   held(): void {
-    this.#outputs.events.emit('wait', {
-      request: this.request,
-      attempt: this.#attempt + 1,
-      reason: 'unavailable',
-      delayMs: 0,
-    })
+    const event = { request: this.request, attempt: this.#attempt + 1, reason: 'unavailable', delayMs: 0 } as const
+    holds.add(event)
+    this.#outputs.events.emit('wait', event)
   }
 
   sent(method: string, { url, resourceVersion, source }: Plan): AttemptEvent {
