@@ -63,8 +63,13 @@ export class CallTime {
     return !!this.#options.waitForServerMs
   }
 
+  /** The monotonic time of the call's clock. */
+  get now(): number {
+    return monotonicNow(this.#options.clock)
+  }
+
   get elapsedMs(): number {
-    return monotonicNow(this.#options.clock) - this.start.monotonic
+    return this.now - this.start.monotonic
   }
 
   /** The names of the options that limit this call's retries, during an outage and otherwise. */

@@ -16,8 +16,9 @@ import { anySignal } from '../lib/any-signal.ts'
 import { type Clock, delay } from '../lib/clock.ts'
 import type { CallTime } from './call-time.ts'
 import type { AttemptResponse, Outcome } from './classify.ts'
-import { type GiveUpReason, type RequestState, type Step, type Timing, nextDelay, ruleFor } from './policy.ts'
-import type { Delay, TrafficControl } from './traffic-control.ts'
+import { nextDelay, ruleFor } from './policy.ts'
+import type { Delay, GiveUpReason, RequestState, Step, Timing } from './policy.ts'
+import type { TrafficControl } from './traffic-control.ts'
 
 /** `fall-back` sends a different request instead of a retry, so it needs neither the retry budget nor a queue. */
 export type NextStep = Step | { readonly action: 'fall-back'; readonly ms: number }

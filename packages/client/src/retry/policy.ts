@@ -39,18 +39,21 @@ export type GiveUpReason = 'deadline' | 'retry-budget' | 'policy'
 /** How a retry is rate-limited after its delay: by the retry budget, its resource's queue or the outage queue. */
 export type Pacing = 'retry-budget' | 'resource' | 'outage'
 
+/** The wait before the next attempt. */
+export interface Delay {
+  readonly ms: number
+  readonly pacing?: Pacing | undefined
+  /**
+   * The call would get this retry even without `waitForServerMs`, so it may be sent even if the outage queue does not
+   * admit it in time.
+   */
+  readonly isDefaultRetry?: boolean
+}
+
 /** What follows a failed attempt. */
 export type Step =
-  /**
-   * Retry after `ms`. `isDefaultRetry` means that the call would get this retry even without `waitForServerMs`. Such a
-   * retry may be sent even if the outage queue does not admit it in time.
-   */
-  | {
-      readonly action: 'wait'
-      readonly ms: number
-      readonly pacing?: Pacing | undefined
-      readonly isDefaultRetry?: boolean
-    }
+  /** Retry after the delay. */
+  | ({ readonly action: 'wait' } & Delay)
   /** The failure is transient, but is not retried any further. */
   | { readonly action: 'give-up'; readonly reason: GiveUpReason }
   /** The failure is permanent. */

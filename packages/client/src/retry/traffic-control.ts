@@ -1,5 +1,5 @@
 // Connects one call to the state that it shares with others: the retry budget, the queues and the cluster's state.
-import { type Clock, monotonicNow } from '../lib/clock.ts'
+import type { Clock } from '../lib/clock.ts'
 import { logWarning } from '../lib/warnings.ts'
 import { withoutUserInfo } from '../protocol/user-info.ts'
 import { type RetryBudget, waitersBucket } from './budget.ts'
@@ -8,7 +8,7 @@ import { type AttemptResponse, isUnreachable } from './classify.ts'
 import { type ClusterState, clusterStateOf } from './cluster-state.ts'
 import { describeOutage } from './outage-cause.ts'
 import { StartUpGrace } from './start-up.ts'
-import type { RequestState, Pacing, Step } from './policy.ts'
+import type { Delay, Pacing, RequestState, Step } from './policy.ts'
 import type { ProbeQueue, Turn } from './probe-queue.ts'
 import { mayBeStartUpDenial, refusesImpersonation } from './refusals.ts'
 import { SLOW_MS } from './time-left.ts'
@@ -29,13 +29,6 @@ export interface Destination {
   readonly wasAllowed?: boolean | undefined
   /** Logs a lasting outage. If it is absent, outages are not logged. */
   readonly warn?: ((message: string) => void) | undefined
-}
-
-/** The wait before the next attempt. */
-export interface Delay {
-  readonly ms: number
-  readonly pacing?: Pacing | undefined
-  readonly isDefaultRetry?: boolean
 }
 
 export class TrafficControl {
@@ -66,7 +59,7 @@ export class TrafficControl {
 
   /** Records a 403. It is blamed on a starting server only during a grace period, because the denial may be real. */
   async #recordDenial(attempt: AttemptResponse): Promise<void> {
-    const now = this.#now
+    const now = this.#time.now
     this.state.recordContact(true, now)
     this.#isStartUpDenial =
       this.#grace.covers(now) && (this.#destination.wasAllowed || (await this.#isStarting(attempt, now)))
@@ -92,7 +85,7 @@ export class TrafficControl {
     const { state } = this
     const { responder, isServing, isThrottled } = attempt.facts
     const isDown = isUnreachable(attempt)
-    if (responder !== 'none' || isDown) state.recordContact(!isDown, this.#now)
+    if (responder !== 'none' || isDown) state.recordContact(!isDown, this.#time.now)
     if (isDown) this.#grace.renew()
     // A 404 or 409 also shows that the server is processing requests. A 429 shows only that its outage is over.
     const isAvailable = isServing && !isStartUpDenial
@@ -109,7 +102,7 @@ export class TrafficControl {
   /** Records that the call is about to wait for the server, and logs an outage that lasts. */
   recordOutage(failed: AttemptResponse): void {
     const { cluster, resource, warn, clock } = this.#destination
-    if (!warn || !this.state.recordFailure(failed.status ? resource : undefined, this.#now)) return
+    if (!warn || !this.state.recordFailure(failed.status ? resource : undefined, this.#time.now)) return
     const problem = describeOutage(failed, resource)
     logWarning(
       { options: { warn, clock } },
@@ -162,9 +155,5 @@ export class TrafficControl {
     const isAdmitted = await queue.waitForTurn(timeoutMs, signal, `${flow} ${status}`, (given) => (turn = given))
     if (isAdmitted) this.#admission = { queue, turn }
     return isAdmitted
-  }
-
-  get #now(): number {
-    return monotonicNow(this.#destination.clock)
   }
 }

@@ -12,7 +12,6 @@ import { SharedReads } from './request/shared-reads.ts'
 import { WriteCall, type WriteContext } from './request/write-call.ts'
 import { type SessionEmitter, createCounters } from './session-events.ts'
 import { VersionTracker } from './tracker/version-tracker.ts'
-import { WarningReporter } from './warnings.ts'
 
 const API_METHOD = /^(GET|HEAD|OPTIONS|POST|PUT|PATCH|DELETE)$/i
 /** Settings with which the session sends a request once and unchanged, and only records the response. */
@@ -32,8 +31,7 @@ export class SessionCore {
       tracker: new VersionTracker(settings.maxObjects, session),
       events: session,
       counters: createCounters(),
-      warnings: new WarningReporter(session),
-      sharedReads: new SharedReads(() => this.context.counters.shared++),
+      sharedReads: new SharedReads(),
       doubtfulWrites: new DoubtfulWrites(),
     }
   }

@@ -5,22 +5,22 @@ import type { RequestInfo } from '../protocol/request-path.ts'
 import { secretRedactor } from '../protocol/redaction.ts'
 import type { SessionEmitter } from './session-events.ts'
 
-/** Emits each distinct `Warning` header of a cluster once, or logs it if the session has no listener. */
-export class WarningReporter {
-  readonly #session: SessionEmitter & WarningSession
-
-  constructor(session: SessionEmitter & WarningSession) {
-    this.#session = session
-  }
-
-  /** @param body the request body, which is used to redact any Secret values that a warning quotes */
-  report(request: RequestInfo, headers: HeaderLookup, body?: unknown): void {
-    const messages = parseWarnings(headers)
-    const redact = messages.length > 0 ? secretRedactor(request, body) : undefined
-    for (const message of redact ? messages.map(redact) : messages) {
-      const key = `${clusterKey(request)} ${message}`
-      if (!isNewWarning(this, 'server', key) || this.#session.emit('warning', { request, message })) continue
-      warnOnce(this.#session, 'server', `Kubernetes warning (${request.verb} ${request.resource}): ${message}`, key)
-    }
+/**
+ * Emits each distinct `Warning` header of a cluster once, or logs it if the session has no listener.
+ *
+ * @param body the request body, which is used to redact any Secret values that a warning quotes
+ */
+export function reportServerWarnings(
+  session: SessionEmitter & WarningSession,
+  request: RequestInfo,
+  headers: HeaderLookup,
+  body?: unknown,
+): void {
+  const messages = parseWarnings(headers)
+  const redact = messages.length > 0 ? secretRedactor(request, body) : undefined
+  for (const message of redact ? messages.map(redact) : messages) {
+    const key = `${clusterKey(request)} ${message}`
+    if (!isNewWarning(session, 'server event', key) || session.emit('warning', { request, message })) continue
+    warnOnce(session, 'server', `Kubernetes warning (${request.verb} ${request.resource}): ${message}`, key)
   }
 }

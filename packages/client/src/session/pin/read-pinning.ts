@@ -1,6 +1,5 @@
 // `pin/` decides which resource version each attempt of a read carries. Start with `next-pin.ts`, the state machine.
 // `ReadPinning`, in this file, runs that machine for one call, and turns its states into URLs and delays.
-import { monotonicNow } from '../../lib/clock.ts'
 import { hasHiddenDeadline } from '../../lib/deadline.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
 import { ANY_VERSION } from '../../protocol/resource-version.ts'
@@ -33,6 +32,8 @@ interface PinningInput extends PlanInput {
   readonly signal: AbortSignal | undefined
   readonly exchange: object & { readonly hasTimeout?: boolean | undefined }
   readonly time: CallTime
+  readonly address: Address
+  readonly tracker: VersionTracker
 }
 
 type Failure = AttemptRequest & AttemptResponse
@@ -43,18 +44,14 @@ export class ReadPinning {
   /** Whether any caller that waits for this request may have a timeout of unknown length. */
   hasHiddenTimeout: boolean
   readonly #input: PinningInput
-  readonly #address: Address
-  readonly #tracker: VersionTracker
   #pin: Pin = INITIAL_PIN
 
-  constructor(input: PinningInput, address: Address, tracker: VersionTracker) {
-    const { signal, exchange, request } = input
+  constructor(input: PinningInput) {
+    const { signal, exchange, request, address, tracker } = input
     this.observer = new CacheObserver(input, address, tracker)
     this.kept = new KeptPin(address, tracker)
     this.hasHiddenTimeout = exchange.hasTimeout || hasHiddenDeadline(signal) || request.query.has('timeout')
     this.#input = input
-    this.#address = address
-    this.#tracker = tracker
   }
 
   get dropReason(): DropReason | undefined {
@@ -85,7 +82,7 @@ export class ReadPinning {
     if (why) return planRead(input, CONSISTENT)
     // A get soon falls back to etcd, as do later gets. At the kept pin, it could return an older object after them.
     const followsWrites = input.request.verb === 'get' && input.settings.fallback === 'unpin'
-    return planRead(input, followsWrites ? this.#tracker.requiredFreshness(this.#address) : this.kept.required)
+    return planRead(input, followsWrites ? input.tracker.requiredFreshness(input.address) : this.kept.required)
   }
 
   /**
@@ -103,7 +100,7 @@ export class ReadPinning {
     if (plan.source !== 'pin' || plan.resourceVersion === ANY_VERSION) return NO_LIMITS
     const isOvertaken = this.#input.request.verb === 'list' && this.#mayBypass(plan) && this.kept.isOvertaken
     const situation = this.observe({ kind: isOvertaken ? 'overtaken' : 'sending' }, plan)
-    if (this.#pin.name === 'probing') this.observer.record('probe-sent', plan, monotonicNow(this.#input.settings.clock))
+    if (this.#pin.name === 'probing') this.observer.record('probe-sent', plan, this.#input.time.now)
     return attemptLimits(this.#pin, situation)
   }
 

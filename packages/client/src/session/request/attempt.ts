@@ -2,11 +2,13 @@ import { ownError } from '../../lib/caller-stack.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { type RequestInfo, isUnstoredSubresource } from '../../protocol/request-path.ts'
+import type { CallTime } from '../../retry/call-time.ts'
 import { type AttemptResponse, type ResponseHead, classified, noResponse, responseIn } from '../../retry/classify.ts'
 import { withImpliedHeaders } from '../../retry/implied-headers.ts'
 import type { Repeat } from '../../retry/repeats.ts'
 import type { Answered, OwnExchange } from '../exchange.ts'
 import type { AttemptRequest, Plan, PlanInput } from '../pin/read-planner.ts'
+import type { VersionTracker } from '../tracker/version-tracker.ts'
 import { type Outgoing, trackOutgoing } from './nested-requests.ts'
 
 /** One HTTP request and its response. */
@@ -17,6 +19,8 @@ export interface Attempt<A> extends AttemptResponse<A>, AttemptRequest {
 
 export interface AttemptInput<A extends Answered> extends Omit<PlanInput, 'calledAt'> {
   readonly session: object
+  readonly time: CallTime
+  readonly tracker: VersionTracker
   readonly exchange: OwnExchange<A>
   readonly signal: AbortSignal | undefined
 }

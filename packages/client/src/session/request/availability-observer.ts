@@ -1,5 +1,4 @@
 // Records what the attempts of a `resilient` call reveal about the availability of its cluster and its API group.
-import { monotonicNow } from '../../lib/clock.ts'
 import { nextSequence } from '../../lib/sequence.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 import type { Status } from '../../protocol/kube-types.ts'
@@ -28,7 +27,7 @@ export class AvailabilityObserver {
 
   /** Returns the cluster's state if it may be down, else the API group's state if it may be down, else `undefined`. */
   get scopeInDoubt(): Doubt | undefined {
-    const now = this.#now
+    const now = this.#call.time.now
     return [this.#cluster, this.#group].find((scope) => !scope.isUp(now))
   }
 
@@ -49,7 +48,8 @@ export class AvailabilityObserver {
       const isLate = result.status === 0 && isTimeout(result.error) && result.plan.resourceVersion === undefined
       let evidence: Evidence = 'none'
       if (isInterruption(result)) evidence = 'failure'
-      else if (result.status === 0 && (isLate || this.#cluster.isSilent(sendTime, this.#now))) evidence = 'timeout'
+      else if (result.status === 0 && (isLate || this.#cluster.isSilent(sendTime, this.#call.time.now)))
+        evidence = 'timeout'
       // A pinned attempt that won a race was served by the watch cache, so it does not prove that storage is up.
       else if (needsStorage && !pinOf(result.plan) && isFromStorage(result, request.verb !== 'get')) evidence = 'proof'
       this.#record(sendTime, result, evidence, true)
@@ -62,8 +62,8 @@ export class AvailabilityObserver {
     return (result) => {
       // A failed probe may confirm a suspected outage, but must not start or prolong one. Behind some gateways, every
       // probe fails even though other requests succeed.
-      const hasFailed = isInterruption(result) && scope.isUnconfirmed(this.#now) && !mayBeCorsError(result)
-      if (hasFailed) scope.restartCountdown(this.#now)
+      const hasFailed = isInterruption(result) && scope.isUnconfirmed(this.#call.time.now) && !mayBeCorsError(result)
+      if (hasFailed) scope.restartCountdown(this.#call.time.now)
       const evidence = isFromStorage(result, false) ? 'proof' : hasFailed ? 'failure' : 'none'
       if (!scope.acceptProbe(sendTime, isInterruption(result))) return
       this.#record(sendTime, result, evidence, scope === this.#cluster)
@@ -75,25 +75,21 @@ export class AvailabilityObserver {
    */
   recordList({ plan, sentAt, baseline }: AttemptRequest, version: unknown): void {
     if (baseline.isConsistent && plan.source !== 'named' && isComparable(version))
-      this.#cluster.record({ at: sentAt, sequence: baseline.tick }, 'proof', this.#now)
+      this.#cluster.record({ at: sentAt, sequence: baseline.tick }, 'proof', this.#call.time.now)
   }
 
   /** Records evidence for the API group and the cluster. */
   #record(sendTime: SendTime, result: AttemptResponse, evidence: Evidence, mayBlameCluster: boolean): void {
     const hasFailed = evidence === 'failure' || evidence === 'timeout'
     const concernsCluster = mayBlameCluster && (isClusterWide(result) || isNotServing(this.#call.request, result))
-    this.#group.record(sendTime, result.status > 0 && !isInterruption(result) ? 'proof' : evidence, this.#now)
-    this.#cluster.record(sendTime, hasFailed && !concernsCluster ? 'none' : evidence, this.#now)
-    if (hasFailed) this.#group.restartCountdown(this.#now, outageError(result))
-    if (hasFailed && concernsCluster) this.#cluster.restartCountdown(this.#now, outageError(result))
+    this.#group.record(sendTime, result.status > 0 && !isInterruption(result) ? 'proof' : evidence, this.#call.time.now)
+    this.#cluster.record(sendTime, hasFailed && !concernsCluster ? 'none' : evidence, this.#call.time.now)
+    if (hasFailed) this.#group.restartCountdown(this.#call.time.now, outageError(result))
+    if (hasFailed && concernsCluster) this.#cluster.restartCountdown(this.#call.time.now, outageError(result))
   }
 
   #sendTimeNow(): SendTime {
-    return { at: this.#now, sequence: nextSequence() }
-  }
-
-  get #now(): number {
-    return monotonicNow(this.#call.settings.clock)
+    return { at: this.#call.time.now, sequence: nextSequence() }
   }
 }
 

@@ -13,7 +13,6 @@ import { followsLag429 } from '../../retry/classify.ts'
 import { MIN_SERVER_WAIT_MS } from '../../retry/time-left.ts'
 import type { Answered } from '../exchange.ts'
 import type { Plan } from '../pin/read-planner.ts'
-import type { VersionTracker } from '../tracker/version-tracker.ts'
 import type { Attempt, AttemptInput } from './attempt.ts'
 
 export interface NamedVersion<A> {
@@ -42,20 +41,18 @@ export class ConsistentRetry<A extends Answered> implements SeenLag<A> {
   named: NamedVersion<A> | undefined
   current: string | undefined
   readonly #read: AttemptInput<A>
-  readonly #tracker: VersionTracker
   #wasRejected = false
 
-  constructor(read: AttemptInput<A>, tracker: VersionTracker, earlier: SeenLag<A> | undefined) {
+  constructor(read: AttemptInput<A>, earlier: SeenLag<A> | undefined) {
     this.named = earlier?.named
     this.current = earlier?.current
     this.#read = read
-    this.#tracker = tracker
   }
 
   /** If an earlier 429 has named a version, adds that to the plan, or `resumablePin` if that is older. */
   apply(plan: Plan, resumablePin: string | undefined): Plan {
     // Forget the version after a rewind or `clear()`, because restored storage may never reach it.
-    if (this.named?.epoch !== this.#tracker.epoch) this.named = undefined
+    if (this.named?.epoch !== this.#read.tracker.epoch) this.named = undefined
     if (!this.named || this.named.recheck === 'due' || plan.resourceVersion === ANY_VERSION) return plan
     const source = isOlder(resumablePin, this.named.version) ? 'resumed-pin' : 'named'
     const version = source === 'named' ? this.named.version : resumablePin
@@ -96,7 +93,7 @@ export class ConsistentRetry<A extends Answered> implements SeenLag<A> {
     const hasWaited = receivedAt.monotonic - sentAt >= MIN_SERVER_WAIT_MS
     if (!hasWaited && !this.#isCatchingUp(facts.cache?.current, version)) return undefined
     if (exchange.canChangeUrl?.() === false) return undefined
-    return { version, attempt, receivedAt, epoch: this.#tracker.epoch }
+    return { version, attempt, receivedAt, epoch: this.#read.tracker.epoch }
   }
 
   /**

@@ -1,6 +1,5 @@
 // A retry library above the session, such as axios-retry or ky, sends each attempt as a new call. This file links those
 // calls, so that the final error still reports that an earlier attempt may have been applied.
-import { monotonicNow } from '../../lib/clock.ts'
 import { digest } from '../../lib/digest.ts'
 import { LruMap } from '../../lib/lru-map.ts'
 import type { Answered } from '../exchange.ts'
@@ -15,13 +14,13 @@ export class DoubtfulWrites {
   readonly #failedAt = new LruMap<number>(MAX_WRITES)
 
   /** Records a failed call. Returns whether it, or an identical one shortly before, may have been applied. */
-  record({ exchange, settings }: Call<Answered>, isInDoubt: boolean): boolean {
+  record({ exchange, settings, time }: Call<Answered>, isInDoubt: boolean): boolean {
     const { method, url, body, isOutermost } = exchange
     // Track a `KubeClient`'s write only if it is idempotent. The client never resends any other write that may have
     // been applied. The key omits a `KubeClient`'s body, because the client may edit the body before resending it.
     if (isOutermost && !settings.idempotent) return isInDoubt
     const key = digest(`${method} ${url} ${typeof body === 'string' && !isOutermost ? body : ''}`)
-    const now = monotonicNow(settings.clock)
+    const { now } = time
     if (!isInDoubt && now - (this.#failedAt.get(key) ?? -Infinity) > MEMORY_MS) return false
     this.#failedAt.set(key, now)
     return true

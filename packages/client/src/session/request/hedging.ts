@@ -3,7 +3,7 @@
 // The pinned attempt may be waiting for a stalled cache, or the server may be slow for every request. With a slow
 // server, starting over could miss a deadline that the pinned attempt would have met. That attempt therefore keeps
 // running, and the first result wins.
-import { monotonicNow, startTimer } from '../../lib/clock.ts'
+import { startTimer } from '../../lib/clock.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { anySignal, releaseWith } from '../../lib/any-signal.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
@@ -61,7 +61,7 @@ export class Race<A extends Answered> implements Overlap {
   }
 
   get minDelayMs(): number {
-    return this.#retryAt - this.#now
+    return this.#retryAt - this.#read.time.now
   }
 
   /** Resolves to the request whose response the read should use. */
@@ -117,7 +117,7 @@ export class Race<A extends Answered> implements Overlap {
   #abandon(pinned: Cancellable<A>, { abandonMs, cancelMs }: AttemptLimits): void {
     const { pinning, log } = this.#read
     const { sent, reported, controller } = pinned
-    const now = this.#now
+    const now = this.#read.time.now
     const won = new AbortController()
     pinning.observe({ kind: 'no-response' }, sent.plan)
     this.#abandoned = pinned
@@ -150,11 +150,11 @@ export class Race<A extends Answered> implements Overlap {
   async #noteRetryAfter({ sent, reply }: InFlight<A>, { status, headers }: ResponseHead): Promise<void> {
     // Use the header at once, because the body may never arrive.
     const { retryAfterMs, isTimedOut } = classify({ status, headers }, this.#read.settings.clock.now())
-    if (retryAfterMs && !isTimedOut) this.#retryAt = this.#now + retryAfterMs
+    if (retryAfterMs && !isTimedOut) this.#retryAt = this.#read.time.now + retryAfterMs
     this.#cancelAfter(MAYBE_STUCK_MS)
     const { facts, outcome } = await receive<A>(this.#read, sent.plan, reply)
     const isFromCache = facts.isTimedOut && outcome.kind === 'behind' && facts.responder === 'api-server'
-    if (facts.retryAfterMs && !isFromCache) this.#retryAt = this.#now + facts.retryAfterMs
+    if (facts.retryAfterMs && !isFromCache) this.#retryAt = this.#read.time.now + facts.retryAfterMs
   }
 
   /** Resolves to whichever responds first. After a transient error of `current`, the abandoned attempt keeps running. */
@@ -169,7 +169,7 @@ export class Race<A extends Answered> implements Overlap {
     const facts = await responded
     if (!facts?.isServing || facts.isThrottled) return current
     // Let a probe run for as long as the winner took, because a slightly later response still shows a healthy cache.
-    this.#cancelAfter(this.#read.pinning.dropReason === 'slow-probe' ? this.#now - current.sent.sentAt : 0)
+    this.#cancelAfter(this.#read.pinning.dropReason === 'slow-probe' ? this.#read.time.now - current.sent.sentAt : 0)
     this.#close()
     return current
   }
@@ -185,10 +185,6 @@ export class Race<A extends Answered> implements Overlap {
     const abandoned = this.#abandoned!
     this.#abandoned = this.won = this.outcome = undefined
     return abandoned
-  }
-
-  get #now(): number {
-    return monotonicNow(this.#read.settings.clock)
   }
 }
 

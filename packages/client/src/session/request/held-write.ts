@@ -11,12 +11,11 @@
 //
 // Released writes are sent in growing batches, and in order within each identity and API group.
 import { withAnySignal } from '../../lib/any-signal.ts'
-import { delay, monotonicNow } from '../../lib/clock.ts'
+import { delay } from '../../lib/clock.ts'
 import { abortable, deadlineOf, withDeadline } from '../../lib/deadline.ts'
 import { headerValue } from '../../protocol/headers.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
 import { type AttemptResponse, isFromApiServer, isServerFailure, isTimeout, noResponse } from '../../retry/classify.ts'
-import type { CallTime } from '../../retry/call-time.ts'
 import type { Doubt } from '../../retry/doubt.ts'
 import type { TrafficControl } from '../../retry/traffic-control.ts'
 import type { QueuedWrite, WriteQueue } from '../../retry/write-queue.ts'
@@ -39,7 +38,6 @@ const RECHECK_MS = 1000
 const IDENTITY_HEADERS = ['authorization', 'impersonate-user', 'impersonate-group']
 
 interface Write<A extends Answered> extends AttemptInput<A> {
-  readonly time: CallTime
   readonly traffic: TrafficControl
   readonly sequence: number
 }
@@ -103,7 +101,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
       } else if (this.#queue.nextOf(this.flow) !== this) {
         await this.#runStep((ended) => delay(settings.clock, RECHECK_MS, ended))
       } else {
-        const rampMs = hasPlaceOnRamp ? 0 : this.#queue.reserve(this.#now)
+        const rampMs = hasPlaceOnRamp ? 0 : this.#queue.reserve(this.#write.time.now)
         if (rampMs <= 0) return undefined
         hasPlaceOnRamp = true
         await delay(settings.clock, rampMs, signal)
@@ -139,13 +137,13 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   /** Releases one write to test the server, if a trial is due. The queue may choose an older write than this one. */
   #startsTrial(scope: Doubt): boolean {
     const hasStarted = !this.isReady && this.#isTrialDue(scope) && this.#queue.startTrial(scope)
-    if (hasStarted) scope.restartCountdown(this.#now)
+    if (hasStarted) scope.restartCountdown(this.#write.time.now)
     return hasStarted
   }
 
   #isTrialDue(scope: Doubt): boolean {
     const afterMs = Math.max(DISTRUST_PROBES_MS, this.#write.settings.waitForServerMs)
-    return !!this.#failure && mayBeCorsError(this.#failure) && scope.untriedMs(this.#now) >= afterMs
+    return !!this.#failure && mayBeCorsError(this.#failure) && scope.untriedMs(this.#write.time.now) >= afterMs
   }
 
   /** Runs one step of the wait. Resolves to `undefined` if `wake()` or the server's recovery interrupts it. */
@@ -218,7 +216,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
 
   /** Requests `/readyz` if that is due before the next probe. Ignores every failure, as a gateway may deny the path. */
   async #checkReadiness(scope: Doubt): Promise<void> {
-    const dueInMs = (): number => DISTRUST_PROBES_MS - scope.untriedMs(this.#now)
+    const dueInMs = (): number => DISTRUST_PROBES_MS - scope.untriedMs(this.#write.time.now)
     if (!this.#mayHide404 || dueInMs() > PROBE_INTERVAL_MS) return
     const { clock } = this.#write.settings
     const { signal } = this.#ended
@@ -264,10 +262,6 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   /** The state of the cluster or API group whose suspected outage holds this write back. */
   get #scope(): Doubt | undefined {
     return this.#isReleased ? undefined : this.#observer.scopeInDoubt
-  }
-
-  get #now(): number {
-    return monotonicNow(this.#write.settings.clock)
   }
 
   get #leftMs(): number {

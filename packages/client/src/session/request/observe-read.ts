@@ -1,4 +1,3 @@
-import { monotonicNow } from '../../lib/clock.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { isUnstoredSubresource, isTrue } from '../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable } from '../../protocol/resource-version.ts'
@@ -10,24 +9,19 @@ import { CHANGED, type State } from '../tracker/facts.ts'
 import { type Listener, type Metadata, metadataOf, observeList, observeWatch } from '../observe-stream.ts'
 import { reportIdleCache } from './read-warnings.ts'
 import { listedName, stateAtVersion, stateOfNotFound, stateOfObject } from './response-state.ts'
-import { type Address, addressOf } from '../tracker/scope-tree.ts'
-import { type Baseline, type VersionTracker, addressIn } from '../tracker/version-tracker.ts'
+import type { Address } from '../tracker/scope-tree.ts'
+import { type Baseline, addressIn } from '../tracker/version-tracker.ts'
 import type { AttemptRequest } from '../pin/read-planner.ts'
 
 /**
  * Records a read's result in the tracker, and returns the response for the caller. A list or watch is recorded later,
  * as the caller reads its body.
  */
-export function observeRead<A extends Answered>(
-  tracker: VersionTracker,
-  call: Read<A>,
-  attempt: Attempt<A>,
-  reply: A,
-): A {
+export function observeRead<A extends Answered>(call: Read<A>, attempt: Attempt<A>, reply: A): A {
   const { request, exchange } = call
   const { status, body, baseline } = attempt
   if (status >= 300 || isUnstoredSubresource(request)) return reply
-  const observer = new ReadObserver(tracker, call, baseline)
+  const observer = new ReadObserver(call, baseline)
   if (request.verb === 'watch') return exchange.heard(reply, observer.watchListener())
   if (request.verb === 'list' && hasFiniteBody(reply.response))
     return exchange.heard(reply, observer.listListener(attempt))
@@ -36,47 +30,39 @@ export function observeRead<A extends Answered>(
 }
 
 /** Records the 404 of a get, whether the transport returned it or threw it. */
-export function observeNotFound(
-  tracker: VersionTracker,
-  call: Read<Answered>,
-  { status, body, baseline }: Attempt<unknown>,
-): void {
+export function observeNotFound(call: Read<Answered>, { status, body, baseline }: Attempt<unknown>): void {
   const { request } = call
   if (status !== 404 || request.verb !== 'get' || isUnstoredSubresource(request)) return
-  new ReadObserver(tracker, call, baseline).recordUnversioned(stateOfNotFound(request, body))
+  new ReadObserver(call, baseline).recordUnversioned(stateOfNotFound(request, body))
 }
 
 class ReadObserver {
-  readonly #tracker: VersionTracker
   readonly #call: Read<Answered>
   readonly #baseline: Baseline
-  readonly #address: Address
 
-  constructor(tracker: VersionTracker, call: Read<Answered>, baseline: Baseline) {
-    this.#tracker = tracker
+  constructor(call: Read<Answered>, baseline: Baseline) {
     this.#call = call
     this.#baseline = baseline
-    this.#address = addressOf(call.request)
   }
 
   recordUnversioned(state: State): void {
-    this.#tracker.recordChange(this.#address)
-    this.#publish(this.#address, state)
+    this.#call.tracker.recordChange(this.#call.address)
+    this.#publish(this.#call.address, state)
   }
 
   recordObject(object: unknown): void {
     const metadata = metadataOf(object)
     if (!metadata) return this.recordUnversioned(CHANGED)
-    if (this.#tracker.recordRead(this.#call.request, metadata, this.#baseline) === 'rewound') return
-    this.#publish(this.#address, stateOfObject(object, this.#address.resource), object)
+    if (this.#call.tracker.recordRead(this.#call.request, metadata, this.#baseline) === 'rewound') return
+    this.#publish(this.#call.address, stateOfObject(object, this.#call.address.resource), object)
   }
 
   listListener(sent: AttemptRequest): Listener {
-    const endPending = this.#tracker.recordPendingList(this.#address)
+    const endPending = this.#call.tracker.recordPendingList(this.#call.address)
     const onMetadata = (metadata: Metadata): void => {
       endPending()
       this.#call.availability?.recordList(sent, metadata.resourceVersion)
-      if (this.#tracker.recordRead(this.#call.request, metadata, this.#baseline) === 'rewound') return
+      if (this.#call.tracker.recordRead(this.#call.request, metadata, this.#baseline) === 'rewound') return
       this.#publishList(metadata.resourceVersion)
       reportIdleCache(this.#call, metadata.resourceVersion)
     }
@@ -90,12 +76,12 @@ class ReadObserver {
     const isRaisable = isListing && request.query.get('resourceVersion') === ANY_VERSION
     const onError = (status: unknown): void => {
       const version = isRaisable && awaitedVersion(status)
-      const now = monotonicNow(this.#call.settings.clock)
+      const now = this.#call.time.now
       const sentAt = this.#baseline.sentAt.monotonic
-      if (version) this.#tracker.health.record(this.#address, { kind: 'lost', version, sentAt }, now)
+      if (version) this.#call.tracker.health.record(this.#call.address, { kind: 'lost', version, sentAt }, now)
     }
     const onEvent = (metadata: Metadata): void => {
-      this.#tracker.recordRead(request, metadata)
+      this.#call.tracker.recordRead(request, metadata)
       const version = metadata.resourceVersion
       // An event is parsed only up to its version, so its labels are unknown.
       const state = isComparable(version) ? ({ kind: 'object', version } as const) : CHANGED
@@ -107,12 +93,12 @@ class ReadObserver {
   }
 
   #publishList(version: unknown): void {
-    const name = listedName(this.#address.namespace, this.#call.request.query.get('fieldSelector'))
-    this.#publish({ ...this.#address, name }, stateAtVersion(version))
+    const name = listedName(this.#call.address.namespace, this.#call.request.query.get('fieldSelector'))
+    this.#publish({ ...this.#call.address, name }, stateAtVersion(version))
   }
 
   #publish(subject: Address, state: State, object?: unknown): void {
     if (this.#call.settings.background) return
-    this.#tracker.recordResponse(subject, state, { baseline: this.#baseline, objects: object ? [object] : [] })
+    this.#call.tracker.recordResponse(subject, state, { baseline: this.#baseline, objects: object ? [object] : [] })
   }
 }

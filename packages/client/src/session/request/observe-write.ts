@@ -1,4 +1,3 @@
-import { monotonicNow } from '../../lib/clock.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { resourceKey } from '../../protocol/cluster.ts'
 import type { Status } from '../../protocol/kube-types.ts'
@@ -12,7 +11,7 @@ import type { Answered } from '../exchange.ts'
 import { CHANGED, type State } from '../tracker/facts.ts'
 import { type Metadata, metadataOf } from '../observe-stream.ts'
 import { stateOfNotFound, stateOfObject } from './response-state.ts'
-import { type Address, addressOf } from '../tracker/scope-tree.ts'
+import type { Address } from '../tracker/scope-tree.ts'
 import { addressIn } from '../tracker/version-tracker.ts'
 
 /**
@@ -20,7 +19,7 @@ import { addressIn } from '../tracker/version-tracker.ts'
  * state.
  */
 export function observeWrite({ tracker, events }: CallContext, call: Call<Answered>, attempt: Attempt<unknown>): void {
-  const { request, settings } = call
+  const { request, time } = call
   const { status, body, baseline, outcome } = attempt
   if (isUnstoredSubresource(request)) return
   if (isRefused(request, status)) {
@@ -28,12 +27,12 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
     if (status !== 404 && status !== 409) return
     const address = writtenAddress(call)
     tracker.recordChange(address)
-    if (status === 409) tracker.scopes.resolve(address).resource.conflictAt = monotonicNow(settings.clock)
+    if (status === 409) tracker.scopes.resolve(address).resource.conflictAt = time.now
     return tracker.recordResponse(address, status === 404 ? stateOfNotFound(request, body) : CHANGED, { baseline })
   }
   if (isDryRun(call)) return
-  const { resource } = tracker.scopes.resolve(addressOf(request))
-  if (outcome.kind === 'ok') resource.latencyMs = monotonicNow(settings.clock) - baseline.sentAt.monotonic
+  const { resource } = tracker.scopes.resolve(call.address)
+  if (outcome.kind === 'ok') resource.latencyMs = time.now - baseline.sentAt.monotonic
 
   const hasResult = outcome.kind === 'ok' && returnsVersion(request)
   const metadata = (hasResult && metadataOf(body)) || {}
@@ -85,8 +84,7 @@ function isFinalized(object: unknown): boolean {
   return kind !== 'Namespace' || !spec?.finalizers?.length
 }
 
-function writtenAddress({ request, exchange }: Call<Answered>): Address {
-  const address = addressOf(request)
+function writtenAddress({ request, exchange, address }: Call<Answered>): Address {
   if (request.name || request.verb !== 'create') return address
   // Creating a Binding is the legacy way to update the pod of the same name.
   const resource = address.resource === 'bindings' ? 'pods' : address.resource

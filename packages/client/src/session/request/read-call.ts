@@ -4,7 +4,6 @@
 // 2. `attempt` plans the read's version, sends it, and records the response.
 // 3. After a failure, the loop calls `describeFailure`, asks the policy, and lets `overrideStep` drop the pin.
 // 4. `deliver` records the final response.
-import { monotonicNow } from '../../lib/clock.ts'
 import type { Instant } from '../../lib/instant.ts'
 import { isObjectRead } from '../../protocol/request-path.ts'
 import { type AttemptResponse, followsLag429, isTimeout } from '../../retry/classify.ts'
@@ -34,10 +33,9 @@ export interface ReadContext extends CallContext {
 
 export class ReadCall<A extends Answered> extends Call<A, ReadContext> implements Read<A> {
   calledAt: Instant = this.time.start
-  readonly pinning: ReadPinning = new ReadPinning(this, this.address, this.context.tracker)
+  readonly pinning: ReadPinning = new ReadPinning(this)
   readonly consistentRetry: ConsistentRetry<A> = new ConsistentRetry<A>(
     this,
-    this.context.tracker,
     retriedRequestOf(this.settings)?.lagSeenBy<A>(this.log),
   )
   readonly waitsForOwnVersion: boolean = waitsForOwnVersion(this)
@@ -47,15 +45,14 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   sharedSignal: AbortSignal | undefined
 
   async execute(): Promise<CallResult<A>> {
-    const { tracker, sharedReads } = this.context
     // Record an abort immediately, because the caller may read again before the transport reports it.
     const removeAbortListener = this.onAbort((reason) => reportTimeout(this, reason))
     try {
-      const version = versionToCheck(tracker, this)
+      const version = versionToCheck(this)
       if (version) await checkCacheForWatch(this, version)
-      const result = await (isShareable(this) ? sharedReads.share<A>(this) : this.runAttempts())
+      const result = await (isShareable(this) ? this.context.sharedReads.share<A>(this) : this.runAttempts())
       if (result.status === 0 && !this.signal?.aborted && isTimeout(result.error)) reportTimeout(this, result.error)
-      if (suggestsRewind(this, result)) void checkForRewind(tracker, this)
+      if (suggestsRewind(this, result)) void checkForRewind(this)
       return result
     } finally {
       removeAbortListener()
@@ -105,7 +102,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     const send: SignalSend<A> = exchange.send
     const reply = trackOutgoing(outgoingOf(this, plan), async () => {
       const response = await (signal && send.acceptsSignal ? send(plan.url, signal) : exchange.send(plan.url))
-      sent.respondedAt = monotonicNow(this.settings.clock)
+      sent.respondedAt = this.time.now
       return response
     })
     return { sent, reply, reported: { event, sentAt: sent.sentAt }, recordAvailability }
@@ -116,7 +113,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     const isConsistent = isObjectRead(this.request) && plan.resourceVersion === undefined
     const sent = this.sentNow(plan, isConsistent)
     if (isConsistent && this.request.verb === 'list')
-      this.context.tracker.scopes.resolve(this.address).resource.consistentListTick = sent.baseline.tick
+      this.tracker.scopes.resolve(this.address).resource.consistentListTick = sent.baseline.tick
     return plan.source === 'named' ? { ...sent, baseline: this.consistentRetry.named!.attempt.baseline } : sent
   }
 
@@ -136,7 +133,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     if (attempt.outcome.kind === 'ok') this.pinning.afterSuccess(attempt)
     else if (attempt.facts.responder === 'none') this.pinning.observer.recordSilence(attempt, attempt.error)
     this.reportWarnings(attempt)
-    reportPoll(this.context.tracker, this, attempt)
+    reportPoll(this, attempt)
     return attempt
   }
 
@@ -165,8 +162,8 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
 
   /** Records the final response and returns it. Earlier attempts are not recorded, as the caller never sees them. */
   override deliver(result: CallResult<A>): A {
-    observeNotFound(this.context.tracker, this, result)
-    return observeRead(this.context.tracker, this, result, super.deliver(result))
+    observeNotFound(this, result)
+    return observeRead(this, result, super.deliver(result))
   }
 
   override get retrySignal(): AbortSignal | undefined {

@@ -6,8 +6,6 @@ import { isTimeout } from '../../retry/classify.ts'
 import { SERVER_WAIT_MS } from '../../retry/time-left.ts'
 import type { Answered } from '../exchange.ts'
 import { isPoll } from '../pin/read-planner.ts'
-import { addressOf } from '../tracker/scope-tree.ts'
-import type { VersionTracker } from '../tracker/version-tracker.ts'
 import type { Attempt } from './attempt.ts'
 import type { Read } from './read.ts'
 
@@ -55,13 +53,13 @@ export function reportIdleCache({ session, pinning, lastAttempt }: Read<Answered
 }
 
 /** Warns once if polls keep scanning etcd. Each such list raises the next one's pin beyond a lagging cache. */
-export function reportPoll(tracker: VersionTracker, call: Read<Answered>, attempt: Attempt<Answered>): void {
-  const { session, request, pinning } = call
+export function reportPoll(call: Read<Answered>, attempt: Attempt<Answered>): void {
+  const { session, request, pinning, tracker, address } = call
   const { outcome, plan, sentAt, respondedAt = sentAt } = attempt
   if (outcome.kind !== 'ok' || !isPoll(request)) return
   // The server reads a consistent list from etcd only after its own wait for the cache has timed out.
   const isFromEtcd = !plan.resourceVersion && respondedAt - sentAt >= SERVER_WAIT_MS - TIMER_SLACK_MS
-  const { resource } = tracker.scopes.resolve(addressOf(request))
+  const { resource } = tracker.scopes.resolve(address)
   resource.pollsFromEtcd = isFromEtcd && pinning.dropReason ? resource.pollsFromEtcd + 1 : 0
   if (resource.pollsFromEtcd < MAX_POLLS_FROM_ETCD) return
   const message =

@@ -4,8 +4,6 @@ import { type Attempt, sendCheck } from './attempt.ts'
 import type { Read } from './read.ts'
 import type { Answered } from '../exchange.ts'
 import { metadataOf } from '../observe-stream.ts'
-import { addressOf } from '../tracker/scope-tree.ts'
-import type { VersionTracker } from '../tracker/version-tracker.ts'
 import { pinOf } from '../pin/read-planner.ts'
 
 export function suggestsRewind({ request, pinning, log }: Read<Answered>, last: Attempt<Answered>): boolean {
@@ -19,9 +17,9 @@ export function suggestsRewind({ request, pinning, log }: Read<Answered>, last: 
  * Lists one object to check whether a GET's pin timed out because storage was restored from a backup. A list's version
  * reveals a restore, but the application may never send a list itself. A failed check is ignored.
  */
-export async function checkForRewind(tracker: VersionTracker, get: Read<Answered>): Promise<void> {
-  const { request, settings } = get
-  const baseline = tracker.baseline({ ...addressOf(request), name: undefined }, instantNow(settings.clock), true)
+export async function checkForRewind(get: Read<Answered>): Promise<void> {
+  const { request, settings, tracker, address } = get
+  const baseline = tracker.baseline({ ...address, name: undefined }, instantNow(settings.clock), true)
   const plan = { url: `${collectionUrl(get)}?limit=1`, resourceVersion: undefined }
   const { body } = await sendCheck(get, plan)
   const version = metadataOf(body)?.resourceVersion

@@ -30,11 +30,6 @@ export function isShareable({ exchange, request, settings }: Read<Answered>): bo
 /** Serves identical concurrent reads with one request. */
 export class SharedReads {
   readonly #flights = new SingleFlight<Leader<Answered>, CallResult<Answered>>()
-  readonly #onJoin: () => void
-
-  constructor(onJoin: () => void) {
-    this.#onJoin = onJoin
-  }
 
   /** Runs a call, or joins an identical one. */
   share<A extends Answered>(call: Read<A>): Promise<CallResult<A>> {
@@ -78,7 +73,7 @@ export class SharedReads {
     // Use the later start time, so that the leader's next attempts stay within `pinWindowMs` for both callers.
     leader.calledAt = laterOf(leader.calledAt, call.calledAt)!
     leader.pinning.kept.include(call.plan())
-    this.#onJoin()
+    call.context.counters.shared++
     // If this follower has a time limit, keep the request running even if the leader's caller aborts. The follower may
     // not have time to start over.
     if ((call.pinning.isTimed || call.pinning.hasHiddenTimeout) && !leader.sharedSignal) {

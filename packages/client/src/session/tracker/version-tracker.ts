@@ -70,14 +70,10 @@ export interface Follower {
   onFact(fact: Fact, objects?: readonly unknown[]): void
 }
 
-let trackers: WeakMap<object, VersionTracker> | undefined
-
-function trackersBySession(): WeakMap<object, VersionTracker> {
-  return (trackers ??= sharedState('trackers', () => new WeakMap<object, VersionTracker>()))
-}
+const trackers = /* @__PURE__ */ sharedState('trackers', () => new WeakMap<object, VersionTracker>())
 
 export function findTracker(session: object): VersionTracker | undefined {
-  return trackersBySession().get(session)
+  return trackers.get(session)
 }
 
 /** Gives caches access to a session's tracker, which is not public. */
@@ -101,7 +97,7 @@ export class VersionTracker {
     this.scopes = new ScopeTree(maxObjects)
     this.health = new CacheHealth(this.scopes)
     this.#events = session
-    trackersBySession().set(session, this)
+    trackers.set(session, this)
   }
 
   requiredFreshness(address: Address): ReadRequirement {
