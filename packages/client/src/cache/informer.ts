@@ -63,6 +63,8 @@ export interface InformerInternals<T extends KubeObject> {
   readonly observers: Set<() => void>
   /** Set if the informer runs only for a wait such as `waitFor`. */
   servesWait?: boolean
+  /** Set if the program cannot configure or read the informer, so warnings must not advise that. */
+  isInternal?: boolean
   /** Lets a wait poll while a WatchList is loading. */
   onWatchList?(settled: AbortSignal): void
 }
@@ -173,7 +175,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       connection: this.#connection,
       repair: this.#repair,
       observers: this.#observers,
-      isView,
+      isReadDirectly: () => !isView && !internalsOf(this).isInternal,
       hasTransform: transform !== undefined,
       reflector: () => this.#reflector,
       stopReason: () => this.#stopReason,
@@ -447,7 +449,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   }
 
   #warnOfWatchListTimeout(): void {
-    if (internalsOf(this).servesWait) return
+    if (internalsOf(this).isInternal) return
     const { client, apiVersion, name } = this.resource
     warnOnce(
       client.session,

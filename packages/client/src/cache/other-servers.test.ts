@@ -1,7 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { item, manualServer, track } from '../../test/manual-server.ts'
-import { statusResponse } from '../../test/stub-client.ts'
-import { KubeCache, type KubeObject } from '../index.ts'
+import { Controller, KubeCache, type KubeObject } from '../index.ts'
 
 type Server = ReturnType<typeof manualServer>
 
@@ -52,17 +51,14 @@ describe("a list without a version, like OpenShift's Projects", () => {
     await interrupt(server)
     await server.clock.step(1000)
     expect(names(await view.list())).toEqual(['b', 'c'])
-    expect(server.takeRequests()).toEqual(['list', 'watch'])
+    expect(server.takeRequests()).toEqual(['list', 'watch 13'])
   })
 
   it("keeps the events' version, so that waitForSession() waits", async () => {
-    const { follow, send, endWatch, overrides, clock, write, warnings } = startServer()
+    const { follow, send, endWatch, clock, write, warnings } = startServer()
     const { informer } = await follow()
     await send('MODIFIED', item('a', 11))
-    overrides.set('watch', () => statusResponse(410))
     await endWatch()
-    await clock.step(2000)
-    overrides.delete('watch')
     await clock.step(10_000)
     await write(item('a', 12))
     const wait = track(informer.waitForSession())
@@ -73,12 +69,91 @@ describe("a list without a version, like OpenShift's Projects", () => {
     expect(warnings).toEqual([])
   })
 
+  describe.each(['the end of the watch', 'a resync'])('that is a second old at %s', (cause) => {
+    it.each([
+      ['ADDED', item('b', 11), [item('a', 5), item('b', 11)]],
+      ['MODIFIED', item('a', 11), [item('a', 11)]],
+      ['DELETED', item('a', 5), []],
+    ])('does not undo the event %s', async (type, object, items) => {
+      const { follow, send, endWatch, clock, storage } = startServer()
+      const { informer } = await follow({ resyncMs: cause === 'a resync' ? 30_000 : 0 })
+      await clock.step(29_900)
+      await send(type, object)
+      if (cause !== 'a resync') await endWatch()
+      await clock.step(1000)
+      expect(informer.store.list()).toEqual(items)
+      storage.items = [...items, item('c', 12)]
+      await clock.step(1000)
+      expect(informer.store.list()).toEqual(storage.items)
+    })
+  })
+
+  it.each([
+    ['pending', 11],
+    ['resolved', 12],
+  ])('leaves the wait for a write at version 12 %s if its item has version %i', async (state, version) => {
+    const { follow, send, endWatch, clock, write, storage } = startServer()
+    const { informer } = await follow()
+    await send('MODIFIED', item('a', 11))
+    await write(item('a', 12))
+    storage.items = [item('a', version)]
+    await endWatch()
+    const wait = track(informer.waitForSession())
+    await clock.step(2000)
+    expect(wait.state).toBe(state)
+  })
+
+  it('makes a view read from the server after a resync', async () => {
+    const server = startServer()
+    const view = await loadView(server, 30_000)
+    await server.send('MODIFIED', item('a', 11))
+    await server.clock.step(30_000)
+    server.storage.items = [item('a', 11), item('b', 12)]
+    expect(names(await view.list())).toEqual(['a', 'b'])
+  })
+
+  it.each([
+    ['has always been empty', [], ['a']],
+    ['has become empty', [item('a', 5)], []],
+  ])('that %s, from %j, leaves %j', async (_, initial, expected) => {
+    const { follow, send, endWatch, clock, storage } = startServer()
+    storage.items = initial
+    const { informer } = await follow()
+    await send('ADDED', item('a', 11))
+    storage.items = []
+    await endWatch()
+    await clock.step(5000)
+    expect(names(informer.store.list())).toEqual(expected)
+  })
+
+  it('is followed by `synced` after a 410', async () => {
+    const { follow, send, clock } = startServer()
+    const { informer } = await follow()
+    const synced = track(new Promise((resolve) => informer.on('synced', resolve)))
+    await send('MODIFIED', item('a', 11))
+    await send('ERROR', { kind: 'Status', code: 410, reason: 'Expired' })
+    await clock.step(1000)
+    expect(synced.state).toBe('resolved')
+  })
+
+  it("causes no warning in a controller's whenIdle()", async () => {
+    const server = startServer()
+    const controller = new Controller({ for: await loadView(server), async reconcile() {} })
+    const stop = new AbortController()
+    const running = controller.run({ signal: stop.signal })
+    await server.send('MODIFIED', item('a', 11))
+    await Promise.all([controller.whenIdle(), server.clock.step(1000)])
+    stop.abort()
+    await running
+    expect(server.warnings).toEqual([])
+  })
+
   it('makes waitForServer() warn, even after an event', async () => {
     const { follow, send, warnings } = startServer()
     const { informer } = await follow()
     await send('MODIFIED', item('a', 11))
     await informer.waitForServer()
-    expect(warnings).toEqual([expect.stringContaining('waitForServer() cannot compare')])
+    expect(warnings).toEqual([expect.stringMatching(/waitForServer\(\) cannot compare.*Read from the server$/)])
   })
 
   it('can lack a write that a GET returns', async () => {
@@ -100,6 +175,15 @@ describe("encoded versions, like those of Karmada's search proxy", () => {
     await informer[method]()
     await informer[method]()
     expect(warnings).toEqual([expect.stringMatching(`${method}.*configmaps.*KubeCache view`)])
+  })
+
+  it('cause a warning for a write that a delete follows', async () => {
+    const { follow, write, remove, warnings, clock } = withListVersion(encode)
+    const { informer } = await follow()
+    await write(item('a', 11))
+    await remove('b')
+    await Promise.all([informer.waitForSession(), clock.step(1000)])
+    expect(warnings).toEqual([expect.stringContaining('waitForSession() cannot compare')])
   })
 
   it('cause no warning if the load followed the write', async () => {

@@ -40,13 +40,13 @@ export class LastingWaits<T extends KubeObject> {
       return this.#waitForVersion(target.resourceVersion, signal)
     const { goals, lookups, waiters, reflector, stopReason } = this.#parts
     const goal = this.#goalOf(this.#factsOf(target))
-    const { lastWrite } = this.#parts.feed
+    const writes = target === 'session' ? [...this.#parts.feed.lastWrites.values()] : []
     return reachGoal({
       judge: () => goals.judge(goal),
       onFresh: (findings) => {
         this.#makeLasting(findings)
         if (target === 'server') this.#warnIfUnproven('waitForServer', goal.facts[0]!)
-        if (target === 'session' && lastWrite) this.#warnIfUnproven('waitForSession', lastWrite)
+        for (const write of writes) this.#warnIfUnproven('waitForSession', write)
       },
       async onDue() {
         if (stopReason()) throw stopReason()
@@ -87,18 +87,20 @@ export class LastingWaits<T extends KubeObject> {
 
   /** Warns if the wait for `change` has ended only because an incomparable version counts as reached. */
   #warnIfUnproven(method: 'waitForServer' | 'waitForSession', change: Fact): void {
-    const { store, resource, isView } = this.#parts
+    const { store, resource, isReadDirectly } = this.#parts
+    if (!isReadDirectly()) return
     const { loadedAt, isListComparable } = this.#progress
     // A later load or a delivered deletion is proof without versions.
     if (change.sequence < loadedAt || (change.state.kind === 'gone' && !store.find(change))) return
     const isStoreComparable = isComparable(store.resourceVersion)
     if (isStoreComparable && (method === 'waitForSession' || isListComparable)) return
-    // Such a view already reads from the server.
-    if (isView && !isStoreComparable) return
     const subject = `${resource.name} (${resource.apiVersion})`
+    // Once events have given a view a numeric version, it reads from a store that is equally stale.
+    const viewHelps = method === 'waitForSession' || (store.resourceVersion !== '' && !isStoreComparable)
     const message =
       `FreshRead: ${method}() cannot compare the resourceVersions of ${subject}, so the store may be stale. ` +
-      'Read from the server, or through a KubeCache view, whose reads ask the server while it has no numeric version'
+      'A Controller also calls this method on its Informers. Read from the server' +
+      (viewHelps ? ', or through a KubeCache view, whose reads ask the server while it has no numeric version' : '')
     warnOnce(resource.client.session, 'informer', message, subject)
   }
 

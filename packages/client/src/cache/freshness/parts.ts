@@ -24,8 +24,9 @@ export interface FreshnessOptions<T extends KubeObject> {
   readonly repair: WatchRepair
   /** Called after each batch of events, error and change of the connection state. */
   readonly observers: Set<() => void>
-  readonly isView: boolean
   readonly hasTransform: boolean
+  /** Whether the program reads the store itself, and not through a view or a function such as `followLogs`. */
+  isReadDirectly(): boolean
   /** Returns the reflector, or `undefined` if the informer is not running. */
   reflector(): Reflector<T> | undefined
   /** Returns the error that waits reject with, once the informer has been stopped. */

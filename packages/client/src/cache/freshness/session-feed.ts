@@ -51,7 +51,8 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
   results: LookupResults
   /** The newest matching object that the session has written or read. It stays set if the object stops matching. */
   newestSelected: Fact | undefined
-  lastWrite: Fact | undefined
+  /** The last write of each kind, so that a deletion does not hide an earlier update. */
+  readonly lastWrites: Map<Fact['state']['kind'], Fact> = new Map()
   hasSeenNamespace = false
   /** When the store last received a list or watch events, as a logical time from `nextSequence()`. */
   progressAt = 0
@@ -101,7 +102,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
     if (!this.judge.concerns(fact, this.judge.subject)) return
     this.hasSeenNamespace ||= Boolean(fact.namespace && fact.name) && state.kind === 'object'
     this.pending.add(fact)
-    if (fact.isWrite) this.lastWrite = fact
+    if (fact.isWrite) this.lastWrites.set(state.kind, fact)
     if (state.kind === 'object') this.#onObject(fact, state)
     if (this.#options.missed.listeners.size > 0) this.#expect(fact, objects as readonly T[])
   }

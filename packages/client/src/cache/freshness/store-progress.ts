@@ -1,6 +1,6 @@
 import { nextSequence } from '../../lib/sequence.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
-import { isComparable, newerOf } from '../../protocol/resource-version.ts'
+import { isComparable } from '../../protocol/resource-version.ts'
 import { objectState, stateOfAbsence, stateOfListing } from '../../session/request/response-state.ts'
 import { attributesOf } from '../../session/tracker/attributes.ts'
 import {
@@ -13,6 +13,7 @@ import {
 } from '../../session/tracker/facts.ts'
 import { subjectOf } from '../store/object-key.ts'
 import type { StoreEvent } from '../store/store.ts'
+import { newestVersion } from '../watch/unversioned-lists.ts'
 import type { Parts } from './parts.ts'
 import type { ReadScope } from './read-scope.ts'
 import { isFresh } from './verdict.ts'
@@ -155,11 +156,4 @@ export class StoreProgress<T extends KubeObject> {
       goals.currentAt = Math.max(goals.currentAt, checkpoint.sentAt!)
     }
   }
-}
-
-function newestVersion(objects: readonly KubeObject[]): string | undefined {
-  return objects.reduce<string | undefined>(
-    (newest, { metadata }) => newerOf(newest, metadata?.resourceVersion),
-    undefined,
-  )
 }

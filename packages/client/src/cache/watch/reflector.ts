@@ -13,6 +13,7 @@ import type { ListWatch } from './list-watch.ts'
 import { storeKey } from '../store/object-key.ts'
 import type { Store, StoreEvent } from '../store/store.ts'
 import { IdleTimer } from './idle-timer.ts'
+import { UnversionedLists } from './unversioned-lists.ts'
 
 /**
  * | State | Request | On success | On failure |
@@ -23,8 +24,8 @@ import { IdleTimer } from './idle-timer.ts'
  *
  * A request whose failure is transient and brief is sent again, without a report or a change of state.
  *
- * If the list had no version, `list` follows every watch. Such a server may start each watch from the present, as
- * OpenShift does for Projects, so a resumed watch would lose changes.
+ * If the list had no version, `watch` lists before it resumes. Such a server may start each watch from the present, as
+ * OpenShift does for Projects, so the watch alone would lose changes.
  */
 type State<T> =
   | { readonly name: 'watch-list'; readonly objects: Map<string, T>; previous?: T | undefined }
@@ -130,7 +131,8 @@ export class Reflector<T extends KubeObject> {
   #useWatchList: boolean
   #watchListSettled: AbortController | undefined
   #isSynced = false
-  #hasListVersion = false
+  /** Set if the last list had no version. */
+  #unversioned: UnversionedLists<T> | undefined
   /** Consecutive connections that made no progress. */
   #failures = 0
   #emptyWatches = 0
@@ -292,8 +294,6 @@ export class Reflector<T extends KubeObject> {
     // Use the wall clock, because node:test's fake timers do not advance the monotonic clock. If the wall clock jumps,
     // at worst one reconnect delay is skipped.
     const expiresAt = clock.now() + MIN_TIMEOUT_SECONDS * 1000
-    if (this.#state.name !== 'watch-list' && !this.#hasListVersion)
-      this.#state = { name: 'list', notOlderThan: MOST_RECENT }
     const state = this.#state
     let failure: unknown
     this.#outageAt = undefined
@@ -303,7 +303,8 @@ export class Reflector<T extends KubeObject> {
       this.#options.onConnect()
       if (state.name === 'watch-list') this.#options.onLoading(true)
       if (state.name === 'list') await this.#list(state.notOlderThan, signal)
-      const hadEvents = await this.#watch(connection, state.name === 'watch')
+      if (state.name === 'watch' && this.#unversioned) await this.#list(MOST_RECENT, signal)
+      const hadEvents = await this.#watch(connection, state.name === 'watch' && !this.#unversioned)
       const hasLasted = monotonicNow(clock) - startedAt >= HEALTHY_MS
       this.#onWatchEnded(hadEvents || hasLasted)
       this.#hasExpired = clock.now() >= expiresAt
@@ -350,15 +351,23 @@ export class Reflector<T extends KubeObject> {
   async #list(notOlderThan: string, signal: AbortSignal): Promise<void> {
     // Never list below the store's version, which may have advanced since this list was scheduled.
     const version = notOlderThan && (newerOf(notOlderThan, this.#store.resourceVersion) ?? notOlderThan)
+    // The list before a resumed watch has no version, so it does not prove that it includes earlier writes.
+    const isResuming = this.#state.name === 'watch' && this.#store.resourceVersion !== ''
     // `onLoading(true)` declares that the list includes all of the session's writes so far. A retry that uses the
     // resourceVersion from a 429 response (`named`) may lack the latest writes, so skip the call.
-    if (!this.#request.named) this.#options.onLoading(version === MOST_RECENT)
+    if (!this.#request.named) this.#options.onLoading(version === MOST_RECENT && !isResuming)
     let previous: T | undefined
     const prepare = (object: T): T => (previous = this.#store.prepareListed(object, previous))
     const call = { ...this.#request.options, signal }
-    const list = await this.#options.listWatch.list(version, this.#store.size, prepare, call)
+    const send = (): Promise<KubeList<T>> => this.#options.listWatch.list(version, this.#store.size, prepare, call)
+    const lagging = this.#isSynced && this.#unversioned?.lagMs ? this.#unversioned : undefined
+    let list = await send()
+    if (lagging?.mayBeBehind(list)) {
+      await delay(this.#options.settings.clock, lagging.lagMs, signal)
+      list = await send()
+    }
     this.#request.reset()
-    this.#replace(list, signal)
+    this.#replace(list, signal, isResuming)
   }
 
   #fallBackToList(error: unknown): void {
@@ -368,10 +377,10 @@ export class Reflector<T extends KubeObject> {
   }
 
   #recover(outcome: Outcome): void {
-    if (!this.#hasListVersion) return
+    const { resourceVersion } = this.#store
     // After a transient error, retry the same request. The version may still be valid, and relisting would add load.
-    if (isTransient(outcome)) return
-    if (this.#state.name === 'list') this.#state = { name: 'list', notOlderThan: MOST_RECENT }
+    if (resourceVersion && isTransient(outcome)) return
+    if (this.#state.name === 'list' || !resourceVersion) this.#state = { name: 'list', notOlderThan: MOST_RECENT }
     else if (outcome.kind === 'gone' || this.#failures + 1 >= MAX_RESUME_ATTEMPTS) this.#startOver()
   }
 
@@ -379,7 +388,8 @@ export class Reflector<T extends KubeObject> {
     if (this.#state.name === 'watch-list') throw new WatchListIgnored()
     const { resourceVersion } = this.#store
     this.#emptyWatches = wasHealthy ? 0 : this.#emptyWatches + 1
-    if (this.#emptyWatches < MAX_RESUME_ATTEMPTS) return
+    // Resume only if the store has a version, which some aggregated APIs do not provide. Otherwise list again.
+    if (resourceVersion && this.#emptyWatches < MAX_RESUME_ATTEMPTS) return
     this.#emptyWatches = 0
     this.#state = { name: 'list', notOlderThan: resourceVersion }
   }
@@ -392,7 +402,7 @@ export class Reflector<T extends KubeObject> {
     } = this.#options
     const { signal } = connection
     const sendInitialEvents = this.#state.name === 'watch-list'
-    const resourceVersion = sendInitialEvents || !this.#hasListVersion ? MOST_RECENT : this.#store.resourceVersion
+    const resourceVersion = sendInitialEvents ? MOST_RECENT : this.#store.resourceVersion
     const timeoutSeconds = Math.round(MIN_TIMEOUT_SECONDS * (1 + random()))
     const onOverdue = (): void => connection.abort(new Error(`The watch outlasted its timeout of ${timeoutSeconds} s`))
     const cancelOverdue = startTimer(clock, onOverdue, timeoutSeconds * 1000 + WATCH_GRACE_MS)
@@ -465,6 +475,7 @@ export class Reflector<T extends KubeObject> {
     const state = this.#state
     if (state.name !== 'watch-list') {
       const before = this.#store.resourceVersion
+      this.#unversioned?.onEvent(event)
       this.#store.apply(event, signal)
       if (this.#store.resourceVersion !== before) this.#resetFailures()
     } else if (event.type === 'BOOKMARK') {
@@ -481,13 +492,12 @@ export class Reflector<T extends KubeObject> {
     }
   }
 
-  #replace(list: KubeList<T>, signal: AbortSignal): void {
+  #replace(list: KubeList<T>, signal: AbortSignal, isResuming = false): void {
     this.#options.onList(list)
-    // Without a list version, keep the events' version, which `waitForSession()` compares with writes. Discard it after
-    // starting over, because the server's versions may have gone backwards.
-    const resourceVersion = list.metadata.resourceVersion || (this.#isSynced ? this.#store.resourceVersion : '')
-    this.#store.replace({ ...list, metadata: { resourceVersion } }, signal)
-    this.#hasListVersion = Boolean(list.metadata.resourceVersion)
+    if (list.metadata.resourceVersion) this.#unversioned = undefined
+    else this.#unversioned ??= new UnversionedLists(this.#store, this.#options.settings.clock)
+    this.#unversioned?.onList(list)
+    this.#store.replace(isResuming && this.#unversioned ? this.#unversioned.toResume(list) : list, signal)
     this.#state = { name: 'watch' }
     this.#options.onLoaded()
     if (!this.#isSynced) {

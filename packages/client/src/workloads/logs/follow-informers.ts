@@ -15,6 +15,7 @@ export function startInformer<T extends KubeObject>(
   selection: Selection,
 ): Informer<T> {
   const informer = new Informer(resource, { ...selection, signal: context.signal })
+  internalsOf(informer).isInternal = true
   const { connection } = internalsOf(informer)
   const grace = new StartUpGrace(false)
   let onFailure = context.outageWarning()

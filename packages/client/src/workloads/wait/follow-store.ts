@@ -22,5 +22,6 @@ export function followStore<T extends KubeObject>(
   // If the informer stops during the wait, the client has been closed.
   informer.on('connection', (state) => state === 'stopped' && onError(informer.lastError as Error))
   internalsOf(informer).servesWait = true
+  internalsOf(informer).isInternal = true
   informer.start()
 }

@@ -5,7 +5,8 @@ import { matchFields } from '../../api/resource/selectors.ts'
 import type { Job } from '../../api/types/objects.generated.ts'
 import { Informer, internalsOf } from '../../cache/informer.ts'
 import { onAbort } from '../../lib/signal.ts'
-import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
+import { isExpiredJob } from '../status/expired-job.ts'
 import { followStore } from './follow-store.ts'
 import { pollIfStalled } from './poll-if-stalled.ts'
 import { type ReadyGoal, type ReadyOptions, readyGoal } from './ready-goal.ts'
@@ -64,6 +65,13 @@ export class ManifestObject extends TrackedObject<KubeObject> {
     this.#watched = { object }
     // Ignore the absence of an object that has never been seen. The first GET reports that error.
     if (object || this.current) this.#update(object)
+  }
+
+  /** Like `follow`, but leaves a Job's deletion to the watch, which may still deliver the Job's result. */
+  followPoll(object: KubeObject | undefined): void {
+    const isGone = !object || object.metadata?.uid !== this.current?.metadata?.uid
+    if (this.goal.isFinal && (isGone || (object.metadata?.deletionTimestamp && !isExpiredJob(object)))) return
+    this.follow(object)
   }
 
   async read(signal: AbortSignal, forMs: number): Promise<void> {
@@ -149,9 +157,9 @@ export class ManifestCollection {
         objects.get(name)?.follow(informer.store.get(name, informer.resource.namespace))
       onChange()
     }
-    const checkList = (items: readonly KubeObject[]): void => {
+    const checkList = ({ items }: KubeList<KubeObject>): void => {
       const listed = new Map(items.map((item) => [item.metadata?.name, item]))
-      for (const [name, object] of objects) object.follow(listed.get(name))
+      for (const [name, object] of objects) object.followPoll(listed.get(name))
       onChange()
     }
     const fail = (error: Error): void => this.#ended.abort(error)

@@ -8,9 +8,10 @@ import { settingsOf } from '../../api/transport/transport.ts'
 import { monotonicNow, startTimer } from '../../lib/clock.ts'
 import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
-import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
+import { isOlder, newerOf } from '../../protocol/resource-version.ts'
 import { briefWaitMs, timeLeftMs } from '../../retry/time-left.ts'
-import { Informer } from '../../cache/informer.ts'
+import { Informer, internalsOf } from '../../cache/informer.ts'
 import { followStore } from './follow-store.ts'
 import { ObjectFinder } from './object-finder.ts'
 import { pollIfStalled } from './poll-if-stalled.ts'
@@ -19,12 +20,15 @@ import { TrackedObject, type WaitGoal } from './tracked-object.ts'
 interface WaitTarget<T extends KubeObject> extends WaitGoal<T> {
   /** Starts with a GET, and rejects if the resource, the namespace or the permission is missing. */
   readonly failFast?: boolean
+  /** Skips watch events that a poll has overtaken, because the goal may remember earlier states. */
+  readonly needsOrder?: boolean
 }
 
 /** Follows one object until it meets a goal. Each instance runs once. */
 export class ObjectWait<T extends KubeObject> {
   readonly target: TrackedObject<T>
   readonly #failFast: boolean
+  readonly #needsOrder: boolean
   readonly #informer: Informer<T>
   readonly #finder: ObjectFinder<T>
   readonly #ended = new AbortController()
@@ -32,6 +36,7 @@ export class ObjectWait<T extends KubeObject> {
   constructor(resource: ResourceClient<T>, name: string, goal: WaitTarget<T>) {
     pathSegment('name', name)
     this.#failFast = goal.failFast ?? false
+    this.#needsOrder = goal.needsOrder ?? false
     this.#informer = new Informer(resource, { fieldSelector: matchFields({ 'metadata.name': name }) })
     this.#finder = new ObjectFinder(resource, name)
     this.target = new TrackedObject(this.#informer, name, goal, this.#ended)
@@ -71,20 +76,21 @@ export class ObjectWait<T extends KubeObject> {
     const informer = this.#informer
     const ended = new AbortController()
     const met = new Promise<T | undefined>((resolve, reject) => {
-      const onObjects = (objects: readonly T[]): void => {
+      const onObjects = (objects: readonly T[], isPoll = false): void => {
         const isFirst = !target.progress.lastSeen
         try {
           const object = this.#finder.find(objects)
           if (target.check(object)) resolve(object)
           else if (isFirst && !object) void target.progress.checkNamespace(ended.signal)
         } catch (error) {
+          // Leave a deletion to the watch, which may still deliver an earlier state that meets the goal.
+          if (isPoll && (error as { code?: unknown } | undefined)?.code === 'ERR_OBJECT_DELETED') return
           reject(error as Error)
         }
       }
       onAbort(target.ended, () => reject(target.ended.reason as Error))
       this.#listIfStalled(onObjects, timeLeftMs(signal), ended.signal)
-      pollIfStalled(informer, onObjects, reject)
-      followStore(informer, () => onObjects(informer.store.list()), reject)
+      this.#follow(onObjects, reject)
     })
     try {
       return await abortable(met, signal)
@@ -92,6 +98,28 @@ export class ObjectWait<T extends KubeObject> {
       ended.abort()
       informer.stop()
     }
+  }
+
+  /** Starts the informer, and reports the states from both its store and the polls. */
+  #follow(onObjects: (objects: readonly T[], isPoll?: boolean) => void, onError: (error: Error) => void): void {
+    const informer = this.#informer
+    const { store } = informer
+    let polledVersion: string | undefined
+    let isBehind = false
+    const onPoll = ({ items, metadata }: KubeList<T>): void => {
+      if (this.#needsOrder) polledVersion = (this.#finder.find(items)?.metadata ?? metadata).resourceVersion
+      onObjects(items, true)
+    }
+    const onChange = (changed?: T): void => {
+      isBehind = isOlder(newerOf(store.resourceVersion, changed?.metadata?.resourceVersion), polledVersion)
+      if (isBehind) return
+      polledVersion = undefined
+      onObjects(store.list())
+    }
+    // A relist advances the store's version only after it has emitted its changes, so check again.
+    internalsOf(informer).observers.add(() => isBehind && informer.running && onChange())
+    pollIfStalled(informer, onPoll, onError)
+    followStore(informer, onChange, onError)
   }
 
   /**

@@ -3,7 +3,7 @@ import { deployment, job } from '../../../test/manifests.ts'
 import { INITIAL_EVENTS_END, bookmark, item, manualServer, track } from '../../../test/manual-server.ts'
 import { startSimulatedCluster } from '../../../test/simulated-cluster.ts'
 import { openResponse, statusResponse } from '../../../test/stub-client.ts'
-import { waitFor, waitForDeletion, waitForManifests, waitForRollout } from '../../index.ts'
+import { followLogs, waitFor, waitForDeletion, waitForJob, waitForManifests, waitForRollout } from '../../index.ts'
 
 function setUp() {
   const server = manualServer([item('a', 5)])
@@ -90,6 +90,54 @@ it('ignores a list that the watch has overtaken', async () => {
   expect(seen.at(-1)).toBe('11')
 })
 
+describe('with a watch that is seven seconds late', () => {
+  async function startLate(initial: ReturnType<typeof item>[]) {
+    const server = setUp()
+    const { clock, maps, send, storage } = server
+    const seen: unknown[] = []
+    storage.items = initial
+    track(waitFor(maps, 'a', (object) => (seen.push(object?.metadata?.resourceVersion), false)))
+    await clock.step(4000)
+    seen.length = 0
+    Object.assign(storage, { items: [item('a', 12)], version: 12 })
+    await clock.step(3000)
+    for (const object of initial) await send('ADDED', object)
+    await send('BOOKMARK', bookmark(10, INITIAL_EVENTS_END))
+    return { ...server, seen }
+  }
+
+  it.each([[[]], [[item('a', 5)]]])('a condition sees no state older than a poll, from %j', async (initial) => {
+    const { send, seen } = await startLate(initial)
+    for (const version of [11, 12, 13]) await send('MODIFIED', item('a', version))
+    expect(seen).toEqual(['12', '12', '13'])
+  })
+
+  it('a condition sees a deletion that only a relist reveals', async () => {
+    const { storage, endWatch, clock, seen } = await startLate([item('a', 5)])
+    Object.assign(storage, { items: [], version: 13 })
+    for (let count = 0; count < 4; count++) {
+      await endWatch()
+      await clock.step(2000)
+    }
+    expect(seen).toEqual(['12', undefined])
+  })
+
+  it.each(['waitForJob', 'waitForManifests'])('%s sees the result of a deleted Job', async (method) => {
+    const cluster = await startSimulatedCluster()
+    const { kube, jobs, run, clock } = cluster
+    const applied = await run(kube.apply(job('a', 'sleep 2', { ttlSecondsAfterFinished: 0 })))
+    const watch = await cluster.server.fetch(
+      '/apis/batch/v1/jobs?watch=1&sendInitialEvents=true&allowWatchBookmarks=true&resourceVersionMatch=NotOlderThan',
+    )
+    const start = () => new Promise<void>((resolve) => void clock.setTimeout(resolve, 7000))
+    const late = new Response(watch.body!.pipeThrough(new TransformStream({ start })))
+    cluster.intercept = (url) => (url.includes('watch=') ? late : undefined)
+    const wait = track(method === 'waitForJob' ? waitForJob(jobs, 'a') : waitForManifests(kube, applied))
+    await clock.step(8000)
+    expect(wait.state).toBe('resolved')
+  })
+})
+
 describe('behind a proxy that buffers watches', () => {
   const limits = { timeoutMs: 6000 }
 
@@ -115,6 +163,13 @@ describe('behind a proxy that buffers watches', () => {
     const { run, kube, applied, lists } = await start([job('a', 'sleep 2'), job('b', 'sleep 2')])
     expect(await run(waitForManifests(kube, applied, limits))).toHaveLength(2)
     expect(lists).toHaveLength(1)
+  })
+
+  it('followLogs does not recommend an option that it lacks', async () => {
+    const { jobs, clock, warnings } = await start(job('a', 'sleep 2'))
+    track(followLogs(jobs, 'a')[Symbol.asyncIterator]().next())
+    await clock.step(61_000)
+    expect(warnings).toEqual([])
   })
 
   it('waitForManifests reports a failed Job', async () => {

@@ -3,7 +3,7 @@ import { collectionPath } from '../../api/transport/paths.ts'
 import { type Informer, internalsOf } from '../../cache/informer.ts'
 import { startWatchdog } from '../../lib/clock.ts'
 import { onAbort } from '../../lib/signal.ts'
-import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { isOlder } from '../../protocol/resource-version.ts'
 
 const POLL_INTERVAL_MS = 5000
@@ -13,11 +13,11 @@ const POLL_INTERVAL_MS = 5000
  * proxy that drops bookmarks or buffers responses, a WatchList never finishes. It stays open nevertheless, because the
  * server may only have queued it.
  *
- * @param onError receives the error that `onObjects` throws
+ * @param onError receives the error that `onList` throws
  */
 export function pollIfStalled<T extends KubeObject>(
   informer: Informer<T>,
-  onObjects: (objects: readonly T[]) => void,
+  onList: (list: KubeList<T>) => void,
   onError: (error: Error) => void,
 ): void {
   const { resource, selection, store } = informer
@@ -33,7 +33,7 @@ export function pollIfStalled<T extends KubeObject>(
       // A failure ends only the polling, because a role without `list` can still finish the WatchList.
       if (!list || signal.aborted) return
       cancel = schedule()
-      if (!isOlder(list.metadata.resourceVersion, store.resourceVersion)) onObjects(list.items)
+      if (!isOlder(list.metadata.resourceVersion, store.resourceVersion)) onList(list)
     }
     let cancel = schedule()
     onAbort(signal, () => cancel())

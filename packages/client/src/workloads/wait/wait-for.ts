@@ -90,7 +90,7 @@ export function waitFor<T extends KubeObject>(
     if ('then' in Object(result)) warnOnce(session, 'wait argument', ASYNC_CONDITION)
     return result
   }
-  return new ObjectWait(resource, name, { isMet }).run(limits)
+  return new ObjectWait(resource, name, { isMet, needsOrder: true }).run(limits)
 }
 
 /**
