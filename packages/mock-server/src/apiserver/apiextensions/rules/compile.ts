@@ -1,12 +1,11 @@
 import { validFieldPath } from '../field-path.ts'
 import type { JsonSchemaProps, ValidationRule } from '../types.ts'
-import { compileExpression } from '../../../lib/cel/compile.ts'
-import { estimateCost } from '../../../lib/cel/cost.ts'
-import { assignTypeNames, maxRequestSizeBytes, structTypes, type DeclType } from '../../../lib/cel/decl-type.ts'
-import { environmentFor, type Preexisting } from '../../../lib/cel/environment.ts'
+import { maxRequestSizeBytes, type DeclType } from '../../../lib/cel/decl-type.ts'
+import type { Preexisting } from '../../../lib/cel/environment.ts'
 import type { Program } from '../../../lib/cel/evaluator.ts'
-import { boolType, optionalType, stringType, type CelType } from '../../../lib/cel/types.ts'
+import { boolType, stringType } from '../../../lib/cel/types.ts'
 import { sameType } from '../../../lib/cel/unify.ts'
+import { ExpressionCache, type CompiledText } from './expression-cache.ts'
 
 /*
  * Compiles the rules of a schema node (`pkg/apiserver/schema/cel: compilation.go`).
@@ -32,7 +31,9 @@ export interface CompilationResult {
   readonly fieldPath: string
 }
 
-let typeCount = 0
+const maxCachedCharacters = 250_000
+/** Shared by all servers, because a test suite loads the same CRDs into a new server for each test. */
+const cache = new ExpressionCache(maxCachedCharacters)
 
 export function compileRules(
   schema: JsonSchemaProps,
@@ -41,37 +42,14 @@ export function compileRules(
 ): CompilationResult[] {
   const rules = schema['x-kubernetes-validations'] ?? []
   if (rules.length === 0) return []
-  // Give the type of `self` a different name on each compilation, so that rules cannot depend on the name.
-  const self = assignTypeNames(declType, `selfType${Date.now() % 1_000_000}${typeCount++ % 1000}`)
-  const structs = structTypes(self)
+  const compile = cache.compilerFor(declType)
   const maxCardinality = BigInt(Math.trunc(maxRequestSizeBytes / (declType.minSerializedSize + 1)))
   return rules.map((rule) => {
-    const oldSelf = rule.optionalOldSelf === true ? optionalType(self.celType) : self.celType
-    const variables = new Map([
-      ['self', self.celType],
-      ['oldSelf', oldSelf],
-    ])
-    const compileText = (text: string): CompiledText => {
-      const compiled = compileExpression(text, { environment: environmentFor(text, preexisting), variables, structs })
-      if (compiled.issues !== undefined) return { issues: compiled.issues }
-      const { checked, outputType, program, instantiation } = compiled
-      const usesOldSelf = checked.variables.has('oldSelf')
-      if (program === undefined) return { outputType, usesOldSelf, instantiation }
-      return { outputType, usesOldSelf, program, maxCost: estimateCost(checked, self).max }
-    }
+    const optionalOldSelf = rule.optionalOldSelf === true
+    const compileText = (text: string): CompiledText =>
+      compile({ text, isStored: preexisting.has(text), optionalOldSelf })
     return compileRule(schema, rule, maxCardinality, compileText)
   })
-}
-
-/** The result of compiling one `rule` or `messageExpression` string. `program` is unset if compilation failed. */
-interface CompiledText {
-  /** The compiler's error messages. */
-  readonly issues?: string
-  readonly instantiation?: string
-  readonly outputType?: CelType
-  readonly usesOldSelf?: boolean
-  readonly program?: Program
-  readonly maxCost?: bigint
 }
 
 function compileRule(

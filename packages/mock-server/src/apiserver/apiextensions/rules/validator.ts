@@ -42,7 +42,10 @@ export interface CelValidator {
   validate(path: FieldPath, value: unknown, old: unknown, budget: number, correlation?: CorrelatedObject): CelOutcome
 }
 
-/** Compiles the CEL rules of a schema. Returns `undefined` if the schema has no rules. */
+/**
+ * Creates a validator that compiles a node's CEL rules when a value first reaches the node. Returns `undefined` if the
+ * schema has no rules.
+ */
 export function newCelValidator(schema: JsonSchemaProps, isResourceRoot: boolean): CelValidator | undefined {
   if (!hasSpineRules(schema)) return undefined
   const node = makeNode(schema, schema, isResourceRoot, schemaDeclType(schema, isResourceRoot))
@@ -91,7 +94,7 @@ function makeNode(
 ): Node | undefined {
   if (!hasRules(rules)) return undefined
   const own = rules['x-kubernetes-validations'] ?? []
-  const compiled =
+  const compile = (): CompilationResult[] =>
     declType === undefined ? [] : compileRules({ ...schema, 'x-kubernetes-validations': own }, declType, storedBefore)
   const isRoot = (node: JsonSchemaProps): boolean => node['x-kubernetes-embedded-resource'] === true
   const items =
@@ -114,7 +117,7 @@ function makeNode(
       ? undefined
       : makeNode(ruleMap, schemaMap, isRoot(schemaMap), declType?.elemType)
   const allOf = (rules.allOf ?? []).flatMap((part) => makeNode(part, schema, isResourceRoot, declType) ?? [])
-  return new Node({ schema, isResourceRoot, compiled, items, properties, additional, allOf })
+  return new Node({ schema, isResourceRoot, compile, items, properties, additional, allOf })
 }
 
 interface State {
@@ -153,7 +156,7 @@ function below(
 interface NodeParts {
   readonly schema: JsonSchemaProps
   readonly isResourceRoot: boolean
-  readonly compiled: readonly CompilationResult[]
+  readonly compile: () => readonly CompilationResult[]
   readonly items: Node | undefined
   readonly properties: ReadonlyMap<string, Node>
   readonly additional: Node | undefined
@@ -162,11 +165,10 @@ interface NodeParts {
 
 class Node {
   readonly #parts: NodeParts
-  readonly #usesOldSelf: boolean
+  #compiled: readonly CompilationResult[] | undefined
 
   constructor(parts: NodeParts) {
     this.#parts = parts
-    this.#usesOldSelf = parts.compiled.some((rule) => rule.usesOldSelf)
   }
 
   validate(path: FieldPath, value: unknown, old: unknown, ratcheting: Ratcheting, state: State): void {
@@ -217,7 +219,8 @@ class Node {
   }
 
   #rules(path: FieldPath, value: unknown, old: unknown, ratcheting: Ratcheting, state: State): void {
-    const { schema, isResourceRoot, compiled } = this.#parts
+    const { schema, isResourceRoot, compile } = this.#parts
+    const compiled = (this.#compiled ??= compile())
     if (compiled.length === 0) return
     const type = schema.type ?? ''
     const { errors } = state
@@ -228,14 +231,15 @@ class Node {
     }
     const valueSchema = isResourceRoot ? withTypeAndObjectMeta(schema) : schema
     const self = jsonValue(value, valueSchema)
-    const oldSelf = !this.#usesOldSelf || old === undefined ? undefined : jsonValue(old, valueSchema)
+    const usesOldSelf = compiled.some((rule) => rule.usesOldSelf)
+    const oldSelf = !usesOldSelf || old === undefined ? undefined : jsonValue(old, valueSchema)
     for (const result of compiled) {
       if (result.error !== undefined) errors.push(invalid(path, type, `rule compile error: ${result.error}`))
       if (result.error !== undefined || result.program === undefined) continue
       const optionalOld = result.rule.optionalOldSelf === true
       if (result.usesOldSelf && old === undefined && !optionalOld) continue
       const variables = new Map<string, Value>([['self', self]])
-      if (this.#usesOldSelf && optionalOld)
+      if (usesOldSelf && optionalOld)
         variables.set('oldSelf', oldSelf === undefined ? Optional.none : new Optional(oldSelf))
       else if (oldSelf !== undefined) variables.set('oldSelf', oldSelf)
       const plain = new Map<string, Value>([
