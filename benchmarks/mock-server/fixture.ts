@@ -1,11 +1,12 @@
-// CPU of a vitest file that uses the kube fixture, against the same tests on hand-written MSW handlers, and of each test
-// after the first with and without the simulated cluster. It installs the tarballs into a temporary project, so run
-// `pnpm build` first.
-//   pnpm exec node benchmarks/mock-server/fixture.ts [--tests 10] [--rounds 5] [--keep]
+// CPU of a vitest file that uses the kube fixture, against the same tests on hand-written MSW handlers. The fixture runs
+// alone, with the simulated cluster and with a CRD, and several of its files run with and without isolation. It installs
+// the tarballs into a temporary project, so run `pnpm build` first.
+//   pnpm exec node benchmarks/mock-server/fixture.ts [--tests 10] [--files 5] [--rounds 5] [--keep]
 import { execFileSync } from 'node:child_process'
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { gunzipSync } from 'node:zlib'
 import { readOptions } from '../../scripts/options.ts'
 import { packTarballs } from '../../scripts/packaging/tarballs.ts'
 import { median } from '../statistics.ts'
@@ -13,6 +14,7 @@ import { median } from '../statistics.ts'
 const { values } = readOptions({
   options: {
     tests: { type: 'string', default: '10' },
+    files: { type: 'string', default: '5' },
     rounds: { type: 'string', default: '5' },
     keep: { type: 'boolean', default: false },
   },
@@ -20,32 +22,58 @@ const { values } = readOptions({
 
 const testCount = Number(values.tests)
 if (!(testCount >= 2)) throw new Error(`--tests must be at least 2, got ${values.tests}`)
+const fileCount = Number(values.files)
+if (!(fileCount >= 2)) throw new Error(`--files must be at least 2, got ${values.files}`)
 
 type Setup = keyof typeof SETUPS
 type Scope = 'whole run' | 'worker only' | 'each further test'
 type Round = Record<Setup, Record<Scope, number>>
 
-const MAPS = 'https://cluster.test/api/v1/namespaces/default/configmaps'
+const CRDS = new URL('../../packages/mock-server/src/apiserver/apiextensions/real-definitions.json.gz', import.meta.url)
+
+const CONFIG_MAP = `
+  const collection = 'https://cluster.test/api/v1/namespaces/default/configmaps'
+  const object = { metadata: { name: 'a' }, data: { key: 'value' } }`
+
+const HTTP_ROUTE = `
+  const collection = 'https://cluster.test/apis/gateway.networking.k8s.io/v1/namespaces/default/httproutes'
+  const object = {
+    apiVersion: 'gateway.networking.k8s.io/v1',
+    kind: 'HTTPRoute',
+    metadata: { name: 'a' },
+    spec: {
+      parentRefs: [{ name: 'gateway' }],
+      rules: [{ matches: [{ path: { value: '/shop' } }], backendRefs: [{ name: 'shop', port: 80 }] }],
+    },
+  }`
 
 const SETUPS = {
-  msw: `
+  msw: `${CONFIG_MAP}
     import { http, HttpResponse } from 'msw'
     import { setupServer } from 'msw/node'
     import { afterEach, test } from 'vitest'
     const items = []
     setupServer(
-      http.post('${MAPS}', async ({ request }) => {
+      http.post(collection, async ({ request }) => {
         items.push(await request.json())
         return HttpResponse.json(items[0], { status: 201 })
       }),
-      http.get('${MAPS}/a', () => HttpResponse.json(items[0])),
-      http.get('${MAPS}', () => HttpResponse.json({ items })),
+      http.get(collection + '/a', () => HttpResponse.json(items[0])),
+      http.get(collection, () => HttpResponse.json({ items })),
     ).listen()
     afterEach(() => void items.splice(0))`,
-  fixture: `import { test } from '@freshread/mock-server/vitest'`,
-  cluster: `
+  fixture: `${CONFIG_MAP}
+    import { test } from '@freshread/mock-server/vitest'`,
+  cluster: `${CONFIG_MAP}
     import { test as base } from '@freshread/mock-server/vitest'
     const test = base.extend({ kubeOptions: { cluster: true } })`,
+  crd: `${HTTP_ROUTE}
+    import { readFileSync } from 'node:fs'
+    import { test } from '@freshread/mock-server/vitest'
+    const crd = JSON.parse(readFileSync('crd.json', 'utf8'))
+    test.beforeEach(async ({ kube }) => {
+      await kube.load(crd)
+    })`,
 }
 
 const TESTS = `
@@ -54,17 +82,16 @@ const TESTS = `
   const recordCpu = (file) => afterAll(() => writeFileSync(file, JSON.stringify(process.cpuUsage())))
   const send = async (url, init) => (await fetch(url, init)).json()
   async function createGetAndList() {
-    const map = { metadata: { name: 'a' }, data: { key: 'value' } }
-    await send('${MAPS}', { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(map) })
-    expect(await send('${MAPS}/a')).toMatchObject(map)
-    expect((await send('${MAPS}')).items[0]).toMatchObject(map)
+    await send(collection, { method: 'POST', headers: { 'content-type': 'application/json' }, body: JSON.stringify(object) })
+    expect(await send(collection + '/a')).toMatchObject(object)
+    expect((await send(collection)).items[0]).toMatchObject(object)
   }
   describe('first', () => {
     recordCpu('first-test.json')
     test('test 1', createGetAndList)
   })
   describe('further', () => {
-    recordCpu('worker.json')
+    recordCpu('workers/' + process.pid + '.json')
     for (let i = 2; i <= ${testCount}; i++) test('test ' + i, createGetAndList)
   })`
 
@@ -75,10 +102,20 @@ const CONFIG = `
 
 const folder = mkdtempSync(join(tmpdir(), 'freshread-benchmark-'))
 
+function readHttpRouteCrd(): object {
+  const crds = JSON.parse(gunzipSync(readFileSync(CRDS)).toString()) as Record<
+    string,
+    { spec: { names: { kind: string } } }
+  >
+  return Object.values(crds).find(({ spec }) => spec.names.kind === 'HTTPRoute')!
+}
+
 function install(): void {
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }')
   writeFileSync(join(folder, 'vitest.config.js'), CONFIG)
   for (const [name, setup] of Object.entries(SETUPS)) writeFileSync(join(folder, `${name}.test.js`), setup + TESTS)
+  for (let i = 1; i <= fileCount; i++) writeFileSync(join(folder, `suite-${i}.test.js`), SETUPS.fixture + TESTS)
+  writeFileSync(join(folder, 'crd.json'), JSON.stringify(readHttpRouteCrd()))
   const packages = [...Object.values(packTarballs(folder)), 'msw@3', 'vitest@5']
   execFileSync('npm', ['install', '--no-audit', '--prefer-offline', ...packages], { cwd: folder })
 }
@@ -88,12 +125,21 @@ function readCpuMs(file: string): number {
   return (user + system) / 1000
 }
 
-function run(name: Setup): Record<Scope, number> {
+/** Returns the CPU time of vitest's workers, and the total with its main process. */
+function runVitest(...args: string[]): { worker: number; total: number } {
+  const workers = join(folder, 'workers')
+  mkdirSync(workers)
   const env = { ...process.env, NODE_COMPILE_CACHE: undefined }
-  execFileSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', `${name}.test.js`], { cwd: folder, env })
-  const worker = readCpuMs('worker.json')
+  execFileSync(process.execPath, ['node_modules/vitest/vitest.mjs', 'run', ...args], { cwd: folder, env })
+  const worker = readdirSync(workers).reduce((sum, file) => sum + readCpuMs(join('workers', file)), 0)
+  rmSync(workers, { recursive: true })
+  return { worker, total: worker + readCpuMs('runner.json') }
+}
+
+function run(name: Setup): Record<Scope, number> {
+  const { worker, total } = runVitest(`${name}.test.js`)
   return {
-    'whole run': worker + readCpuMs('runner.json'),
+    'whole run': total,
     'worker only': worker,
     'each further test': (worker - readCpuMs('first-test.json')) / (testCount - 1),
   }
@@ -105,17 +151,34 @@ function compare(rounds: readonly Round[], scope: Scope, baseline: Setup, subjec
   console.log(`${scope}: ${figures.join(', ')}, ${(cpuOf(subject) / cpuOf(baseline)).toFixed(2)}x`)
 }
 
+function compareIsolation(): void {
+  const cpuPerFile = (flag: string): number => runVitest('suite-', '--maxWorkers=1', flag).total / fileCount
+  const rounds = Array.from({ length: Number(values.rounds) }, () => ({
+    isolated: cpuPerFile('--isolate'),
+    shared: cpuPerFile('--no-isolate'),
+  }))
+  const isolated = median(rounds.map((round) => round.isolated))
+  const shared = median(rounds.map((round) => round.shared))
+  const figures = `isolated ${isolated.toFixed(1)} ms, not isolated ${shared.toFixed(1)} ms`
+  console.log(`each of ${fileCount} files: ${figures}, ${(shared / isolated).toFixed(2)}x`)
+}
+
 try {
   install()
   const rounds = Array.from({ length: Number(values.rounds) }, () => ({
     msw: run('msw'),
     fixture: run('fixture'),
     cluster: run('cluster'),
+    crd: run('crd'),
   }))
   compare(rounds, 'whole run', 'msw', 'fixture')
   compare(rounds, 'worker only', 'msw', 'fixture')
   compare(rounds, 'each further test', 'msw', 'fixture')
   compare(rounds, 'each further test', 'fixture', 'cluster')
+  compare(rounds, 'whole run', 'msw', 'crd')
+  compare(rounds, 'worker only', 'msw', 'crd')
+  compare(rounds, 'each further test', 'fixture', 'crd')
+  compareIsolation()
 } finally {
   if (values.keep) console.log(`The project is in ${folder}`)
   else rmSync(folder, { recursive: true })
