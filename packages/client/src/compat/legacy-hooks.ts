@@ -93,7 +93,7 @@ export class HookedCore extends SessionCore {
     const kind = answer && returned.status < 400 ? 'ok' : 'failed'
     const result: CallResult<A> = {
       ...defaults,
-      facts: classify(returned, 0),
+      facts: classify({ status: returned.status }, 0),
       ...returned,
       outcome: { kind },
       reply: answer as A,
@@ -116,7 +116,11 @@ export class HookedCore extends SessionCore {
       const isUnpinned = ownPlan().resourceVersion === undefined && this.inheritedPlan(legacy).resourceVersion
       sent = effective(legacy, isUnpinned ? '' : undefined)
       legacy.sentWith = sent.resourceVersion
-      return { url: sent.url, resourceVersion: sent.resourceVersion || undefined, source: sent.pin ? 'pin' : 'caller' }
+      return {
+        url: sent.url,
+        resourceVersion: sent.resourceVersion || undefined,
+        source: sent.pin === undefined ? 'caller' : 'pin',
+      }
     }
     this.#sent.add(legacy.request)
     try {
@@ -141,7 +145,13 @@ export class HookedCore extends SessionCore {
       source,
     } = planRead({ url: exchange.url, request, settings: options, calledAt }, required)
     const isCurrent = !resourceVersion && (isObjectRead(request) || !isRead(request))
-    return { url, ...(source === 'pin' && { pin: resourceVersion }), ...moment, resourceVersion, isCurrent }
+    return {
+      url,
+      ...(url !== exchange.url && { pin: source && resourceVersion }),
+      ...moment,
+      resourceVersion,
+      isCurrent,
+    }
   }
 
   #overrides(name: keyof Hooks): boolean {

@@ -103,6 +103,7 @@ type Unclassified<A> = Omit<AttemptResponse<A>, 'facts' | 'outcome'>
 
 /** Matches the errors of a lagging or initializing cache. Older servers that read from etcd say "future revision". */
 const BEHIND = /VersionTooLarge|too large resource version|\(re\)initializing|future revision/i
+const CURRENT = /, current: (\d+)/
 /** The API server forwards a storage error as a 500. Replacements for etcd, as in k3s, send only a gRPC error. */
 const ETCD = /etcdserver: /
 const GRPC = /rpc error: code = /
@@ -117,20 +118,21 @@ const PERMANENT: ReadonlySet<number> = new Set([400, 401, 403, 404, 405])
 const PIN_REJECTIONS: ReadonlySet<number> = new Set([400, 422, 500, 501])
 /** The statuses with which a gateway reports that it cannot reach the API server. */
 const GATEWAY_FAILURES: ReadonlySet<number> = new Set([502, 503, 504])
+const NO_HEADERS: HeaderLookup = /* @__PURE__ */ new Map()
 const SUCCESS: ResponseFacts = { responder: 'api-server', transience: 'none', isServing: true }
 
 /** @param now milliseconds since the epoch, for a Retry-After that is a date */
 export function classify(response: Failure, now: number): ResponseFacts {
-  const { status, headers, body } = response
+  const { status, headers = NO_HEADERS, body } = response
   if (status < 400) return SUCCESS
   const failure = asStatus(body)
-  const delayMs = retryAfterMs(headers ?? new Map(), failure?.details?.retryAfterSeconds, now)
+  const mayDelay = status === 408 || status === 429 || status >= 500
+  const delayMs = mayDelay ? retryAfterMs(headers, failure?.details?.retryAfterSeconds, now) : undefined
   const isBehind = (status === 429 || status >= 500) && mentions(failure, BEHIND)
-  const current = /, current: (\d+)/.exec(failure?.message ?? '')?.[1]
   return {
     responder: isFromApiServer(response) ? 'api-server' : 'gateway',
     transience: transienceOf(status, failure, delayMs !== undefined),
-    cache: isBehind ? { awaited: awaitedVersion(body), current } : undefined,
+    cache: isBehind ? { awaited: awaitedVersion(body), current: CURRENT.exec(failure?.message ?? '')?.[1] } : undefined,
     retryAfterMs: delayMs,
     isThrottled: status === 429,
     isTimedOut: status === 504,
@@ -150,7 +152,7 @@ function outcomeOf({ status, body, error }: Unclassified<unknown>, facts: Respon
   const { cache, transience, retryAfterMs: hintMs } = facts
   const isOutage = rules.isWide && (isWidelyTransient(facts) || fieldsOf(error).name === 'TimeoutError')
   if (isOutage) return { kind: 'unavailable', hintMs }
-  if (rules.isFinal) return { kind: 'failed', hintMs }
+  if (rules.isFinal) return hintMs === undefined ? { kind: 'failed' } : { kind: 'failed', hintMs }
   if (facts.responder === 'none') return { kind: transience === 'narrow' ? 'unavailable' : 'failed' }
   if (status < 400) return { kind: 'ok' }
   if (facts.isThrottled && transience === 'none') return { kind: 'failed' }
@@ -166,7 +168,8 @@ function outcomeOf({ status, body, error }: Unclassified<unknown>, facts: Respon
   if (isRetry && (cache || status === 410)) return { kind: 'rejected' }
   if (cache) return { kind: 'storage-behind', hintMs }
   if (status === 410) return { kind: 'gone', continueToken: asStatus(body)?.metadata?.continue }
-  if (transience === 'narrow' || (rules.idempotent && facts.isTimedOut)) return { kind: 'unavailable', hintMs }
+  if (transience === 'narrow') return { kind: 'unavailable', hintMs }
+  if (rules.idempotent && facts.isTimedOut) return { kind: 'unavailable' }
   // Keep the Retry-After of a 408, because a `resilient` call retries it.
   if (status === 408) return { kind: 'failed', hintMs }
   return { kind: (isPinned || isRetry) && PIN_REJECTIONS.has(status) ? 'rejected' : 'failed' }
@@ -240,12 +243,16 @@ export function isUnreachable({ status, facts: { responder }, outcome }: Attempt
 
 /** Whether an error comes from the API server. A 502 without an Audit-Id is a gateway's, even with a Status body. */
 export function isFromApiServer({ status, headers, body }: Failure): boolean {
-  return hasHeader(headers, 'audit-id') || (status !== 502 && !!asStatus(body))
+  return hasHeader(headers, 'audit-id') || (!isGatewayOnly(status) && !!asStatus(body))
 }
 
 /** Whether the API server has chosen an error's status. A 502 is a gateway's, even if it has kept the server's headers. */
 export function isServerFailure({ status, facts }: AttemptResponse): boolean {
-  return facts.responder === 'api-server' && status !== 502
+  return facts.responder === 'api-server' && !isGatewayOnly(status)
+}
+
+function isGatewayOnly(status: number): boolean {
+  return GATEWAY_FAILURES.has(status) && status !== 503 && status !== 504
 }
 
 /** Whether a failure affects the whole cluster. A 503 from the API server may affect only one aggregated API. */

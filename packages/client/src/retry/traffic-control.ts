@@ -83,12 +83,12 @@ export class TrafficControl {
   recordResult(attempt: AttemptResponse, isStartUpDenial = false): void {
     const { retryBudget, cluster, resource } = this.#destination
     const { state } = this
-    const { responder, isServing, isThrottled } = attempt.facts
+    const { isServing, isThrottled } = attempt.facts
     const isDown = isUnreachable(attempt)
-    if (responder !== 'none' || isDown) state.recordContact(!isDown, this.#time.now)
+    if (attempt.status > 0 || isDown) state.recordContact(!isDown, this.#time.now)
     if (isDown) this.#grace.renew()
     // A 404 or 409 also shows that the server is processing requests. A 429 shows only that its outage is over.
-    const isAvailable = isServing && !isStartUpDenial
+    const isAvailable = attempt.status > 0 && isServing && !isStartUpDenial
     const isProcessed = isAvailable && !isThrottled
     if (isAvailable) state.recordSuccess(resource)
     if (isProcessed) retryBudget.refill(cluster)

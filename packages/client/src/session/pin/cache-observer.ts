@@ -119,9 +119,9 @@ export class CacheObserver {
     return isRealList && respondedAt - sentAt < Math.min(waitedMs, SERVER_WAIT_MS) / 2
   }
 
-  /** Whether the server delays its response until the cache reaches the pin. A watch's response starts at once. */
-  waitsForCache(plan: Plan): boolean {
-    return isComparable(pinOf(plan)) && this.#input.request.verb !== 'watch'
+  /** Whether the pin delays the response. A watch's starts at once, and a resumed pin only shortens the wait. */
+  waitsForCache({ resourceVersion, source }: Plan): boolean {
+    return source === 'pin' && isComparable(resourceVersion) && this.#input.request.verb !== 'watch'
   }
 
   #evidenceOfSuccess({ resourceVersion: pin }: Plan, responseMs: number): Evidence['kind'] {

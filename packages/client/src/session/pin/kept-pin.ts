@@ -4,7 +4,7 @@
 // The tracker is still asked before each attempt, and its version is only lowered. A delete, a rewind or the end of
 // `pinWindowMs` therefore makes the read consistent, as it does without a kept pin.
 import { lastSequence } from '../../lib/sequence.ts'
-import { isComparable, isOlder, newerOf } from '../../protocol/resource-version.ts'
+import { isOlder, newerOf } from '../../protocol/resource-version.ts'
 import type { Address } from '../tracker/scope-tree.ts'
 import type { ReadRequirement, VersionTracker } from '../tracker/version-tracker.ts'
 import type { Plan } from './read-planner.ts'
@@ -36,11 +36,6 @@ export class KeptPin {
     if (!this.version) return false
     const { pin, consistentListTick } = this.#tracker.scopes.resolve(this.#address).resource
     return isOlder(this.version, pin) && consistentListTick > this.#startTick
-  }
-
-  /** Keeps the pin of an attempt that got a 504. */
-  keep({ resourceVersion, source }: Plan): void {
-    if ((source === 'pin' || source === 'resumed-pin') && isComparable(resourceVersion)) this.version = resourceVersion
   }
 
   /** Raises or removes the kept version for a caller that joins the request, and would otherwise have sent `plan`. */

@@ -54,3 +54,13 @@ it('with pinTimeoutMs: Infinity, only the first poll waits', async () => {
   const { poll } = await start({}, { pinTimeoutMs: Infinity })
   expect(await poll(6)).toEqual([6000, 0, 0, 0, 0, 0])
 })
+
+it('polls return to the cache after one that resumed its pin', async () => {
+  const { maps, others, poll } = await start(GATE)
+  for (let round = 0; round < 4; round++) {
+    await maps.create(GENERATED)
+    await others.create(GENERATED)
+    await poll(1)
+  }
+  expect(await poll(3)).toEqual([0, 0, 0])
+})

@@ -2,7 +2,7 @@
 // `ReadPinning`, in this file, runs that machine for one call, and turns its states into URLs and delays.
 import { hasHiddenDeadline } from '../../lib/deadline.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
-import { ANY_VERSION } from '../../protocol/resource-version.ts'
+import { ANY_VERSION, isComparable } from '../../protocol/resource-version.ts'
 import type { CallTime } from '../../retry/call-time.ts'
 import { type AttemptResponse, mayBeInitializing } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
@@ -97,7 +97,7 @@ export class ReadPinning {
 
   /** Returns the time limits for the planned attempt. If this drops the pin, the caller must call `plan()` again. */
   beforeAttempt(plan: Plan): AttemptLimits {
-    if (plan.source !== 'pin' || plan.resourceVersion === ANY_VERSION) return NO_LIMITS
+    if (!pinOf(plan) || plan.resourceVersion === ANY_VERSION) return NO_LIMITS
     const isOvertaken = this.#input.request.verb === 'list' && this.#mayBypass(plan) && this.kept.isOvertaken
     const situation = this.observe({ kind: isOvertaken ? 'overtaken' : 'sending' }, plan)
     if (this.#pin.name === 'probing') this.observer.record('probe-sent', plan, this.#input.time.now)
@@ -114,7 +114,7 @@ export class ReadPinning {
     // Use the initial time limits. If a 429 has extended them, the extra time must not be spent waiting for the pin.
     if (observation) this.observe(observation, failed.plan, { ...timing, budget: this.#input.time.initial })
     if (observation?.kind === 'cut-off') this.observer.record('lost', failed.plan, failed.sentAt)
-    if (failed.facts.isTimedOut) this.kept.keep(failed.plan)
+    if (failed.facts.isTimedOut && isComparable(pinOf(failed.plan))) this.kept.version = failed.plan.resourceVersion
     this.observer.recordFailure(failed)
     return this.dropReason === before ? undefined : this.#stepAfterDrop(failed, retry, timing)
   }

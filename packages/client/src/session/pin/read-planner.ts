@@ -52,9 +52,9 @@ export function planRead(input: PlanInput, required: ReadRequirement): Plan {
   }
 }
 
-/** Returns the plan's pin, if the read could drop it. */
+/** Returns the plan's version if it is the session's pin. */
 export function pinOf({ resourceVersion, source }: Plan): string | undefined {
-  return source === 'pin' ? resourceVersion : undefined
+  return source === 'pin' || source === 'resumed-pin' ? resourceVersion : undefined
 }
 
 /** Whether the request is a list at `resourceVersion=0`, which applications usually repeat. */

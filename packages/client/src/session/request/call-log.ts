@@ -9,7 +9,7 @@ import type { NextStep } from '../../retry/loop.ts'
 import type { GiveUpReason } from '../../retry/policy.ts'
 import type { Try } from '../history.ts'
 import type { DropReason } from '../pin/next-pin.ts'
-import type { Plan } from '../pin/read-planner.ts'
+import { type Plan, pinOf } from '../pin/read-planner.ts'
 import type { AttemptEvent, Counters, SessionEmitter } from '../session-events.ts'
 
 const ABANDONED = 'The pinned read ran out of time; a consistent read follows'
@@ -87,10 +87,10 @@ export class CallLog {
     this.#outputs.events.emit('wait', event)
   }
 
-  sent(method: string, { url, resourceVersion, source }: Plan): AttemptEvent {
-    const pin = source === 'pin' || source === 'resumed-pin' ? resourceVersion : undefined
+  sent(method: string, plan: Plan): AttemptEvent {
+    const pin = pinOf(plan)
     const { events, counters } = this.#outputs
-    const event = { request: this.request, attempt: this.started(), method: method.toUpperCase(), url, pin }
+    const event = { request: this.request, attempt: this.started(), method: method.toUpperCase(), url: plan.url, pin }
     counters.sent++
     if (isComparable(pin)) counters.pinned++
     events.emit(event.attempt === 1 ? 'try' : 'retry', event)

@@ -230,9 +230,10 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   #showsReadiness(result: AttemptResponse<A>): boolean {
     // A web server may return its application's page for any unknown path.
     if (result.status !== 200 || headerValue(result.headers!, 'content-type').includes('html')) return false
-    // A gateway may have its own `/readyz`, so without an Audit-Id, risk only a write that is about to fail anyway.
+    if (isFromApiServer(result) && !isTimeout(this.#failure?.error)) return true
+    // A gateway may have its own `/readyz`, and a ready server may hang. Risk only a write that is about to fail anyway.
     const leftMs = Math.min(this.#leftMs, deadlineOf(this.#write.signal)?.remainingMs() ?? Infinity)
-    return isFromApiServer(result) || leftMs <= PROBE_INTERVAL_MS
+    return leftMs <= PROBE_INTERVAL_MS
   }
 
   /** Whether a gateway may have turned the latest probe's 404 into its error, so that `/readyz` can say more. */

@@ -662,19 +662,6 @@ describe('held writes', () => {
     )
 
     it.each([
-      [30_000, {}],
-      [30_000, { timeoutMs: 45_000 }],
-      [600, {}],
-    ])('are released by /readyz after a minute, if they start after %d ms with %j', async (startMs, options) => {
-      const { maps, at, clock } = start(({ now, isProbe }) => (now === 0 || isProbe ? fault : READY))
-      at(0, () => maps.create(NEW, { timeoutMs: 1 }))
-      const end = at(startMs, () => maps.create(NEW, options))
-      await clock.step(60_600)
-      expect(end).toHaveProperty('value')
-      expect(end.ms).toBeGreaterThanOrEqual(60_000)
-    })
-
-    it.each([
       fault,
       failure(403, 'denied'),
       failure(404, 'not found'),
@@ -693,6 +680,27 @@ describe('held writes', () => {
       expect(end).toHaveProperty('value')
       expect(writes()).toHaveLength(1)
     })
+  })
+
+  it.each([
+    [30_000, {}],
+    [30_000, { timeoutMs: 45_000 }],
+    [600, {}],
+  ])('are released by /readyz after a minute, if they start after %d ms with %j', async (startMs, options) => {
+    const { maps, at, clock } = start(({ now, isProbe }) => (now === 0 || isProbe ? GATEWAY : READY))
+    at(0, () => maps.create(NEW, { timeoutMs: 1 }))
+    const end = at(startMs, () => maps.create(NEW, options))
+    await clock.step(60_600)
+    expect(end).toHaveProperty('value')
+    expect(end.ms).toBeGreaterThanOrEqual(60_000)
+  })
+
+  it('wait for a ready server that hangs, while they have time', async () => {
+    const { maps, at, clock } = start(({ now, path }) => (path === '/readyz' || now >= 75_000 ? READY : HANGS))
+    at(0, () => maps.create(NEW, { timeoutMs: 1 }))
+    const end = at(30_000, () => maps.create(NEW))
+    await clock.step(80_000)
+    expect(end).toHaveProperty('value')
   })
 
   it.each([1, 2, 50])('send /readyz as every other probe, if there are %d', async (count) => {
