@@ -9,6 +9,7 @@ import { createKubeServer } from '@freshread/mock-server'
 import { setupKubeServer } from '@freshread/mock-server/msw'
 import { AppsV1Api, CoreV1Api, KubeConfig, type V1Deployment, type V1Pod } from '@kubernetes/client-node'
 import axios, { AxiosError } from 'axios'
+import { showBurst } from './burst.ts'
 import { showCachedRead } from './cached-read.ts'
 import { showRestart } from './restart.ts'
 import type { Timeline } from './timeline.ts'
@@ -168,6 +169,7 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
       `  ${name.padEnd(7)} session: ${sent} requests, ${pinned} pinned, ${Math.round(waitedMs)} ms of backoff`,
     )
   }
+  await showBurst(server, CLUSTER, clock, timeline)
   await showRestart(server, CLUSTER, clock, timeline)
   await showCachedRead(server, CLUSTER, clock, timeline)
   await server.close()

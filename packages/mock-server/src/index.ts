@@ -76,6 +76,7 @@ export type { FaultResponse } from './control/fault-response.ts'
 export type { FaultResponder } from './control/faults.ts'
 export type { FaultMatch, RequestFault, StatusFault } from './control/request-fault.ts'
 export type { ScheduleActors } from './control/schedule-control.ts'
+export type { ThrottleOptions } from './control/throttle.ts'
 
 // Recorded requests and events.
 export type { KeptBody, KeptExchange } from './control/exchanges.ts'

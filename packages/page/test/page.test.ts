@@ -214,7 +214,7 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
       const exact = `${SECRETS}?resourceVersion=${revision}&resourceVersionMatch=Exact`
       await expect.poll(async () => (await server.fetch(exact)).status, POLL).toBe(410)
       const other = await watched()
-      await button('Restart API server').click()
+      await button('Restart caches').click()
       await other.text()
     })
   })
@@ -386,6 +386,20 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
       await button('Clear faults').click()
       await page.getByText('Faults cleared').waitFor()
       expect(await violations('#panel')).toEqual([])
+    })
+
+    it('adds, shows and removes a throttle', async () => {
+      const { url, server } = await startServer()
+      const { page, violations } = await openDashboard(url, { hash: 'faults' })
+      const form = page.getByRole('form', { name: 'Throttle requests' })
+      await form.getByLabel('Seats').fill('0')
+      await form.getByRole('button').click()
+      await page.locator('header').getByText('throttled').waitFor()
+      expect((await server.fetch(SECRETS)).status).toBe(429)
+      expect(await violations('#panel')).toEqual([])
+      await page.getByRole('button', { name: 'Remove: A throttle with 0 seats' }).click()
+      await page.getByText('Fault removed.').waitFor()
+      expect((await server.fetch(SECRETS)).status).toBe(200)
     })
 
     it('expires watches', async () => {

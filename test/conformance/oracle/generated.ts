@@ -6,6 +6,7 @@ import { quantities } from './generators/quantities.ts'
 import { resources } from './generators/resources.ts'
 import { schemas } from './generators/schemas.ts'
 import { tables } from './generators/tables.ts'
+import { throttledResponse } from './generators/throttled.ts'
 import { goTypes, internalTypes, protobufMessages, unservedKinds } from './generators/types.ts'
 import type { Sources } from './sources.ts'
 
@@ -65,6 +66,7 @@ export const generated: readonly Generated[] = [
     make: from(openapiHashes),
     format: 'indented',
   },
+  { file: 'test/conformance/recorded-throttling.json', make: throttledResponse, format: 'indented' },
   // This generator must run last, because it leaves its objects on the server.
   { file: 'test/conformance/recorded-texts.json', make: from(texts), format: 'line for each item' },
 ]

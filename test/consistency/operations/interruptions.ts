@@ -1,4 +1,5 @@
 // The interruptions that each operation is run through, and the client settings for those runs.
+import throttled from '../../conformance/recorded-throttling.json' with { type: 'json' }
 
 export type Fault = 'refused' | 429 | 403 | 502 | 503
 
@@ -126,8 +127,8 @@ export function statusResponse(
 
 export function responseOf(fault: Exclude<Fault, 'refused'>, path: string, retryAfterSeconds = 1): Response {
   if (fault === 429) {
-    const headers = { 'retry-after': String(retryAfterSeconds) }
-    return statusResponse(fault, 'TooManyRequests', 'Too many requests, please try again later.', headers)
+    const headers = { ...throttled.headers, 'retry-after': String(retryAfterSeconds) }
+    return new Response(throttled.body, { status: throttled.status, headers })
   }
   if (fault === 403) {
     const target = /^\/(api\/v1|apis\/[^/]+\/[^/]+)\/(namespaces\/[^/]+\/)?(?<resource>[^/]+)/.exec(path)?.groups

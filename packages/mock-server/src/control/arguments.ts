@@ -3,6 +3,7 @@ import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { firstValue, parseQuery } from '../apiserver/wire/query.ts'
 import { MATCH_FIELDS } from './faults.ts'
 import type { FaultMatch, StatusFault } from './request-fault.ts'
+import type { ThrottleOptions } from './throttle.ts'
 
 /** The arguments of a control request, from its query or its JSON body. */
 export class Arguments {
@@ -63,6 +64,17 @@ export class Arguments {
     const unknown = Object.entries(this.#given).filter(([name]) => name !== 'resource' && !others.includes(name))
     const resource = this.text('resource')
     return { ...Object.fromEntries(unknown), ...(resource !== undefined && { resource }) }
+  }
+
+  /** Returns the options of a throttle. They include any unknown arguments, so that the method can reject them. */
+  throttle(): ThrottleOptions {
+    return {
+      ...Object.fromEntries(Object.entries(this.#given).filter(([name]) => !MATCH_FIELDS.includes(name))),
+      concurrency: this.needed('concurrency'),
+      serviceMs: this.integer('serviceMs'),
+      retryAfterSeconds: this.integer('retryAfterSeconds'),
+      match: this.match(),
+    }
   }
 
   /**

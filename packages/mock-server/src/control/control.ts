@@ -8,10 +8,12 @@ import {
 } from '@freshread/core'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { cacheStatusOf, qualifiedName, storagePrefixOf, type CacheStatus } from './cache-status.ts'
-import { checkDelay, type FaultResponder, type Faults } from './faults.ts'
+import { type FaultResponder, type Faults } from './faults.ts'
 import type { FaultMatch, RequestFault, StatusFault } from './request-fault.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { FaultResponse } from './fault-response.ts'
+import { checkDelay, checkFields } from './option-checks.ts'
+import type { ThrottleOptions } from './throttle.ts'
 import type { Outages } from './outages.ts'
 import type { Stage } from './fault-points.ts'
 import { applySchedule, type ScheduleActors, type Replica } from './schedule-control.ts'
@@ -132,7 +134,7 @@ export interface Control {
    * @throws Error if the server is closed, or belongs to `explore()`
    */
   outage(): () => Promise<void>
-  /** Restores the initial objects, and removes any freeze, lag, faults and outages. Keeps the journal. */
+  /** Restores the initial objects, and removes any freeze, lag, faults, throttles and outages. Keeps the journal. */
   reset(): Promise<void>
   /** Returns the current lag and cache versions. Rejects if storage does not respond within 2 s. */
   state(): Promise<ControlState>
@@ -225,7 +227,28 @@ export interface Control {
    * pending instead.
    */
   latency(ms: number, match?: FaultMatch): void
-  /** Removes all injected failures and latency, and ends any outage. */
+  /**
+   * Limits the number of concurrent requests, until you call the returned function, `clearFaults()` or `reset()`.
+   *
+   * A request takes a seat, waits `serviceMs`, and is served. It frees the seat when its response headers are ready, or
+   * when its caller aborts. Without a free seat, it gets a real server's plain-text 429 with `Retry-After`.
+   *
+   * - Health checks, control routes, logs, exec, attach, port-forward, proxy requests and the simulated cluster's
+   *   controllers are exempt. A watch needs a seat only to open. Unlike on a real server, the admin is not exempt.
+   * - Latency and faults apply once a request has its seat, so a refused request does not use up a `failNext`.
+   * - If several throttles match, a request needs a seat in each, and waits for the longest `serviceMs`.
+   * - A request that is already waiting keeps its delay when the throttle ends. After `reset()` or `restore()`, it then
+   *   gets a broken connection, so that it cannot write to the next test's storage.
+   *
+   * @example
+   * const end = server.control.throttle({ concurrency: 5 })
+   * end()
+   *
+   * @throws TypeError if an option is invalid
+   * @throws Error if the server belongs to `explore()`
+   */
+  throttle(options: ThrottleOptions): () => void
+  /** Removes all injected failures, latency and throttles, and ends any outage. */
   clearFaults(): void
   /**
    * Breaks open watches, as a lost connection does. With `clean`, they end normally, as if they had timed out.
@@ -240,18 +263,6 @@ export interface Control {
    * The resourceVersions expire only on this server, not on other servers that share the storage.
    */
   dropWatches(options?: ResourceFilter & { readonly clean?: boolean; readonly expired?: boolean }): void
-}
-
-/** @throws TypeError if `given` is not an object, or has an unknown field */
-function checkFields(method: string, given: unknown, known: readonly string[]): void {
-  if (given === undefined) return
-  if (typeof given !== 'object' || given === null) {
-    throw new TypeError(`${method}: expected {${known[0]}}, got ${String(given)}`)
-  }
-  const unknown = Object.keys(given).find((field) => !known.includes(field))
-  if (unknown !== undefined) {
-    throw new TypeError(`${method}: unknown field ${unknown}; expected ${known.join(', ')}`)
-  }
 }
 
 export function createControl(target: ControlTarget): Control {
@@ -372,6 +383,7 @@ export function createControl(target: ControlTarget): Control {
       applySchedule(schedule, { faults, stage, replica, checkResource }, actors)
     },
     latency: (ms, match) => target.faults.latency(ms, match),
+    throttle: (options) => target.faults.throttle(options),
     clearFaults: () => {
       target.faults.clear()
       // This method is synchronous, so a failure to reopen a port surfaces as an unhandled rejection.

@@ -11,6 +11,8 @@ import { checkCause, errorOf, tooLargeErrorOf } from './injected-status.ts'
 import { isOptionalRead, isProbe } from './optional-reads.ts'
 import { filterProblems, suggestion, VERBS, type FieldTypes } from './filter-check.ts'
 import { checkFate, isRead, type FaultMatch, type RequestFault } from './request-fault.ts'
+import { checkDelay } from './option-checks.ts'
+import { needsSeat, Throttle, type ThrottleOptions } from './throttle.ts'
 
 /**
  * Returns a response in place of the server's, or `undefined` to let the request through. `failNext` accepts a
@@ -31,10 +33,15 @@ export type Interceptor = (
   authorize: () => Promise<unknown>,
 ) => Promise<Fate | undefined>
 
-/** A fault or a latency that is in effect, as the dashboard lists it. */
+/** A fault, latency or throttle that is in effect, as the dashboard lists it. */
 export interface ActiveFault {
   readonly id: number
-  readonly effect: { readonly status: number } | { readonly latencyMs: number } | 'responder' | 'schedule'
+  readonly effect:
+    | { readonly status: number }
+    | { readonly latencyMs: number }
+    | { readonly concurrency: number; readonly serviceMs: number }
+    | 'responder'
+    | 'schedule'
   /** The field values that a request must match, or `'predicate'` if a function selects the requests. */
   readonly match: Readonly<Record<string, string | undefined>> | 'predicate'
   /** The number of requests that the fault will still affect. Undefined if there is no limit. */
@@ -57,6 +64,12 @@ interface Latency {
   readonly match: FaultMatch | undefined
 }
 
+interface ActiveThrottle {
+  readonly summary: ActiveFault
+  readonly throttle: Throttle
+  readonly match: FaultMatch | undefined
+}
+
 const FIELDS: Readonly<Record<string, (request: KubeRequest, info: RequestInfo) => string>> = {
   method: (request) => request.method,
   verb: (_, info) => info.verb,
@@ -72,15 +85,6 @@ export const MATCH_FIELDS: readonly string[] = Object.keys(FIELDS)
 
 const FIELD_TYPES: FieldTypes = Object.fromEntries(MATCH_FIELDS.map((name) => [name, 'string']))
 
-/** The longest delay that `setTimeout` supports. */
-const MAX_DELAY_MS = 2 ** 31 - 1
-
-/** @throws TypeError if `ms` is not a valid delay */
-export function checkDelay(method: string, ms: unknown): void {
-  if (typeof ms === 'number' && ms >= 0 && ms <= MAX_DELAY_MS) return
-  throw new TypeError(`${method}: ms must be a number of milliseconds from 0 to ${MAX_DELAY_MS}, got ${String(ms)}`)
-}
-
 const FAULT_FIELDS: readonly string[] = [
   'status',
   'reason',
@@ -94,12 +98,13 @@ const FAULT_FIELDS: readonly string[] = [
 
 const ABANDONED = Symbol('abandoned')
 
-/** The failures and latency that a test injects. */
+/** The failures, latency and throttles that a test injects. */
 export class Faults {
   readonly coldCaches: ColdCaches
   readonly #closed = new AbortController()
   #faults: Fault[] = []
   #latencies: Latency[] = []
+  #throttles: ActiveThrottle[] = []
   #delayedWrites: (() => Promise<void>)[] = []
   #effects = new AbortController()
   /** The connections of the requests whose fate is being carried out. */
@@ -162,16 +167,17 @@ export class Faults {
     return () => this.remove(summary.id)
   }
 
-  /** Lists the latencies and faults in the order in which they apply to a request. */
+  /** Lists the throttles, latencies and faults in the order in which they apply to a request. */
   active(): ActiveFault[] {
     const faults = this.#faults.map(({ summary, left }) =>
       left < Infinity ? { ...summary, remaining: left } : summary,
     )
-    return [...this.#latencies.map(({ summary }) => summary), ...faults]
+    return [...this.#throttles, ...this.#latencies].map(({ summary }) => summary).concat(faults)
   }
 
-  /** Removes a fault or a latency, unless it has already ended. */
+  /** Removes a fault, latency or throttle, unless it has already ended. */
   remove(id: number): void {
+    this.#throttles = this.#throttles.filter(({ summary }) => summary.id !== id)
     this.#faults = this.#faults.filter(({ summary }) => summary.id !== id)
     this.#latencies = this.#latencies.filter(({ summary }) => summary.id !== id)
   }
@@ -249,10 +255,32 @@ export class Faults {
     if (ms > 0) this.#latencies.push({ summary: this.#summarize({ latencyMs: ms }, match), ms, match })
   }
 
-  /** Removes all faults and latency. */
+  /**
+   * Limits the number of concurrent requests, until the returned function or {@link Faults.clear} is called.
+   *
+   * @throws TypeError if an option is invalid
+   */
+  throttle(options: ThrottleOptions): () => void {
+    const throttle = new Throttle(options)
+    const { match } = options
+    this.#checkMatch('throttle', match)
+    const summary = this.#summarize({ concurrency: throttle.concurrency, serviceMs: throttle.serviceMs }, match)
+    this.#throttles.push({ summary, throttle, match })
+    return () => this.remove(summary.id)
+  }
+
+  /** The throttles in which this request needs a seat. */
+  throttlesOf(request: KubeRequest, info: RequestInfo): Throttle[] {
+    return this.#throttles
+      .filter(({ match }) => needsSeat(info) && matchesRequest(match, request, info))
+      .map(({ throttle }) => throttle)
+  }
+
+  /** Removes all faults, latency and throttles. */
   clear(): void {
     this.coldCaches.clear()
     this.#faults = []
+    this.#throttles = []
     this.#latencies = []
   }
 
@@ -393,6 +421,11 @@ export class Faults {
     if (verb !== undefined && !VERBS.includes(verb)) throw unknown('verb')
     if (resource && !resources.some((served) => served.resource === resource)) throw unknown('resource')
     for (const problem of filterProblems(match, FIELD_TYPES, resources)) printWarning(`${method}: ${problem}`)
+    // Only a non-resource request has these verbs, and `resource: ''` selects such requests on purpose.
+    if (resource === undefined && (verb === 'post' || verb === 'put'))
+      printWarning(
+        `${method}: verb: '${verb}' can never match a request for a resource.${suggestion('verb', match, resources)}`,
+      )
   }
 }
 

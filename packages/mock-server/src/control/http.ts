@@ -147,6 +147,7 @@ const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run:
   fail: ['POST', ({ control }, given) => void control.fail(given.fault())],
   schedule: ['POST', ({ control }, given) => control.schedule(given.text('schedule') ?? '')],
   latency: ['POST', ({ control }, given) => control.latency(given.needed('ms'), given.match())],
+  throttle: ['POST', ({ control }, given) => void control.throttle(given.throttle())],
   clearFaults: ['POST', ({ control }) => control.clearFaults()],
   dropWatches: [
     'POST',

@@ -22,7 +22,7 @@ export interface JournalEntry extends RequestAttributes {
   status: number
   /**
    * The `reason` of a Status response. If a schedule or an outage broke the connection, the reason is `NoResponse` and
-   * the status is 502.
+   * the status is 502. If `control.throttle` refused the request, the reason is `Throttled` and the status is 429.
    */
   reason: string | undefined
   /** The resourceVersion of the returned object or list. */

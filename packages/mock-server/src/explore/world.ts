@@ -66,6 +66,10 @@ export class World implements ObservableStage {
     this.server.control.outage = () => {
       throw new Error("explore: outage() is not supported; use the faults 'lost' and 'unavailable' instead")
     }
+    // The same holds for a throttle. Also, a run serves one request at a time, so it would never fill the seats.
+    this.server.control.throttle = () => {
+      throw new Error('explore: throttle() is not supported; test a burst with createKubeServer() instead')
+    }
     this.kube = kubeServerOver(this.server)
   }
 

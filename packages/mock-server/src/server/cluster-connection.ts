@@ -12,13 +12,14 @@ import { loopbackFetch } from './loopback-fetch.ts'
  * the server's current storage.
  *
  * @param isVisible called for each request. If it returns true, the request passes through the journal, faults and
- * filters like any client's request
+ * filters like any client's request, but is never throttled
  */
 export function loopbackConnection(parts: Components, isVisible: () => boolean): Connection {
   const { backend, clock, handler, registry, streams, verbs } = parts
   const authorization = `Bearer ${verbs.authenticator.adminToken}`
   const fetch = loopbackFetch(async (request) => {
-    if (isVisible()) return handler.handle({ ...request, headers: { ...request.headers, authorization } })
+    if (isVisible())
+      return handler.handle({ ...request, headers: { ...request.headers, authorization } }, { skipsThrottles: true })
     const response = await handler.handleLoopback(request, ADMIN)
     streams.untrack(response.body)
     return response

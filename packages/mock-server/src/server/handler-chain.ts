@@ -1,5 +1,5 @@
 import { StatusError, type Clock } from '@freshread/core'
-import { monotonicNow } from '@freshread/core/apiserver'
+import { monotonicNow, onAbort } from '@freshread/core/apiserver'
 import { pendingStallChecks } from '../hosts/readable-body.ts'
 import type { Backend } from './backend.ts'
 import type { Exchanges } from '../control/exchanges.ts'
@@ -12,6 +12,7 @@ import type { Journal, JournalEntry } from '../control/journal.ts'
 import { LOST_RESPONSE, NO_RESPONSE } from '../control/lost-response.ts'
 import { REFUSED_RESPONSE, RESET_RESPONSE } from '../control/outage-errors.ts'
 import { throwIfInterrupted, type Outages } from '../control/outages.ts'
+import type { Throttle } from '../control/throttle.ts'
 import type { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
 import { isUnderHealthPath } from '../apiserver/endpoints/discovery/health.ts'
 import { respondDiscovery, type DiscoverySources } from '../apiserver/endpoints/discovery/respond-discovery.ts'
@@ -60,7 +61,7 @@ export interface HandlerChainParts {
 }
 
 /**
- * Passes each request through the journal, faults, deadline and filters to its endpoint (upstream's
+ * Passes each request through the journal, throttles, faults, deadline and filters to its endpoint (upstream's
  * `DefaultBuildHandlerChain`).
  */
 export class HandlerChain {
@@ -79,7 +80,7 @@ export class HandlerChain {
   }
 
   /** Handles a client request. Never rejects. */
-  async handle(request: KubeRequest): Promise<KubeResponse> {
+  async handle(request: KubeRequest, options?: { readonly skipsThrottles: boolean }): Promise<KubeResponse> {
     const { clock, exchanges, faults, journal, outages } = this.#parts
     if (outages.isDown) return REFUSED_RESPONSE
     const call = this.#reader.read(request)
@@ -93,11 +94,17 @@ export class HandlerChain {
       if (call.audit !== undefined) auditError(call.audit, error)
       return withServerTiming(respondError(call.context, error), call.trace)
     }
+    const respond = async (signal: AbortSignal): Promise<KubeResponse> => {
+      const fault = faults.isIdle ? undefined : await this.#injectFaults(call, entry, signal, refuse)
+      return fault ?? (await this.#serve(call, signal))
+    }
     let response: KubeResponse
     try {
-      response = await outages.interruptible(request.signal, async (signal) => {
-        const fault = faults.isIdle ? undefined : await this.#injectFaults(call, entry, signal, refuse)
-        return fault ?? (await this.#serve(call, signal))
+      const throttles = options?.skipsThrottles ? [] : faults.throttlesOf(request, call.info)
+      response = await outages.interruptible(request.signal, (signal) => {
+        if (throttles.length === 0) return respond(signal)
+        const full = throttles.find(({ isFull }) => isFull)
+        return full ? this.#refuseSeat(full, call, entry, signal) : this.#withSeats(throttles, call, signal, respond)
       })
     } catch (error) {
       response = refuse(error)
@@ -127,6 +134,43 @@ export class HandlerChain {
       return await this.#withDeadline(call, request.signal, (signal) => this.#dispatch(call, signal, user))
     } catch (error) {
       return respondError(call.context, error)
+    }
+  }
+
+  /** A real server authenticates and classifies a request before it refuses it, but does not authorize it. */
+  async #refuseSeat(
+    throttle: Throttle,
+    call: RequestContext,
+    entry: JournalEntry,
+    signal: AbortSignal,
+  ): Promise<KubeResponse> {
+    await this.#parts.backend.ready()
+    await this.#classify(call)
+    throwIfInterrupted(signal)
+    entry.reason = 'Throttled'
+    return throttle.refusal(call.context)
+  }
+
+  /** Holds a seat in each throttle during the service time and `respond`, unless the request is aborted first. */
+  async #withSeats(
+    throttles: readonly Throttle[],
+    { request }: RequestContext,
+    signal: AbortSignal,
+    respond: (signal: AbortSignal) => Promise<KubeResponse>,
+  ): Promise<KubeResponse> {
+    const { clock, faults } = this.#parts
+    const storageReplaced = faults.effectSignal
+    const serviceMs = Math.max(...throttles.map((throttle) => throttle.serviceMs))
+    const releases = throttles.map((throttle) => throttle.occupy())
+    const freeSeats = (): void => releases.forEach((release) => release())
+    const unsubscribe = onAbort(signal, freeSeats)
+    try {
+      dropOnHalfClose.get(request.signal)?.()
+      if (serviceMs > 0) await faults.wait(clock, serviceMs, signal)
+      return storageReplaced.aborted ? LOST_RESPONSE : await respond(signal)
+    } finally {
+      unsubscribe()
+      freeSeats()
     }
   }
 
@@ -239,13 +283,19 @@ export class HandlerChain {
    * user.
    */
   async #runFilters(call: RequestContext): Promise<UserInfo> {
+    const user = await this.#classify(call)
+    await authorize(call, this.#parts.verbs.authorizer, user)
+    return user
+  }
+
+  /** Finds the request's effective user, and adds the headers that name its FlowSchema and priority level. */
+  async #classify(call: RequestContext): Promise<UserInfo> {
     const { verbs, auditor, flowControl } = this.#parts
     const { info, context } = call
     const caller = await authenticate(call, verbs.authenticator, auditor)
     const user = await impersonate(call, this.#impersonation, caller)
     call.trace.user = user.username
     if (!isLongRunning(info) || info.verb === 'watch') Object.assign(context.headers, flowControl.headersOf(user, info))
-    await authorize(call, verbs.authorizer, user)
     return user
   }
 

@@ -102,6 +102,10 @@ export class Server {
     const { handler } = this.#parts
     // During an outage, refuse the request without waiting for the cluster.
     if (this.outages.isDown) return handler.handle(request)
+    if (typeof request?.path !== 'string') {
+      const expected = 'handle: expected { method, path, query, headers, signal }'
+      return Promise.reject(new TypeError(`${expected}. For a Request or a URL, use server.fetch() instead.`))
+    }
     const { starting } = this.cluster
     const held = starting ?? this.cluster.overtake(request)
     if (held === undefined) return handler.handle(request)

@@ -29,7 +29,7 @@ export function AllCaches(): JSX.Element {
         title="Reload all caches, and close connections and watches. Objects are kept"
         onClick={() => page.control('restart')}
       >
-        Restart API server
+        Restart caches
       </button>
     </div>
   )

@@ -32,6 +32,10 @@ function describe({ effect, match, remaining }: ActiveFault): string {
 function describeEffect(effect: ActiveFault['effect']): string {
   if (effect === 'responder') return 'A custom response'
   if (effect === 'schedule') return 'A schedule'
+  if ('concurrency' in effect) {
+    const seats = effect.concurrency === 1 ? '1 seat' : `${effect.concurrency} seats`
+    return `A throttle with ${seats} and ${effect.serviceMs} ms of service time`
+  }
   return 'status' in effect ? `Status ${effect.status}` : `Latency of ${effect.latencyMs} ms`
 }
 

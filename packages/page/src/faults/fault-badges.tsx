@@ -7,10 +7,12 @@ export function FaultBadges(): JSX.Element {
   const delays = active.flatMap(({ effect }) =>
     typeof effect === 'object' && 'latencyMs' in effect ? effect.latencyMs : [],
   )
-  const faults = active.length - delays.length
+  const throttles = active.filter(({ effect }) => typeof effect === 'object' && 'concurrency' in effect)
+  const faults = active.length - delays.length - throttles.length
   return (
     <>
       {faults > 0 && <span class="state is-failing">{faults === 1 ? '1 fault' : `${faults} faults`} pending</span>}
+      {throttles.length > 0 && <span class="state is-failing">throttled</span>}
       {delays.length > 0 && (
         <span class="state is-late">
           {delays.length === 1 ? `latency ${delays[0]} ms` : `${delays.length} latency rules`}

@@ -16,7 +16,7 @@ const STATUSES = [
 
 const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete']
 
-/** Injects errors, latency and lost connections. */
+/** Injects errors, latency, throttling and lost connections. */
 export function Faults(): JSX.Element {
   const { cluster, run } = usePage()
   const said = useSignal('')
@@ -65,6 +65,23 @@ export function Faults(): JSX.Element {
         <label>
           By
           <input name="ms" type="number" min={0} defaultValue="500" required />
+          ms
+        </label>
+      </FaultForm>
+      <FaultForm
+        title="Throttle requests"
+        button="Throttle"
+        onApply={({ concurrency, serviceMs, ...match }) =>
+          apply('throttle', { concurrency, serviceMs, match }, 'Matching requests get 429 if no seat is free.')
+        }
+      >
+        <label>
+          Seats
+          <input name="concurrency" type="number" min={0} defaultValue="5" required />
+        </label>
+        <label>
+          Service time
+          <input name="serviceMs" type="number" min={0} defaultValue="50" required />
           ms
         </label>
       </FaultForm>

@@ -1,0 +1,56 @@
+// Runs the manual's listener for slow successes.
+import { readFileSync } from 'node:fs'
+import { stripTypeScriptTypes } from 'node:module'
+import { runInNewContext } from 'node:vm'
+import { expect, it, onTestFinished } from 'vitest'
+import { FreshReadSession, KubeClient } from '../../packages/client/src/index.ts'
+import { createKubeServer, FakeClock } from '../../packages/mock-server/src/index.ts'
+import { nodesOf, parseMarkdown } from '../../scripts/packaging/markdown.ts'
+import { expectWarning } from '../setup/warnings.ts'
+
+const page = readFileSync(new URL('../../docs/client/observability.md', import.meta.url), 'utf8')
+const blocks = nodesOf(parseMarkdown(page), 'code').map(({ value }) => value)
+const index = blocks.findIndex((code) => code.includes('new WeakMap'))
+const listener = stripTypeScriptTypes(blocks[index]!)
+
+async function setup() {
+  const clock = new FakeClock()
+  const server = createKubeServer({ clock })
+  onTestFinished(() => server.close())
+  const session = new FreshReadSession({ clock, resilient: true, random: () => 0 })
+  const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session })
+  const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
+  const create = () => configMaps.create({ metadata: { generateName: 'a-' } })
+  const lines: string[] = []
+  runInNewContext(listener, { session, performance: clock, console: { warn: (line: string) => lines.push(line) } })
+  await create()
+  return { clock, control: server.control, configMaps, create, lines }
+}
+
+it("logs the manual's line for a throttled create, and nothing for a fast one", async () => {
+  const { clock, control, create, lines } = await setup()
+  control.failNext({ status: 429, retryAfterSeconds: 7 })
+  await Promise.all([create(), clock.step(10_000)])
+  expect(lines).toEqual([blocks[index + 1]])
+})
+
+it('logs nothing for a slow failure', async () => {
+  const { clock, control, configMaps, lines } = await setup()
+  control.latency(2000)
+  await Promise.all([expect(configMaps.get('missing')).rejects.toThrow('not found'), clock.step(20_000)])
+  expect(lines).toEqual([])
+})
+
+it('includes the time for which a write was held before its first attempt', async () => {
+  const { clock, control, configMaps, create, lines } = await setup()
+  expectWarning('is unreachable')
+  const end = control.outage()
+  const read = configMaps.list().all()
+  await clock.step(1000)
+  const write = create()
+  await clock.step(5000)
+  await end()
+  await Promise.all([read, write, clock.step(30_000)])
+  const [, ms] = /^create configmaps took (\d+) ms: wait \(unavailable\), 201 in 0 ms$/m.exec(lines.join('\n')) ?? []
+  expect(Number(ms), lines.join('\n')).toBeGreaterThanOrEqual(5000)
+})
