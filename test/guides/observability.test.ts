@@ -52,5 +52,5 @@ it('includes the time for which a write was held before its first attempt', asyn
   await end()
   await Promise.all([read, write, clock.step(30_000)])
   const [, ms] = /^create configmaps took (\d+) ms: wait \(unavailable\), 201 in 0 ms$/m.exec(lines.join('\n')) ?? []
-  expect(Number(ms), lines.join('\n')).toBeGreaterThanOrEqual(5000)
+  expect(Number(ms)).toBeGreaterThanOrEqual(5000)
 })
