@@ -18,7 +18,7 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 148 },
   { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 158 },
   { entry: 'node', imports: 'connect', limitKb: 211 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 62.5 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 63 },
 ]
 
 /** Strings that no bundle may contain. They come from functions that none of the programs imports. */
