@@ -9,9 +9,9 @@ import { monotonicNow, startTimer } from '../../lib/clock.ts'
 import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
-import { isOlder } from '../../protocol/resource-version.ts'
+import { isOlder, newerOf } from '../../protocol/resource-version.ts'
 import { briefWaitMs, timeLeftMs } from '../../retry/time-left.ts'
-import { Informer } from '../../cache/informer.ts'
+import { Informer, internalsOf } from '../../cache/informer.ts'
 import { followStore } from './follow-store.ts'
 import { ObjectFinder } from './object-finder.ts'
 import { pollIfStalled } from './poll-if-stalled.ts'
@@ -20,7 +20,7 @@ import { TrackedObject, type WaitGoal } from './tracked-object.ts'
 interface WaitTarget<T extends KubeObject> extends WaitGoal<T> {
   /** Starts with a GET, and rejects if the resource, the namespace or the permission is missing. */
   readonly failFast?: boolean
-  /** Skips the watch's initial state if a poll has overtaken it, because the goal may remember earlier states. */
+  /** Skips watch events that a poll has overtaken, because the goal may remember earlier states. */
   readonly needsOrder?: boolean
 }
 
@@ -105,17 +105,19 @@ export class ObjectWait<T extends KubeObject> {
     const informer = this.#informer
     const { store } = informer
     let polledVersion: string | undefined
-    let isFirst = true
+    let isBehind = false
     const onPoll = ({ items, metadata }: KubeList<T>): void => {
       if (this.#needsOrder) polledVersion = (this.#finder.find(items)?.metadata ?? metadata).resourceVersion
       onObjects(items, true)
     }
-    // Report every event, even if a poll has overtaken it, because the goal may be a brief state.
-    const onChange = (): void => {
-      const isOvertaken = isFirst && isOlder(store.resourceVersion, polledVersion)
-      isFirst = false
-      if (!isOvertaken) onObjects(store.list())
+    const onChange = (changed?: T): void => {
+      isBehind = isOlder(newerOf(store.resourceVersion, changed?.metadata?.resourceVersion), polledVersion)
+      if (isBehind) return
+      polledVersion = undefined
+      onObjects(store.list())
     }
+    // A relist advances the store's version only after it has emitted its changes, so check again.
+    internalsOf(informer).observers.add(() => isBehind && informer.running && onChange())
     pollIfStalled(informer, onPoll, onError)
     followStore(informer, onChange, onError)
   }

@@ -106,10 +106,10 @@ describe('with a watch that is seven seconds late', () => {
     return { ...server, seen }
   }
 
-  it.each([[[]], [[item('a', 5)]]])('a condition sees every event after a poll, but not the initial state %j', async (initial) => {
+  it.each([[[]], [[item('a', 5)]]])('a condition sees no state older than a poll, from %j', async (initial) => {
     const { send, seen } = await startLate(initial)
     for (const version of [11, 12, 13]) await send('MODIFIED', item('a', version))
-    expect(seen).toEqual(['12', '11', '12', '13'])
+    expect(seen).toEqual(['12', '12', '13'])
   })
 
   it('a condition sees a deletion that only a relist reveals', async () => {
