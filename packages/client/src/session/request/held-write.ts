@@ -214,24 +214,28 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     return result && !isTimeout(result.error) ? result : silence()
   }
 
-  /** Requests `/readyz` if that is due before the next probe. Ignores every failure, as a gateway may deny the path. */
+  /** Requests `/readyz` if that is due. Ignores every failure, as a gateway may deny the path. */
   async #checkReadiness(scope: Doubt): Promise<void> {
-    const dueInMs = (): number => DISTRUST_PROBES_MS - scope.untriedMs(this.#write.time.now)
-    if (!this.#mayHide404 || dueInMs() > PROBE_INTERVAL_MS) return
+    // Start a little early for a write that is about to fail, because the default wait is also a minute.
+    const isDue = (): boolean =>
+      scope.untriedMs(this.#write.time.now) >= DISTRUST_PROBES_MS - (this.#isEnding ? PROBE_INTERVAL_MS : 0)
+    if (!this.#mayHide404 || !isDue()) return
     const { clock } = this.#write.settings
     const { signal } = this.#ended
-    await delay(clock, Math.max(0, dueInMs()), signal)
     // These requests have their own flow, so they alternate with the other probes.
     if (!(await scope.probesOn(clock).waitForTurn(PROBE_INTERVAL_MS, signal, READINESS_PATH))) return
     const result = await this.#probe(readinessUrl(this.#url, this.#write), PROBE_INTERVAL_MS)
-    if (this.#showsReadiness(result) && this.#scope === scope && dueInMs() <= 0) this.#queue.releaseOne(this)
+    if (this.#showsReadiness(result) && this.#scope === scope && isDue()) this.#queue.releaseOne(this)
   }
 
   #showsReadiness(result: AttemptResponse<A>): boolean {
     // A web server may return its application's page for any unknown path.
     if (result.status !== 200 || headerValue(result.headers!, 'content-type').includes('html')) return false
-    if (isFromApiServer(result) && !isTimeout(this.#failure?.error)) return true
-    // A gateway may have its own `/readyz`, and a ready server may hang. Risk only a write that is about to fail anyway.
+    // A gateway may have its own `/readyz`, and a ready server may hang. Then risk only a write that is about to fail.
+    return this.#isEnding || (isFromApiServer(result) && !isTimeout(this.#failure?.error))
+  }
+
+  get #isEnding(): boolean {
     const leftMs = Math.min(this.#leftMs, deadlineOf(this.#write.signal)?.remainingMs() ?? Infinity)
     return leftMs <= PROBE_INTERVAL_MS
   }

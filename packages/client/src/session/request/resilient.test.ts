@@ -685,7 +685,7 @@ describe('held writes', () => {
   it.each([
     [30_000, {}],
     [30_000, { timeoutMs: 45_000 }],
-    [600, {}],
+    [2500, {}],
   ])('are released by /readyz after a minute, if they start after %d ms with %j', async (startMs, options) => {
     const { maps, at, clock } = start(({ now, isProbe }) => (now === 0 || isProbe ? GATEWAY : READY))
     at(0, () => maps.create(NEW, { timeoutMs: 1 }))
@@ -693,6 +693,14 @@ describe('held writes', () => {
     await clock.step(60_600)
     expect(end).toHaveProperty('value')
     expect(end.ms).toBeGreaterThanOrEqual(60_000)
+  })
+
+  it.each([1, 20])('are released by /readyz in time, if %d start right after the failure', async (count) => {
+    const { maps, at, clock } = start(({ now, isProbe }) => (now === 0 || isProbe ? GATEWAY : READY))
+    at(0, () => maps.create(NEW))
+    const end = at(1, () => Promise.all(Array.from({ length: count }, () => maps.create(NEW))))
+    await clock.step(61_000)
+    expect(end).toHaveProperty('value')
   })
 
   it('wait for a ready server that hangs, while they have time', async () => {
