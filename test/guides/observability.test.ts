@@ -54,3 +54,11 @@ it('includes the time for which a write was held before its first attempt', asyn
   const [, ms] = /^create configmaps took (\d+) ms: wait \(unavailable\), 201 in 0 ms$/m.exec(lines.join('\n')) ?? []
   expect(Number(ms)).toBeGreaterThanOrEqual(5000)
 })
+
+it('shows that a slow list has dropped its pin', async () => {
+  const { clock, control, configMaps, create, lines } = await setup()
+  control.lag(1500)
+  await create()
+  await Promise.all([configMaps.list({ resourceVersion: '0' }).all(), clock.step(2000)])
+  expect(lines).toEqual([expect.stringContaining('0 in 250 ms, unpin (behind), 200')])
+})

@@ -383,7 +383,10 @@ export function createControl(target: ControlTarget): Control {
       applySchedule(schedule, { faults, stage, replica, checkResource }, actors)
     },
     latency: (ms, match) => target.faults.latency(ms, match),
-    throttle: (options) => target.faults.throttle(options),
+    throttle: (options, ...others: unknown[]) => {
+      if (others[0]) throw new TypeError('throttle: expected one argument; pass the filter as the option "match"')
+      return target.faults.throttle(options)
+    },
     clearFaults: () => {
       target.faults.clear()
       // This method is synchronous, so a failure to reopen a port surfaces as an unhandled rejection.

@@ -424,7 +424,7 @@ export class Faults {
     // Only a non-resource request has these verbs, and `resource: ''` selects such requests on purpose.
     if (resource === undefined && (verb === 'post' || verb === 'put'))
       printWarning(
-        `${method}: verb: '${verb}' can never match a request for a resource.${suggestion('verb', match, resources)}`,
+        `${method}: verb: '${verb}' can never match a request for a resource.${suggestion('verb', match, resources)} To match only other paths, add resource: ''.`,
       )
   }
 }

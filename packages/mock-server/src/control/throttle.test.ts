@@ -143,3 +143,8 @@ it.each([
   const { control } = await setup()
   expect(() => control.throttle(options as ThrottleOptions)).toThrow(`throttle: ${message}`)
 })
+
+it('rejects a filter in a second argument', async () => {
+  const { control } = await setup()
+  expect(() => Reflect.apply(control.throttle, control, [{ concurrency: 1 }, { verb: 'create' }])).toThrow('"match"')
+})
