@@ -584,24 +584,6 @@ importers:
         specifier: ^8.4.0
         version: 8.4.0(@types/node@24.19.4)(esbuild@0.28.2)(jiti@2.7.0)(yaml@2.9.1)
 
-  scripts/browser:
-    devDependencies:
-      '@sparticuz/chromium':
-        specifier: 153.0.0
-        version: 153.0.0(bare-buffer@3.7.3)
-      '@types/selenium-webdriver':
-        specifier: 4.35.7
-        version: 4.35.7
-      p-retry:
-        specifier: ^7.1.1
-        version: 7.1.1
-      puppeteer-core:
-        specifier: 26.3.0
-        version: 26.3.0
-      selenium-webdriver:
-        specifier: 4.51.0
-        version: 4.51.0
-
   test/conformance:
     dependencies:
       '@freshread/core':
@@ -667,6 +649,24 @@ importers:
       undici:
         specifier: 8.13.1
         version: 8.13.1
+
+  test/support/browser:
+    devDependencies:
+      '@sparticuz/chromium':
+        specifier: 153.0.0
+        version: 153.0.0(bare-buffer@3.7.3)
+      '@types/selenium-webdriver':
+        specifier: 4.35.7
+        version: 4.35.7
+      p-retry:
+        specifier: ^7.1.1
+        version: 7.1.1
+      puppeteer-core:
+        specifier: 26.3.0
+        version: 26.3.0
+      selenium-webdriver:
+        specifier: 4.51.0
+        version: 4.51.0
 
 packages:
 

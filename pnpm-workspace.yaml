@@ -4,7 +4,7 @@ packages:
   - test/conformance
   - benchmarks
   - test/consistency
-  - scripts/browser
+  - test/support/browser
 
 # The two commands of the README work on any Node >= 20.19: pnpm installs what is
 # missing before it runs a script, and the `node` package brings Node 24.

@@ -26,7 +26,7 @@ const rules = [
     isolate: true,
     include: [
       '{packages,test}/**/*.slow.test.ts',
-      '{examples,scripts,packages/*/test}/**/*.test.ts',
+      '{examples,scripts,test/support,packages/*/test}/**/*.test.ts',
       'packages/mock-server/src/{cli,explore,hosts}/**/*.test.ts',
       'packages/core/src/storage/{contract,etcd}/**/*.test.ts',
     ],

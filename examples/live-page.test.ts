@@ -4,8 +4,8 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { serve, type ServedKubeServer } from '@freshread/mock-server/http'
 import { beforeEach, expect, it } from 'vitest'
-import { bundle } from '../scripts/browser/bundle.ts'
-import { describeBrowsers } from '../scripts/browser/describe-browsers.ts'
+import { bundle } from '../test/support/browser/bundle.ts'
+import { describeBrowsers } from '../test/support/browser/describe-browsers.ts'
 import { deploymentOf } from './react-query/src/manifest.ts'
 
 const script = await bundle(new URL('react-query/src/main.tsx', import.meta.url))

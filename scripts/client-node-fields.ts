@@ -1,5 +1,5 @@
 // Prints the paths at which a model of @kubernetes/client-node differs from the API's JSON: renamed fields and MicroTimes.
-import { clientNodeVersions } from '../packages/client/test/client-node-versions.ts'
+import { clientNodeVersions } from '../packages/client/test/support/client-node-versions.ts'
 import discovery from '../packages/mock-server/data/resources.json' with { type: 'json' }
 
 export const CLIENT_NODE_FIELDS = 'packages/client/src/api/types/client-node-fields.generated.ts'

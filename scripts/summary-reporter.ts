@@ -1,5 +1,5 @@
 import type { Reporter, TestModule } from 'vitest/node'
-import { SKIP_MESSAGE } from './external-tool.ts'
+import { SKIP_MESSAGE } from '../test/support/external-tool.ts'
 
 /** Prints the missing tools at the end of a run, and then the `N passed, N failed` line that CI and scripts read. */
 export default class SummaryReporter implements Reporter {

@@ -4,7 +4,7 @@
 import { systemClock } from '@freshread/core'
 import { createKubeServer } from '@freshread/mock-server'
 import { readOptions } from '../../scripts/options.ts'
-import { RealServer } from '../../test/conformance/oracle/real-server.ts'
+import { RealServer } from '../../test/support/real-server/real-server.ts'
 import { type Fetch, costOf } from '../../test/consistency/cache/meter.ts'
 import { conflicts, liveLists, manyViews, replicasWithTokens } from '../../test/consistency/cache/workloads.ts'
 import { BASE } from '../../test/consistency/sessions/network.ts'

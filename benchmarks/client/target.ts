@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { kubeconfigFor } from '../../packages/mock-server/src/hosts/kubeconfig.ts'
-import { adminToken } from '../../test/conformance/engine/users.ts'
-import { runFolder } from '../../test/conformance/oracle/files.ts'
-import { type RealServer, defaultPort } from '../../test/conformance/oracle/real-server.ts'
+import { adminToken } from '../../test/support/real-server/users.ts'
+import { runFolder } from '../../test/support/real-server/files.ts'
+import { type RealServer, defaultPort } from '../../test/support/real-server/real-server.ts'
 
 /** The settings of a TLS connection, both separately and as a kubeconfig. */
 export interface Target {

@@ -3,7 +3,7 @@ import { get as getHttp } from 'node:http'
 import { get as getHttps } from 'node:https'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { defaultPort, RealServer } from '../../test/conformance/oracle/real-server.ts'
+import { defaultPort, RealServer } from '../../test/support/real-server/real-server.ts'
 
 /** A running server, with the details that the `bench` program needs. */
 export interface Running {

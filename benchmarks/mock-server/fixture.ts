@@ -29,7 +29,7 @@ type Setup = keyof typeof SETUPS
 type Scope = 'whole run' | 'worker only' | 'each further test'
 type Round = Record<Setup, Record<Scope, number>>
 
-const CRDS = new URL('../../packages/mock-server/src/apiserver/apiextensions/real-definitions.json.gz', import.meta.url)
+const CRDS = new URL('../../packages/mock-server/test/fixtures/real-definitions.json.gz', import.meta.url)
 
 const CONFIG_MAP = `
   const collection = 'https://cluster.test/api/v1/namespaces/default/configmaps'

@@ -4,7 +4,7 @@ import { serve } from '@freshread/mock-server/http'
 import { build } from 'esbuild'
 import { chromium } from 'playwright-core'
 import { expect, it, onTestFinished } from 'vitest'
-import { findBrowser } from '../../scripts/browser/index.ts'
+import { findBrowser } from '../../test/support/browser/index.ts'
 
 const launchOptions = await findBrowser()
 

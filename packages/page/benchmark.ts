@@ -4,7 +4,7 @@ import { MemoryKV, StoredValue } from '@freshread/core'
 import { createKubeServer } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
 import { type Page, chromium as playwright } from 'playwright-core'
-import { requireBrowser } from '../../scripts/browser/index.ts'
+import { requireBrowser } from '../../test/support/browser/index.ts'
 import { buildIfChanged } from './build.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'

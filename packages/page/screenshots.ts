@@ -3,7 +3,7 @@ import { setTimeout as pause } from 'node:timers/promises'
 import { createKubeServer } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
 import { type Locator, type Page, chromium as playwright } from 'playwright-core'
-import { requireBrowser } from '../../scripts/browser/index.ts'
+import { requireBrowser } from '../../test/support/browser/index.ts'
 import { buildIfChanged } from './build.ts'
 import { DEMO_CLUSTER, DEMO_WORKLOADS } from './test/demo-workloads.ts'
 

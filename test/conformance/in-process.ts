@@ -2,7 +2,7 @@ import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer, type AdmissionReview } from '@freshread/mock-server'
 import { respond, RESPONDER } from './engine/responder.ts'
 import type { Scenario, Target } from './engine/scenario.ts'
-import { adminToken, users } from './engine/users.ts'
+import { adminToken, users } from '../support/real-server/users.ts'
 
 /** The fake clock's step while a response is pending. It is much shorter than any delay that the recordings measure. */
 const STEP_MS = 20

@@ -6,7 +6,7 @@ import { createKubeServer } from '@freshread/mock-server'
 import { Ajv } from 'ajv'
 import openapiTS, { astToString, type OpenAPI3 } from 'openapi-typescript'
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { widgetDefinition } from '../../packages/mock-server/test/widgets.ts'
+import { widgetDefinition } from '../support/widgets.ts'
 import { loadScenarios } from './scenarios.ts'
 
 /*

@@ -2,8 +2,14 @@
 import { readFileSync } from 'node:fs'
 import { expect, it } from 'vitest'
 import { withDeadline } from '../../packages/client/src/lib/deadline.ts'
-import { LIST, OBJECT, setup, write } from '../../packages/client/test/scripted-session.ts'
-import { LIST_NOT_YET, NOT_YET, STORAGE_BEHIND, type Scripted, configMap } from '../../packages/client/test/scripted.ts'
+import { LIST, OBJECT, setup, write } from '../../packages/client/test/support/stubs/scripted-session.ts'
+import {
+  LIST_NOT_YET,
+  NOT_YET,
+  STORAGE_BEHIND,
+  type Scripted,
+  configMap,
+} from '../../packages/client/test/support/stubs/scripted.ts'
 import { readTable } from '../../scripts/packaging/markdown.ts'
 
 function rowsOf(path: string, columns: string[]) {

@@ -3,7 +3,7 @@
 //   pnpm build && pnpm oracle build && node benchmarks/client/alternatives/main.ts
 import { KubeClient } from '@freshread/client'
 import { readOptions } from '../../../scripts/options.ts'
-import { RealServer } from '../../../test/conformance/oracle/real-server.ts'
+import { RealServer } from '../../../test/support/real-server/real-server.ts'
 import { type Target, targetOf } from '../target.ts'
 import { namespace, nextConfigMap } from './client.ts'
 import { measureCosts } from './cost.ts'

@@ -6,7 +6,7 @@
 import { execFile } from 'node:child_process'
 import { parseArgs, promisify } from 'node:util'
 import { serve } from '@freshread/mock-server/http'
-import { build } from '../../../test/conformance/oracle/build.ts'
+import { build } from '../../../test/support/real-server/build.ts'
 import { cpuMicroseconds } from '../cpu.ts'
 import type { Figures } from './measure.ts'
 import { APP_LABEL, VERSION, WORKLOADS, appOf, namespaceOf } from './objects.ts'

@@ -1,5 +1,5 @@
 import { readFileSync, readdirSync } from 'node:fs'
-import type { RealServer } from '../../../test/conformance/oracle/real-server.ts'
+import type { RealServer } from '../../../test/support/real-server/real-server.ts'
 
 export interface Usage {
   readonly etcdReads: number

@@ -1,7 +1,7 @@
 // Measures a read after a write while kube-apiserver's watch cache is stalled: the result, time and requests to etcd.
 //   pnpm oracle build && node --conditions=@freshread/source benchmarks/client/stall/main.ts [--rounds 3] [--only axios]
 import { readOptions } from '../../../scripts/options.ts'
-import { RealServer } from '../../../test/conformance/oracle/real-server.ts'
+import { RealServer } from '../../../test/support/real-server/real-server.ts'
 import { clients } from './clients.ts'
 import { type Measurement, measure } from './measure.ts'
 

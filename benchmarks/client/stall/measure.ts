@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isAxiosError } from 'axios'
-import type { RealServer } from '../../../test/conformance/oracle/real-server.ts'
+import type { RealServer } from '../../../test/support/real-server/real-server.ts'
 import { type Client, COLLECTION } from './clients.ts'
 
 /**

@@ -1,6 +1,6 @@
 // Checks of arguments that no feature's own tests reach.
 import { expect, it } from 'vitest'
-import { stubClient } from '../test/stub-client.ts'
+import { stubClient } from '../test/support/stubs/stub-client.ts'
 import { wrapFetch } from './fetch.ts'
 import { Controller, KubeCache, execInPod, matchFields, matchLabels, podLogs } from './index.ts'
 import { portForward } from './node.ts'

@@ -1,9 +1,9 @@
 // kube-apiserver accepts 10,000 levels of nesting in a custom resource. One such object must not stop a program.
 import axios from 'axios'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { settle, startCluster } from '../test/cluster.ts'
-import { clientOf } from '../test/kube.ts'
-import { item, manualServer } from '../test/manual-server.ts'
+import { settle, startCluster } from '../test/support/clusters/cluster.ts'
+import { clientOf } from '../test/support/kube.ts'
+import { item, manualServer } from '../test/support/stubs/manual-server.ts'
 import { attachFreshRead } from './axios.ts'
 import { Controller, FreshReadSession, KubeCache, KubeClient, type KubeObject, withFinalizer } from './index.ts'
 

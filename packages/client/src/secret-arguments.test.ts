@@ -1,6 +1,6 @@
 // A Secret's data must not appear in the error for a misplaced argument.
 import { expect, it } from 'vitest'
-import { stubClient } from '../test/stub-client.ts'
+import { stubClient } from '../test/support/stubs/stub-client.ts'
 import { execInPod } from './index.ts'
 
 const PASSWORD = 'aHVudGVy/jIy'

@@ -3,9 +3,9 @@ import { KVError, MemoryKV, systemClock, type KubeObject } from '@freshread/core
 import { EtcdKV } from '@freshread/core/etcd'
 import { FakeClock } from '@freshread/core/testing'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { externalTool } from '../../../scripts/external-tool.ts'
+import { externalTool } from '../../../test/support/external-tool.ts'
 import { expectWarning } from '../../../test/setup/warnings.ts'
-import { runEtcd, type RunningEtcd } from '../../core/src/storage/etcd/run-etcd.ts'
+import { runEtcd, type RunningEtcd } from '../../../test/support/real-server/run-etcd.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../src/index.ts'
 import { ask } from './requests.ts'
 

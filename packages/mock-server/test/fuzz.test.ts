@@ -4,7 +4,7 @@ import * as fc from 'fast-check'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { createKubeServer, type KubeRequest, type KubeResponse, type KubeServer } from '../src/index.ts'
-import { WIDGETS, widgetDefinition } from './widgets.ts'
+import { WIDGETS, widgetDefinition } from '../../../test/support/widgets.ts'
 
 /*
  * Whatever a client sends: an answer comes, it is one that the API gives, it tells nothing of the server's inside, and

@@ -3,7 +3,7 @@ import { serve, type ServedKubeServer, type ServeOptions } from '@freshread/mock
 import axe from 'axe-core'
 import { type BrowserContext, chromium, type Locator, type Page, type ViewportSize } from 'playwright-core'
 import { expect, onTestFinished } from 'vitest'
-import type { LaunchOptions } from '../../../scripts/browser/index.ts'
+import type { LaunchOptions } from '../../../test/support/browser/index.ts'
 
 /** The limit for a test or a hook, which leaves room for a busy machine. */
 export const TIMEOUT_MS = 120_000

@@ -1,8 +1,8 @@
 // The dashboard's main functions in Firefox and WebKit. page.test.ts tests all of it in Chromium.
 import { serve, type ServedKubeServer } from '@freshread/mock-server/http'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
-import { describeBrowsers } from '../../../scripts/browser/describe-browsers.ts'
-import { Tab } from '../../../scripts/browser/tab.ts'
+import { describeBrowsers } from '../../../test/support/browser/describe-browsers.ts'
+import { Tab } from '../../../test/support/browser/tab.ts'
 import { buildIfChanged } from '../build.ts'
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps'

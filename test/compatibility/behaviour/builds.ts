@@ -31,7 +31,11 @@ export async function tarballsOf(release: string, checkout: string): Promise<Ver
 /** Runs today's harness in a new project with the tarballs. */
 export async function observe(project: string, tarballs: Versions, pattern: string): Promise<Observation[]> {
   writeFiles(project, { 'package.json': '{}', 'observations.jsonl': '' })
-  for (const path of [HARNESS, 'packages/client/test/fake-websocket.ts', 'test/conformance/recorded-throttling.json']) {
+  for (const path of [
+    HARNESS,
+    'packages/client/test/support/stubs/fake-websocket.ts',
+    'test/conformance/recorded-throttling.json',
+  ]) {
     cpSync(join(ROOT, path), join(project, path), { recursive: true })
   }
   install(project, { ...dependenciesOf(join(ROOT, 'test/consistency')), ...tarballs })

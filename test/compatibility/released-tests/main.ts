@@ -5,7 +5,7 @@
 import { globSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { findBrowser } from '../../../scripts/browser/index.ts'
+import { findBrowser } from '../../support/browser/index.ts'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
 import { ROOT } from '../../../scripts/packaging/workspace.ts'
 import { run } from '../project.ts'

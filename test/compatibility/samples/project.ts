@@ -22,7 +22,7 @@ export function createProject(project: string, release: string, tarballs: Versio
     mustRun(project, ['tar', '-xzf', tarball])
     renameSync(join(project, 'package'), join(project, 'packages', basename(name)))
   }
-  const setupPaths = treeOf(release, SETUP_PATH) ? [SETUP_PATH] : []
+  const setupPaths = [SETUP_PATH, 'test/support'].filter((path) => treeOf(release, path))
   extractRelease(project, release, [...SAMPLE_PATHS, ...CONFIG_PATHS, ...setupPaths])
   writeFiles(project, {
     'tsconfig.json': JSON.stringify({
@@ -40,7 +40,10 @@ export function createProject(project: string, release: string, tarballs: Versio
       "import '../../../../node_modules/@freshread/mock-server/dist/cli/main.mjs'",
   })
   if (NEW_WARNINGS[release]) allowInSamples(project, NEW_WARNINGS[release])
-  const workspaces = ['examples', 'scripts/browser'].map((path) => join(project, path)).filter(existsSync)
+  // Up to 0.6.0, the browser package is in scripts/.
+  const workspaces = ['examples', 'scripts/browser', 'test/support/browser']
+    .map((path) => join(project, path))
+    .filter(existsSync)
   install(project, Object.assign({}, ...workspaces.map(dependenciesOf), tarballs))
 }
 

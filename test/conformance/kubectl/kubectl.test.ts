@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { serve } from '@freshread/mock-server/http'
 import { describe, expect, it } from 'vitest'
-import { externalTool } from '../../../scripts/external-tool.ts'
+import { externalTool } from '../../support/external-tool.ts'
 import { compare } from './compare.ts'
 import { runSession } from './run-session.ts'
 import { loadGolden, loadSessions } from './sessions.ts'

@@ -13,13 +13,13 @@
 //   pnpm oracle stop-controllers FOLDER
 //   pnpm oracle record-cluster [PREFIX...]          records the scenarios of test/conformance/cluster
 // $ORACLE_PORT is the first of the six ports that are used (seven with a node), 18080 by default.
-import { build } from './build.ts'
+import { build } from '../../support/real-server/build.ts'
 import { parseFeatureGates } from '../../../packages/core/src/features/feature-gates.ts'
-import { startControllers, stopControllers } from './controllers.ts'
+import { startControllers, stopControllers } from '../../support/real-server/controllers.ts'
 import { generate, verify } from './generate.ts'
-import { RealServer } from './real-server.ts'
+import { RealServer } from '../../support/real-server/real-server.ts'
 import { recordCluster } from './record-cluster.ts'
-import { StandInNode } from './stand-in-node.ts'
+import { StandInNode } from '../../support/real-server/stand-in-node.ts'
 import { readOptions, usage } from '../../../scripts/options.ts'
 
 async function run(): Promise<void> {

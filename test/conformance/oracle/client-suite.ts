@@ -4,16 +4,16 @@
 import { execFileSync, spawnSync } from 'node:child_process'
 import { join, resolve } from 'node:path'
 import { readOptions } from '../../../scripts/options.ts'
-import { built } from './build.ts'
-import { RealServer } from './real-server.ts'
+import { built } from '../../support/real-server/build.ts'
+import { RealServer } from '../../support/real-server/real-server.ts'
 
 /** Run in this order: the last three leave objects in a namespace that the others expect to be empty. */
 const SUITES = [
-  'packages/client/test/cached-reads.test.ts',
-  'packages/client/test/behaviours.test.ts',
-  'packages/client/test/real-server.test.ts',
-  'packages/client/test/identities.test.ts',
-  'packages/client/test/real-transport.test.ts',
+  'packages/client/test/cache/cached-reads.real.test.ts',
+  'packages/client/test/adapters/session-matrix.real.test.ts',
+  'packages/client/test/session/frozen-cache.real.test.ts',
+  'packages/client/test/identities/identities.real.test.ts',
+  'packages/client/test/connections/server-limits.real.test.ts',
 ]
 const root = join(import.meta.dirname, '../../..')
 

@@ -3,10 +3,10 @@ import { mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { exactDifferences } from '../engine/compare.ts'
-import { build } from './build.ts'
-import { repository } from './files.ts'
+import { build } from '../../support/real-server/build.ts'
+import { repository } from '../../support/real-server/files.ts'
 import { generated, type Generated } from './generated.ts'
-import { RealServer } from './real-server.ts'
+import { RealServer } from '../../support/real-server/real-server.ts'
 import { Sources } from './sources.ts'
 
 /** Regenerates the selected files, and overwrites them in the repository. */

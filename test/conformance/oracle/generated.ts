@@ -21,7 +21,7 @@ export interface Generated {
 }
 
 const data = 'packages/mock-server/data'
-const source = 'packages/mock-server/src'
+const fixtures = 'packages/mock-server/test/fixtures'
 
 /** Wraps a generator that reads the file's current contents, to reuse its inputs or to keep its order stable. */
 function from<T>(make: (sources: Sources, known: T) => unknown): Generated['make'] {
@@ -39,30 +39,30 @@ export const generated: readonly Generated[] = [
   { file: `${data}/internal-types.json`, make: internalTypes, format: 'compact' },
   { file: `${data}/unserved-kinds.json`, make: unservedKinds, format: 'compact' },
   { file: `${data}/protobuf.json`, make: protobufMessages, format: 'compact' },
-  { file: 'packages/core/src/apimachinery/yaml/recorded.json', make: from(yamlTexts), format: 'line for each item' },
+  { file: 'packages/core/test/fixtures/recorded-yaml.json', make: from(yamlTexts), format: 'line for each item' },
   {
-    file: 'packages/client/src/protocol/recorded-quantities.json',
+    file: 'packages/client/test/fixtures/recorded-quantities.json',
     make: from(quantities),
     format: 'line for each item',
   },
-  { file: `${source}/apiserver/wire/protobuf/recorded.json`, make: from(encoded), format: 'indented' },
-  { file: `${source}/apiserver/registry/recorded-rows.json`, make: from(tableRows), format: 'formatted' },
-  { file: `${source}/apiserver/apiextensions/rules/recorded-errors.json`, make: from(celRules), format: 'indented' },
-  { file: `${source}/apiserver/apiextensions/rules/recorded-values.json`, make: from(celValues), format: 'indented' },
+  { file: `${fixtures}/recorded-protobuf.json`, make: from(encoded), format: 'indented' },
+  { file: `${fixtures}/recorded-rows.json`, make: from(tableRows), format: 'formatted' },
+  { file: `${fixtures}/recorded-cel-errors.json`, make: from(celRules), format: 'indented' },
+  { file: `${fixtures}/recorded-cel-values.json`, make: from(celValues), format: 'indented' },
   {
-    file: `${source}/apiserver/expressions/recorded-warnings.json`,
+    file: `${fixtures}/recorded-expression-warnings.json`,
     make: from(typeWarnings),
     format: 'line for each item',
   },
   {
-    file: `${source}/apiserver/admission/pod-security/recorded-fixtures.json`,
+    file: `${fixtures}/recorded-pod-security.json`,
     make: podSecurityFixtures,
     format: 'line for each item',
   },
   { file: `${data}/openapi-index.json`, make: openapiIndex, format: 'compact' },
   { file: `${data}/openapi.json`, make: openapi, format: 'compact' },
   {
-    file: `${source}/apiserver/endpoints/discovery/recorded-openapi.json`,
+    file: `${fixtures}/recorded-openapi.json`,
     make: from(openapiHashes),
     format: 'indented',
   },

@@ -12,9 +12,9 @@ import { ComponentManager } from '../../../packages/mock-server/src/cluster/fram
 import type { ApiObject, Node } from '../../../packages/mock-server/src/cluster/framework/objects.ts'
 import { Kubelet } from '../../../packages/mock-server/src/cluster/kubelet/kubelet.ts'
 import { registerNodes } from '../../../packages/mock-server/src/cluster/nodes/register-nodes.ts'
-import { startControllers, stopControllers } from './controllers.ts'
-import { runFolder } from './files.ts'
-import { defaultPort, RealServer } from './real-server.ts'
+import { startControllers, stopControllers } from '../../support/real-server/controllers.ts'
+import { runFolder } from '../../support/real-server/files.ts'
+import { defaultPort, RealServer } from '../../support/real-server/real-server.ts'
 
 const CONCURRENCY = 20
 /** A namespace has settled after this long without a change. Upstream's controllers batch for up to a second. */

@@ -5,7 +5,7 @@ import { runScenario } from '../engine/run-scenario.ts'
 import type { Answer, Scenario } from '../engine/scenario.ts'
 import type { Recording } from '../scenarios.ts'
 import { cacheScenarios, loadVersion, versionFile, withOverrides } from '../versions/recordings.ts'
-import { RealServer } from './real-server.ts'
+import { RealServer } from '../../support/real-server/real-server.ts'
 
 /**
  * The maximum number of runs of a scenario. Timing varies, so responses are recorded only after they are seen twice.

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { serverVersions } from '../../../packages/client/test/server-versions.ts'
+import { serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
 import { playCache } from './play.ts'
 import { describeViolations } from './report.ts'
 import { cacheScriptOf } from './script.ts'

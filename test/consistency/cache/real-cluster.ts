@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { type KubeObject, systemClock } from '@freshread/core'
-import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
+import { RealServer, defaultPort } from '../../support/real-server/real-server.ts'
 import { linesOf } from '../history/lines.ts'
 import { StorageHistory } from '../history/storage-history.ts'
 import type { Cluster } from './cluster.ts'

@@ -11,7 +11,7 @@ import {
   tuple,
   uniqueArray,
 } from 'fast-check'
-import { type ServerVersion, serverVersions } from '../../../packages/client/test/server-versions.ts'
+import { type ServerVersion, serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
 import type { Delivery } from '../sessions/network.ts'
 import {
   type Sequence,

@@ -5,7 +5,7 @@
 import { format } from 'node:util'
 import { explore } from '@freshread/mock-server/explore'
 import { readOptions } from '../../../scripts/options.ts'
-import { RealServer } from '../../conformance/oracle/real-server.ts'
+import { RealServer } from '../../support/real-server/real-server.ts'
 import type { Program } from './program.ts'
 import { clientNode } from './programs/client-node.ts'
 import { controllers } from './programs/controllers.ts'

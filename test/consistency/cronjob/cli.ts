@@ -4,7 +4,7 @@
 import { join } from 'node:path'
 import manifests from '../../../examples/cronjob/manifests.ts'
 import { readOptions } from '../../../scripts/options.ts'
-import { repository } from '../../conformance/oracle/files.ts'
+import { repository } from '../../support/real-server/files.ts'
 import { bundle } from '../operator/guide.ts'
 import { Cluster } from './cluster.ts'
 import { STEPS, bundleOf } from './steps.ts'

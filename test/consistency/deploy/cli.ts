@@ -20,7 +20,7 @@ import {
   waitForDeletion,
 } from '@freshread/client'
 import { readOptions, usage } from '../../../scripts/options.ts'
-import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
+import { RealServer, defaultPort } from '../../support/real-server/real-server.ts'
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 /**

@@ -3,7 +3,7 @@ import { EventEmitter } from 'node:events'
 import { Readable } from 'node:stream'
 import type { FakeClock } from '@freshread/core/testing'
 import type { KubeServer } from '@freshread/mock-server'
-import { FakeWebSocket } from '../../../packages/client/test/fake-websocket.ts'
+import { FakeWebSocket } from '../../../packages/client/test/support/stubs/fake-websocket.ts'
 import {
   type CustomFault,
   type Fault,

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { KubeClient, type KubeObject, type Lease, type ResourceClient } from '@freshread/client'
 import type { Container } from '@freshread/client/types'
-import { startControllers, stopControllers } from '../../conformance/oracle/controllers.ts'
-import { runFolder } from '../../conformance/oracle/files.ts'
-import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
+import { startControllers, stopControllers } from '../../support/real-server/controllers.ts'
+import { runFolder } from '../../support/real-server/files.ts'
+import { RealServer, defaultPort } from '../../support/real-server/real-server.ts'
 import { GUIDE, containerOf } from './guide.ts'
 
 /** A real kube-apiserver with RBAC, on which the operator guide's manifests are installed. */

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { delimiter, join } from 'node:path'
 import type { KubeClient } from '@freshread/client'
 import type { Container } from '@freshread/client/types'
-import { repository } from '../../conformance/oracle/files.ts'
+import { repository } from '../../support/real-server/files.ts'
 
 export const GUIDE: string = join(repository, 'examples/controller')
 

@@ -5,7 +5,7 @@ import { runOperator } from '@freshread/client/node'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
 import { expect, it, onTestFinished } from 'vitest'
-import { settle } from '../../../packages/client/test/cluster.ts'
+import { settle } from '../../../packages/client/test/support/clusters/cluster.ts'
 import { MANAGER, deploymentOf } from '../../../examples/controller/manifests.ts'
 import { websiteController } from '../../../examples/controller/website-controller.ts'
 

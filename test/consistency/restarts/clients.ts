@@ -16,7 +16,7 @@ import {
   fetchSender,
   kubeClientSender,
   undiciSender,
-} from '../../../packages/client/test/http-clients.ts'
+} from '../../../packages/client/test/support/http-clients.ts'
 
 export interface ConfigMap {
   readonly metadata?: { readonly name?: string; readonly generateName?: string }

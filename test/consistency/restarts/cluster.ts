@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { KubeClient } from '@freshread/client'
-import { runFolder } from '../../conformance/oracle/files.ts'
-import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
+import { runFolder } from '../../support/real-server/files.ts'
+import { RealServer, defaultPort } from '../../support/real-server/real-server.ts'
 import { type Balancer, startBalancer } from './balancer.ts'
 import type { ConfigMap } from './clients.ts'
 

@@ -2,7 +2,7 @@
 import { execFileSync, spawn, spawnSync } from 'node:child_process'
 import { once } from 'node:events'
 import { networkInterfaces } from 'node:os'
-import { SKIP_MESSAGE } from '../../../scripts/external-tool.ts'
+import { SKIP_MESSAGE } from '../../support/external-tool.ts'
 
 /** A non-root user also needs a user namespace to get the privileges, which the system may not allow. */
 const UNSHARE_FLAGS = process.getuid?.() === 0 ? ['--net'] : ['--map-root-user', '--net']

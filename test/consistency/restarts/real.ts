@@ -1,7 +1,7 @@
 // Runs all compared clients concurrently while real servers are interrupted.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { fileURLToPath } from 'node:url'
-import { reportMissingTool } from '../../../scripts/external-tool.ts'
+import { reportMissingTool } from '../../support/external-tool.ts'
 import { Cluster, USER } from './cluster.ts'
 import { GATEWAY_URL, findProgram, programOf, startGateway } from './gateways.ts'
 import { canCreateNamespace, runInNamespace } from './network-namespace.ts'

@@ -1,6 +1,6 @@
 import { attachFreshRead } from '@freshread/client/axios'
 import { create, type AxiosRequestConfig } from 'axios'
-import { type HttpRequest, type HttpResponse, axiosSender } from '../../../packages/client/test/http-clients.ts'
+import { type HttpRequest, type HttpResponse, axiosSender } from '../../../packages/client/test/support/http-clients.ts'
 import { SENDERS, type Wiring } from '../wiring/senders.ts'
 
 /** Every request of this checker has headers, and can be aborted. */

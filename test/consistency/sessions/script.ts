@@ -1,5 +1,5 @@
 import { array, boolean, constantFrom, nat, oneof, record, sample, type Arbitrary } from 'fast-check'
-import { serverVersions } from '../../../packages/client/test/server-versions.ts'
+import { serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
 import { gatedVersionOf } from '../stalls/gate.ts'
 import { CLIENTS, type ClientName } from './clients.ts'
 import { NETWORK_FAULTS, type Delivery } from './network.ts'

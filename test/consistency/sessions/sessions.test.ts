@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { serverVersions } from '../../../packages/client/test/server-versions.ts'
+import { serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
 import { play } from './play.ts'
 import { scriptOf, steadyLagScriptOf } from './script.ts'
 

@@ -1,5 +1,5 @@
 import type { StorageHistory } from '../history/storage-history.ts'
-import type { HttpResponse } from '../../../packages/client/test/http-clients.ts'
+import type { HttpResponse } from '../../../packages/client/test/support/http-clients.ts'
 import type { ClientRequest, Client } from './clients.ts'
 import { type Network, ATTEMPT_HEADER, type Attempt } from './network.ts'
 import { type Floor, PIN_WINDOW_MS, SessionFloors, higher } from './guarantees.ts'

@@ -2,7 +2,7 @@
 // `--seeds 1 --from N` prints every read of one program, and `--real` uses a real kube-apiserver.
 // `--resilient` gives the sessions `resilient: true`. `--steady-lag` adds long lags and another writer, to cause 429s.
 import { readOptions } from '../../../scripts/options.ts'
-import { RealServer, defaultPort } from '../../conformance/oracle/real-server.ts'
+import { RealServer, defaultPort } from '../../support/real-server/real-server.ts'
 import { GATE_429 } from './gate.ts'
 import { describe, isLost, isSlow, violationsOf } from './judge.ts'
 import { type Pair, play, playOnMock } from './play.ts'

@@ -1,6 +1,6 @@
 import type { FreshReadSession } from '@freshread/client'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
-import type { HttpRequest } from '../../../packages/client/test/http-clients.ts'
+import type { HttpRequest } from '../../../packages/client/test/support/http-clients.ts'
 import { type ClientName, type Endpoint, SENDERS } from '../wiring/senders.ts'
 import { within } from '../wiring/transports.ts'
 import { CALLER_HEADER } from './network.ts'

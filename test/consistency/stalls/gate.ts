@@ -1,4 +1,4 @@
-import { type ServerVersion, serverVersions } from '../../../packages/client/test/server-versions.ts'
+import { type ServerVersion, serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
 
 /** The feature gate with which a consistent read gets 429, instead of falling back to etcd. */
 export const GATE_429 = { ConsistentListFromCacheSkipTimeoutFallback: true }

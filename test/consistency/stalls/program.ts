@@ -1,5 +1,5 @@
 import fc from 'fast-check'
-import { type ServerVersion, serverVersions } from '../../../packages/client/test/server-versions.ts'
+import { type ServerVersion, serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
 import { gatedVersionOf } from './gate.ts'
 
 /** The state of the server during one episode. */

@@ -8,7 +8,7 @@ import { ReadCall } from '../../../packages/client/src/session/request/read-call
 import { ConsistentRetry } from '../../../packages/client/src/session/request/consistent-retry.ts'
 import { CacheHealth } from '../../../packages/client/src/session/tracker/cache-health.ts'
 import { ProbeQueue } from '../../../packages/client/src/retry/probe-queue.ts'
-import { serverVersions } from '../../../packages/client/test/server-versions.ts'
+import { serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
 import { violationsOf } from './judge.ts'
 import { play, playOnMock } from './play.ts'
 import { type Episode, type Step, programOf, resilientProgramOf, withSteadyLag } from './program.ts'

@@ -1,7 +1,7 @@
 // Kills, pauses, freezes and restores mock server replicas and their etcd, and compares every response with storage.
 //   pnpm suite stress --seconds 600
 // It needs etcd (`export FRESHREAD_ETCD=$(.ci/install-etcd)`), unless you pass `--in-process`.
-import { externalTool } from '../../../scripts/external-tool.ts'
+import { externalTool } from '../../support/external-tool.ts'
 import type { Cluster } from './cluster.ts'
 import { InProcessCluster } from './in-process.ts'
 import { plansOf } from './plan.ts'

@@ -6,7 +6,7 @@ import { createInterface } from 'node:readline'
 import { fileURLToPath } from 'node:url'
 import { type Clock, delay, type KV, systemClock } from '@freshread/core'
 import { EtcdKV } from '@freshread/core/etcd'
-import { runEtcd, type RunningEtcd } from '../../../packages/core/src/storage/etcd/run-etcd.ts'
+import { runEtcd, type RunningEtcd } from '../../support/real-server/run-etcd.ts'
 import { nowWithoutCpuWaits } from './cpu-waits.ts'
 import type { Cluster, Fault } from './cluster.ts'
 

@@ -15,7 +15,7 @@ import {
   httpLibraryOver,
   kubeClientSender,
   undiciSender,
-} from '../../../packages/client/test/http-clients.ts'
+} from '../../../packages/client/test/support/http-clients.ts'
 import { type Fetch, FetchDispatcher, axiosAdapter } from './transports.ts'
 
 export const CLIENTS = ['fetch', 'axios', 'undici', 'client-node', 'KubeClient'] as const

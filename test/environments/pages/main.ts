@@ -3,7 +3,7 @@
 import { cpSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
-import { requireBrowser } from '../../../scripts/browser/index.ts'
+import { requireBrowser } from '../../support/browser/index.ts'
 import { followGuide } from '../../../scripts/follow-guide.ts'
 import { readOptions } from '../../../scripts/options.ts'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
@@ -35,7 +35,10 @@ try {
     const project = new Project(directory, dirname(process.execPath))
     followGuide('live-page.md', project.directory)
     cpSync(join(import.meta.dirname, 'tests'), join(project.directory, 'tests'), { recursive: true })
-    cpSync(join(ROOT, 'packages/client/test/react.jsdom.test.ts'), join(project.directory, 'react.test.ts'))
+    cpSync(
+      join(ROOT, 'packages/client/test/integrations/react.jsdom.test.ts'),
+      join(project.directory, 'react.test.ts'),
+    )
     project.run('npm', 'install', '--save-exact', ...tarballs, ...versions, 'vitest', 'jsdom')
     project.run('tsc')
     project.run('vitest', 'run', 'react.test.ts', '--testTimeout=60000')

@@ -8,5 +8,5 @@ const hooks = registerHooks({
       ? next(specifier, { ...context, conditions: ['node', 'require'] })
       : next(specifier, context),
 })
-export const { clientNodeVersions } = await import('../../../packages/client/test/client-node-versions.ts')
+export const { clientNodeVersions } = await import('../../../packages/client/test/support/client-node-versions.ts')
 hooks.deregister()

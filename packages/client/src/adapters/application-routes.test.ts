@@ -1,5 +1,5 @@
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
-import { BASE, CONFIG_MAPS, settle, startCluster } from '../../test/cluster.ts'
+import { BASE, CONFIG_MAPS, settle, startCluster } from '../../test/support/clusters/cluster.ts'
 import {
   PODS,
   type RecordingServer,
@@ -7,7 +7,7 @@ import {
   reply,
   startRecordingServer,
   throttled,
-} from '../../test/recording-server.ts'
+} from '../../test/support/stubs/recording-server.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { wrapFetch } from './fetch.ts'

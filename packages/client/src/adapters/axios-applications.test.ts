@@ -13,7 +13,7 @@ import {
   reply,
   startRecordingServer,
   throttled,
-} from '../../test/recording-server.ts'
+} from '../../test/support/stubs/recording-server.ts'
 import { attachFreshRead } from './axios.ts'
 
 const OLDEST = 'axios-1.0'

@@ -8,7 +8,7 @@ import {
   pinnedSession,
   reply,
   startRecordingServer,
-} from '../../test/recording-server.ts'
+} from '../../test/support/stubs/recording-server.ts'
 import { attachFreshRead } from './axios.ts'
 
 const CORS = { 'access-control-allow-origin': '*' }

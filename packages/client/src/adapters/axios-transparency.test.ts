@@ -23,7 +23,7 @@ import {
   startRecordingServer,
   throttled,
   truncated,
-} from '../../test/recording-server.ts'
+} from '../../test/support/stubs/recording-server.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { attachFreshRead } from './axios.ts'
 

@@ -15,7 +15,7 @@ import {
   startRecordingServer,
   throttled,
   truncated,
-} from '../../test/recording-server.ts'
+} from '../../test/support/stubs/recording-server.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import { wrapFetch } from './fetch.ts'
 import { freshReadInterceptor } from './undici.ts'

@@ -8,7 +8,7 @@ import {
   instantSession,
   startRecordingServer,
   throttled,
-} from '../../test/recording-server.ts'
+} from '../../test/support/stubs/recording-server.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { standardSignal } from '../lib/signal.ts'
 import { attachFreshRead } from './axios.ts'

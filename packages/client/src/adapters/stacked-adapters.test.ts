@@ -11,7 +11,7 @@ import {
   reply,
   startRecordingServer,
   throttled,
-} from '../../test/recording-server.ts'
+} from '../../test/support/stubs/recording-server.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import type { KubeError } from '../api/kube-error.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'

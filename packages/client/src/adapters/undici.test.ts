@@ -11,7 +11,7 @@ import {
   record,
   startRecordingServer,
   throttled,
-} from '../../test/recording-server.ts'
+} from '../../test/support/stubs/recording-server.ts'
 import { wrapFetch } from './fetch.ts'
 import { freshReadInterceptor } from './undici.ts'
 

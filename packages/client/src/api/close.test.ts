@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { BASE, type Cluster, settle, startCluster } from '../../test/cluster.ts'
-import { clientOf } from '../../test/kube.ts'
+import { BASE, type Cluster, settle, startCluster } from '../../test/support/clusters/cluster.ts'
+import { clientOf } from '../../test/support/kube.ts'
 import { delay } from '../lib/clock.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { KubeClient, type KubeClientOptions } from './kube-client.ts'

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { CONFIG_MAPS, type Cluster, settle, startCluster } from '../../test/cluster.ts'
-import { type ConfigMap, clientOf } from '../../test/kube.ts'
+import { CONFIG_MAPS, type Cluster, settle, startCluster } from '../../test/support/clusters/cluster.ts'
+import { type ConfigMap, clientOf } from '../../test/support/kube.ts'
 import { triesOf } from '../session/history.ts'
 import { KubeClient } from './kube-client.ts'
 import { KubeError, isConflict, isGone, isNotFound } from './kube-error.ts'

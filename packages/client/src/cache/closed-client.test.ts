@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { item, manualServer, track } from '../../test/manual-server.ts'
+import { item, manualServer, track } from '../../test/support/stubs/manual-server.ts'
 import { KubeCache, waitFor } from '../index.ts'
 
 const CLOSED = { code: 'ERR_CLIENT_CLOSED' }

@@ -1,8 +1,14 @@
 import { assert, asyncProperty, array, constantFrom } from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import { expectWarning } from '../../../../test/setup/warnings.ts'
-import { CONFIG_MAPS, type Cluster, breakConnection, settle, startCluster } from '../../test/cluster.ts'
-import { type ConfigMap, clientOf } from '../../test/kube.ts'
+import {
+  CONFIG_MAPS,
+  type Cluster,
+  breakConnection,
+  settle,
+  startCluster,
+} from '../../test/support/clusters/cluster.ts'
+import { type ConfigMap, clientOf } from '../../test/support/kube.ts'
 import { Informer, type InformerOptions } from './informer.ts'
 import type { KubeClient } from '../api/kube-client.ts'
 import type { ResourceClient } from '../api/resource/resource-client.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { item, manualServer, track } from '../../test/manual-server.ts'
+import { item, manualServer, track } from '../../test/support/stubs/manual-server.ts'
 import { Controller, KubeCache, type KubeObject } from '../index.ts'
 
 type Server = ReturnType<typeof manualServer>

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { settle, startCluster } from '../../test/cluster.ts'
-import { clientOf } from '../../test/kube.ts'
+import { settle, startCluster } from '../../test/support/clusters/cluster.ts'
+import { clientOf } from '../../test/support/kube.ts'
 import { Controller } from '../controller/controller.ts'
 import { KubeCache } from './views/kube-cache.ts'
 import { waitFor, waitForDeletion } from '../workloads/wait/wait-for.ts'

@@ -1,8 +1,15 @@
 import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it } from 'vitest'
 import { readReleaseLines, releases } from '../../../../test/compatibility/releases.ts'
-import { NOT_YET, STORAGE_BEHIND, type Scripted, configMap, configMapList, scriptedFetch } from '../../test/scripted.ts'
-import { LIST, OBJECT, PINNED_LIST, after, setup } from '../../test/scripted-session.ts'
+import {
+  NOT_YET,
+  STORAGE_BEHIND,
+  type Scripted,
+  configMap,
+  configMapList,
+  scriptedFetch,
+} from '../../test/support/stubs/scripted.ts'
+import { LIST, OBJECT, PINNED_LIST, after, setup } from '../../test/support/stubs/scripted-session.ts'
 import * as axiosEntry from '../axios.ts'
 import { type Exchange, FreshReadSession, Session, attachFreshRead, classify, decide, triesOf } from '../index.ts'
 

@@ -1,7 +1,7 @@
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it, vi } from 'vitest'
-import { type Scripted, configMap, configMapList, scriptedFetch } from '../../test/scripted.ts'
-import { LIST, OBJECT, after } from '../../test/scripted-session.ts'
+import { type Scripted, configMap, configMapList, scriptedFetch } from '../../test/support/stubs/scripted.ts'
+import { LIST, OBJECT, after } from '../../test/support/stubs/scripted-session.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { CompatibleExchange } from './legacy-exchange.ts'
 

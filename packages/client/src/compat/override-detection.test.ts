@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { expectWarning } from '../../../../test/setup/warnings.ts'
-import { OBJECT } from '../../test/scripted-session.ts'
+import { OBJECT } from '../../test/support/stubs/scripted-session.ts'
 import { wrapFetch } from '../adapters/fetch.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { callsInherited } from './override-detection.ts'

@@ -1,8 +1,15 @@
 import { array, assert, asyncProperty, constantFrom } from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { allowWarning } from '../../../../test/setup/warnings.ts'
-import { BASE, CONFIG_MAPS, type Cluster, breakConnection, settle, startCluster } from '../../test/cluster.ts'
-import { type ConfigMap, clientOf } from '../../test/kube.ts'
+import {
+  BASE,
+  CONFIG_MAPS,
+  type Cluster,
+  breakConnection,
+  settle,
+  startCluster,
+} from '../../test/support/clusters/cluster.ts'
+import { type ConfigMap, clientOf } from '../../test/support/kube.ts'
 import { Controller } from './controller.ts'
 import type { ControllerOptions } from '../compat/controller-options.ts'
 import { Informer } from '../cache/informer.ts'

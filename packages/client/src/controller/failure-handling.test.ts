@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, it } from 'vitest'
-import { BASE, type Cluster, settle, startCluster } from '../../test/cluster.ts'
+import { BASE, type Cluster, settle, startCluster } from '../../test/support/clusters/cluster.ts'
 import {
   Controller,
   EventRecorder,

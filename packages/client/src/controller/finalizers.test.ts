@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
-import { item, manualServer, notFound } from '../../test/manual-server.ts'
-import { statusResponse } from '../../test/stub-client.ts'
+import { item, manualServer, notFound } from '../../test/support/stubs/manual-server.ts'
+import { statusResponse } from '../../test/support/stubs/stub-client.ts'
 import { type KubeObject, hasFinalizer, removeFinalizer, withFinalizer } from '../index.ts'
 
 const OURS = 'example.com/ours'

@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { WEB, labelled, setUpCache } from '../../test/cache-setup.ts'
+import { WEB, labelled, setUpCache } from '../../test/support/clusters/cache-setup.ts'
 import { Controller } from './controller.ts'
 
 /** Each reconcile records how many children it sees, and creates one. */

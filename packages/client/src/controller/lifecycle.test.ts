@@ -1,7 +1,7 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { item, manualServer, track } from '../../test/manual-server.ts'
-import { statusResponse } from '../../test/stub-client.ts'
+import { item, manualServer, track } from '../../test/support/stubs/manual-server.ts'
+import { statusResponse } from '../../test/support/stubs/stub-client.ts'
 import {
   Controller,
   type ControllerOptions,

@@ -1,7 +1,7 @@
 import { MeterProvider, MetricReader } from '@opentelemetry/sdk-metrics'
 import { array, assert, asyncProperty, constantFrom } from 'fast-check'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { BASE, type Cluster, settle, startCluster } from '../../test/cluster.ts'
+import { BASE, type Cluster, settle, startCluster } from '../../test/support/clusters/cluster.ts'
 import {
   Controller,
   type ControllerSource,

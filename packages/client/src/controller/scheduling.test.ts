@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { FakeClock } from '@freshread/core/testing'
 import { array, assert, asyncProperty, constantFrom, nat, tuple } from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { item, manualServer, track } from '../../test/manual-server.ts'
+import { item, manualServer, track } from '../../test/support/stubs/manual-server.ts'
 import { Controller, Informer, type KubeObject, type ObjectControllerOptions } from '../index.ts'
 import { WorkQueue } from './queue/work-queue.ts'
 

@@ -1,6 +1,6 @@
 import { delimiter } from 'node:path'
 import { afterEach, expect, it, vi } from 'vitest'
-import { temporaryFile } from '../../test/credential-setup.ts'
+import { temporaryFile } from '../../test/support/credential-setup.ts'
 import { listContexts } from './list-contexts.ts'
 
 const CONFIG = `

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
-import { BASE } from '../../test/cluster.ts'
-import { type Process, forbid, operatorCluster, secretsOf } from '../../test/operator-cluster.ts'
-import { controllerOf, serveReplica, withOptions } from '../../test/operator-replica.ts'
+import { BASE } from '../../test/support/clusters/cluster.ts'
+import { type Process, forbid, operatorCluster, secretsOf } from '../../test/support/clusters/operator-cluster.ts'
+import { controllerOf, serveReplica, withOptions } from '../../test/support/operator-replica.ts'
 import { KubeClient } from '../index.ts'
 
 const unauthorized = () => Response.json({ kind: 'Status', code: 401, reason: 'Unauthorized' }, { status: 401 })

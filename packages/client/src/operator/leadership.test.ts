@@ -1,8 +1,8 @@
 import { once } from 'node:events'
 import { describe, expect, it, vi } from 'vitest'
-import { breakConnection } from '../../test/cluster.ts'
-import { operatorCluster, secretsOf } from '../../test/operator-cluster.ts'
-import { type Options, startReplica, withOptions } from '../../test/operator-replica.ts'
+import { breakConnection } from '../../test/support/clusters/cluster.ts'
+import { operatorCluster, secretsOf } from '../../test/support/clusters/operator-cluster.ts'
+import { type Options, startReplica, withOptions } from '../../test/support/operator-replica.ts'
 import { delay } from '../lib/clock.ts'
 
 function setUp() {

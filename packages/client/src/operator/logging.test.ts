@@ -1,8 +1,8 @@
 import { pino } from 'pino'
 import { describe, expect, it, vi } from 'vitest'
-import { breakConnection } from '../../test/cluster.ts'
-import { forbid, mapsOf, operatorCluster } from '../../test/operator-cluster.ts'
-import { type Options, controllerOf, startReplica, withOptions } from '../../test/operator-replica.ts'
+import { breakConnection } from '../../test/support/clusters/cluster.ts'
+import { forbid, mapsOf, operatorCluster } from '../../test/support/clusters/operator-cluster.ts'
+import { type Options, controllerOf, startReplica, withOptions } from '../../test/support/operator-replica.ts'
 import type { Logger } from '../index.ts'
 
 function setUp() {

@@ -1,8 +1,8 @@
 import { FakeClock } from '@freshread/core/testing'
 import { Counter, Gauge, Registry } from 'prom-client'
 import { describe, expect, it, vi } from 'vitest'
-import { operatorCluster } from '../../test/operator-cluster.ts'
-import { serveReplica, withOptions } from '../../test/operator-replica.ts'
+import { operatorCluster } from '../../test/support/clusters/operator-cluster.ts'
+import { serveReplica, withOptions } from '../../test/support/operator-replica.ts'
 import { ProbeCallbacks } from './probe-callbacks.ts'
 
 const hang = () => new Promise<never>(() => {})

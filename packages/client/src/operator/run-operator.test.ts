@@ -1,8 +1,15 @@
 import { once } from 'node:events'
 import { Server, createServer } from 'node:net'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { breakConnection } from '../../test/cluster.ts'
-import { type Process, forbid, mapsOf, operatorCluster, secretsOf, widgetsOf } from '../../test/operator-cluster.ts'
+import { breakConnection } from '../../test/support/clusters/cluster.ts'
+import {
+  type Process,
+  forbid,
+  mapsOf,
+  operatorCluster,
+  secretsOf,
+  widgetsOf,
+} from '../../test/support/clusters/operator-cluster.ts'
 import {
   type Context,
   type Options,
@@ -10,7 +17,7 @@ import {
   serveReplica,
   startReplica,
   withOptions,
-} from '../../test/operator-replica.ts'
+} from '../../test/support/operator-replica.ts'
 import { EventRecorder } from '../index.ts'
 import { type OperatorOptions, runOperator } from '../node.ts'
 

@@ -12,9 +12,9 @@ import {
   uniqueArray,
 } from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { breakConnection } from '../../test/cluster.ts'
-import { mapsOf, operatorCluster, secretsOf } from '../../test/operator-cluster.ts'
-import { type Replica, startReplica } from '../../test/operator-replica.ts'
+import { breakConnection } from '../../test/support/clusters/cluster.ts'
+import { mapsOf, operatorCluster, secretsOf } from '../../test/support/clusters/operator-cluster.ts'
+import { type Replica, startReplica } from '../../test/support/operator-replica.ts'
 import { Controller, LeaderElector } from '../index.ts'
 import { assignShards, shardOf } from './shard-assignment.ts'
 

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises'
 import { expect, it, vi } from 'vitest'
-import { mapsOf, operatorCluster } from '../../test/operator-cluster.ts'
-import { type Context, controllerOf, startReplica, withOptions } from '../../test/operator-replica.ts'
+import { mapsOf, operatorCluster } from '../../test/support/clusters/operator-cluster.ts'
+import { type Context, controllerOf, startReplica, withOptions } from '../../test/support/operator-replica.ts'
 import { type Controller, FreshReadSession } from '../index.ts'
 import { delay } from '../lib/clock.ts'
 

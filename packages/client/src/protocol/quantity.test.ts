@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { formatQuantity, parseQuantity } from './quantity.ts'
-import recorded from './recorded-quantities.json' with { type: 'json' }
+import recorded from '../../test/fixtures/recorded-quantities.json' with { type: 'json' }
 
 const FORMATS = ['DecimalSI', 'BinarySI', 'DecimalExponent'] as const
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
-import { BASE, startCluster } from '../../test/cluster.ts'
+import { BASE, startCluster } from '../../test/support/clusters/cluster.ts'
 import { isPossibleResource } from './core-resources.ts'
 import { parseRequest } from './request-path.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { type Scripted, configMap } from '../../test/scripted.ts'
-import { LIST, OBJECT, after, setup, write } from '../../test/scripted-session.ts'
+import { type Scripted, configMap } from '../../test/support/stubs/scripted.ts'
+import { LIST, OBJECT, after, setup, write } from '../../test/support/stubs/scripted-session.ts'
 import { RetryBudget } from './budget.ts'
 
 const DOWN: Scripted = { status: 503, body: '' }

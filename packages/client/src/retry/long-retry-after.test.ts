@@ -1,7 +1,7 @@
 import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it } from 'vitest'
-import { type Scripted, configMap, scriptedFetch } from '../../test/scripted.ts'
-import { BASE, LIST, OBJECT, setup, write } from '../../test/scripted-session.ts'
+import { type Scripted, configMap, scriptedFetch } from '../../test/support/stubs/scripted.ts'
+import { BASE, LIST, OBJECT, setup, write } from '../../test/support/stubs/scripted-session.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 

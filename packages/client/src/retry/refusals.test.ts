@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { LIST, after, setup, write } from '../../test/scripted-session.ts'
+import { LIST, after, setup, write } from '../../test/support/stubs/scripted-session.ts'
 import { mayHaveBeenApplied } from '../index.ts'
 
 it.each([

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { configMap, configMapList } from '../../test/scripted.ts'
-import { BASE, LIST, OBJECT, PINNED_LIST, setup, write } from '../../test/scripted-session.ts'
+import { configMap, configMapList } from '../../test/support/stubs/scripted.ts'
+import { BASE, LIST, OBJECT, PINNED_LIST, setup, write } from '../../test/support/stubs/scripted-session.ts'
 import type { SessionOptions } from './options.ts'
 
 const consistent = { freshRead: { consistent: true } }

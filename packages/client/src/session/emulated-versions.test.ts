@@ -1,5 +1,5 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { BASE, CONFIG_MAPS, settle, startCluster } from '../../test/cluster.ts'
+import { BASE, CONFIG_MAPS, settle, startCluster } from '../../test/support/clusters/cluster.ts'
 import { wrapFetch } from '../adapters/fetch.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 

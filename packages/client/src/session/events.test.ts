@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { DELETED, LIST_NOT_YET, type Scripted, configMap, configMapList } from '../../test/scripted.ts'
-import { BASE, LIST, OBJECT, after, setup, write } from '../../test/scripted-session.ts'
+import { DELETED, LIST_NOT_YET, type Scripted, configMap, configMapList } from '../../test/support/stubs/scripted.ts'
+import { BASE, LIST, OBJECT, after, setup, write } from '../../test/support/stubs/scripted-session.ts'
 import { triesOf } from './history.ts'
 import type { FreshReadSession } from './fresh-read-session.ts'
 import type { SessionEvents } from './session-events.ts'

@@ -1,7 +1,7 @@
 import { CoreV1Api, KubeConfig } from '@kubernetes/client-node'
 import { create } from 'axios'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { BASE, CONFIG_MAPS, settle, startCluster } from '../../test/cluster.ts'
+import { BASE, CONFIG_MAPS, settle, startCluster } from '../../test/support/clusters/cluster.ts'
 import { attachFreshRead } from '../adapters/axios.ts'
 import { makeApi } from '../adapters/client-node/api-client.ts'
 import { wrapFetch } from '../adapters/fetch.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { BASE } from '../../test/scripted-session.ts'
+import { BASE } from '../../test/support/stubs/scripted-session.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 
 describe('options', () => {

@@ -1,6 +1,6 @@
 import { serve } from '@freshread/mock-server/http'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { statusResponse, stubClient } from '../../test/stub-client.ts'
+import { statusResponse, stubClient } from '../../test/support/stubs/stub-client.ts'
 import { waitForCondition } from './wait/wait-for.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { KubeClient } from '../api/kube-client.ts'

@@ -3,9 +3,9 @@ import { createServer, type RequestListener, type Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { serve } from '@freshread/mock-server/http'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { bundle } from '../../../../scripts/browser/bundle.ts'
-import { describeBrowsers } from '../../../../scripts/browser/describe-browsers.ts'
-import { ENGINES } from '../../../../scripts/browser/engines.ts'
+import { bundle } from '../../../../test/support/browser/bundle.ts'
+import { describeBrowsers } from '../../../../test/support/browser/describe-browsers.ts'
+import { ENGINES } from '../../../../test/support/browser/engines.ts'
 
 const OBJECT = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', resourceVersion: '1' } }
 const THROTTLED = 'Too many requests, please try again later.\n'

@@ -1,6 +1,6 @@
 // Runs in a page, against the server of cross-origin.test.ts.
 import axios from 'axios'
-import { runChecks } from '../../../../scripts/browser/run-checks.ts'
+import { runChecks } from '../../../../test/support/browser/run-checks.ts'
 import { attachFreshRead } from '../../src/axios.ts'
 import { wrapFetch } from '../../src/fetch.ts'
 import { FreshReadSession, KubeClient, waitFor } from '../../src/index.ts'

@@ -1,9 +1,9 @@
 import { type KubeServer, createKubeServer } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
 import { beforeAll, expect, it } from 'vitest'
-import { bundle } from '../../../../scripts/browser/bundle.ts'
-import { describeBrowsers } from '../../../../scripts/browser/describe-browsers.ts'
-import { ENGINES } from '../../../../scripts/browser/engines.ts'
+import { bundle } from '../../../../test/support/browser/bundle.ts'
+import { describeBrowsers } from '../../../../test/support/browser/describe-browsers.ts'
+import { ENGINES } from '../../../../test/support/browser/engines.ts'
 
 const THROTTLED = {
   status: 429,

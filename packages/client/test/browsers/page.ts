@@ -1,5 +1,5 @@
 // Runs in a page, against the server of browsers.test.ts. Each check depends on a behaviour in which engines differ.
-import { runChecks } from '../../../../scripts/browser/run-checks.ts'
+import { runChecks } from '../../../../test/support/browser/run-checks.ts'
 import { wrapFetch } from '../../src/fetch.ts'
 import { FreshReadSession, Informer, KubeClient, type ResourceClient } from '../../src/index.ts'
 

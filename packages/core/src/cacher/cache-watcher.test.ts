@@ -7,7 +7,7 @@ import { CacheWatcher, type CacheWatcherOptions } from './cache-watcher.ts'
 import { changeFor, type ElementFilter } from './convert.ts'
 import { WatchCacheEvent, type ChangeType, type StoreElement } from './event.ts'
 import { StateInterval, type WatchCacheInterval } from './interval.ts'
-import { brief, drain, element } from './test-support.ts'
+import { brief, drain, element } from '../../test/cacher-setup.ts'
 
 const everything: ElementFilter = () => true
 const labelled: ElementFilter = ({ labels }) => labels?.app === 'x'

@@ -8,7 +8,16 @@ import { MemoryKV } from '../storage/memory/memory-kv.ts'
 import { FakeClock } from '../testing/fake-clock.ts'
 import { StoredValue } from '../storage/value.ts'
 import { Cacher } from './cacher.ts'
-import { brief, configMap, keyOf, listOptions, names, setup, watchOptions, type Setup } from './test-support.ts'
+import {
+  brief,
+  configMap,
+  keyOf,
+  listOptions,
+  names,
+  setup,
+  watchOptions,
+  type Setup,
+} from '../../test/cacher-setup.ts'
 import { defaultNamespaceScopedAttributes } from '../storage/selection-predicate.ts'
 
 let at: Setup

@@ -5,7 +5,7 @@ import { FakeClock } from '../testing/fake-clock.ts'
 import type { CacheWatcher } from './cache-watcher.ts'
 import { Dispatcher } from './dispatcher.ts'
 import { WatchCacheEvent } from './event.ts'
-import { brief, configMap, element, keyOf, setup, watchOptions, type Setup } from './test-support.ts'
+import { brief, configMap, element, keyOf, setup, watchOptions, type Setup } from '../../test/cacher-setup.ts'
 import { IndexedWatchers } from './watchers.ts'
 import { yieldMacrotask } from '../clock.ts'
 

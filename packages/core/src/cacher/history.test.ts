@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { isResourceExpired } from '../apimachinery/guards.ts'
 import { capacityUpperBound, WatchCacheHistory, type HistoryOptions } from './history.ts'
-import { thrown } from './test-support.ts'
+import { thrown } from '../../test/cacher-setup.ts'
 
 const fresh = 75_000
 

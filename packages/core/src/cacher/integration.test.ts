@@ -6,7 +6,17 @@ import { createResourceStorage } from '../delegator/resource-storage.ts'
 import { FeatureGates } from '../features/feature-gates.ts'
 import type { ReadTrace } from '../storage/storage.ts'
 import { FakeClock } from '../testing/fake-clock.ts'
-import { brief, configMap, drain, keyOf, listOptions, names, setup, watchOptions, type Setup } from './test-support.ts'
+import {
+  brief,
+  configMap,
+  drain,
+  keyOf,
+  listOptions,
+  names,
+  setup,
+  watchOptions,
+  type Setup,
+} from '../../test/cacher-setup.ts'
 
 let at: Setup
 afterEach(() => at.close())

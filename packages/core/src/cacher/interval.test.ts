@@ -3,7 +3,7 @@ import { WatchCacheEvent } from './event.ts'
 import { WatchCacheHistory } from './history.ts'
 import { HistoryInterval, StateInterval } from './interval.ts'
 import { OrderedMap } from '../storage/ordered-map.ts'
-import { element } from './test-support.ts'
+import { element } from '../../test/cacher-setup.ts'
 
 function filled(count: number, capacity = 1_000) {
   const history = new WatchCacheHistory<WatchCacheEvent>({ capacity, upperBoundCapacity: capacity })

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { LabelSelector } from '../apimachinery/label-selector.ts'
 import { SelectionPredicate } from '../storage/selection-predicate.ts'
 import { WatchCacheStorage } from './store.ts'
-import { brief, element, listOptions, names, setup, watchOptions, type Setup } from './test-support.ts'
+import { brief, element, listOptions, names, setup, watchOptions, type Setup } from '../../test/cacher-setup.ts'
 
 const many = 300
 const nameOf = (i: number): string => `o${String(i).padStart(3, '0')}`

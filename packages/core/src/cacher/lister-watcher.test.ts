@@ -3,7 +3,7 @@ import { newResourceExpired } from '../apimachinery/api-errors.ts'
 import { isError } from '../apimachinery/thrown.ts'
 import type { ListOptions, ListResult, Storage, WatchOptions } from '../storage/storage.ts'
 import { ListerWatcher } from './lister-watcher.ts'
-import { stored } from './test-support.ts'
+import { stored } from '../../test/cacher-setup.ts'
 
 const { signal } = new AbortController()
 

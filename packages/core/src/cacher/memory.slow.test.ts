@@ -7,7 +7,7 @@ import { FakeClock } from '../testing/fake-clock.ts'
 import type { CacheWatcher } from './cache-watcher.ts'
 import { Cacher } from './cacher.ts'
 import { WatchCacheHistory } from './history.ts'
-import { drain, stored, watchOptions } from './test-support.ts'
+import { drain, stored, watchOptions } from '../../test/cacher-setup.ts'
 
 const gc = (globalThis as { gc?: () => void }).gc!
 

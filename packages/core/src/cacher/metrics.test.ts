@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { setup } from './test-support.ts'
+import { setup } from '../../test/cacher-setup.ts'
 import { cacherMetrics } from './metrics.ts'
 import { FeatureGates } from '../features/feature-gates.ts'
 import { MetricsRegistry } from '../metrics/registry.ts'

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, it } from 'vitest'
-import { CacheRun } from '../testing/cache-model.ts'
-import { setup } from './test-support.ts'
+import { CacheRun } from '../../test/cache-model.ts'
+import { setup } from '../../test/cacher-setup.ts'
 
 type Step = (run: CacheRun) => void | Promise<void>
 

@@ -14,7 +14,7 @@ import { FakeClock } from '../testing/fake-clock.ts'
 import type { CacheBeginning } from './cacher-options.ts'
 import type { ListedState, ListerWatcher, ReflectorWatchOptions } from './lister-watcher.ts'
 import { Reflector } from './reflector.ts'
-import { stored } from './test-support.ts'
+import { stored } from '../../test/cacher-setup.ts'
 
 type Pushed = StoreWatch<WatchEvent, never>
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { OrderedMap } from '../storage/ordered-map.ts'
 import { Snapshots, type Snapshot } from './snapshots.ts'
-import { element } from './test-support.ts'
+import { element } from '../../test/cacher-setup.ts'
 
 const keys = (snapshot: Snapshot | undefined): string[] | undefined =>
   snapshot?.toArray().map(({ key }) => key.slice(key.lastIndexOf('/') + 1))

@@ -1,7 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { FeatureGates } from '../features/feature-gates.ts'
 import type { WatchEvent } from '../storage/storage.ts'
-import { drain, setup, watchOptions, type Setup } from './test-support.ts'
+import { drain, setup, watchOptions, type Setup } from '../../test/cacher-setup.ts'
 
 let at: Setup
 afterEach(() => at.close())

@@ -3,7 +3,7 @@ import { isResourceExpired } from '../apimachinery/guards.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 import { Indexer } from './indexer.ts'
 import { WatchCacheStorage } from './store.ts'
-import { element, keyOf, thrown } from './test-support.ts'
+import { element, keyOf, thrown } from '../../test/cacher-setup.ts'
 
 function keys(elements: readonly { key: string }[]): string[] {
   return elements.map(({ key }) => key.slice(key.lastIndexOf('/') + 1)).sort()

@@ -2,7 +2,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import type { StatusError } from '../apimachinery/status.ts'
 import { FeatureGates } from '../features/feature-gates.ts'
 import type { ReadTrace } from '../storage/storage.ts'
-import { brief, keyOf, listOptions, names, setup, watchOptions, type Setup } from './test-support.ts'
+import { brief, keyOf, listOptions, names, setup, watchOptions, type Setup } from '../../test/cacher-setup.ts'
 
 let at: Setup
 afterEach(() => at.close())

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { CacheWatcher } from './cache-watcher.ts'
 import { WatchCacheEvent } from './event.ts'
-import { element } from './test-support.ts'
+import { element } from '../../test/cacher-setup.ts'
 import { IndexedWatchers } from './watchers.ts'
 
 const PLACES = [

@@ -1,5 +1,14 @@
 import { afterEach, describe, expect, it } from 'vitest'
-import { brief, configMap, keyOf, listOptions, names, setup, watchOptions, type Setup } from '../cacher/test-support.ts'
+import {
+  brief,
+  configMap,
+  keyOf,
+  listOptions,
+  names,
+  setup,
+  watchOptions,
+  type Setup,
+} from '../../test/cacher-setup.ts'
 import { FeatureGates } from '../features/feature-gates.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 import type { Storage } from '../storage/storage.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { listOptions, thrown } from '../cacher/test-support.ts'
+import { listOptions, thrown } from '../../test/cacher-setup.ts'
 import { encodeContinue } from '../storage/continue-token.ts'
 import { StatusError } from '../apimachinery/status.ts'
 import { shouldDelegateList, type DelegateHelper } from './should-delegate.ts'

@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest'
-import { configMap, drain, keyOf, listOptions, setup, watchOptions, type Setup } from '../cacher/test-support.ts'
+import { configMap, drain, keyOf, listOptions, setup, watchOptions, type Setup } from '../../test/cacher-setup.ts'
 import { FeatureGates } from '../features/feature-gates.ts'
 
 let at: Setup

@@ -1,7 +1,7 @@
 import { MemoryKV, StoredValue } from '@freshread/core'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { ask, send } from '../../test/requests.ts'
-import { widgetDefinition } from '../../test/widgets.ts'
+import { widgetDefinition } from '../../../../test/support/widgets.ts'
 import { createKubeServer, type KubeServerOptions } from '../server/kube-server.ts'
 import { redactBody, redactHeaders } from './redact.ts'
 

@@ -1,6 +1,6 @@
 import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { widgetDefinition, WIDGETS } from '../../test/widgets.ts'
+import { widgetDefinition, WIDGETS } from '../../../../test/support/widgets.ts'
 import { explore, type RunContext } from '../explore/explore.ts'
 import { createKubeServer, type KubeServer } from '../server/kube-server.ts'
 

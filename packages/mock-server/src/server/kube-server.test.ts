@@ -3,7 +3,7 @@ import { isConflict } from '@freshread/core/apiserver'
 import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { send } from '../../test/requests.ts'
-import { WIDGETS, widgetDefinition } from '../../test/widgets.ts'
+import { WIDGETS, widgetDefinition } from '../../../../test/support/widgets.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../index.ts'
 
 async function setUp(options: KubeServerOptions = {}): Promise<{ kube: KubeServer; clock: FakeClock }> {

@@ -1,6 +1,6 @@
 import { FakeClock } from '@freshread/core/testing'
 import { afterEach, describe, expect, it } from 'vitest'
-import { widgetDefinition } from '../../test/widgets.ts'
+import { widgetDefinition } from '../../../../test/support/widgets.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from './kube-server.ts'
 
 let server: KubeServer

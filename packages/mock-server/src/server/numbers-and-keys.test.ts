@@ -1,5 +1,5 @@
 import { beforeAll, afterAll, describe, expect, it } from 'vitest'
-import { WIDGETS, widgetDefinition } from '../../test/widgets.ts'
+import { WIDGETS, widgetDefinition } from '../../../../test/support/widgets.ts'
 import { createKubeServer } from './kube-server.ts'
 
 const server = createKubeServer()

@@ -1,7 +1,7 @@
 import { beforeAll, expect, it } from 'vitest'
-import { bundle } from '../../../../scripts/browser/bundle.ts'
-import { describeBrowsers } from '../../../../scripts/browser/describe-browsers.ts'
-import { ENGINES } from '../../../../scripts/browser/engines.ts'
+import { bundle } from '../../../../test/support/browser/bundle.ts'
+import { describeBrowsers } from '../../../../test/support/browser/describe-browsers.ts'
+import { ENGINES } from '../../../../test/support/browser/engines.ts'
 
 await describeBrowsers(ENGINES, (tab) => {
   let results: Record<string, unknown>

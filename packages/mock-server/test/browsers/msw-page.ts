@@ -3,7 +3,7 @@ import { execInPod, KubeClient } from '@freshread/client'
 import axios from 'axios'
 import { delay, http, HttpResponse, ws } from 'msw'
 import { setupWorker } from 'msw/browser'
-import { runChecks } from '../../../../scripts/browser/run-checks.ts'
+import { runChecks } from '../../../../test/support/browser/run-checks.ts'
 import { blockRealClusters, kubeHandlers, setupKubeBrowser } from '../../src/hosts/browser.ts'
 import { createKubeServer } from '../../src/index.ts'
 

@@ -3,10 +3,10 @@ import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { beforeAll, describe, expect, it } from 'vitest'
-import { bundle } from '../../../../scripts/browser/bundle.ts'
-import { describeBrowsers } from '../../../../scripts/browser/describe-browsers.ts'
-import { ENGINES } from '../../../../scripts/browser/engines.ts'
-import type { Tab } from '../../../../scripts/browser/tab.ts'
+import { bundle } from '../../../../test/support/browser/bundle.ts'
+import { describeBrowsers } from '../../../../test/support/browser/describe-browsers.ts'
+import { ENGINES } from '../../../../test/support/browser/engines.ts'
+import type { Tab } from '../../../../test/support/browser/tab.ts'
 
 interface Visit {
   readonly results: Record<string, unknown>

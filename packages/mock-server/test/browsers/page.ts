@@ -2,7 +2,7 @@
 import { execInPod, KubeClient } from '@freshread/client'
 import { admissionWebhook } from '@freshread/client/extension'
 import { formatManifests, parseManifests } from '@freshread/client/yaml'
-import { runChecks } from '../../../../scripts/browser/run-checks.ts'
+import { runChecks } from '../../../../test/support/browser/run-checks.ts'
 import { kubeHandlers, setupKubeBrowser } from '../../src/hosts/browser.ts'
 import { type ContainerFunction, createKubeServer, type KubeServer } from '../../src/index.ts'
 

@@ -1,7 +1,7 @@
 // Runs one scenario in a page. The page's own server plays the real cluster.
 import { ws } from 'msw'
 import { setupWorker } from 'msw/browser'
-import { runChecks } from '../../../../scripts/browser/run-checks.ts'
+import { runChecks } from '../../../../test/support/browser/run-checks.ts'
 import { blockRealClusters, kubeHandlers, setupKubeBrowser } from '../../src/hosts/browser.ts'
 import { createKubeServer } from '../../src/index.ts'
 

@@ -1,5 +1,5 @@
 // Runs in a page. The page's own server plays the real cluster, and serves the application's files.
-import { runChecks } from '../../../../scripts/browser/run-checks.ts'
+import { runChecks } from '../../../../test/support/browser/run-checks.ts'
 import { blockRealClusters, setupKubeBrowser, type SetupKubeBrowserOptions } from '../../src/hosts/browser.ts'
 
 const NAMESPACE = '/api/v1/namespaces/default'

@@ -8,8 +8,8 @@ import {
   wrapHttpLibrary,
 } from '@kubernetes/client-node'
 import { expect, it } from 'vitest'
-import { type Scripted, configMap, scriptedFetch } from '../../../test/scripted.ts'
-import { BASE } from '../../../test/scripted-session.ts'
+import { type Scripted, configMap, scriptedFetch } from '../../../test/support/stubs/scripted.ts'
+import { BASE } from '../../../test/support/stubs/scripted-session.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { SessionOptions } from '../../session/options.ts'
 import { freshReadHttpLibrary } from './http-library.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { clientNodeVersions } from '../../../test/client-node-versions.ts'
+import { clientNodeVersions } from '../../../test/support/client-node-versions.ts'
 import { checkInternals } from './internals.ts'
 
 it.each(clientNodeVersions)('finds the private members of client-node %s, and names one that is missing', (_, k8s) => {

@@ -1,6 +1,6 @@
 import { AsyncLocalStorage } from 'node:async_hooks'
 import { expect, it } from 'vitest'
-import { statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { REVIEW_TIMEOUT_MS, type ReadAttributes, authorize } from './access-review.ts'
 import { ALLOW_TTL_MS, DENY_TTL_MS, MAX_SIZE } from './decision-cache.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { ApplyError, type ApplyOptions } from './apply-manifests.ts'
 

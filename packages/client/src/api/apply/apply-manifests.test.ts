@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { type Cluster, settle, startCluster } from '../../../test/cluster.ts'
-import { type ConfigMap, clientOf } from '../../../test/kube.ts'
+import { type Cluster, settle, startCluster } from '../../../test/support/clusters/cluster.ts'
+import { type ConfigMap, clientOf } from '../../../test/support/kube.ts'
 import { type ApplyError, type ApplyOptions } from './apply-manifests.ts'
 import type { KubeClient } from '../kube-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { track } from '../../../test/manual-server.ts'
-import { statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { track } from '../../../test/support/stubs/manual-server.ts'
+import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { type CustomResourceDefinition, waitUntilEstablished } from './crd-established.ts'
 
 const crd = {

@@ -1,6 +1,12 @@
 import { expect, it } from 'vitest'
-import { configMap, namespace, setUpDeployment, widget, widgetCrd } from '../../../test/deploy-setup.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import {
+  configMap,
+  namespace,
+  setUpDeployment,
+  widget,
+  widgetCrd,
+} from '../../../test/support/clusters/deploy-setup.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { deleteManifests } from './delete-manifests.ts'
 

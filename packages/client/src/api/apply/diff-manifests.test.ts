@@ -8,8 +8,8 @@ import {
   setUpDeployment,
   widget,
   widgetCrd,
-} from '../../../test/deploy-setup.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+} from '../../../test/support/clusters/deploy-setup.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { ApplyOptions } from './apply-manifests.ts'
 import { type ManifestDiff, diffManifests } from './diff-manifests.ts'

@@ -1,6 +1,6 @@
 import { applyPatch, parsePatch } from 'diff'
 import { expect, it } from 'vitest'
-import { configMap } from '../../../test/deploy-setup.ts'
+import { configMap } from '../../../test/support/clusters/deploy-setup.ts'
 import { unifiedDiff } from './diff-text.ts'
 
 const lines = Array.from({ length: 3000 }, (_, index) => `line ${index}\n`)

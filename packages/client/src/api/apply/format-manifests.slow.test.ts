@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process'
 import { devNull } from 'node:os'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { externalTool } from '../../../../../scripts/external-tool.ts'
+import { externalTool } from '../../../../../test/support/external-tool.ts'
 import { formatManifests, parseManifests } from '../../yaml.ts'
 
 const kubectl = externalTool('kubectl')

@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest'
-import { configMap, namespace, setUpDeployment, widget, widgetCrd } from '../../../test/deploy-setup.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import {
+  configMap,
+  namespace,
+  setUpDeployment,
+  widget,
+  widgetCrd,
+} from '../../../test/support/clusters/deploy-setup.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type DeleteManifestsOptions, deleteManifests } from './delete-manifests.ts'
 

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { devNull } from 'node:os'
 import { describe, expect, it } from 'vitest'
-import { externalTool } from '../../../../../scripts/external-tool.ts'
+import { externalTool } from '../../../../../test/support/external-tool.ts'
 import { stringifyJson } from '../../protocol/json.ts'
 import { readManifests } from './manifests.ts'
 

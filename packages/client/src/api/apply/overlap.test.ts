@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { configMap, deployment, secret, setUpDeployment } from '../../../test/deploy-setup.ts'
+import { configMap, deployment, secret, setUpDeployment } from '../../../test/support/clusters/deploy-setup.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 
 const options = { prune: { applySet: 'shop' }, namespace: 'default' }

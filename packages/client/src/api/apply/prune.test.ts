@@ -9,8 +9,8 @@ import {
   setUpDeployment,
   widget,
   widgetCrd,
-} from '../../../test/deploy-setup.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+} from '../../../test/support/clusters/deploy-setup.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isConflict } from '../kube-error.ts'
 import { ApplyError, type ApplyOptions } from './apply-manifests.ts'

@@ -6,8 +6,8 @@ import {
   deployment,
   secret,
   setUpDeployment,
-} from '../../../test/deploy-setup.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+} from '../../../test/support/clusters/deploy-setup.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isConflict } from '../kube-error.ts'
 import { diffManifests } from './diff-manifests.ts'

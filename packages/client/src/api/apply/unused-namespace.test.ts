@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { configMap, namespace, setUpDeployment } from '../../../test/deploy-setup.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import { configMap, namespace, setUpDeployment } from '../../../test/support/clusters/deploy-setup.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { type KubeClient, type KubeObject, deleteManifests, diffManifests } from '../../index.ts'
 
 type Call = (kube: KubeClient, input: KubeObject[], options: object) => Promise<unknown>

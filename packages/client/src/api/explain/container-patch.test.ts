@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { setUpDeployment } from '../../../test/deploy-setup.ts'
+import { setUpDeployment } from '../../../test/support/clusters/deploy-setup.ts'
 import type { PatchType } from '../resource/resource-client.ts'
 
 const containers = [{ name: 'web', image: 'web:2' }]

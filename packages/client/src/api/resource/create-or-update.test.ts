@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { widgetDefinition } from '../../../../mock-server/test/widgets.ts'
-import { type Cluster, settle, startCluster } from '../../../test/cluster.ts'
-import { type ConfigMap, clientOf } from '../../../test/kube.ts'
+import { widgetDefinition } from '../../../../../test/support/widgets.ts'
+import { type Cluster, settle, startCluster } from '../../../test/support/clusters/cluster.ts'
+import { type ConfigMap, clientOf } from '../../../test/support/kube.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { ResourceClient } from './resource-client.ts'
 

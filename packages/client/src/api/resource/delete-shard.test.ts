@@ -1,7 +1,7 @@
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it } from 'vitest'
-import { BASE, after } from '../../../test/scripted-session.ts'
-import { type Scripted, scriptedFetch } from '../../../test/scripted.ts'
+import { BASE, after } from '../../../test/support/stubs/scripted-session.ts'
+import { type Scripted, scriptedFetch } from '../../../test/support/stubs/scripted.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { KubeClient } from '../kube-client.ts'
 

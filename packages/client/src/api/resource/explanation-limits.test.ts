@@ -1,7 +1,7 @@
 // A request that only explains an error must never replace it, or hold it back for long.
 import { describe, expect, it } from 'vitest'
-import { settle } from '../../../test/cluster.ts'
-import { statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { settle } from '../../../test/support/clusters/cluster.ts'
+import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import type { KubeClient } from '../kube-client.ts'
 import { isNotFound } from '../kube-error.ts'
 import { evictPod } from '../../workloads/pod-eviction.ts'

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { type Cluster, settle, startCluster } from '../../../test/cluster.ts'
-import { clientOf } from '../../../test/kube.ts'
+import { type Cluster, settle, startCluster } from '../../../test/support/clusters/cluster.ts'
+import { clientOf } from '../../../test/support/kube.ts'
 import { KubeCache } from '../../cache/views/kube-cache.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import type { Listing, Page } from './pager.ts'

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { openResponse, statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { openResponse, statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { KubeClient } from '../kube-client.ts'
 import { ResourceClient } from './resource-client.ts'
 

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, it } from 'vitest'
-import { BASE, type Cluster, settle, startCluster } from '../../../test/cluster.ts'
-import { openResponse, stubClient } from '../../../test/stub-client.ts'
+import { BASE, type Cluster, settle, startCluster } from '../../../test/support/clusters/cluster.ts'
+import { openResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { Informer } from '../../cache/informer.ts'
 import { waitFor } from '../../workloads/wait/wait-for.ts'
 import { delay } from '../../lib/clock.ts'

@@ -1,6 +1,6 @@
 import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { FakeWebSocket } from '../../../test/fake-websocket.ts'
+import { FakeWebSocket } from '../../../test/support/stubs/fake-websocket.ts'
 import { MessageReceiver } from './websocket-messages.ts'
 
 const MIB = 2 ** 20

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { item, manualServer } from '../../../test/manual-server.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import { item, manualServer } from '../../../test/support/stubs/manual-server.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { Informer } from '../informer.ts'
 import { KubeCache } from '../views/kube-cache.ts'

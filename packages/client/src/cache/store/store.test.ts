@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { bookmark, item } from '../../../test/manual-server.ts'
+import { bookmark, item } from '../../../test/support/stubs/manual-server.ts'
 import { digest } from '../../lib/digest.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { CHANGED, createFact } from '../../session/tracker/facts.ts'

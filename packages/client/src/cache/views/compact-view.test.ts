@@ -1,7 +1,7 @@
 import { LabelSelector } from '@freshread/core'
 import { array, assert, asyncProperty, constantFrom, record } from 'fast-check'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { INITIAL_EVENTS_END, bookmark, item, manualServer } from '../../../test/manual-server.ts'
+import { INITIAL_EVENTS_END, bookmark, item, manualServer } from '../../../test/support/stubs/manual-server.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { KubeCache } from './kube-cache.ts'
 import { storeKey } from '../store/object-key.ts'

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { settle, startCluster } from '../../../test/cluster.ts'
-import { clientOf } from '../../../test/kube.ts'
+import { settle, startCluster } from '../../../test/support/clusters/cluster.ts'
+import { clientOf } from '../../../test/support/kube.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { KubeCache } from './kube-cache.ts'
 

@@ -1,9 +1,9 @@
 import { MemoryKV } from '@freshread/core'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { WEB, labelled, namesOf, setUpCache } from '../../../test/cache-setup.ts'
-import { BASE, breakConnection } from '../../../test/cluster.ts'
-import type { ConfigMap } from '../../../test/kube.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import { WEB, labelled, namesOf, setUpCache } from '../../../test/support/clusters/cache-setup.ts'
+import { BASE, breakConnection } from '../../../test/support/clusters/cluster.ts'
+import type { ConfigMap } from '../../../test/support/kube.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { FreshReadSession, KubeCache } from '../../index.ts'
 
 const byApp = { app: ({ metadata }: ConfigMap) => [metadata.labels?.['app'] ?? ''] }

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { setUpCache } from '../../../test/cache-setup.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import { setUpCache } from '../../../test/support/clusters/cache-setup.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 
 describe('get() without a namespace on an empty view', () => {
   it('throws for a namespaced resource', async () => {

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { breakConnection } from '../../../test/cluster.ts'
-import { item, manualServer, track } from '../../../test/manual-server.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import { breakConnection } from '../../../test/support/clusters/cluster.ts'
+import { item, manualServer, track } from '../../../test/support/stubs/manual-server.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { FreshReadSession, KubeCache } from '../../index.ts'
 import { attachCacheMetrics } from '../../opentelemetry.ts'
 

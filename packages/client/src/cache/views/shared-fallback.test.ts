@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
-import { labelled, setUpCache } from '../../../test/cache-setup.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import { labelled, setUpCache } from '../../../test/support/clusters/cache-setup.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { allowWarning } from '../../../../../test/setup/warnings.ts'
 
 it('reads that share a fallback transform each object once, and get their own copies', async () => {

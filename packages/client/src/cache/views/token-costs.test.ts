@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { WEB, labelled, namesOf, setUpCache } from '../../../test/cache-setup.ts'
-import { clientOf } from '../../../test/kube.ts'
+import { WEB, labelled, namesOf, setUpCache } from '../../../test/support/clusters/cache-setup.ts'
+import { clientOf } from '../../../test/support/kube.ts'
 import { type CacheView, FreshReadSession } from '../../index.ts'
 
 async function setUp() {

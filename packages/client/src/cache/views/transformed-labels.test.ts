@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { WEB, labelled, setUpCache } from '../../../test/cache-setup.ts'
-import type { ConfigMap } from '../../../test/kube.ts'
-import { item, manualServer } from '../../../test/manual-server.ts'
+import { WEB, labelled, setUpCache } from '../../../test/support/clusters/cache-setup.ts'
+import type { ConfigMap } from '../../../test/support/kube.ts'
+import { item, manualServer } from '../../../test/support/stubs/manual-server.ts'
 import { Informer, KubeCache } from '../../index.ts'
 
 type Transform = (object: ConfigMap) => void

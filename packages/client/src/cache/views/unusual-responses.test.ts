@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { item, manualServer } from '../../../test/manual-server.ts'
+import { item, manualServer } from '../../../test/support/stubs/manual-server.ts'
 import { wrapFetch } from '../../fetch.ts'
 import { Controller, KubeCache, type KubeObject } from '../../index.ts'
 

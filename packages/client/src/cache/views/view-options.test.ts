@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { stubClient } from '../../../test/stub-client.ts'
+import { stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { KubeCache } from './kube-cache.ts'
 import { readAttributes } from './view-options.ts'

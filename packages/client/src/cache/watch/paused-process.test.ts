@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { settle, startCluster } from '../../../test/cluster.ts'
-import { clientOf } from '../../../test/kube.ts'
-import { PAUSES, pausableClock } from '../../../test/pausable-clock.ts'
+import { settle, startCluster } from '../../../test/support/clusters/cluster.ts'
+import { clientOf } from '../../../test/support/kube.ts'
+import { PAUSES, pausableClock } from '../../../test/support/pausable-clock.ts'
 import { type Clock, systemClock } from '../../lib/clock.ts'
 import { KubeCache } from '../views/kube-cache.ts'
 

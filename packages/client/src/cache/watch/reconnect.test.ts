@@ -1,7 +1,7 @@
 import { getEventListeners } from 'node:events'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { INITIAL_EVENTS_END, bookmark, item, manualServer, track } from '../../../test/manual-server.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import { INITIAL_EVENTS_END, bookmark, item, manualServer, track } from '../../../test/support/stubs/manual-server.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { Informer } from '../informer.ts'
 
 const failure = (code: number) => ({ kind: 'Status', code, message: `failed with ${code}` })

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { notFound, track } from '../../../test/manual-server.ts'
-import { statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { notFound, track } from '../../../test/support/stubs/manual-server.ts'
+import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { type LeaderElectionOptions, LeaderElector, type Lease } from './leader-election.ts'
 
 /** A candidate `a` before a server that stores one Lease, unless `fail` returns a response. */

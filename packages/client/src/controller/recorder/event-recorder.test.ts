@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { item, track } from '../../../test/manual-server.ts'
-import { statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { item, track } from '../../../test/support/stubs/manual-server.ts'
+import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { EventRecorder, resolveKind } from '../../index.ts'
 
 const object = item('a', 5)

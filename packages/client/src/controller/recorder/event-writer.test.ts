@@ -1,7 +1,7 @@
 import { assert, asyncProperty, array, constantFrom } from 'fast-check'
 import { expect, it } from 'vitest'
-import { item, track } from '../../../test/manual-server.ts'
-import { statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { item, track } from '../../../test/support/stubs/manual-server.ts'
+import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { EventRecorder, FreshReadSession } from '../../index.ts'
 import { EventWriter } from './event-writer.ts'
 

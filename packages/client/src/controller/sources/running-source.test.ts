@@ -1,6 +1,6 @@
 import { EventEmitter } from 'node:events'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { item, manualServer } from '../../../test/manual-server.ts'
+import { item, manualServer } from '../../../test/support/stubs/manual-server.ts'
 import { Controller, type Informer, KubeError } from '../../index.ts'
 
 /** Runs a controller whose reconciles write, and whose source is a hand-written informer with the object `a`. */

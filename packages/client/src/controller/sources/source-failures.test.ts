@@ -1,7 +1,14 @@
 import { EventEmitter } from 'node:events'
 import { describe, expect, it } from 'vitest'
-import { WIDGETS_CRD, forbid, mapsOf, operatorCluster, secretsOf, widgetsOf } from '../../../test/operator-cluster.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import {
+  WIDGETS_CRD,
+  forbid,
+  mapsOf,
+  operatorCluster,
+  secretsOf,
+  widgetsOf,
+} from '../../../test/support/clusters/operator-cluster.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import {
   Controller,
   Informer,

@@ -2,7 +2,7 @@ import { createKubeServer } from '@freshread/mock-server'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { z } from 'zod'
 import { expectWarning } from '../../../../../test/setup/warnings.ts'
-import { responseOf, reviewRequest } from '../../../test/reviews.ts'
+import { responseOf, reviewRequest } from '../../../test/support/reviews.ts'
 import { KubeClient } from '../../index.ts'
 import { defineResource } from './define-resource.ts'
 

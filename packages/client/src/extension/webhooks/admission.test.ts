@@ -5,7 +5,7 @@ import { describe, expect, expectTypeOf, it, vi } from 'vitest'
 import { z } from 'zod'
 import { patchJson } from '../../../../mock-server/src/apiserver/patch/json-patch.ts'
 import { expectWarning } from '../../../../../test/setup/warnings.ts'
-import { admissionReview, responseOf, reviewRequest } from '../../../test/reviews.ts'
+import { admissionReview, responseOf, reviewRequest } from '../../../test/support/reviews.ts'
 import {
   type AdmissionContext,
   type AdmissionWebhookOptions,

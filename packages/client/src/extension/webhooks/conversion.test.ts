@@ -1,6 +1,6 @@
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it, vi } from 'vitest'
-import { responseOf, reviewRequest } from '../../../test/reviews.ts'
+import { responseOf, reviewRequest } from '../../../test/support/reviews.ts'
 import type { KubeObject } from '../../index.ts'
 import { conversionWebhook, convertedObject } from './conversion.ts'
 import type { WebhookHost } from './webhook.ts'

@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { reviewRequest } from '../../../test/reviews.ts'
+import { reviewRequest } from '../../../test/support/reviews.ts'
 import { CONSOLE } from '../../lib/warnings.ts'
 import { type ReviewContext, reviewHandler } from './review.ts'
 

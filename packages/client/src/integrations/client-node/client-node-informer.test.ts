@@ -5,9 +5,15 @@ import {
   makeInformer as makeInformerOfClientNode,
 } from '@kubernetes/client-node'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { CONFIG_MAPS, type Cluster, breakConnection, settle, startCluster } from '../../../test/cluster.ts'
-import { listen } from '../../../test/http-front.ts'
-import { clientOf } from '../../../test/kube.ts'
+import {
+  CONFIG_MAPS,
+  type Cluster,
+  breakConnection,
+  settle,
+  startCluster,
+} from '../../../test/support/clusters/cluster.ts'
+import { listen } from '../../../test/support/http-front.ts'
+import { clientOf } from '../../../test/support/kube.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { type KubeConfigInformer, makeInformer } from './client-node-informer.ts'

@@ -1,6 +1,6 @@
 import type { CoreV1Api, KubeConfig, KubernetesObjectApi } from '@kubernetes/client-node'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { clientNodeVersions } from '../../../test/client-node-versions.ts'
+import { clientNodeVersions } from '../../../test/support/client-node-versions.ts'
 import {
   POD,
   PODS,
@@ -15,7 +15,7 @@ import {
   startRecordingServer,
   throttled,
   truncated,
-} from '../../../test/recording-server.ts'
+} from '../../../test/support/stubs/recording-server.ts'
 import { attachKubeConfig, makeApi, makeInformer, makeKubeClient } from '../../client-node.ts'
 
 let server: RecordingServer

@@ -7,9 +7,9 @@ import {
   ServerConfiguration,
 } from '@kubernetes/client-node'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { type Cluster, settle, startCluster } from '../../../test/cluster.ts'
-import { listen } from '../../../test/http-front.ts'
-import type { ConfigMap } from '../../../test/kube.ts'
+import { type Cluster, settle, startCluster } from '../../../test/support/clusters/cluster.ts'
+import { listen } from '../../../test/support/http-front.ts'
+import type { ConfigMap } from '../../../test/support/kube.ts'
 import { triesOf } from '../../session/history.ts'
 import { retryOnConflict } from '../../api/resource/retry-on-conflict.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'

@@ -16,10 +16,10 @@ import {
   authoritiesOf,
   makeCertificate,
 } from '../../../../mock-server/src/hosts/node/certificate.ts'
-import { clientNodeVersions } from '../../../test/client-node-versions.ts'
-import type { ConfigMap } from '../../../test/kube.ts'
-import { startRecordingServer } from '../../../test/recording-server.ts'
-import { type TlsServer, startTlsServer } from '../../../test/tls-server.ts'
+import { clientNodeVersions } from '../../../test/support/client-node-versions.ts'
+import type { ConfigMap } from '../../../test/support/kube.ts'
+import { startRecordingServer } from '../../../test/support/stubs/recording-server.ts'
+import { type TlsServer, startTlsServer } from '../../../test/support/stubs/tls-server.ts'
 import { makeApi } from '../../adapters/client-node/api-client.ts'
 import type { KubeClient } from '../../api/kube-client.ts'
 import { execInPod } from '../../workloads/exec/pod-exec.ts'

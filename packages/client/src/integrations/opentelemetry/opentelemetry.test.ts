@@ -3,8 +3,8 @@ import { AsyncLocalStorageContextManager } from '@opentelemetry/context-async-ho
 import { MeterProvider, MetricReader } from '@opentelemetry/sdk-metrics'
 import { InMemorySpanExporter, SimpleSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace'
 import { afterEach, expect, it } from 'vitest'
-import { NOT_YET, type Scripted, configMap } from '../../../test/scripted.ts'
-import { LIST, OBJECT, after, setup, write } from '../../../test/scripted-session.ts'
+import { NOT_YET, type Scripted, configMap } from '../../../test/support/stubs/scripted.ts'
+import { LIST, OBJECT, after, setup, write } from '../../../test/support/stubs/scripted-session.ts'
 import { attachOpenTelemetry } from './opentelemetry.ts'
 
 class ManualReader extends MetricReader {

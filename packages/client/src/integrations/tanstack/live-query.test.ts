@@ -1,7 +1,7 @@
 import { MutationObserver, QueryClient, QueryObserver, dehydrate, hydrate } from '@tanstack/query-core'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { type Cluster, settle, startCluster } from '../../../test/cluster.ts'
-import { type ConfigMap, clientOf } from '../../../test/kube.ts'
+import { type Cluster, settle, startCluster } from '../../../test/support/clusters/cluster.ts'
+import { type ConfigMap, clientOf } from '../../../test/support/kube.ts'
 import { type CacheView, KubeCache, type ResourceClient } from '../../index.ts'
 import { freshMutation, listQuery, liveListQuery, liveObjectQuery } from '../../tanstack-query.ts'
 

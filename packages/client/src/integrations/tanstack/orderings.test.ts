@@ -2,9 +2,9 @@ import { setImmediate as nextTask } from 'node:timers/promises'
 import { MutationObserver, QueryClient, QueryObserver } from '@tanstack/query-core'
 import fc from 'fast-check'
 import { afterAll, beforeAll, expect, it } from 'vitest'
-import { type Cluster, startCluster } from '../../../test/cluster.ts'
-import { HeldNetwork } from '../../../test/held-network.ts'
-import { type ConfigMap, clientOf } from '../../../test/kube.ts'
+import { type Cluster, startCluster } from '../../../test/support/clusters/cluster.ts'
+import { HeldNetwork } from '../../../test/support/stubs/held-network.ts'
+import { type ConfigMap, clientOf } from '../../../test/support/kube.ts'
 import { Informer, KubeCache, type ResourceClient, isNotFound } from '../../index.ts'
 import {
   followInformer,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { shellScript, temporaryFile } from '../../../test/credential-setup.ts'
+import { shellScript, temporaryFile } from '../../../test/support/credential-setup.ts'
 import { cloudCredential } from './cloud-provider.ts'
 
 const [PAST, FUTURE] = ['2000-01-01T00:00:00Z', '2100-01-01T00:00:00Z']

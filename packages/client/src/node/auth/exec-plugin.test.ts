@@ -8,9 +8,9 @@ import {
   temporaryFile,
   temporaryServer,
   tokensOf,
-} from '../../../test/credential-setup.ts'
-import { kubeconfigFile } from '../../../test/kubeconfig-file.ts'
-import { type RecordingServer, reply } from '../../../test/recording-server.ts'
+} from '../../../test/support/credential-setup.ts'
+import { kubeconfigFile } from '../../../test/support/kubeconfig-file.ts'
+import { type RecordingServer, reply } from '../../../test/support/stubs/recording-server.ts'
 
 let server: RecordingServer
 beforeEach(async () => void (server = await temporaryServer()))

@@ -1,9 +1,9 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
-import { connectTo, queueRefresh, read, temporaryServer, tokensOf } from '../../../test/credential-setup.ts'
-import { kubeconfigFile } from '../../../test/kubeconfig-file.ts'
+import { connectTo, queueRefresh, read, temporaryServer, tokensOf } from '../../../test/support/credential-setup.ts'
+import { kubeconfigFile } from '../../../test/support/kubeconfig-file.ts'
 import { idToken } from '../../../test/kubeconfig/identity-provider.ts'
-import { type RecordingServer, type Reply, reply } from '../../../test/recording-server.ts'
+import { type RecordingServer, type Reply, reply } from '../../../test/support/stubs/recording-server.ts'
 import { connect } from '../connect.ts'
 
 const [EXPIRED, VALID, LATER] = ['2000-01-01', '2100-01-01', '2200-01-01'].map(idToken) as [string, string, string]

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { shellScript, temporaryFile } from '../../../test/credential-setup.ts'
+import { shellScript, temporaryFile } from '../../../test/support/credential-setup.ts'
 import type { ResolvedContext } from '../kubeconfig/types.ts'
 import { credentialCacheFor } from './providers.ts'
 

@@ -3,7 +3,7 @@ import { type ServerHttp2Session, type ServerHttp2Stream, createSecureServer } f
 import type { AddressInfo } from 'node:net'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { makeCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
-import { startRelay } from '../../../test/tcp-relay.ts'
+import { startRelay } from '../../../../../test/support/net/relay.ts'
 import { type Clock, systemClock } from '../../lib/clock.ts'
 import { KUBECTL_PROFILE } from '../profile.ts'
 import { networkClock, pollNetwork } from './event-loop.ts'

@@ -1,6 +1,6 @@
 import { delimiter, dirname } from 'node:path'
 import { afterEach, expect, it, vi } from 'vitest'
-import { temporaryFile } from '../../../test/credential-setup.ts'
+import { temporaryFile } from '../../../test/support/credential-setup.ts'
 import { systemCas } from './system-cas.ts'
 
 afterEach(() => void vi.unstubAllEnvs())

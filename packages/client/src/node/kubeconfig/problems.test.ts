@@ -2,10 +2,10 @@ import { X509Certificate, createPrivateKey } from 'node:crypto'
 import nodeTls from 'node:tls'
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { makeCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
-import { connectTo, read, temporaryFile } from '../../../test/credential-setup.ts'
-import { kubeconfigFile } from '../../../test/kubeconfig-file.ts'
+import { connectTo, read, temporaryFile } from '../../../test/support/credential-setup.ts'
+import { kubeconfigFile } from '../../../test/support/kubeconfig-file.ts'
 import { idToken } from '../../../test/kubeconfig/identity-provider.ts'
-import { type TlsServer, startTlsServer } from '../../../test/tls-server.ts'
+import { type TlsServer, startTlsServer } from '../../../test/support/stubs/tls-server.ts'
 import { connect } from '../connect.ts'
 
 const serving = await makeCertificate(['127.0.0.1'])

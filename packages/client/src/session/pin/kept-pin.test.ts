@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { GATE, GENERATED, startLagging } from '../../../test/lagging-cluster.ts'
-import { LIST, OBJECT, PINNED_LIST, after, setup, write } from '../../../test/scripted-session.ts'
-import { DELETED, LIST_NOT_YET, NOT_YET, configMap, configMapList } from '../../../test/scripted.ts'
+import { GATE, GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
+import { LIST, OBJECT, PINNED_LIST, after, setup, write } from '../../../test/support/stubs/scripted-session.ts'
+import { DELETED, LIST_NOT_YET, NOT_YET, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
 
 const POLL = `${LIST}?resourceVersion=0`
 const [FIRST, SECOND, LISTED] = [configMap('a', '7'), configMap('a', '8'), configMapList('30')]

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { GATE, GENERATED, startLagging } from '../../../test/lagging-cluster.ts'
+import { GATE, GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
 
 /** A resilient session that has written once, at a lag of six seconds. `poll` returns the time of each list. */
 async function start(server = {}, session = {}) {

@@ -1,9 +1,9 @@
 // An example of each rule behind the properties in docs/internals/pin-timing.md. The stall checker combines them.
 import { create } from 'axios'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { CONFIG_MAPS, settle, startCluster } from '../../../test/cluster.ts'
-import { BASE, LIST, OBJECT, PINNED_GET, setup, write } from '../../../test/scripted-session.ts'
-import { NOT_YET, type Scripted, configMap, configMapList } from '../../../test/scripted.ts'
+import { CONFIG_MAPS, settle, startCluster } from '../../../test/support/clusters/cluster.ts'
+import { BASE, LIST, OBJECT, PINNED_GET, setup, write } from '../../../test/support/stubs/scripted-session.ts'
+import { NOT_YET, type Scripted, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
 import { attachFreshRead } from '../../adapters/axios.ts'
 import { wrapFetch } from '../../adapters/fetch.ts'
 import { KubeClient } from '../../api/kube-client.ts'

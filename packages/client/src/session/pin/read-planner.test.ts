@@ -1,6 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { NOT_YET, configMap, configMapList } from '../../../test/scripted.ts'
-import { LIST, OBJECT, PINNED_GET, PINNED_LIST, after, setup, write } from '../../../test/scripted-session.ts'
+import { NOT_YET, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
+import {
+  LIST,
+  OBJECT,
+  PINNED_GET,
+  PINNED_LIST,
+  after,
+  setup,
+  write,
+} from '../../../test/support/stubs/scripted-session.ts'
 import { systemClock } from '../../lib/clock.ts'
 
 const patch = { method: 'PATCH', body: '{}' }

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { GATE, startLagging } from '../../../test/lagging-cluster.ts'
-import { LIST, after, setup } from '../../../test/scripted-session.ts'
-import { LIST_NOT_YET, configMapList } from '../../../test/scripted.ts'
+import { GATE, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
+import { LIST, after, setup } from '../../../test/support/stubs/scripted-session.ts'
+import { LIST_NOT_YET, configMapList } from '../../../test/support/stubs/scripted.ts'
 import { Informer, type KubeClient } from '../../index.ts'
 
 const FAST_GATE = { ...GATE, tuning: { blockTimeout: 20 } }

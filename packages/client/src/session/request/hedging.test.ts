@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { LIST, OBJECT, after, setup, write } from '../../../test/scripted-session.ts'
-import { NOT_YET, type Scripted, configMap } from '../../../test/scripted.ts'
+import { LIST, OBJECT, after, setup, write } from '../../../test/support/stubs/scripted-session.ts'
+import { NOT_YET, type Scripted, configMap } from '../../../test/support/stubs/scripted.ts'
 import { wrapFetch } from '../../adapters/fetch.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 

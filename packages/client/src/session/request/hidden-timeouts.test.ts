@@ -1,6 +1,14 @@
 import { describe, expect, it, vi } from 'vitest'
-import { NOT_YET, type Scripted, configMap, configMapList } from '../../../test/scripted.ts'
-import { BASE, LIST, OBJECT, PINNED_GET, type Setup, setup, write } from '../../../test/scripted-session.ts'
+import { NOT_YET, type Scripted, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
+import {
+  BASE,
+  LIST,
+  OBJECT,
+  PINNED_GET,
+  type Setup,
+  setup,
+  write,
+} from '../../../test/support/stubs/scripted-session.ts'
 import { KubeClient } from '../../api/kube-client.ts'
 import { ownSignal } from '../../lib/deadline.ts'
 import type { SessionOptions } from '../options.ts'

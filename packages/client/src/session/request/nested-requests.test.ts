@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { BASE, OBJECT } from '../../../test/scripted-session.ts'
+import { BASE, OBJECT } from '../../../test/support/stubs/scripted-session.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import { roleOf, trackOutgoing } from './nested-requests.ts'
 

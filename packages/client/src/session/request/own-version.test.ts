@@ -1,5 +1,5 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { GENERATED, startLagging } from '../../../test/lagging-cluster.ts'
+import { GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
 import { listAll } from '../../cache/watch/list-watch.ts'
 import { Informer, triesOf } from '../../index.ts'
 import { withDeadline } from '../../lib/deadline.ts'

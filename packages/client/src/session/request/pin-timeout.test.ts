@@ -7,8 +7,8 @@ import {
   configMap,
   configMapList,
   scriptedFetch,
-} from '../../../test/scripted.ts'
-import { BASE, LIST, OBJECT, setup, write } from '../../../test/scripted-session.ts'
+} from '../../../test/support/stubs/scripted.ts'
+import { BASE, LIST, OBJECT, setup, write } from '../../../test/support/stubs/scripted-session.ts'
 import { KubeClient } from '../../api/kube-client.ts'
 import { Reconciles } from '../../controller/reconciles.ts'
 import { FreshReadSession } from '../fresh-read-session.ts'

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { LIST, OBJECT, setup, write } from '../../../test/scripted-session.ts'
-import { type Scripted, configMap } from '../../../test/scripted.ts'
+import { LIST, OBJECT, setup, write } from '../../../test/support/stubs/scripted-session.ts'
+import { type Scripted, configMap } from '../../../test/support/stubs/scripted.ts'
 
 const OK = configMap('a', '7')
 const BAD_GATEWAY = { status: 502, body: '<html>' }

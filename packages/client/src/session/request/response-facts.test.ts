@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { DELETED, type Scripted, configMap, configMapList } from '../../../test/scripted.ts'
-import { BASE, LIST, OBJECT, setup as setUpSession } from '../../../test/scripted-session.ts'
+import { DELETED, type Scripted, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
+import { BASE, LIST, OBJECT, setup as setUpSession } from '../../../test/support/stubs/scripted-session.ts'
 import type { Fact } from '../tracker/facts.ts'
 import { listedName, stateOfObject } from './response-state.ts'
 import { trackerOf } from '../tracker/version-tracker.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { BASE, setup } from '../../../test/scripted-session.ts'
-import { configMap } from '../../../test/scripted.ts'
+import { BASE, setup } from '../../../test/support/stubs/scripted-session.ts'
+import { configMap } from '../../../test/support/stubs/scripted.ts'
 import {
   EventRecorder,
   Informer,

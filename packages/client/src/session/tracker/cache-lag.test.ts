@@ -6,8 +6,16 @@ import {
   type Scripted,
   configMap,
   configMapList,
-} from '../../../test/scripted.ts'
-import { LIST, OBJECT, PINNED_GET, PINNED_LIST, setup, write, after } from '../../../test/scripted-session.ts'
+} from '../../../test/support/stubs/scripted.ts'
+import {
+  LIST,
+  OBJECT,
+  PINNED_GET,
+  PINNED_LIST,
+  setup,
+  write,
+  after,
+} from '../../../test/support/stubs/scripted-session.ts'
 import { triesOf } from '../history.ts'
 import { FreshReadSession } from '../fresh-read-session.ts'
 import { type Evidence, HEALTHY, admissionOf, isBehind, nextLag } from './cache-lag.ts'

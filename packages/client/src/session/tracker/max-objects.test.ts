@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
-import { configMap } from '../../../test/scripted.ts'
-import { LIST, OBJECT, setup, write } from '../../../test/scripted-session.ts'
+import { configMap } from '../../../test/support/stubs/scripted.ts'
+import { LIST, OBJECT, setup, write } from '../../../test/support/stubs/scripted-session.ts'
 
 it('reads consistently once after maxObjects overflows, and then pins again', async () => {
   const created = [configMap('a', '7'), configMap('b', '8'), configMap('c', '9')]

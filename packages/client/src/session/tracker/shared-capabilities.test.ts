@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { NOT_YET, type Scripted, configMap, configMapList } from '../../../test/scripted.ts'
-import { LIST, OBJECT, after, setup } from '../../../test/scripted-session.ts'
+import { NOT_YET, type Scripted, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
+import { LIST, OBJECT, after, setup } from '../../../test/support/stubs/scripted-session.ts'
 import { delay } from '../../lib/clock.ts'
 import { FreshReadSession } from '../fresh-read-session.ts'
 

@@ -1,6 +1,15 @@
 import { describe, expect, it } from 'vitest'
-import { DELETED, configMap, configMapList } from '../../../test/scripted.ts'
-import { BASE, LIST, OBJECT, PINNED_GET, PINNED_LIST, setup, write, after } from '../../../test/scripted-session.ts'
+import { DELETED, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
+import {
+  BASE,
+  LIST,
+  OBJECT,
+  PINNED_GET,
+  PINNED_LIST,
+  setup,
+  write,
+  after,
+} from '../../../test/support/stubs/scripted-session.ts'
 import type { FreshReadSession } from '../fresh-read-session.ts'
 
 describe('pins', () => {

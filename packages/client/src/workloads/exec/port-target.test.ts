@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { stubClient } from '../../../test/stub-client.ts'
+import { stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { portForwardPath } from './port-target.ts'
 
 const READY = [{ type: 'Ready', status: 'True' }]

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { settle } from '../../../test/cluster.ts'
-import { INTERRUPTED, startContainer } from '../../../test/followed-container.ts'
-import { consume } from '../../../test/log-node.ts'
+import { settle } from '../../../test/support/clusters/cluster.ts'
+import { INTERRUPTED, startContainer } from '../../../test/support/clusters/followed-container.ts'
+import { consume } from '../../../test/support/clusters/log-node.ts'
 import { followPodLogs, podLogs } from './pod-logs.ts'
 
 it('ends normally only if the cut has lost nothing', async () => {

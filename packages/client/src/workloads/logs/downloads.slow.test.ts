@@ -1,7 +1,7 @@
 // A log is downloaded once. The limit is what `kubectl logs --timestamps` receives, plus 10 kB.
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { settle } from '../../../test/cluster.ts'
-import { consume, startLogNode } from '../../../test/log-node.ts'
+import { settle } from '../../../test/support/clusters/cluster.ts'
+import { consume, startLogNode } from '../../../test/support/clusters/log-node.ts'
 import { followLogs } from './follow-logs.ts'
 import { followPodLogs, podLogs } from './pod-logs.ts'
 

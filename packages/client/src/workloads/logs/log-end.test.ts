@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { INTERRUPTED, startContainer } from '../../../test/followed-container.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import { INTERRUPTED, startContainer } from '../../../test/support/clusters/followed-container.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import type { LogOptions } from './pod-logs.ts'
 
 it('ends normally only if the cut has lost nothing', async () => {

@@ -1,6 +1,6 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { settle } from '../../../test/cluster.ts'
-import { consume, startLogNode } from '../../../test/log-node.ts'
+import { settle } from '../../../test/support/clusters/cluster.ts'
+import { consume, startLogNode } from '../../../test/support/clusters/log-node.ts'
 import { followLogs, podLogs } from '../../index.ts'
 
 it('resumes after a cut although the log ends with the last received line and its timestamp', async () => {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { settle } from '../../../test/cluster.ts'
-import { track } from '../../../test/manual-server.ts'
-import { openResponse, statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { settle } from '../../../test/support/clusters/cluster.ts'
+import { track } from '../../../test/support/stubs/manual-server.ts'
+import { openResponse, statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { type LogOptions, followPodLogs, podLogs } from './pod-logs.ts'
 
 const spec = { containers: [{ name: 'c' }, { name: 'other' }], ephemeralContainers: [{ name: 'debug' }] }

@@ -2,10 +2,10 @@
 // server and the node go down, and statuses and the reader are late. For a longer search, set FRESHREAD_LOG_RUNS.
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
-import { settle } from '../../../test/cluster.ts'
-import { type Cut, consume, startLogNode } from '../../../test/log-node.ts'
-import { track } from '../../../test/manual-server.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import { settle } from '../../../test/support/clusters/cluster.ts'
+import { type Cut, consume, startLogNode } from '../../../test/support/clusters/log-node.ts'
+import { track } from '../../../test/support/stubs/manual-server.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { delay } from '../../lib/clock.ts'
 import { followLogs } from './follow-logs.ts'
 

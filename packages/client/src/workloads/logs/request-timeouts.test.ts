@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { consume, startLogNode } from '../../../test/log-node.ts'
-import { track } from '../../../test/manual-server.ts'
-import { statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { consume, startLogNode } from '../../../test/support/clusters/log-node.ts'
+import { track } from '../../../test/support/stubs/manual-server.ts'
+import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { followLogs } from './follow-logs.ts'
 
 it.each([

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
-import { consume } from '../../../test/log-node.ts'
-import { shell, startSimulatedCluster } from '../../../test/simulated-cluster.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import { consume } from '../../../test/support/clusters/log-node.ts'
+import { shell, startSimulatedCluster } from '../../../test/support/clusters/simulated-cluster.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { followLogs } from '../../index.ts'
 
 it('reports a lasting outage once, although its error changes', async () => {

@@ -1,8 +1,8 @@
 // How a wait ends if some of its requests never succeed.
 import { isNotFound, isTooManyRequests } from '@freshread/core'
 import { expect, it } from 'vitest'
-import { track } from '../../../test/manual-server.ts'
-import { statusResponse, stubClient } from '../../../test/stub-client.ts'
+import { track } from '../../../test/support/stubs/manual-server.ts'
+import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { waitFor, waitForJob } from './wait-for.ts'
 
 const FAILED_JOB = {

@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { BASE } from '../../../test/cluster.ts'
-import { configMap, deployment, job } from '../../../test/manifests.ts'
-import { track } from '../../../test/manual-server.ts'
-import { startSimulatedCluster } from '../../../test/simulated-cluster.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import { BASE } from '../../../test/support/clusters/cluster.ts'
+import { configMap, deployment, job } from '../../../test/support/manifests.ts'
+import { track } from '../../../test/support/stubs/manual-server.ts'
+import { startSimulatedCluster } from '../../../test/support/clusters/simulated-cluster.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { KubeClient, waitForManifests } from '../../index.ts'
 
 it('resolves if the watch reports readiness before an older GET returns', async () => {

@@ -1,9 +1,9 @@
 // What the waits report about failed pods, Jobs and rollouts.
 import { beforeEach, describe, expect, it } from 'vitest'
 import { allowWarning } from '../../../../../test/setup/warnings.ts'
-import { track } from '../../../test/manual-server.ts'
-import { shell, startSimulatedCluster } from '../../../test/simulated-cluster.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import { track } from '../../../test/support/stubs/manual-server.ts'
+import { shell, startSimulatedCluster } from '../../../test/support/clusters/simulated-cluster.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { evictPod } from '../pod-eviction.ts'
 import { podLogs } from '../logs/pod-logs.ts'
 import { waitForCondition, waitForJob, waitForRollout } from './wait-for.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { deployment, job } from '../../../test/manifests.ts'
-import { INITIAL_EVENTS_END, bookmark, item, manualServer, track } from '../../../test/manual-server.ts'
-import { startSimulatedCluster } from '../../../test/simulated-cluster.ts'
-import { openResponse, statusResponse } from '../../../test/stub-client.ts'
+import { deployment, job } from '../../../test/support/manifests.ts'
+import { INITIAL_EVENTS_END, bookmark, item, manualServer, track } from '../../../test/support/stubs/manual-server.ts'
+import { startSimulatedCluster } from '../../../test/support/clusters/simulated-cluster.ts'
+import { openResponse, statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { followLogs, waitFor, waitForDeletion, waitForJob, waitForManifests, waitForRollout } from '../../index.ts'
 
 function setUp() {

@@ -1,9 +1,9 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { FakeClock } from '@freshread/core/testing'
-import { BASE, settle } from '../../../test/cluster.ts'
-import { app, deployment, job } from '../../../test/manifests.ts'
-import { startSimulatedCluster } from '../../../test/simulated-cluster.ts'
-import { statusResponse } from '../../../test/stub-client.ts'
+import { BASE, settle } from '../../../test/support/clusters/cluster.ts'
+import { app, deployment, job } from '../../../test/support/manifests.ts'
+import { startSimulatedCluster } from '../../../test/support/clusters/simulated-cluster.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import {
   FreshReadSession,
   KubeClient,

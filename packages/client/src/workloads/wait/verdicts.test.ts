@@ -3,7 +3,7 @@
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it } from 'vitest'
 import { allowWarning } from '../../../../../test/setup/warnings.ts'
-import { BASE, settle } from '../../../test/cluster.ts'
+import { BASE, settle } from '../../../test/support/clusters/cluster.ts'
 import { FreshReadSession, KubeClient, type KubeObject } from '../../index.ts'
 import { waitForManifests } from './wait-for-manifests.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { shell, startSimulatedCluster } from '../../../test/simulated-cluster.ts'
+import { shell, startSimulatedCluster } from '../../../test/support/clusters/simulated-cluster.ts'
 import { waitForCondition, waitForRollout } from './wait-for.ts'
 
 const HELD = { metadata: { finalizers: ['example.com/hold'] } }

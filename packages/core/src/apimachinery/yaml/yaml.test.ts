@@ -1,7 +1,7 @@
 import { parseJSON } from '../json.ts'
 import { describe, expect, it } from 'vitest'
 import { parseYAML, readDocuments, YAMLSyntaxError } from './index.ts'
-import recorded from './recorded.json' with { type: 'json' }
+import recorded from '../../../test/fixtures/recorded-yaml.json' with { type: 'json' }
 
 const texts: readonly { text: string; json?: string; strict?: string; error?: string }[] = recorded
 

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll, describe } from 'vitest'
 import { FakeClock } from '../../testing/fake-clock.ts'
 import { EtcdKV } from '../etcd/etcd-kv.ts'
-import { externalTool } from '../../../../../scripts/external-tool.ts'
-import { runEtcd, type RunningEtcd } from '../etcd/run-etcd.ts'
+import { externalTool } from '../../../../../test/support/external-tool.ts'
+import { runEtcd, type RunningEtcd } from '../../../../../test/support/real-server/run-etcd.ts'
 import { MemoryKV } from '../memory/memory-kv.ts'
 import { describeKV } from './kv-contract.ts'
 

@@ -2,11 +2,11 @@ import { readFile } from 'node:fs/promises'
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { allowWarning } from '../../../../../test/setup/warnings.ts'
-import { externalTool } from '../../../../../scripts/external-tool.ts'
+import { externalTool } from '../../../../../test/support/external-tool.ts'
 import { KVError, type KV } from '../kv.ts'
 import { StoredValue } from '../value.ts'
 import { EtcdKV, type EtcdKVOptions } from './etcd-kv.ts'
-import { runEtcd, runEtcdCluster, type RunningEtcd } from './run-etcd.ts'
+import { runEtcd, runEtcdCluster, type RunningEtcd } from '../../../../../test/support/real-server/run-etcd.ts'
 
 const binary = externalTool('etcd')
 

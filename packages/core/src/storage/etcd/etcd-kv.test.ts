@@ -4,8 +4,8 @@ import { KVError, type KV, type KVWatchResponse } from '../kv.ts'
 import { StoredValue } from '../value.ts'
 import { EtcdConnection } from './connection.ts'
 import { EtcdKV } from './etcd-kv.ts'
-import { externalTool } from '../../../../../scripts/external-tool.ts'
-import { runEtcd, type RunningEtcd } from './run-etcd.ts'
+import { externalTool } from '../../../../../test/support/external-tool.ts'
+import { runEtcd, type RunningEtcd } from '../../../../../test/support/real-server/run-etcd.ts'
 
 const binary = externalTool('etcd')
 

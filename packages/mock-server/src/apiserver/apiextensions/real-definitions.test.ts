@@ -11,7 +11,7 @@ import type { CustomResourceDefinition } from './types.ts'
  * cert-manager's Certificate, Prometheus' ServiceMonitor, Argo CD's Application, Gateway API's HTTPRoute, Cluster
  * API's Machine.
  */
-const compressed = readFileSync(new URL('real-definitions.json.gz', import.meta.url))
+const compressed = readFileSync(new URL('../../../test/fixtures/real-definitions.json.gz', import.meta.url))
 const definitions = JSON.parse(gunzipSync(compressed).toString()) as Record<string, CustomResourceDefinition>
 
 interface Example {

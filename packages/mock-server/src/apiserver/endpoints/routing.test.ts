@@ -6,7 +6,7 @@ import { PlainTextError } from '../wire/errors.ts'
 import { parseQuery } from '../wire/query.ts'
 import { newRequestInfo } from '../wire/request-info.ts'
 import { selectRoute, type RouteHeaders } from './routing.ts'
-import { resourceOf } from '../wire/test-support.ts'
+import { resourceOf } from '../../../test/wire.ts'
 
 const sub = (name: string, verbs: readonly string[], kind = 'Pod'): [string, SubresourceInfo] => [
   name,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { builtInResources } from '../registry/catalogue.ts'
-import recorded from './recorded-warnings.json' with { type: 'json' }
+import recorded from '../../../test/fixtures/recorded-expression-warnings.json' with { type: 'json' }
 import { typeWarnings } from './type-warnings.ts'
 
 describe('policy type warnings recorded from a real server', () => {

@@ -17,7 +17,7 @@ interface RecordedRow {
 }
 
 const recorded = JSON.parse(
-  readFileSync(new URL('recorded-rows.json', import.meta.url), 'utf8'),
+  readFileSync(new URL('../../../test/fixtures/recorded-rows.json', import.meta.url), 'utf8'),
 ) as readonly RecordedRow[]
 
 /** Ages differ by the milliseconds that the recording took. */

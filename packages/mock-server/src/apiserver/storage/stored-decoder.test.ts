@@ -5,7 +5,7 @@ import { encodeProtobuf } from '../wire/protobuf/envelope.ts'
 import { builtInResources } from '../registry/catalogue.ts'
 import { MutableRegistry } from '../resources/mutable-registry.ts'
 import type { Resource } from '../resources/resource.ts'
-import recorded from './recorded-values.json' with { type: 'json' }
+import recorded from '../../../test/fixtures/recorded-stored-values.json' with { type: 'json' }
 import { storedObjectDecoder } from './stored-decoder.ts'
 
 const registry = new MutableRegistry(builtInResources())

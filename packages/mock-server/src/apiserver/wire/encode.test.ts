@@ -5,7 +5,7 @@ import { CHUNK_BYTES } from './body-stream.ts'
 import { negotiateFormat, respondList, respondObject, respondValue } from './encode.ts'
 import type { BodyStream } from './message.ts'
 import { objectLine } from './object-bytes.ts'
-import { bodyText, CollectingSink, configMap, contextOf, resourceOf, stored } from './test-support.ts'
+import { bodyText, CollectingSink, configMap, contextOf, resourceOf, stored } from '../../../test/wire.ts'
 
 const resource = resourceOf()
 const TABLE = 'application/json;as=Table;v=v1;g=meta.k8s.io'

@@ -5,7 +5,7 @@ import { listBody, partialListBody, prettyListBody, protobufListBody, yamlListBo
 import { tableBody } from './table-body.ts'
 import { partialObjectMetadata, tableOf } from './table.ts'
 import type { BodySink, BodyStream } from './message.ts'
-import { configMap, resourceOf, stored } from './test-support.ts'
+import { configMap, resourceOf, stored } from '../../../test/wire.ts'
 
 const items = (fill: string) =>
   Array.from({ length: 300 }, (_, i) => stored(configMap(`c${i}`, { big: fill.repeat(4000) }), i + 1))

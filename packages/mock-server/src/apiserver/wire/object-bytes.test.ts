@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import { listItemBytes, objectLine } from './object-bytes.ts'
-import { configMap, resourceOf, stored } from './test-support.ts'
+import { configMap, resourceOf, stored } from '../../../test/wire.ts'
 
 const text = (bytes: Uint8Array): string => new TextDecoder().decode(bytes)
 

@@ -11,7 +11,7 @@ import { newPageNotFound } from './errors.ts'
 import { headerText } from './header-text.ts'
 import { WarningRecorder } from './headers.ts'
 import { respondError, respondTimeout } from './status.ts'
-import { bodyText, contextOf } from './test-support.ts'
+import { bodyText, contextOf } from '../../../test/wire.ts'
 
 describe('respondError', () => {
   const notFound = newNotFound({ group: 'apps', resource: 'deployments' }, 'x')

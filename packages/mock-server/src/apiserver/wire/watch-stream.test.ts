@@ -4,7 +4,7 @@ import type { WatchEvent } from '@freshread/core'
 import { describe, expect, it } from 'vitest'
 import { negotiateFormat } from './encode.ts'
 import type { BodyStream } from './message.ts'
-import { CollectingSink, configMap, contextOf, FedWatch, resourceOf, stored } from './test-support.ts'
+import { CollectingSink, configMap, contextOf, FedWatch, resourceOf, stored } from '../../../test/wire.ts'
 import { respondWatch, type WatchResponseOptions } from './watch-stream.ts'
 
 const TABLE = 'application/json;as=Table;v=v1;g=meta.k8s.io'

@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { assert, beforeEach, describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
 import { allowWarning } from '../../../../../../test/setup/warnings.ts'
-import { responseOf, reviewRequest } from '../../../../test/reviews.ts'
+import { responseOf, reviewRequest } from '../../../../test/support/reviews.ts'
 import type { Webhook } from '../../webhooks/webhook.ts'
 import { defineResource } from '../define-resource.ts'
 

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { builtInResources } from '../../registry/catalogue.ts'
 import { decodeAs, defaulted } from '../../wire/decode-as.ts'
 import { checkedPod, violations, type Level } from './checks.ts'
-import fixtures from './recorded-fixtures.json' with { type: 'json' }
+import fixtures from '../../../../test/fixtures/recorded-pod-security.json' with { type: 'json' }
 
 const pods = builtInResources().find(({ group, resource }) => group === '' && resource === 'pods')!
 

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import type { JsonSchemaProps } from '../types.ts'
 import { compileRules, type CompilationResult } from './compile.ts'
 import { schemaDeclType } from './schema-type.ts'
-import recorded from './recorded-errors.json' with { type: 'json' }
+import recorded from '../../../../test/fixtures/recorded-cel-errors.json' with { type: 'json' }
 
 /** Schema that the recorded rules are about. */
 const schema = recorded.schema as JsonSchemaProps

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { nilPath } from '../field-errors.ts'
 import type { JsonSchemaProps } from '../types.ts'
 import { newCelValidator, runtimeCelCostBudget } from './validator.ts'
-import recorded from './recorded-values.json' with { type: 'json' }
+import recorded from '../../../../test/fixtures/recorded-cel-values.json' with { type: 'json' }
 
 const text: JsonSchemaProps = { type: 'string' }
 

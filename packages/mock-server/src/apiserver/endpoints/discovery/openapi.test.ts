@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createKubeServer } from '../../../server/kube-server.ts'
-import recorded from './recorded-openapi.json' with { type: 'json' }
+import recorded from '../../../../test/fixtures/recorded-openapi.json' with { type: 'json' }
 
 const kube = createKubeServer()
 const sha512 = (bytes: ArrayBuffer): string => createHash('sha512').update(new Uint8Array(bytes)).digest('hex')

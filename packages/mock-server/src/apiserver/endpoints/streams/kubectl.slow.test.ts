@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { buffer } from 'node:stream/consumers'
 import { promisify } from 'node:util'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { externalTool } from '../../../../../../scripts/external-tool.ts'
+import { externalTool } from '../../../../../../test/support/external-tool.ts'
 import { startPod } from '../../../../test/pod-streams.ts'
 
 const KUBECTL = externalTool('kubectl') ?? ''

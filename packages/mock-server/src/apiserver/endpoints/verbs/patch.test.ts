@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { WIDGETS, widgetDefinition } from '../../../../test/widgets.ts'
+import { WIDGETS, widgetDefinition } from '../../../../../../test/support/widgets.ts'
 import { createKubeServer, type KubeServer } from '../../../index.ts'
 
 let kube: KubeServer

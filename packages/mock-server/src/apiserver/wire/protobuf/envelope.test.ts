@@ -8,7 +8,7 @@ import {
   hasProtobuf,
   ProtobufError,
 } from './envelope.ts'
-import recorded from './recorded.json' with { type: 'json' }
+import recorded from '../../../../test/fixtures/recorded-protobuf.json' with { type: 'json' }
 
 const bytes = (base64: string): Uint8Array => Uint8Array.from(Buffer.from(base64, 'base64'))
 /** Go prints an empty list of items as `[]`; protobuf does not know it from none. */

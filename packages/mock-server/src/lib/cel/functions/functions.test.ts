@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import recorded from '../../../apiserver/apiextensions/rules/recorded-values.json' with { type: 'json' }
+import recorded from '../../../../test/fixtures/recorded-cel-values.json' with { type: 'json' }
 import { extensionFunctions } from './extensions.ts'
 import { kubernetesFunctions } from './kubernetes.ts'
 import { standardFunctions } from './standard.ts'

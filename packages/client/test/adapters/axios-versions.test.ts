@@ -1,0 +1,47 @@
+import { createRequire } from 'node:module'
+import { FakeClock } from '@freshread/core/testing'
+import type { AxiosStatic } from 'axios'
+import { expect, it } from 'vitest'
+import { attachFreshRead } from '../../src/adapters/axios.ts'
+import { FreshReadSession } from '../../src/session/fresh-read-session.ts'
+import { listen } from '../support/http-front.ts'
+
+// The instance's own copy of axios is what sends, whichever it is.
+
+const load = async (name: string): Promise<AxiosStatic> => ((await import(name)) as { default: AxiosStatic }).default
+const require = createRequire(import.meta.url)
+
+it.each([
+  ['axios', () => load('axios')],
+  ['axios of CommonJS', async () => require('axios') as AxiosStatic],
+  ['axios 1.7', () => load('axios-1.7')],
+  ['axios 1.0', () => load('axios-1.0')],
+])('%s sends by itself, with all headers and its own errors', async (_, loadAxios) => {
+  const axios = await loadAxios()
+  // The first ones keep the class of their headers to themselves.
+  const { AxiosError, AxiosHeaders = Object, CanceledError, VERSION, create } = axios
+  const agents: (string | null)[] = []
+  const { url, close } = await listen(async (request) => {
+    agents.push(request.headers.get('user-agent'))
+    const headers = { 'x-one': '1', 'audit-id': '2' }
+    return Response.json({ kind: 'Status' }, { status: agents.length > 1 ? 404 : 200, headers })
+  })
+  try {
+    const instance = create({ baseURL: url })
+    attachFreshRead(instance, new FreshReadSession({ clock: new FakeClock() }))
+    const { headers } = await instance.get('/api/v1/pods')
+    expect(headers).toMatchObject({ 'x-one': '1', 'audit-id': '2', 'content-type': 'application/json' })
+    expect(headers).toBeInstanceOf(AxiosHeaders)
+    await expect(instance.get('/api/v1/pods')).rejects.toBeInstanceOf(AxiosError)
+    const aborted = instance.get('/api/v1/pods', { signal: AbortSignal.abort() })
+    await expect(aborted).rejects.toBeInstanceOf(CanceledError)
+    expect(agents).toEqual(Array(2).fill(`axios/${VERSION}`))
+  } finally {
+    await close()
+  }
+})
+
+it('axios 0.27 is refused by name', async () => {
+  const { create } = await load('axios-0')
+  expect(() => attachFreshRead(create(), new FreshReadSession())).toThrow('not an axios 1 instance')
+})

@@ -1,2 +1,0 @@
-// @vitest-environment jsdom
-import './behaviours.test.ts'

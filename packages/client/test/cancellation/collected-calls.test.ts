@@ -1,0 +1,52 @@
+import { getEventListeners } from 'node:events'
+import { setImmediate } from 'node:timers/promises'
+import { setFlagsFromString } from 'node:v8'
+import { runInNewContext } from 'node:vm'
+import { expect, it } from 'vitest'
+import { FreshReadSession, wrapFetch } from '../../src/index.ts'
+
+const MAPS = 'https://kube.invalid/api/v1/namespaces/shop/configmaps'
+
+setFlagsFromString('--expose-gc')
+const gc = runInNewContext('gc') as () => void
+
+async function collectGarbage(): Promise<void> {
+  for (let round = 0; round < 5; round++) {
+    await setImmediate()
+    gc()
+  }
+}
+
+/** A fetch whose lists are pinned for a limited time, and whose bodies end only when their signal aborts. */
+async function pinnedFetch() {
+  const fetch = wrapFetch(
+    async (_url, init) => {
+      if (init?.method === 'POST')
+        return Response.json({ metadata: { name: 'a', resourceVersion: '7' } }, { status: 201 })
+      const body = new ReadableStream({
+        start: (stream) => init?.signal?.addEventListener('abort', () => stream.error(init.signal?.reason)),
+      })
+      return new Response(body, { headers: { 'content-type': 'application/json' } })
+    },
+    new FreshReadSession({ pinTimeoutMs: 5000 }),
+  )
+  await fetch(MAPS, { method: 'POST', body: '{}' })
+  return fetch
+}
+
+it("aborts a pinned list's body after a garbage collection", async () => {
+  const fetch = await pinnedFetch()
+  const caller = new AbortController()
+  const text = (await fetch(MAPS, { signal: caller.signal })).text()
+  await collectGarbage()
+  caller.abort(new Error('cancelled'))
+  await expect(text).rejects.toThrow('cancelled')
+})
+
+it("leaves the caller's signal once a pinned list is garbage", async () => {
+  const fetch = await pinnedFetch()
+  const { signal } = new AbortController()
+  await fetch(MAPS, { signal }).then(({ body }) => body?.cancel())
+  await collectGarbage()
+  expect(getEventListeners(signal, 'abort')).toEqual([])
+})

@@ -1,0 +1,32 @@
+import type { KubeObject } from '../../packages/core/src/index.ts'
+
+/** The collection of Widgets in the namespace `default`. */
+export const WIDGETS = '/apis/example.com/v1/namespaces/default/widgets'
+
+/**
+ * The definition of Widgets, `widgets.example.com`.
+ *
+ * @param schema What the schema of its objects has besides their type.
+ * @param version What its one version, `v1`, has besides.
+ */
+export function widgetDefinition(schema: object = {}, version: object = {}): KubeObject {
+  return {
+    apiVersion: 'apiextensions.k8s.io/v1',
+    kind: 'CustomResourceDefinition',
+    metadata: { name: 'widgets.example.com' },
+    spec: {
+      group: 'example.com',
+      scope: 'Namespaced',
+      names: { plural: 'widgets', kind: 'Widget' },
+      versions: [
+        {
+          name: 'v1',
+          served: true,
+          storage: true,
+          schema: { openAPIV3Schema: { type: 'object', ...schema } },
+          ...version,
+        },
+      ],
+    },
+  }
+}
