@@ -73,7 +73,7 @@ export const groups: Readonly<Record<string, Group>> = {
       bounds: task('The CPU and heap of pathological requests', `${SOURCE} test/conformance/bounds/cli.ts`),
       differential: task('Generated objects against a real server', `${SOURCE} test/conformance/differential/cli.ts`),
       deploy: task('Deployments against kubectl, on real servers', `${SOURCE} test/consistency/deploy/cli.ts`),
-      'real-client': task('The client against a real server', `${SOURCE} test/conformance/oracle/client-suite.ts`),
+      'real-client': task('*.real.test.ts against a real server', `${SOURCE} test/conformance/oracle/client-suite.ts`),
       'real-node': task(
         'Logs, exec and waits against a real server and a stand-in node',
         'env FRESHREAD_REAL_NODE=1 vitest run --no-file-parallelism real-node',

@@ -19,8 +19,3 @@ jobs:
       - run: npx -y pnpm@12.21.0 oracle build --node --controllers
       - run: npx -y pnpm@12.21.0 suite real-node
       - run: npx -y pnpm@12.21.0 suite correct-programs --real
-      - run: npx -y pnpm@12.21.0 oracle start
-      - run: npx -y pnpm@12.21.0 test verbs.test subresources.test definition.test versioned-writes later-releases generated-conversions test/policies.test
-        env: { KUBE_API: 'http://127.0.0.1:18080' }
-      - run: npx -y pnpm@12.21.0 oracle stop
-        if: always()
