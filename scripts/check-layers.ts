@@ -127,6 +127,22 @@ const packages: readonly LayeredPackage[] = [
       ['engine/'],
     ],
   },
+  {
+    root: '.',
+    files: '{scripts,test,packages/*/test}/**/*.ts',
+    layers: [
+      ['test/compatibility/', 'test/environments/', 'test/guides/', 'test/mutation/'],
+      ['test/consistency/'],
+      ['test/conformance/'],
+      ['scripts/'],
+      ['packages/client/test/', 'packages/core/test/', 'packages/mock-server/test/', 'packages/page/test/'],
+      ['packages/client/test/support/'],
+      // Every command-line program reads its arguments with `options.ts`.
+      ['test/setup/', 'scripts/options.ts'],
+      ['test/support/'],
+    ],
+    limitedTo: { 'test/support/': ['packages/core/src/', 'packages/client/src/', 'packages/mock-server/src/'] },
+  },
 ]
 
 let failed = false

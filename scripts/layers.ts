@@ -5,6 +5,8 @@ import { join, posix } from 'node:path'
 export interface LayeredPackage {
   /** The source folder, relative to the repository's root. */
   readonly root: string
+  /** A glob of the files to check, relative to `root`. By default, all TypeScript files are checked. */
+  readonly files?: string
   /**
    * The layers, from top to bottom. Each lists folders (`verbs/`), files (`server.ts`), or `''` for all other files. A
    * file may import only from a lower layer or from its own folder.
@@ -35,9 +37,9 @@ export function isTest(file: string): boolean {
 }
 
 /** Maps each source file to the files that it imports, relative to `root`. Omits tests, which may import anything. */
-function readGraph(root: string): Map<string, readonly string[]> {
+function readGraph(root: string, files: string): Map<string, readonly string[]> {
   const graph = new Map<string, readonly string[]>()
-  const paths = globSync('**/*.ts', { cwd: root, exclude: ['**/node_modules'] })
+  const paths = globSync(files, { cwd: root, exclude: ['**/node_modules'] })
   for (const file of paths.map((path) => path.replaceAll('\\', '/')).sort()) {
     if (file.endsWith('.d.ts') || isTest(file)) continue
     const targets = importsOf(readFileSync(join(root, file), 'utf8'))
@@ -64,8 +66,14 @@ function layerOf(
 }
 
 /** Reports the imports that break a package's rules, import cycles, and files that belong to no layer. */
-export function checkLayers({ root, layers, openTo = {}, limitedTo = {} }: LayeredPackage): Violation[] {
-  const graph = readGraph(root)
+export function checkLayers({
+  root,
+  files = '**/*.ts',
+  layers,
+  openTo = {},
+  limitedTo = {},
+}: LayeredPackage): Violation[] {
+  const graph = readGraph(root, files)
   const violations: Violation[] = []
   for (const [file, targets] of graph) {
     const from = layerOf(file, layers)

@@ -1,4 +1,4 @@
-import { type CallLimits, type FreshReadSession, ResourceClient, isNotFound } from '@freshread/client'
+import { type CacheView, type CallLimits, type FreshReadSession, ResourceClient, isNotFound } from '@freshread/client'
 import type { Cluster } from './cluster.ts'
 import type { CacheUse, Journal, Operation, Read } from './journal.ts'
 import type { Model } from './model.ts'
@@ -13,9 +13,22 @@ import {
   namespacesOf,
   withApp,
 } from './objects.ts'
-import type { Replica, Ticket } from './replica.ts'
-import type { ReadStep, WriteStep } from './script.ts'
+import type { Forgery, ReadStep, WriteStep } from './step.ts'
 import { outcomeOf, send } from './writes.ts'
+
+/** A session token. A read that uses the token must reflect every call in `known`. */
+export interface Ticket {
+  readonly token: string
+  readonly known: readonly Operation[]
+  readonly forgery?: Forgery
+}
+
+/** The part of a replica that a cached read uses. */
+interface CacheOwner {
+  readonly name: string
+  readonly caller: Caller
+  view(subset: Subset): CacheView<Subject>
+}
 
 /** An interrupted call is aborted or times out after this long. */
 export const INTERRUPT_MS = 25
@@ -79,7 +92,7 @@ export class Caller {
     this.#learn({ ...common, ...end(describeItems(results)), outcome: 'ok', results })
   }
 
-  async readCached(step: ReadStep, subset: Subset, replica: Replica): Promise<void> {
+  async readCached(step: ReadStep, subset: Subset, replica: CacheOwner): Promise<void> {
     const isOwn = replica.caller === this
     const isGet = step.do === 'cached get'
     const namespace = namespaceFor(step, subset)

@@ -5,7 +5,7 @@ import { createKubeServer } from '@freshread/mock-server'
 import type { ServerVersion } from '../../../packages/client/test/support/clusters/server-versions.ts'
 import { StorageHistory } from '../history/storage-history.ts'
 import { connect } from '../sessions/connection.ts'
-import type { ServerFault } from './script.ts'
+import type { ServerFault } from './step.ts'
 
 /** API servers that share one storage. */
 export interface Cluster extends AsyncDisposable {

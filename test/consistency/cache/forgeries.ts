@@ -1,5 +1,5 @@
 import { BASE } from '../sessions/network.ts'
-import type { Forgery } from './script.ts'
+import type { Forgery } from './step.ts'
 
 const FUTURE = '999999999999'
 

@@ -2,7 +2,7 @@ import type { RunLog } from '../sessions/run-log.ts'
 import type { Meter, MeteredRequest, Moment } from './meter.ts'
 import type { Model } from './model.ts'
 import { type Subset, type Subject, covers } from './objects.ts'
-import type { WriteStep } from './script.ts'
+import type { WriteStep } from './step.ts'
 
 interface Call {
   /** The replica that made the call. For a cached read, this is the replica that served it. */

@@ -1,7 +1,7 @@
 // Fixed sequences of steps for the scripts whose first two views have a separate watch for each of several namespaces.
 import { type Sequence, type SequenceChoices, listBy, serviceOf, wait, writeBy } from './sequences.ts'
 import { BATCH } from './objects.ts'
-import type { CallerName, ReadStep, Step } from './script.ts'
+import type { CallerName, ReadStep, Step } from './step.ts'
 
 /** The index of the view that has one watch. */
 const SINGLE_WATCH_VIEW = 2

@@ -1,7 +1,7 @@
 import { withFixedRandom } from '../sessions/fixed-random.ts'
 import { BASE, Network } from '../sessions/network.ts'
 import { RunLog } from '../sessions/run-log.ts'
-import { type Caller, INTERRUPT_MS, describeItems } from './caller.ts'
+import { type Caller, type Ticket, INTERRUPT_MS, describeItems } from './caller.ts'
 import { type Cluster, mockCluster } from './cluster.ts'
 import { type CostRule, checkCosts } from './costs.ts'
 import { forge } from './forgeries.ts'
@@ -22,8 +22,9 @@ import {
   namespaceKeyOf,
 } from './objects.ts'
 import { checkPins, isUser } from './pins.ts'
-import { Replica, type ReplicaContext, type Ticket } from './replica.ts'
-import type { CacheScript, CallerName, ReadStep, Step, WriteStep } from './script.ts'
+import { Replica, type ReplicaContext } from './replica.ts'
+import type { CacheScript } from './script.ts'
+import type { CallerName, ReadStep, Step, WriteStep } from './step.ts'
 import { checkWaitLimit, checkWaits } from './waits.ts'
 import { succeeding } from './writes.ts'
 

@@ -10,19 +10,12 @@ import {
   freshReadToken,
 } from '@freshread/client'
 import { BASE } from '../sessions/network.ts'
-import { Caller, type Context, describeItems } from './caller.ts'
+import { Caller, type Context, type Ticket, describeItems } from './caller.ts'
 import type { Operation } from './journal.ts'
 import type { Fetch, Meter } from './meter.ts'
 import { type Subset, type Subject, describeSubset, keyOf, keysIn } from './objects.ts'
 import { userSender } from './pins.ts'
-import type { CacheScript, Forgery } from './script.ts'
-
-/** A session token. A read that uses the token must reflect every call in `known`. */
-export interface Ticket {
-  readonly token: string
-  readonly known: readonly Operation[]
-  readonly forgery?: Forgery
-}
+import type { CacheScript } from './script.ts'
 
 export interface ReplicaContext extends Context {
   readonly script: CacheScript

@@ -1,7 +1,7 @@
 // Fixed sequences of steps that random generation would almost never produce. The objects, views and servers that they
 // use are still random.
 import type { Target } from './objects.ts'
-import type { CallerName, ReadStep, Step, WriteStep } from './script.ts'
+import type { CallerName, ReadStep, Step, WriteStep } from './step.ts'
 
 export interface SequenceChoices {
   readonly target: Target

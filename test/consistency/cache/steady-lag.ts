@@ -2,7 +2,8 @@
 // In other scripts, the lag is shorter than the server's wait for its cache.
 import { gatedVersionOf } from '../stalls/gate.ts'
 import { wait } from './sequences.ts'
-import { type CacheScript, type Step, cacheScriptOf } from './script.ts'
+import { type CacheScript, cacheScriptOf } from './script.ts'
+import type { Step } from './step.ts'
 
 const LAGS_MS = [4000, 8000, 15_000]
 const OTHER_WRITER_INTERVAL_MS = 500

@@ -1,7 +1,7 @@
 import { type CallLimits, KubeError, type ResourceClient, evictPod } from '@freshread/client'
 import type { Write } from './journal.ts'
 import type { Subject } from './objects.ts'
-import type { WriteStep } from './script.ts'
+import type { WriteStep } from './step.ts'
 
 /**
  * Replaces a write that would fail: a create of an existing object becomes a delete, and a write to a missing one a

@@ -4,7 +4,7 @@ import { array, assert, asyncProperty, constantFrom, nat, record } from 'fast-ch
 import { describe, expect, it } from 'vitest'
 import { forge } from '../forgeries.ts'
 import type { Fetch } from '../meter.ts'
-import { FORGERIES } from '../script.ts'
+import { FORGERIES } from '../step.ts'
 import { type ConfigMap, Lab, namesOf } from './lab.ts'
 import { withLaggingWatches, withSlow } from './proxies.ts'
 
