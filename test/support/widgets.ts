@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../packages/core/src/index.ts'
+import { crd } from './objects.ts'
 
 /** The collection of Widgets in the namespace `default`. */
 export const WIDGETS = '/apis/example.com/v1/namespaces/default/widgets'
@@ -10,23 +11,5 @@ export const WIDGETS = '/apis/example.com/v1/namespaces/default/widgets'
  * @param version What its one version, `v1`, has besides.
  */
 export function widgetDefinition(schema: object = {}, version: object = {}): KubeObject {
-  return {
-    apiVersion: 'apiextensions.k8s.io/v1',
-    kind: 'CustomResourceDefinition',
-    metadata: { name: 'widgets.example.com' },
-    spec: {
-      group: 'example.com',
-      scope: 'Namespaced',
-      names: { plural: 'widgets', kind: 'Widget' },
-      versions: [
-        {
-          name: 'v1',
-          served: true,
-          storage: true,
-          schema: { openAPIV3Schema: { type: 'object', ...schema } },
-          ...version,
-        },
-      ],
-    },
-  }
+  return crd('Widget', { versions: [{ schema: { openAPIV3Schema: { type: 'object', ...schema } }, ...version }] })
 }

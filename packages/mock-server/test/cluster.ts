@@ -3,16 +3,10 @@ import { FreshReadSession, KubeClient, type ResourceClient } from '@freshread/cl
 import { onTestFinished, vi } from 'vitest'
 import { API_VERSIONS, type ResourceName } from '../src/cluster/framework/resources.ts'
 import { createKubeServer, FakeClock, type KubeServer, type KubeServerOptions } from '../src/index.ts'
+import { pod } from '../../../test/support/objects.ts'
 
 /** A pod with one container that runs until it is stopped. */
-export function plainPod(name: string, spec: object = {}, metadata: object = {}): any {
-  return {
-    apiVersion: 'v1',
-    kind: 'Pod',
-    metadata: { name, ...metadata },
-    spec: { containers: [{ name: 'app', image: 'app' }], ...spec },
-  }
-}
+export const plainPod: (...args: Parameters<typeof pod>) => any = pod
 
 /** Collects the messages of `console.warn` until the test ends. */
 export function captureWarnings(): string[] {

@@ -3,6 +3,7 @@ import { Controller, KubeCache, KubeClient, LeaderElector } from '@freshread/cli
 import type { KubeObject, Predicate, ReconcileContext, ReconcileResult, ResourceClient } from '@freshread/client'
 import type { OtherActor, RunContext } from '../src/explore/explore.ts'
 import type { KubeServer } from '../src/server/kube-server.ts'
+import { crd } from '../../../test/support/objects.ts'
 
 interface Widget extends KubeObject {
   status?: { count?: number; time?: string }
@@ -21,15 +22,7 @@ export interface OperatorOptions {
   readonly ignoresMaps?: boolean
 }
 
-const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
-const versions = [{ name: 'v1', served: true, storage: true, subresources: { status: {} }, schema }]
-
-export const widgetCrd: Record<string, unknown> = {
-  apiVersion: 'apiextensions.k8s.io/v1',
-  kind: 'CustomResourceDefinition',
-  metadata: { name: 'widgets.example.com' },
-  spec: { group: 'example.com', scope: 'Namespaced', names: { plural: 'widgets', kind: 'Widget' }, versions },
-}
+export const widgetCrd: Record<string, unknown> = crd('Widget', { versions: [{ subresources: { status: {} } }] })
 
 export async function setup(server: KubeServer): Promise<void> {
   await server.load([widgetCrd, { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'a' } }])

@@ -1,6 +1,5 @@
-import { once } from 'node:events'
 import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
+import { listenOnLoopback } from '../../../test/support/net/listen.ts'
 
 /** A loopback server that plays the developer's real cluster, and records what reaches it. */
 export async function startStandIn(): Promise<{ url: string; maps: string; received: string[]; close(): void }> {
@@ -9,8 +8,7 @@ export async function startStandIn(): Promise<{ url: string; maps: string; recei
     received.push(`${request.method} ${request.url}`)
     response.end('stand-in')
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const url = `http://127.0.0.1:${await listenOnLoopback(server)}`
   const close = (): void => server.close().closeAllConnections()
   return { url, maps: `${url}/api/v1/namespaces/default/configmaps`, received, close }
 }

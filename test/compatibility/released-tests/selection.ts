@@ -8,7 +8,7 @@ export type SkippedTest = readonly [file: string, title: string, reason: string]
 
 export interface Selection {
   readonly release: string
-  /** Paths outside the packages that the tests read. */
+  /** Paths outside the packages that the tests read. From 0.7.0 on, they must include `test/support`. */
   readonly supportPaths: readonly string[]
   /** Internal values that tests use for set-up or to read results. They are taken from the release. */
   readonly testHelpers: Readonly<Record<string, readonly string[]>>

@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict'
 import type { KubeObject, ObjectMeta, StatusCondition } from '@freshread/client'
 import type { Cluster, Manifest, Program, Resource } from './program.ts'
+import { crd } from '../../support/objects.ts'
 
 export const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps'
 export const SECRETS = '/api/v1/namespaces/default/secrets'
@@ -23,17 +24,7 @@ export interface Widget extends Named {
 
 const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
 
-export const widgetCrd = {
-  apiVersion: 'apiextensions.k8s.io/v1',
-  kind: 'CustomResourceDefinition',
-  metadata: { name: 'widgets.example.com' },
-  spec: {
-    group: 'example.com',
-    scope: 'Namespaced',
-    names: { plural: 'widgets', kind: 'Widget' },
-    versions: [{ name: 'v1', served: true, storage: true, subresources: { status: {} }, schema }],
-  },
-}
+export const widgetCrd = crd('Widget', { versions: [{ subresources: { status: {} }, schema }] })
 
 export function widget(name: string, color: string = 'red'): Widget & Manifest {
   const metadata = { name, namespace: 'default' }

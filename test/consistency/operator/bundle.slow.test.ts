@@ -1,7 +1,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -10,6 +9,7 @@ import { createKubeServer } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
 import { expect, it, onTestFinished } from 'vitest'
 import { GUIDE, bundle, containerOf, variablesOf } from './guide.ts'
+import { freePort } from '../../support/net/listen.ts'
 
 it("the guide's bundle runs alone, logs JSON, passes the Deployment's probes and stops on SIGTERM", async () => {
   const folder = mkdtempSync(join(tmpdir(), 'freshread-'))
@@ -28,9 +28,7 @@ it("the guide's bundle runs alone, logs JSON, passes the Deployment's probes and
   writeFileSync(KUBECONFIG, served.kubeconfig)
   bundle(join(GUIDE, 'main.ts'), join(folder, 'operator.mjs'), '--conditions=@freshread/source')
 
-  const placeholder = createServer().listen(0)
-  const { port } = placeholder.address() as AddressInfo
-  await once(placeholder.close(), 'close')
+  const port = await freePort()
   const env = { ...variablesOf(container), HOME: folder, KUBECONFIG, PORT: String(port) }
   const child = spawn(process.execPath, ['operator.mjs'], { cwd: folder, env, stdio: ['ignore', 'pipe', 'inherit'] })
   onTestFinished(() => void child.kill('SIGKILL'))

@@ -13,7 +13,7 @@ export const ELECTION_FAULTS: Readonly<Record<string, Fault>> = {
     const until = Date.now() + 20_000
     await withWebsites(cluster.admin, 16, { 'slow-until': until }, async () => {
       await sleep(3000)
-      for (const { relay } of victims) relay.silence()
+      for (const { relay } of victims) void relay.dropTraffic()
       await cluster.leases.deleteCollection()
       await sleep(until - Date.now())
     })

@@ -56,14 +56,14 @@ export const FAULTS: Readonly<Record<string, Fault>> = {
   'revoked Leases': revoke('rolebindings', 'website-election', 'ops'),
 
   async 'silent connections'({ victims }) {
-    for (const { relay } of victims) relay.silence()
+    for (const { relay } of victims) void relay.dropTraffic()
     await sleep(10_000)
   },
 
   async 'partition for 20 s'({ victims }) {
     for (const { relay } of victims) {
       relay.isPartitioned = true
-      relay.silence()
+      void relay.dropTraffic()
     }
     await sleep(20_000)
     for (const { relay } of victims) relay.isPartitioned = false

@@ -8,7 +8,7 @@ import { defaultPort } from '../../support/real-server/real-server.ts'
 import { type Line, parseLine } from './checker.ts'
 import type { Cluster } from './cluster.ts'
 import { variablesOf } from './guide.ts'
-import { Relay } from './relay.ts'
+import { Relay } from '../../support/net/relay.ts'
 
 const PROBE_TIMEOUT_MS = 5000
 const RESTART_MS = 2000

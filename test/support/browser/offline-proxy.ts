@@ -1,6 +1,5 @@
-import { once } from 'node:events'
 import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
+import { listenOnLoopback } from '../net/listen.ts'
 
 /** An empty page. It is not a secure context, so it lacks `crypto.subtle` and `crypto.randomUUID`. */
 export const EMPTY_PAGE = 'http://page.example/'
@@ -17,6 +16,5 @@ export async function startOfflineProxy(): Promise<OfflineProxy> {
     if (request.url === EMPTY_PAGE) response.setHeader('content-type', 'text/html').end('<!doctype html><body>')
     else response.destroy()
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  return { port: (server.address() as AddressInfo).port, close: () => server.close().closeAllConnections() }
+  return { port: await listenOnLoopback(server), close: () => server.close().closeAllConnections() }
 }

@@ -2,7 +2,6 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
-import { type AddressInfo, createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { createInterface } from 'node:readline'
@@ -10,6 +9,7 @@ import { text } from 'node:stream/consumers'
 import pRetry from 'p-retry'
 import { Builder, By } from 'selenium-webdriver'
 import { type Driver, WINDOW_SIZE } from './driver.ts'
+import { freePort } from '../net/listen.ts'
 
 export async function launchWebKit(driverPath: string, xvfbPath: string, proxyPort: number): Promise<Driver> {
   await using cleanup = new AsyncDisposableStack()
@@ -64,11 +64,4 @@ async function startDriver(path: string, env: NodeJS.ProcessEnv, cleanup: AsyncD
   const url = `http://127.0.0.1:${port}`
   await pRetry(() => fetch(`${url}/status`), { retries: 600, factor: 1, minTimeout: 100, signal: exited.signal })
   return url
-}
-
-/** Finds a free port, because WebKitWebDriver cannot choose one itself. */
-async function freePort(): Promise<number> {
-  await using server = createServer().listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  return (server.address() as AddressInfo).port
 }

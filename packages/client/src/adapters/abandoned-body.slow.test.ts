@@ -1,6 +1,5 @@
-import { getEventListeners, once } from 'node:events'
+import { getEventListeners } from 'node:events'
 import { type ServerResponse, createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { setImmediate } from 'node:timers/promises'
 import { HttpMethod, RequestContext } from '@kubernetes/client-node'
 import axios from 'axios'
@@ -11,6 +10,7 @@ import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { attachFreshRead } from './axios.ts'
 import { freshReadHttpLibrary } from './client-node/http-library.ts'
 import { freshReadInterceptor } from './undici.ts'
+import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 /** A server that starts a body and leaves it open. */
 async function startServer(): Promise<{ origin: string; responses: ServerResponse[] }> {
@@ -19,9 +19,9 @@ async function startServer(): Promise<{ origin: string; responses: ServerRespons
     responses.push(response)
     response.writeHead(200, { 'content-type': 'application/json' }).write('{')
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const port = await listenOnLoopback(server)
   onTestFinished(() => void server.close().closeAllConnections())
-  return { origin: `http://127.0.0.1:${(server.address() as AddressInfo).port}`, responses }
+  return { origin: `http://127.0.0.1:${port}`, responses }
 }
 
 async function collectGarbage(): Promise<void> {

@@ -10,6 +10,7 @@ import { retryOnConflict } from './resource/retry-on-conflict.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { waitFor } from '../workloads/wait/wait-for.ts'
 import { expectWarning } from '../../../../test/setup/warnings.ts'
+import { collect } from '../../../../test/support/collect.ts'
 
 let cluster: Cluster
 let kube: KubeClient
@@ -25,12 +26,6 @@ beforeEach(async () => {
   maps = kube.resource<ConfigMap>('v1', 'configmaps', { namespace: 'default' })
 })
 afterEach(() => cluster.close())
-
-async function collect<T>(iterable: AsyncIterable<T>, count = Infinity): Promise<T[]> {
-  const all: T[] = []
-  for await (const value of iterable) if (all.push(value) === count) break
-  return all
-}
 
 describe('KubeClient', () => {
   it('refuses wrong options by name', () => {

@@ -1,14 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import { jsonLines, textOf } from './json-lines.ts'
+import { collect } from '../../../../test/support/collect.ts'
 
 async function* chunks(...parts: (string | Uint8Array)[]): AsyncGenerator<string | Uint8Array> {
   for (const part of parts) yield await Promise.resolve(part)
-}
-
-async function collect<T>(iterable: AsyncIterable<T>): Promise<T[]> {
-  const all: T[] = []
-  for await (const value of iterable) all.push(value)
-  return all
 }
 
 describe('jsonLines', () => {

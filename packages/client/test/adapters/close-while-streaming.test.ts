@@ -7,7 +7,8 @@ import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { FreshReadSession, KubeClient, followPodLogs, podLogs } from '../../src/index.ts'
 import { PODS, reply, throttled } from '../support/stubs/recording-server.ts'
-import { collect, openReply, startScriptedServer, startTransport, transports } from '../support/stubs/transports.ts'
+import { openReply, startScriptedServer, startTransport, transports } from '../support/stubs/transports.ts'
+import { collect } from '../../../../test/support/collect.ts'
 
 const CLOSED = { code: 'ERR_CLIENT_CLOSED' }
 const LOG = { method: 'GET', path: `${PODS}/a/log` }

@@ -3,7 +3,8 @@ import zlib, { brotliCompressSync, deflateRawSync, deflateSync, gzipSync } from 
 import { describe, expect, it } from 'vitest'
 import { KubeClient, followPodLogs, podLogs } from '../../src/index.ts'
 import { POD, PODS, POD_LIST, type Reply, reply } from '../support/stubs/recording-server.ts'
-import { collect, openReply, startTransport, transports } from '../support/stubs/transports.ts'
+import { openReply, startTransport, transports } from '../support/stubs/transports.ts'
+import { collect } from '../../../../test/support/collect.ts'
 
 const JSON_TYPE = { 'content-type': 'application/json' }
 const HTML_TYPE = { 'content-type': 'text/html' }

@@ -1,11 +1,10 @@
-import { once } from 'node:events'
 import { createServer, type RequestListener, type Server } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { serve } from '@freshread/mock-server/http'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { bundle } from '../../../../test/support/browser/bundle.ts'
 import { describeBrowsers } from '../../../../test/support/browser/describe-browsers.ts'
 import { ENGINES } from '../../../../test/support/browser/engines.ts'
+import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 const OBJECT = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a', resourceVersion: '1' } }
 const THROTTLED = 'Too many requests, please try again later.\n'
@@ -19,8 +18,7 @@ async function corsHeadersFor(origin: string): Promise<Map<string, string>> {
 }
 
 async function listen(server: Server): Promise<string> {
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  return `http://127.0.0.1:${await listenOnLoopback(server)}`
 }
 
 /** An API server whose fault depends on the namespace. Browsers behave differently only on real connections. */

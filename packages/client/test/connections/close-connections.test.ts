@@ -1,10 +1,9 @@
 // What kube.close() releases for the clients of connect() and makeKubeClient().
 import { createHook } from 'node:async_hooks'
-import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
 import { type ServerResponse, createServer as createHttpServer } from 'node:http'
 import { createSecureServer } from 'node:http2'
-import type { AddressInfo, Server, Socket } from 'node:net'
+import type { Server, Socket } from 'node:net'
 import { setImmediate } from 'node:timers/promises'
 import { setupKubeServer } from '@freshread/mock-server/msw'
 import { KubeConfig } from '@kubernetes/client-node'
@@ -16,6 +15,7 @@ import type { KubeClient } from '../../src/index.ts'
 import { connect } from '../../src/node.ts'
 import { read, temporaryFile } from '../support/credential-setup.ts'
 import { httpProxy } from '../kubeconfig/proxies.ts'
+import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 const serving = await makeCertificate(['127.0.0.1'])
 const ca = authoritiesOf(serving.cert)!
@@ -25,9 +25,9 @@ afterEach(() => void vi.unstubAllEnvs())
 async function listen(server: Server): Promise<{ port: number; sockets: Set<Socket> }> {
   const sockets = new Set<Socket>()
   server.on('connection', (socket) => sockets.add(socket.on('close', () => sockets.delete(socket))))
-  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const port = await listenOnLoopback(server)
   onTestFinished(() => void server.close())
-  return { port: (server.address() as AddressInfo).port, sockets }
+  return { port, sockets }
 }
 
 /** A server that never closes a connection, and never ends a watch. */

@@ -1,7 +1,5 @@
 // A gateway that closes an HTTP/2 connection because of one large request, without announcing a limit, as nginx does.
-import { once } from 'node:events'
 import { type Settings, constants, createSecureServer } from 'node:http2'
-import type { AddressInfo } from 'node:net'
 import { KubeConfig } from '@kubernetes/client-node'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { makeCertificate } from '../../../mock-server/src/hosts/node/certificate.ts'
@@ -9,6 +7,7 @@ import { makeKubeClient } from '../../src/client-node.ts'
 import type { KubeClient } from '../../src/index.ts'
 import { connect } from '../../src/node.ts'
 import { POD, POD_LIST, instantSession } from '../support/stubs/recording-server.ts'
+import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 const certificate = await makeCertificate(['127.0.0.1'])
 const podsOf = (kube: KubeClient) => kube.resource('v1', 'pods', { namespace: 'default' })
@@ -44,8 +43,7 @@ describe.each(Object.keys(clients))('with %s', (name) => {
       if (headers[':path']!.includes('watch')) watches.push(stream)
       else stream.end(JSON.stringify(POD_LIST))
     })
-    await once(server.listen(0, '127.0.0.1'), 'listening')
-    const kube = clients[name]!(`https://127.0.0.1:${(server.address() as AddressInfo).port}`)
+    const kube = clients[name]!(`https://127.0.0.1:${await listenOnLoopback(server)}`)
     onTestFinished(() => kube.close().then(() => void server.close()))
 
     const opened = Promise.withResolvers<void>()

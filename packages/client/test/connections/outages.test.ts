@@ -1,8 +1,7 @@
 // `waitForServerMs` over real connections. test/consistency/restarts has the checker for reads and writes.
-import { once } from 'node:events'
 import { type ServerResponse, createServer as createHttpServer } from 'node:http'
 import { constants, createSecureServer } from 'node:http2'
-import { type AddressInfo, type Server, createServer } from 'node:net'
+import { type Server, createServer } from 'node:net'
 import { serve } from '@freshread/mock-server/http'
 import { create } from 'axios'
 import axiosRetry from 'axios-retry'
@@ -23,6 +22,7 @@ import {
 import { connect } from '../../src/node.ts'
 import { BASE, CONFIG_MAPS, settle, startCluster } from '../support/clusters/cluster.ts'
 import { instantSession } from '../support/stubs/recording-server.ts'
+import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 const POST = { method: 'POST', path: CONFIG_MAPS, body: {} }
 
@@ -90,9 +90,9 @@ it("ends a leader's wait with its leadership", async () => {
 })
 
 async function urlOf(server: Server) {
-  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const port = await listenOnLoopback(server)
   onTestFinished(() => void server.close())
-  return `https://127.0.0.1:${(server.address() as AddressInfo).port}`
+  return `https://127.0.0.1:${port}`
 }
 
 it.each<[string, (url: string) => KubeClient]>([

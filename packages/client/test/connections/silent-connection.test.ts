@@ -1,6 +1,5 @@
 import { once } from 'node:events'
 import { type Http2ServerResponse, createSecureServer } from 'node:http2'
-import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { setImmediate } from 'node:timers/promises'
 import { FakeClock } from '@freshread/core/testing'
@@ -11,6 +10,7 @@ import { connect } from '../../src/node/connect.ts'
 import { FreshReadSession } from '../../src/session/fresh-read-session.ts'
 import { kubeconfigFile } from '../support/kubeconfig-file.ts'
 import { startRelay } from '../../../../test/support/net/relay.ts'
+import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 const certificate = await makeCertificate(['127.0.0.1'])
 
@@ -26,8 +26,7 @@ async function start(settings = {}) {
     lease = (await text(request)) || lease
     hooks.respond(response.writeHead(lease ? 200 : 404))
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  const relay = await startRelay((server.address() as AddressInfo).port)
+  const relay = await startRelay(await listenOnLoopback(server))
   onTestFinished(() => {
     relay.close()
     server.close()

@@ -10,7 +10,8 @@ import { copyFromPod, copyToPod, portForward } from '../../src/node.ts'
 import { freshReadInterceptor } from '../../src/undici.ts'
 import { POD, PODS, type Reply, instantSession, reply } from '../support/stubs/recording-server.ts'
 import { statusResponse, stubClient } from '../support/stubs/stub-client.ts'
-import { collect, startScriptedServer, startTransport, transports } from '../support/stubs/transports.ts'
+import { startScriptedServer, startTransport, transports } from '../support/stubs/transports.ts'
+import { collect } from '../../../../test/support/collect.ts'
 
 type Respond = Parameters<typeof stubClient>[0]
 type Context = ReturnType<typeof setUp>

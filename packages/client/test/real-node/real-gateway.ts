@@ -1,6 +1,5 @@
-import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
-import { type AddressInfo, createServer } from 'node:net'
+import { createServer } from 'node:net'
 import { connect as connectTls } from 'node:tls'
 import { onTestFinished } from 'vitest'
 import { adminToken } from '../../../../test/support/real-server/users.ts'
@@ -8,6 +7,7 @@ import type { StandInNode } from '../../../../test/support/real-server/stand-in-
 import type { ResourceClient } from '../../src/index.ts'
 import { connect } from '../../src/node.ts'
 import type { Pod } from '../../src/types.ts'
+import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 const PROTOCOL_HEADER = /^sec-websocket-protocol: .*\r\n/im
 
@@ -49,8 +49,7 @@ export async function startGateway(
     client.on('error', () => {}).on('close', () => server.destroy())
     server.on('error', () => {}).on('close', () => client.end())
   })
-  await once(gateway.listen(0, '127.0.0.1'), 'listening')
-  const kube = connect({ server: `http://127.0.0.1:${(gateway.address() as AddressInfo).port}` })
+  const kube = connect({ server: `http://127.0.0.1:${await listenOnLoopback(gateway)}` })
   onTestFinished(() => kube.close().then(() => void gateway.close()))
   return { programs, pods: kube.resource('v1', 'pods', { namespace: 'default' }) }
 }

@@ -1,9 +1,9 @@
-import { once } from 'node:events'
 import { type IncomingMessage, type ServerResponse, createServer } from 'node:http'
 import { createSecureServer } from 'node:http2'
-import type { AddressInfo, Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import { Readable } from 'node:stream'
 import type { ServingCertificate } from '../../../mock-server/src/hosts/node/certificate.ts'
+import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 type Fetch = (request: Request) => Promise<Response>
 
@@ -19,9 +19,9 @@ export async function listen(
     const socket = sockets.get(incoming.socket.remotePort)
     respond(fetch, incoming, outgoing).catch(() => socket?.resetAndDestroy())
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const port = await listenOnLoopback(server)
   return {
-    url: `${certificate ? 'https' : 'http'}://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    url: `${certificate ? 'https' : 'http'}://127.0.0.1:${port}`,
     close: () =>
       new Promise((resolve) => {
         for (const socket of sockets.values()) socket.destroy()

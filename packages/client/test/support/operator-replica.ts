@@ -1,9 +1,8 @@
-import { once } from 'node:events'
-import { type AddressInfo, createServer } from 'node:net'
 import { onTestFinished, vi } from 'vitest'
 import { Controller, type KubeObject, type ObjectControllerOptions } from '../../src/index.ts'
 import { type OperatorOptions, runOperator } from '../../src/node.ts'
 import { type OperatorCluster, type Process, mapsOf } from './clusters/operator-cluster.ts'
+import { freePort } from '../../../../test/support/net/listen.ts'
 
 export type Context = Parameters<OperatorOptions['controllers']>[0]
 export type Options = Partial<ObjectControllerOptions<KubeObject>>
@@ -58,12 +57,4 @@ export async function serveReplica(
   await vi.waitFor(() => get('/healthz'), { timeout: 10_000 })
   await cluster.clock.step(1000)
   return { replica, get }
-}
-
-async function freePort(): Promise<number> {
-  const server = createServer().listen(0)
-  await once(server, 'listening')
-  const { port } = server.address() as AddressInfo
-  await once(server.close(), 'close')
-  return port
 }

@@ -1,8 +1,7 @@
 // Exec and attach over real connections: the choice of protocol, refusals and resets.
-import { once } from 'node:events'
 import { type ServerResponse, createServer } from 'node:http'
 import { createServer as createTlsServer } from 'node:https'
-import type { AddressInfo, Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import { serve } from '@freshread/mock-server/http'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { type WebSocket, WebSocketServer } from 'ws'
@@ -10,6 +9,7 @@ import { makeCertificate } from '../../../mock-server/src/hosts/node/certificate
 import { KubeClient, attachToPod, execInPod, waitForCondition } from '../../src/index.ts'
 import { connect, copyToPod } from '../../src/node.ts'
 import { temporaryFile } from '../support/credential-setup.ts'
+import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 interface Handshake {
   /** The command and the offered versions, as in `ls v5,v4`. */
@@ -52,8 +52,7 @@ async function startServer(respond: (handshake: Handshake) => unknown, client = 
         void socket.end(`HTTP/1.1 ${status} No\r\ncontent-type: ${type}\r\nconnection: close\r\n\r\n${body}`),
     })
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  const url = `${certificate ? 'https' : 'http'}://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const url = `${certificate ? 'https' : 'http'}://127.0.0.1:${await listenOnLoopback(server)}`
   const kube =
     client === 'standard'
       ? new KubeClient({ baseURL: url })

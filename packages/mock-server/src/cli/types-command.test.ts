@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { beforeEach, expect, test } from 'vitest'
 import { typesCommand } from './types-command.ts'
+import { crd as baseCrd } from '../../../../test/support/objects.ts'
 
 let directory: string
 let output: string
@@ -15,12 +16,7 @@ beforeEach(() => {
 function crd(properties: object = {}, group = 'example.com', served: object = { v1: true }) {
   const schema = { openAPIV3Schema: { type: 'object', properties } }
   const versions = Object.entries(served).map(([name, served]) => ({ name, served, storage: name === 'v1', schema }))
-  return {
-    apiVersion: 'apiextensions.k8s.io/v1',
-    kind: 'CustomResourceDefinition',
-    metadata: { name: `widgets.${group}` },
-    spec: { group, scope: 'Namespaced', names: { kind: 'Widget', plural: 'widgets' }, versions },
-  }
+  return baseCrd('Widget', { group, versions })
 }
 
 async function generate(objects: object[], flags = {}) {

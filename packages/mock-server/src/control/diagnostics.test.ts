@@ -1,14 +1,10 @@
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer, type KubeServerOptions } from '../server/kube-server.ts'
+import { configMap } from '../../../../test/support/objects.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'
-const map = (name: string, app = 'web', value = '') => ({
-  apiVersion: 'v1',
-  kind: 'ConfigMap',
-  metadata: { name, labels: { app } },
-  data: { value },
-})
+const map = (name: string, app = 'web', value = '') => configMap(name, { labels: { app } }, { value })
 
 function start(options?: KubeServerOptions) {
   const kube = createKubeServer(options)

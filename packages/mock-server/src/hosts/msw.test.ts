@@ -1,5 +1,4 @@
 import { Agent, createServer, get } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { AppsV1Api, CoreV1Api, KubeConfig, Watch } from '@kubernetes/client-node'
 import axios from 'axios'
 import { http as mswHttp, HttpResponse } from 'msw'
@@ -9,6 +8,7 @@ import { afterEach, describe, expect, it } from 'vitest'
 import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { createKubeServer, type KubeServer } from '../server/kube-server.ts'
 import { kubeHandlers, setupKubeServer, type InterceptedKubeServer, type SetupKubeServerOptions } from './msw.ts'
+import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 const CLUSTER = 'https://any.cluster'
 const CONFIG_MAPS = `${CLUSTER}/api/v1/namespaces/default/configmaps`
@@ -31,9 +31,9 @@ async function outside(): Promise<{ url: string; asked(): number; close(): void 
     if (method === 'GET') asked++
     response.writeHead(200, { 'access-control-allow-origin': '*' }).end('outside')
   })
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  const port = await listenOnLoopback(server)
   return {
-    url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/page`,
+    url: `http://127.0.0.1:${port}/page`,
     asked: () => asked,
     close: () => void server.close(),
   }

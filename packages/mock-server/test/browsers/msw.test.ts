@@ -1,12 +1,11 @@
-import { once } from 'node:events'
 import { readFile } from 'node:fs/promises'
 import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { beforeAll, describe, expect, it } from 'vitest'
 import { bundle } from '../../../../test/support/browser/bundle.ts'
 import { describeBrowsers } from '../../../../test/support/browser/describe-browsers.ts'
 import { ENGINES } from '../../../../test/support/browser/engines.ts'
 import type { Tab } from '../../../../test/support/browser/tab.ts'
+import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 interface Visit {
   readonly results: Record<string, unknown>
@@ -29,10 +28,10 @@ async function visit(tab: Tab, page: string, msw: string, query: string): Promis
     if (url in scripts) response.setHeader('content-type', 'text/javascript').end(scripts[url])
     else response.setHeader('content-type', 'text/html').end('<!doctype html><body>')
   })
-  await once(site.listen(0, '127.0.0.1'), 'listening')
+  const port = await listenOnLoopback(site)
   try {
     const script = await bundle(new URL(page, import.meta.url), { msw })
-    const results = await tab.run(script, `http://127.0.0.1:${(site.address() as AddressInfo).port}/?${query}`)
+    const results = await tab.run(script, `http://127.0.0.1:${port}/?${query}`)
     return { results: results as Visit['results'], received }
   } finally {
     site.close().closeAllConnections()

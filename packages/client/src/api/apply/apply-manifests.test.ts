@@ -4,6 +4,7 @@ import { type ConfigMap, clientOf } from '../../../test/support/kube.ts'
 import { type ApplyError, type ApplyOptions } from './apply-manifests.ts'
 import type { KubeClient } from '../kube-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { configMap } from '../../../../../test/support/objects.ts'
 
 let cluster: Cluster
 let kube: KubeClient
@@ -66,12 +67,7 @@ it('applies many documents, namespaces and definitions first, and answers them i
 
 it('takes objects and Lists, and a namespace for those that name none', async () => {
   await apply({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'n' } })
-  const map = (name: string): ConfigMap => ({
-    apiVersion: 'v1',
-    kind: 'ConfigMap',
-    metadata: { name },
-    data: { k: '1' },
-  })
+  const map = (name: string): ConfigMap => configMap(name, {}, { k: '1' })
   const applied = await apply([map('a'), { apiVersion: 'v1', kind: 'List', items: [map('b'), map('c')] }], {
     namespace: 'n',
     fieldManager: 'me',

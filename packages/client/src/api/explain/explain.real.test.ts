@@ -13,6 +13,7 @@ import {
   podLogs,
 } from '../../index.ts'
 import { connect } from '../../node.ts'
+import { crd } from '../../../../../test/support/objects.ts'
 
 const server = startTableServer()
 const warn = vi.fn()
@@ -33,17 +34,7 @@ const failureOf = async (call: () => unknown): Promise<any> =>
 
 beforeAll(async () => {
   const schema = { openAPIV3Schema: { type: 'object' } }
-  await kube.apply({
-    apiVersion: 'apiextensions.k8s.io/v1',
-    kind: 'CustomResourceDefinition',
-    metadata: { name: 'widgets.explain.example.com' },
-    spec: {
-      group: 'explain.example.com',
-      scope: 'Namespaced',
-      names: { plural: 'widgets', kind: 'Widget' },
-      versions: [{ name: 'v1', served: true, storage: true, schema }],
-    },
-  })
+  await kube.apply(crd('Widget', { group: 'explain.example.com', versions: [{ schema }] }))
   await maps.create(body)
   await widgets.create(body)
   await deployments.create({ ...body, spec: { selector, template: template({ name, image: 'a' }) } })

@@ -5,6 +5,7 @@ import { startTableServer } from '../../../test/support/clusters/table-server.ts
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isNotFound } from '../kube-error.ts'
 import type { ResourceClient } from './resource-client.ts'
+import { crd } from '../../../../../test/support/objects.ts'
 
 const server = startTableServer()
 const kube = server.client()
@@ -13,15 +14,8 @@ const OTHER = 'kube-public'
 
 function definition(kind: string, scope: string): KubeObject {
   const plural = `${kind.toLowerCase()}s`
-  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
   const subresources = { status: {}, scale: { specReplicasPath: '.spec.replicas', statusReplicasPath: '.status.n' } }
-  const versions = [{ name: 'v1', served: true, storage: true, schema, subresources }]
-  return {
-    apiVersion: 'apiextensions.k8s.io/v1',
-    kind: 'CustomResourceDefinition',
-    metadata: { name: `${plural}.scopes.example.com` },
-    spec: { group: 'scopes.example.com', scope, names: { plural, kind }, versions },
-  } as KubeObject
+  return crd(kind, { group: 'scopes.example.com', plural, scope, versions: [{ subresources }] })
 }
 
 beforeAll(() => kube.apply([definition('Local', 'Namespaced'), definition('Global', 'Cluster')]))

@@ -3,6 +3,7 @@ import { BASE, type Cluster, settle, startCluster } from '../../../test/support/
 import { clientOf } from '../../../test/support/kube.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { KubeClient } from '../kube-client.ts'
+import { crd as baseCrd } from '../../../../../test/support/objects.ts'
 
 let cluster: Cluster
 const run = <T>(promise: Promise<T>): Promise<T> => settle(cluster.clock, promise)
@@ -28,12 +29,7 @@ const crdVersion = (name: string, storage = false) => ({
   storage,
   schema: { openAPIV3Schema: { type: 'object' } },
 })
-const crd = (plural: string, kind: string, versions: object[]) => ({
-  apiVersion: 'apiextensions.k8s.io/v1',
-  kind: 'CustomResourceDefinition',
-  metadata: { name: `${plural}.example.com` },
-  spec: { group: 'example.com', scope: 'Cluster', names: { plural, kind }, versions },
-})
+const crd = (plural: string, kind: string, versions: object[]) => baseCrd(kind, { plural, scope: 'Cluster', versions })
 
 describe.each([
   ['aggregated discovery', () => clientOf(cluster)],

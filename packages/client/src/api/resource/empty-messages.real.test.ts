@@ -3,6 +3,7 @@ import { startTableServer } from '../../../test/support/clusters/table-server.ts
 import { type StatusCondition, nextCondition } from '../../controller/objects/conditions.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { ResourceClient } from './resource-client.ts'
+import { crd as baseCrd } from '../../../../../test/support/objects.ts'
 
 interface Thing extends KubeObject {
   status?: { conditions?: StatusCondition[]; others?: StatusCondition[]; count?: number }
@@ -40,12 +41,7 @@ function definition(kind: string, conditions: object, hasSubresource: boolean): 
     schema,
     subresources: hasSubresource ? { status: {} } : {},
   }
-  return {
-    apiVersion: 'apiextensions.k8s.io/v1',
-    kind: 'CustomResourceDefinition',
-    metadata: { name: `${kind}s.messages.example.com` },
-    spec: { group: 'messages.example.com', scope: 'Cluster', names: { plural: `${kind}s`, kind }, versions: [version] },
-  } as KubeObject
+  return baseCrd(kind, { group: 'messages.example.com', scope: 'Cluster', versions: [version] })
 }
 
 beforeAll(async () => {

@@ -6,6 +6,7 @@ import { startTableServer } from '../../../test/support/clusters/table-server.ts
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { ConfigMap } from '../types/objects.generated.ts'
 import { type Table, listTable } from './list-table.ts'
+import { crd } from '../../../../../test/support/objects.ts'
 
 const names = ({ rows }: Table) => rows.map(({ cells }) => cells[0])
 const columns = ({ columnDefinitions }: Table) => columnDefinitions.map(({ name }) => name)
@@ -52,16 +53,7 @@ describe('against a server', () => {
       { name: 'Size', type: 'integer', jsonPath: '.spec.size' },
       { name: 'Note', type: 'string', jsonPath: '.spec.note', priority: 1 },
     ]
-    const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
-    const versions = [{ name: 'v1', served: true, storage: true, schema, additionalPrinterColumns }]
-    await kube.apply([
-      {
-        apiVersion: 'apiextensions.k8s.io/v1',
-        kind: 'CustomResourceDefinition',
-        metadata: { name: `things.${group}` },
-        spec: { group, scope: 'Cluster', names: { plural: 'things', kind: 'Thing' }, versions },
-      },
-    ])
+    await kube.apply([crd('Thing', { group, scope: 'Cluster', versions: [{ additionalPrinterColumns }] })])
     await kube.apply({ apiVersion: `${group}/v1`, kind: 'Thing', metadata: { name: 'a' }, spec: { size: 3 } })
     expect(await listTable(kube.resource(`${group}/v1`, 'things')).all()).toMatchObject({
       columnDefinitions: [

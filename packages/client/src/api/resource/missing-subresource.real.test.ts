@@ -3,19 +3,13 @@ import { statusResponse, stubClient } from '../../../test/support/stubs/stub-cli
 import { startTableServer } from '../../../test/support/clusters/table-server.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { ResourceClient } from './resource-client.ts'
+import { crd } from '../../../../../test/support/objects.ts'
 
 const server = startTableServer()
 const API_VERSION = 'subresources.example.com/v1'
 
 function definition(kind: string, subresources: object): KubeObject {
-  const schema = { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } }
-  const versions = [{ name: 'v1', served: true, storage: true, schema, subresources }]
-  return {
-    apiVersion: 'apiextensions.k8s.io/v1',
-    kind: 'CustomResourceDefinition',
-    metadata: { name: `${kind}s.subresources.example.com` },
-    spec: { group: 'subresources.example.com', scope: 'Namespaced', names: { plural: `${kind}s`, kind }, versions },
-  } as KubeObject
+  return crd(kind, { group: 'subresources.example.com', versions: [{ subresources }] })
 }
 
 function open(apiVersion: string, plural: string) {

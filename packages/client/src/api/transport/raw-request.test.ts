@@ -1,11 +1,10 @@
-import { once } from 'node:events'
 import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { expect, it, onTestFinished } from 'vitest'
 import { kubeconfigFile } from '../../../test/support/kubeconfig-file.ts'
 import { stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { connect } from '../../node/connect.ts'
 import { sendRawRequest } from './raw-request.ts'
+import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
 
 it('returns an error response as it is, without a pin or a retry', async () => {
   const { kube, requests } = stubClient(() => new Response('busy', { status: 429, headers: { 'retry-after': '1' } }))
@@ -46,9 +45,9 @@ it.each([
 
 it('sends bytes through connect(), and does not follow a redirect', async () => {
   const server = createServer((request, response) => request.pipe(response.writeHead(307, { location: '/elsewhere' })))
-  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const port = await listenOnLoopback(server)
   onTestFinished(() => void server.close())
-  const kubeconfig = kubeconfigFile({ server: `http://127.0.0.1:${(server.address() as AddressInfo).port}` }, {})
+  const kubeconfig = kubeconfigFile({ server: `http://127.0.0.1:${port}` }, {})
   const body = Uint8Array.of(0xff, 0, 0xfe)
   const response = await sendRawRequest(connect({ kubeconfig }), { method: 'POST', target: '/api', body })
   expect([response.status, new Uint8Array(await response.arrayBuffer())]).toEqual([307, body])

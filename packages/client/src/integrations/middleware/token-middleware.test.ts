@@ -1,5 +1,4 @@
 import { createServer, type RequestListener } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { FakeClock } from '@freshread/core/testing'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { item, manualServer } from '../../../test/support/stubs/manual-server.ts'
@@ -9,6 +8,7 @@ import { wrapFetch } from '../../adapters/fetch.ts'
 import { KubeCache } from '../../cache/views/kube-cache.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { freshReadToken } from './token-middleware.ts'
+import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
 
 const MAPS = 'https://h/api/v1/namespaces/default/configmaps'
 const clock = new FakeClock(0)
@@ -44,10 +44,9 @@ const services: readonly [string, () => Promise<Service>][] = [
           void serve(freshRead, request.method!).then(async (answer) => response.end(await answer.text()))
         })
       const server = createServer(listener)
-      await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+      const port = await listenOnLoopback(server)
       open.push(() => server.close())
-      return (method, headers = {}) =>
-        fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`, { method, headers })
+      return (method, headers = {}) => fetch(`http://127.0.0.1:${port}/`, { method, headers })
     },
   ],
 ]
@@ -107,9 +106,9 @@ it.each([
       response.writeHead(201, ...(args as [])).end()
     }),
   )
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
+  const port = await listenOnLoopback(server)
   open.push(() => server.close())
-  const { headers } = await fetch(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`)
+  const { headers } = await fetch(`http://127.0.0.1:${port}/`)
   expect(headers.getSetCookie()).toEqual(['a=1', 'b=2', expect.stringMatching(/^freshread=v2_/)])
 })
 

@@ -6,7 +6,7 @@ import {
   constants,
   createSecureServer,
 } from 'node:http2'
-import type { AddressInfo, Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { setImmediate } from 'node:timers/promises'
 import fc from 'fast-check'
@@ -19,6 +19,7 @@ import { KUBECTL_PROFILE } from '../profile.ts'
 import { pollNetwork } from './event-loop.ts'
 import { HttpClient } from './http-client.ts'
 import type { HttpRequest } from './types.ts'
+import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
 
 const certificate = await makeCertificate(['127.0.0.1'])
 
@@ -35,8 +36,7 @@ async function start(onStream: (stream: ServerHttp2Stream, headers: IncomingHttp
       headers,
     ),
   )
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  const url = new URL(`https://127.0.0.1:${(server.address() as AddressInfo).port}`)
+  const url = new URL(`https://127.0.0.1:${await listenOnLoopback(server)}`)
   const client = new HttpClient(
     { tls: { ca: certificate.cert }, profile: { ...KUBECTL_PROFILE, useProxyVariables: false } },
     systemClock,

@@ -1,6 +1,5 @@
 import { once } from 'node:events'
 import { type ServerHttp2Session, type ServerHttp2Stream, createSecureServer } from 'node:http2'
-import type { AddressInfo } from 'node:net'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { makeCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
 import { startRelay } from '../../../../../test/support/net/relay.ts'
@@ -8,6 +7,7 @@ import { type Clock, systemClock } from '../../lib/clock.ts'
 import { KUBECTL_PROFILE } from '../profile.ts'
 import { networkClock, pollNetwork } from './event-loop.ts'
 import { HttpClient } from './http-client.ts'
+import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
 
 const certificate = await makeCertificate(['127.0.0.1'])
 
@@ -38,8 +38,7 @@ async function start() {
     stream.on('error', () => {}).resume()
     if (headers[':path'] !== '/slow') stream.end(String(sessions.indexOf(stream.session as ServerHttp2Session)))
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  const relay = await startRelay((server.address() as AddressInfo).port)
+  const relay = await startRelay(await listenOnLoopback(server))
   onTestFinished(() => {
     relay.close()
     server.close()

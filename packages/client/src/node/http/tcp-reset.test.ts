@@ -1,8 +1,7 @@
-import { once } from 'node:events'
 import http, { type RequestListener } from 'node:http'
 import { createSecureServer } from 'node:http2'
 import https from 'node:https'
-import { type AddressInfo, type Server, Socket, connect } from 'node:net'
+import { type Server, Socket, connect } from 'node:net'
 import { pipeline } from 'node:stream'
 import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
@@ -12,6 +11,7 @@ import { KUBECTL_PROFILE } from '../profile.ts'
 import { pollNetwork } from './event-loop.ts'
 import { HttpClient } from './http-client.ts'
 import { OpenSockets } from './open-sockets.ts'
+import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
 
 const certificate = await makeCertificate(['127.0.0.1'])
 const respond: RequestListener = (_, response) => void response.end()
@@ -23,8 +23,7 @@ const SERVERS = {
 
 async function listen(server: Server): Promise<number> {
   onTestFinished(() => void server.close())
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  return (server.address() as AddressInfo).port
+  return listenOnLoopback(server)
 }
 
 function startProxy(scheme: string, port: number): Promise<number> {

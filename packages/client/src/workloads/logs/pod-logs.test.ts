@@ -3,6 +3,7 @@ import { settle } from '../../../test/support/clusters/cluster.ts'
 import { track } from '../../../test/support/stubs/manual-server.ts'
 import { openResponse, statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { type LogOptions, followPodLogs, podLogs } from './pod-logs.ts'
+import { collect } from '../../../../../test/support/collect.ts'
 
 const spec = { containers: [{ name: 'c' }, { name: 'other' }], ephemeralContainers: [{ name: 'debug' }] }
 const podWith = (status: object, phase = 'Running') => ({
@@ -47,12 +48,6 @@ function serve(states: (object | number)[], logs: Log[]) {
   })
   const logRequests = () => stub.requests.filter(({ url }) => url.includes('/log'))
   return { ...stub, logRequests, pods: stub.kube.resource('v1', 'pods').in('n') }
-}
-
-async function collect(lines: AsyncIterable<string>) {
-  const all = []
-  for await (const line of lines) all.push(line)
-  return all
 }
 
 describe('when a followed log ends', () => {

@@ -4,6 +4,7 @@ import { FreshReadSession, KubeClient, type KubeError, type KubeObject, type Obj
 import type { Deployment } from '../../../src/types.ts'
 import { BASE } from './cluster.ts'
 import { FakeClock } from '@freshread/core/testing'
+import { crd, deployment as baseDeployment } from '../../../../../test/support/objects.ts'
 
 export const PART_OF = 'applyset.kubernetes.io/part-of'
 export const KINDS = 'applyset.kubernetes.io/contains-group-kinds'
@@ -141,10 +142,7 @@ export function namespace(name: string): Written {
 }
 
 export function deployment(container: object = {}, spec: object = {}): Written {
-  const labels = { app: 'web' }
-  const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'web:1', ...container }] } }
-  const whole = { selector: { matchLabels: labels }, template, ...spec }
-  return { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name: 'web' }, spec: whole }
+  return baseDeployment('web', 'web:1', spec, { name: 'web', ...container })
 }
 
 export function widgetCrd({
@@ -154,17 +152,7 @@ export function widgetCrd({
 }: { versions?: string[]; fields?: string[]; scope?: string } = {}): Written {
   const properties = Object.fromEntries(fields.map((field) => [field, { type: 'integer' }]))
   const schema = { openAPIV3Schema: { type: 'object', properties: { spec: { type: 'object', properties } } } }
-  return {
-    apiVersion: 'apiextensions.k8s.io/v1',
-    kind: 'CustomResourceDefinition',
-    metadata: { name: 'widgets.example.com' },
-    spec: {
-      group: 'example.com',
-      scope,
-      names: { kind: 'Widget', plural: 'widgets' },
-      versions: versions.map((name) => ({ name, served: true, storage: name === 'v1', schema })),
-    },
-  }
+  return crd('Widget', { scope, versions: versions.map((name) => ({ name, storage: name === 'v1', schema })) })
 }
 
 export function widget(version = 'v1', spec: object = { size: 1 }): Written {

@@ -1,8 +1,6 @@
 // A server that calls a test's webhooks: the mock server, or the real one at `KUBE_API`, which reaches them over TLS.
 import { randomUUID } from 'node:crypto'
-import { once } from 'node:events'
 import { createServer } from 'node:https'
-import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { createKubeServer } from '@freshread/mock-server'
 import { vi } from 'vitest'
@@ -10,6 +8,7 @@ import { makeCertificate } from '../../../../mock-server/src/hosts/node/certific
 import { type DefinedResource, type Webhook, admissionWebhook } from '../../../src/extension.ts'
 import { KubeClient, type KubeObject } from '../../../src/index.ts'
 import type { MutatingWebhook } from '../../../src/types.ts'
+import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
 
 export interface WebhookCluster {
   readonly kube: KubeClient
@@ -130,9 +129,9 @@ async function listen(
       .then((body) => handle(new Request(`https://127.0.0.1${incoming.url}`, { method: 'POST', headers, body })))
       .then(async (response) => outgoing.writeHead(response.status, headers).end(await response.text()))
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const port = await listenOnLoopback(server)
   return {
-    url: `https://127.0.0.1:${(server.address() as AddressInfo).port}`,
+    url: `https://127.0.0.1:${port}`,
     caBundle: btoa(cert),
     close: () => void server.close().closeAllConnections(),
   }

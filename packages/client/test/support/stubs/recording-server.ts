@@ -1,10 +1,10 @@
 import { type IncomingHttpHeaders, type IncomingMessage, type ServerResponse, createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { gzipSync } from 'node:zlib'
 import type { Clock } from '../../../src/lib/clock.ts'
 import { FreshReadSession } from '../../../src/session/fresh-read-session.ts'
 import type { SessionOptions } from '../../../src/session/options.ts'
+import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
 
 export const PODS = '/api/v1/namespaces/default/pods'
 export const POD: object = {
@@ -53,8 +53,7 @@ export async function startRecordingServer(): Promise<RecordingServer> {
     const send = replies.shift() ?? reply(200, method === 'GET' && /pods(\?|$)/.test(url) ? POD_LIST : POD)
     send(response, request)
   })
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-  const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const url = `http://127.0.0.1:${await listenOnLoopback(server)}`
   return { url, requests, replies, close: () => server.close().closeAllConnections() }
 }
 

@@ -1,12 +1,11 @@
-import { once } from 'node:events'
 import { createSecureServer, type Http2SecureServer } from 'node:http2'
-import type { AddressInfo } from 'node:net'
 import type { TLSSocket } from 'node:tls'
 import type { ServingCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
-import { type TcpRelay, startRelay } from '../../../../../test/support/net/relay.ts'
+import { type Relay, startRelay } from '../../../../../test/support/net/relay.ts'
+import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
 
 /** An HTTP/2 and HTTP/1.1 server that returns the credentials it received, behind a TCP relay. */
-export interface TlsServer extends TcpRelay {
+export interface TlsServer extends Pick<Relay, 'port' | 'connections' | 'dropTraffic' | 'close'> {
   readonly url: string
   readonly server: Http2SecureServer
   /** The Authorization header of each request. */
@@ -30,10 +29,11 @@ export async function startTlsServer(
     response.writeHead(revoked.has(token!) ? 401 : 200, { 'content-type': 'application/json' })
     response.end(JSON.stringify({ metadata: { name: 'a' }, data: { token, client } }))
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  const relay = await startRelay((server.address() as AddressInfo).port)
+  const relay = await startRelay(await listenOnLoopback(server))
   return {
-    ...relay,
+    port: relay.port,
+    connections: relay.connections,
+    dropTraffic: () => relay.dropTraffic(),
     url: `https://127.0.0.1:${relay.port}`,
     server,
     tokens,

@@ -1,8 +1,7 @@
 // Every transport of a KubeClient, in front of a server whose responses a test scripts byte by byte.
-import { once } from 'node:events'
 import { type IncomingMessage, type ServerResponse, createServer } from 'node:http'
 import { createSecureServer } from 'node:http2'
-import type { AddressInfo, Socket } from 'node:net'
+import type { Socket } from 'node:net'
 import { text } from 'node:stream/consumers'
 import { KubeConfig } from '@kubernetes/client-node'
 import { type AxiosStatic, create } from 'axios'
@@ -14,6 +13,7 @@ import type { ResourceClient } from '../../../src/api/resource/resource-client.t
 import type { Pod } from '../../../src/types.ts'
 import { connect } from '../../../src/node.ts'
 import { POD, POD_LIST, type RecordedRequest, type Reply, instantSession, reply } from './recording-server.ts'
+import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
 
 type Options = Pick<KubeClientOptions, 'session' | 'headers' | 'maxResponseBytes'>
 
@@ -82,12 +82,12 @@ export async function startScriptedServer({ isHttp2 }: Pick<TransportCase, 'isHt
     const send = replies.shift() ?? reply(method === 'POST' ? 201 : 200, isList ? POD_LIST : POD)
     send(response, request)
   })
-  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const port = await listenOnLoopback(server)
   onTestFinished(() => {
     for (const socket of sockets) socket.destroy()
     server.close()
   })
-  const url = `${isHttp2 ? 'https' : 'http'}://127.0.0.1:${(server.address() as AddressInfo).port}`
+  const url = `${isHttp2 ? 'https' : 'http'}://127.0.0.1:${port}`
   return { url, requests, replies }
 }
 
@@ -119,10 +119,4 @@ export function openReply(start: string, headers: object = {}, status = 200): Op
     response.write(start, () => opened.resolve())
   }
   return { send, opened: opened.promise, closed: closed.promise }
-}
-
-export async function collect<T>(values: AsyncIterable<T>): Promise<T[]> {
-  const all: T[] = []
-  for await (const value of values) all.push(value)
-  return all
 }

@@ -1,4 +1,3 @@
-import { createServer, type AddressInfo, type Socket } from 'node:net'
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
 import { KVError, type KV, type KVWatchResponse } from '../kv.ts'
 import { StoredValue } from '../value.ts'
@@ -6,36 +5,9 @@ import { EtcdConnection } from './connection.ts'
 import { EtcdKV } from './etcd-kv.ts'
 import { externalTool } from '../../../../../test/support/external-tool.ts'
 import { runEtcd, type RunningEtcd } from '../../../../../test/support/real-server/run-etcd.ts'
+import { startRelay } from '../../../../../test/support/net/relay.ts'
 
 const binary = externalTool('etcd')
-
-/** A TCP proxy whose connections can be cut. */
-async function startProxy(target: string) {
-  const { port: targetPort } = new URL(target)
-  const sockets = new Set<Socket>()
-  const { connect } = await import('node:net')
-  const server = createServer((client) => {
-    const upstream = connect(Number(targetPort), '127.0.0.1')
-    for (const socket of [client, upstream]) {
-      sockets.add(socket)
-      socket.on('error', () => undefined)
-      socket.on('close', () => {
-        sockets.delete(socket)
-        client.destroy()
-        upstream.destroy()
-      })
-    }
-    client.pipe(upstream).pipe(client)
-  })
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve))
-  return {
-    endpoint: `http://127.0.0.1:${(server.address() as AddressInfo).port}`,
-    cut: () => {
-      for (const socket of sockets) socket.destroy()
-    },
-    close: () => server.close(),
-  }
-}
 
 async function put(kv: KV, key: string): Promise<number> {
   const expectedRevision = (await kv.get(key)).kv?.modRevision ?? 0
@@ -107,14 +79,14 @@ describe.skipIf(binary === undefined)('EtcdKV on a real etcd (skipped without on
   })
 
   it('resumes a watch after a broken connection, without gaps or duplicates', async () => {
-    const proxy = await startProxy(etcd.endpoint)
-    const kv = await EtcdKV.connect({ endpoints: proxy.endpoint })
+    const proxy = await startRelay(Number(new URL(etcd.endpoint).port))
+    const kv = await EtcdKV.connect({ endpoints: `http://127.0.0.1:${proxy.port}` })
     const direct = await EtcdKV.connect({ endpoints: etcd.endpoint })
     const expected = [await put(direct, '/reconnect/a')]
     const watched = record(kv, '/reconnect/', expected[0]!)
     for (let round = 0; round < 3; round++) {
       await watched.until(() => watched.revisions().length === expected.length)
-      proxy.cut()
+      proxy.disconnect()
       for (const key of ['a', 'b']) expected.push(await put(direct, `/reconnect/${key}`))
     }
     await watched.until(() => watched.revisions().length >= expected.length)

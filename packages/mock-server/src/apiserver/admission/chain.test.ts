@@ -1,6 +1,7 @@
 import { afterEach, describe, expect, it } from 'vitest'
 import { type Answer, ask } from '../../../test/requests.ts'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../../server/kube-server.ts'
+import { pod } from '../../../../../test/support/objects.ts'
 
 /* What plugins answer by default is recorded from a real server: `test/conformance/recordings/{admission,kinds}`. */
 
@@ -12,8 +13,6 @@ afterEach(() => server?.close())
 const send = (method: string, path: string, body?: object): Promise<Answer> => ask(server!, method, path, body)
 
 const start = (options: KubeServerOptions): void => void (server = createKubeServer(options))
-
-const pod = (name: string): object => ({ metadata: { name }, spec: { containers: [{ name: 'a', image: 'a' }] } })
 
 describe('ServiceAccount', () => {
   it('assigns pods a service account and its token, and requires the account to exist', async () => {

@@ -2,6 +2,7 @@ import type { KubeObject } from '@freshread/client'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { plainPod, startCluster } from '../../../test/cluster.ts'
 import { createKubeServer } from '../../index.ts'
+import { crd as baseCrd, configMap } from '../../../../../test/support/objects.ts'
 
 const HOLD = { finalizers: ['example.com/hold'] }
 const RELEASE = { metadata: { finalizers: null } }
@@ -14,22 +15,7 @@ const ownedBy = (...owners: KubeObject[]) => ({
     blockOwnerDeletion: true,
   })),
 })
-const configMap = (name: string, metadata = {}) => ({
-  apiVersion: 'v1',
-  kind: 'ConfigMap',
-  metadata: { name, ...metadata },
-})
-const crd = {
-  apiVersion: 'apiextensions.k8s.io/v1',
-  kind: 'CustomResourceDefinition',
-  metadata: { name: 'widgets.example.com' },
-  spec: {
-    group: 'example.com',
-    scope: 'Namespaced',
-    names: { plural: 'widgets', kind: 'Widget' },
-    versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }],
-  },
-}
+const crd = baseCrd('Widget', { versions: [{ schema: { openAPIV3Schema: { type: 'object' } } }] })
 
 async function collectorAlone() {
   const cluster = await startCluster(false, { controllers: ['garbagecollector'] })

@@ -1,11 +1,11 @@
 import { createServer } from 'node:http'
-import type { AddressInfo } from 'node:net'
 import axios from 'axios'
 import { http as mswHttp, HttpResponse } from 'msw-v2'
 import { setupServer } from 'msw-v2/node'
 import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest'
 import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { createKubeServer } from '../../server/kube-server.ts'
+import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
 
 vi.mock('msw', () => import('msw-v2'))
 const { kubeHandlers } = await import('./handlers.ts')
@@ -66,8 +66,8 @@ it('lets msw 2 reject unhandled requests', async () => {
   expectWarning('without a matching request handler')
   let asked = 0
   const outside = createServer((_, response) => void response.end(String(++asked)))
-  await new Promise<void>((resolve) => outside.listen(0, '127.0.0.1', resolve))
-  await expect(fetch(`http://127.0.0.1:${(outside.address() as AddressInfo).port}/page`)).rejects.toThrow()
+  const port = await listenOnLoopback(outside)
+  await expect(fetch(`http://127.0.0.1:${port}/page`)).rejects.toThrow()
   expect(asked).toBe(0)
   outside.close()
 })

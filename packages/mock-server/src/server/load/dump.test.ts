@@ -2,6 +2,7 @@ import { MemoryKV } from '@freshread/core'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { ask } from '../../../test/requests.ts'
 import { createKubeServer, type AdmissionReview, type KubeServer, type KubeServerOptions } from '../../index.ts'
+import { crd as baseCrd } from '../../../../../test/support/objects.ts'
 
 const THINGS = '/apis/example.com/v1/things'
 const text = { type: 'string' }
@@ -10,17 +11,7 @@ function crd(...fields: string[]) {
   const list = { type: 'array', items: { type: 'object', properties: { name: text } } }
   const properties = { list, ...Object.fromEntries(fields.map((field) => [field, text])) }
   const openAPIV3Schema = { type: 'object', properties: { spec: { type: 'object', properties } } }
-  return {
-    apiVersion: 'apiextensions.k8s.io/v1',
-    kind: 'CustomResourceDefinition',
-    metadata: { name: 'things.example.com' },
-    spec: {
-      group: 'example.com',
-      scope: 'Cluster',
-      names: { plural: 'things', kind: 'Thing' },
-      versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema } }],
-    },
-  }
+  return baseCrd('Thing', { scope: 'Cluster', versions: [{ schema: { openAPIV3Schema } }] })
 }
 
 /** Only `v2`, which is not the storage version, has `spec.b`. */

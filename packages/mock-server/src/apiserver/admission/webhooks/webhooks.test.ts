@@ -1,6 +1,5 @@
 import { createServer, type RequestListener, type Server } from 'node:http'
 import { createServer as createSecureServer, Server as SecureServer } from 'node:https'
-import type { AddressInfo } from 'node:net'
 import type { KubeObject } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
 import { afterEach, describe, expect, it, vi } from 'vitest'
@@ -14,6 +13,7 @@ import type {
   WebhookHandler,
   WebhookTargets,
 } from '../../resources/webhook-target.ts'
+import { listenOnLoopback } from '../../../../../../test/support/net/listen.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'
 
@@ -87,9 +87,9 @@ const answering: RequestListener = (request, response) => {
 /** Where a webhook listens. */
 async function listen(webhook: Server): Promise<string> {
   listening = webhook
-  await new Promise<void>((resolve) => webhook.listen(0, '127.0.0.1', resolve))
+  const port = await listenOnLoopback(webhook)
   const scheme = webhook instanceof SecureServer ? 'https' : 'http'
-  return `${scheme}://127.0.0.1:${(webhook.address() as AddressInfo).port}`
+  return `${scheme}://127.0.0.1:${port}`
 }
 
 /** A webhook is asked only about what is labelled for it. */

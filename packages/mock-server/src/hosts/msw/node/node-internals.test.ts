@@ -1,13 +1,12 @@
-import { once } from 'node:events'
-import { createServer, type AddressInfo } from 'node:net'
+import { createServer } from 'node:net'
 import { connect } from 'node:tls'
 import { expect, onTestFinished, test } from 'vitest'
 import { connectOptionsOf, resourcesOf } from './node-internals.ts'
+import { listenOnLoopback } from '../../../../../../test/support/net/listen.ts'
 
 test("connectOptionsOf and resourcesOf find a socket's TLS options, handle and idle timer in Node's internals", async () => {
   const server = createServer((peer) => peer.destroy())
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  const socket = connect({ host: '127.0.0.1', port: (server.address() as AddressInfo).port, servername: 'cluster' })
+  const socket = connect({ host: '127.0.0.1', port: await listenOnLoopback(server), servername: 'cluster' })
   onTestFinished(() => {
     socket.destroy()
     server.close()
