@@ -3,6 +3,8 @@ import type { KubeObject } from '../../src/index.ts'
 import { shell } from './clusters/simulated-cluster.ts'
 import { crd } from '../../../../test/support/objects.ts'
 
+export { configMap, deployment } from '../../../../test/support/objects.ts'
+
 type Manifest = KubeObject & { readonly spec?: object }
 
 /** An object of {@link APP_CRD}. */

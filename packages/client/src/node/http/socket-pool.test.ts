@@ -9,7 +9,7 @@ import http2, {
   createSecureServer,
 } from 'node:http2'
 import { createServer } from 'node:https'
-import { type LookupFunction, type Socket, createServer as createTcpServer } from 'node:net'
+import { type AddressInfo, type LookupFunction, type Socket, createServer as createTcpServer } from 'node:net'
 import { buffer } from 'node:stream/consumers'
 import { setImmediate } from 'node:timers/promises'
 import { type SecureContextOptions, createServer as createTlsServer } from 'node:tls'
@@ -27,7 +27,6 @@ import { KUBECTL_PROFILE } from '../profile.ts'
 import { networkClock, pollNetwork } from './event-loop.ts'
 import { HttpClient } from './http-client.ts'
 import type { HttpRequest } from './types.ts'
-import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
 
 const certificate = await makeCertificate(['127.0.0.1', 'cluster.test'])
 /** About the most that kube-apiserver sends. */
@@ -61,7 +60,8 @@ async function start(protocol: string, respond: RequestListener, settings = {}, 
       ? createSecureServer({ ...certificate, ...tls, settings, maxSendHeaderBlockLength: 2 ** 20 })
       : createServer(certificate)
   server.on('request', respond).on('session', (session: ServerHttp2Session) => sessions.push(session))
-  const relay = await startRelay(await listenOnLoopback(server))
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const relay = await startRelay((server.address() as AddressInfo).port)
   onTestFinished(() => {
     relay.close()
     server.close()
@@ -253,7 +253,8 @@ it.each([0, 1, 2, 3, 4, 5])(
 it('opens another connection for the retry of a request that waited for a stalled handshake', async () => {
   const sockets: Socket[] = []
   const server = createTcpServer((socket) => sockets.push(socket))
-  const { send } = clientOf(await listenOnLoopback(server))
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const { send } = clientOf((server.address() as AddressInfo).port)
   const [end, timeout] = [new AbortController(), new AbortController()]
   const first = send({ signal: end.signal })
   await once(server, 'connection')
@@ -284,7 +285,8 @@ it.each([
     ++connections > hangs ? server.emit('connection', socket) : socket.resume(),
   )
   onTestFinished(() => void balancer.close())
-  const { send, client } = clientOf(await listenOnLoopback(balancer))
+  await once(balancer.listen(0, '127.0.0.1'), 'listening')
+  const { send, client } = clientOf((balancer.address() as AddressInfo).port)
   onTestFinished(() => client.close())
   const results = expected.map(() =>
     send().then(
@@ -303,7 +305,8 @@ it.each([
 it('fails the requests that wait for an HTTP/2 connection which the server closes before its settings', async () => {
   const server = createTlsServer({ ...certificate, ALPNProtocols: ['h2'] }, (socket) => socket.resume().end())
   onTestFinished(() => void server.close())
-  const { send } = clientOf(await listenOnLoopback(server))
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  const { send } = clientOf((server.address() as AddressInfo).port)
   expect(await Promise.all([send(), send()].map((request) => request.catch(isNetworkFailure)))).toEqual([true, true])
 })
 

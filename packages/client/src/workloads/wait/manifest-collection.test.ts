@@ -1,11 +1,10 @@
 import { expect, it, onTestFinished } from 'vitest'
 import { BASE } from '../../../test/support/clusters/cluster.ts'
-import { job } from '../../../test/support/manifests.ts'
+import { configMap, deployment, job } from '../../../test/support/manifests.ts'
 import { track } from '../../../test/support/stubs/manual-server.ts'
 import { startSimulatedCluster } from '../../../test/support/clusters/simulated-cluster.ts'
 import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { KubeClient, waitForManifests } from '../../index.ts'
-import { configMap, deployment } from '../../../../../test/support/objects.ts'
 
 it('resolves if the watch reports readiness before an older GET returns', async () => {
   const { kube, server, clock, run } = await startSimulatedCluster()

@@ -1,10 +1,9 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { job } from '../../../test/support/manifests.ts'
+import { deployment, job } from '../../../test/support/manifests.ts'
 import { INITIAL_EVENTS_END, bookmark, item, manualServer, track } from '../../../test/support/stubs/manual-server.ts'
 import { startSimulatedCluster } from '../../../test/support/clusters/simulated-cluster.ts'
 import { openResponse, statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { followLogs, waitFor, waitForDeletion, waitForJob, waitForManifests, waitForRollout } from '../../index.ts'
-import { deployment } from '../../../../../test/support/objects.ts'
 
 function setUp() {
   const server = manualServer([item('a', 5)])

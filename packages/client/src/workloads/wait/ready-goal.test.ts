@@ -1,7 +1,7 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { FakeClock } from '@freshread/core/testing'
 import { BASE, settle } from '../../../test/support/clusters/cluster.ts'
-import { app, job } from '../../../test/support/manifests.ts'
+import { app, deployment, job } from '../../../test/support/manifests.ts'
 import { startSimulatedCluster } from '../../../test/support/clusters/simulated-cluster.ts'
 import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import {
@@ -11,7 +11,6 @@ import {
   type WaitForManifestsOptions,
   waitForManifests,
 } from '../../index.ts'
-import { deployment } from '../../../../../test/support/objects.ts'
 
 /** A server with one object that never changes. */
 function serve(object: KubeObject, subresources = ['/status']) {

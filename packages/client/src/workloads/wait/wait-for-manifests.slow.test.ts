@@ -5,12 +5,11 @@ import { createKubeServer } from '@freshread/mock-server'
 import fc from 'fast-check'
 import { expect, it } from 'vitest'
 import { BASE } from '../../../test/support/clusters/cluster.ts'
-import { APP_CRD, app } from '../../../test/support/manifests.ts'
+import { APP_CRD, app, configMap } from '../../../test/support/manifests.ts'
 import { track } from '../../../test/support/stubs/manual-server.ts'
 import { FreshReadSession, KubeClient, type KubeObject } from '../../index.ts'
 import { delay } from '../../lib/clock.ts'
 import { waitForManifests } from './wait-for-manifests.ts'
-import { configMap } from '../../../../../test/support/objects.ts'
 
 const NAMES = ['a', 'b', 'c']
 const ABORTED = new Error('aborted')

@@ -1,14 +1,13 @@
 import { describe, expect, it, vi } from 'vitest'
 import { allowWarning } from '../../../../../test/setup/warnings.ts'
 import { BASE } from '../../../test/support/clusters/cluster.ts'
-import { APP_CRD, app, job } from '../../../test/support/manifests.ts'
+import { APP_CRD, app, configMap, deployment, job } from '../../../test/support/manifests.ts'
 import { track } from '../../../test/support/stubs/manual-server.ts'
 import { shell, startSimulatedCluster } from '../../../test/support/clusters/simulated-cluster.ts'
 import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { FreshReadSession, KubeClient, type KubeObject, waitForJob } from '../../index.ts'
 import { delay } from '../../lib/clock.ts'
 import { type WaitForManifestsOptions, waitForManifests } from './wait-for-manifests.ts'
-import { configMap, deployment } from '../../../../../test/support/objects.ts'
 
 async function deploy(manifests: KubeObject[]) {
   allowWarning('is stuck')
