@@ -12,7 +12,8 @@ import { extractInContainer } from './remote-extraction.ts'
  *
  * If `from` is a symbolic link, it is followed. Links inside a directory are copied as links. Sockets, pipes,
  * devices and names that are not UTF-8 are skipped. Files keep their permissions, and belong to the container's user. As
- * with kubectl, a directory that is not empty gets the container's default permissions.
+ * with kubectl, a directory that is not empty gets the container's default permissions. An empty directory from Windows
+ * gets mode 0755.
  *
  * A file that is removed during the copy is skipped. A file that changes causes a warning, and keeps the size that it had
  * when the copy reached it. A file that shrinks fails the copy, because its size has already been sent.

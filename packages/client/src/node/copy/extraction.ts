@@ -1,11 +1,12 @@
 // Writes a container's archive to local files. The container is not trusted, so three rules keep it inside the destination:
 // an entry's path has no `..`, no link is ever created, and no existing link below the destination is followed.
 import { randomUUID } from 'node:crypto'
-import { type Stats, createReadStream } from 'node:fs'
+import { createReadStream } from 'node:fs'
 import { chmod, lstat, mkdir, realpath, rename, rm, stat, writeFile } from 'node:fs/promises'
 import { dirname, join, posix, sep } from 'node:path'
 import { codedError } from '../../lib/coded-error.ts'
 import type { SkippedEntry } from './container.ts'
+import { CopiedNames, ifExists, isUnusableName } from './local-names.ts'
 import type { ArchiveEntry } from './remote-archive.ts'
 
 interface Paths {
@@ -17,11 +18,6 @@ interface Paths {
   /** The name of the copy, if it is created inside `to`. */
   readonly name: string
 }
-
-/**
- * Matches names that Windows treats specially: with a separator, a drive, a trailing dot or space, or a device name.
- */
-const UNSAFE_ON_WINDOWS = /[\\:]|[. ]$|^(con|prn|aux|nul|com\d|lpt\d)(\.|$)/i
 
 const OUTSIDE = 'outside the destination'
 
@@ -35,10 +31,12 @@ export class Extraction {
   readonly #signal: AbortSignal | undefined
   /** The local paths of the extracted files, by their name below the source. Hard links may refer only to these. */
   readonly #files = new Map<string, string>()
+  readonly #names: CopiedNames
 
   constructor(paths: Paths, signal: AbortSignal | undefined) {
     this.#paths = paths
     this.#signal = signal
+    this.#names = new CopiedNames(endsWithSeparator(paths.to) ? join(paths.to, paths.name) : paths.to)
   }
 
   async add(entry: ArchiveEntry): Promise<void> {
@@ -63,9 +61,13 @@ export class Extraction {
     if (type !== 'directory' && segments.length === 0 && this.#paths.base === '.') return OUTSIDE
     const original = type === 'link' ? this.#fileNamed(linkname) : undefined
     if (type === 'link' && !original) return 'a hard link to a file that was not copied'
+    if (await this.#names.collides(segments, type === 'directory')) {
+      return 'a name that this system cannot distinguish from an earlier one'
+    }
 
     const path = await (type === 'directory' ? this.#createDirectory(segments, mode) : this.#prepareFile(segments))
     if (!path) return 'behind a local symbolic link'
+    this.#names.add(segments)
     if (type === 'directory') return undefined
     const existing = await ifExists(lstat(path))
     const keptMode = existing?.isFile() ? modeOfReplacement(existing.mode, mode) : undefined
@@ -158,18 +160,6 @@ async function* contentOf(path: string): AsyncGenerator<Uint8Array> {
   yield* createReadStream(path) as AsyncIterable<Buffer>
 }
 
-/** Whether a name is unsafe to store. Invalid UTF-8 is decoded as U+FFFD, so different names could collide. */
-function isUnusableName(name: string): boolean {
-  return /[\0\ufffd]/.test(name) || (process.platform === 'win32' && UNSAFE_ON_WINDOWS.test(name))
-}
-
 function endsWithSeparator(path: string): boolean {
   return path.endsWith('/') || path.endsWith(sep)
-}
-
-function ifExists(stats: Promise<Stats>): Promise<Stats | undefined> {
-  return stats.catch((error: NodeJS.ErrnoException) => {
-    if (error.code !== 'ENOENT') throw error
-    return undefined
-  })
 }

@@ -83,6 +83,8 @@ export class LocalArchive {
       // As in kubectl, write a directory entry only if the directory is empty. tar runs chmod for each directory entry,
       // and chmod fails on a mount point.
       const hasEntries = await this.#addChildren(tar, path, name)
+      // Windows reports no execute permission, without which the container could not enter the directory.
+      if (process.platform === 'win32') header.mode = 0o755
       if (!hasEntries && name !== '.')
         await this.#startEntry(tar, { ...header, type: 'directory', name: `${name}/` }).close()
     } else {
