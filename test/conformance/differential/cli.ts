@@ -4,6 +4,7 @@
 //   pnpm suite differential --definitions     every CRD schema keyword, with valid and invalid values
 //   pnpm suite differential FILE...           the manifests in these files: each is created, read, changed and deleted
 // --server is the URL of an empty real server (see pnpm oracle start). --show N prints at most N rules.
+// --min-percent N fails the run unless at least N% of the responses are equal.
 import { readFileSync } from 'node:fs'
 import { compareDefinitions } from './definitions.ts'
 import { compareFields } from './fields.ts'
@@ -20,6 +21,7 @@ const { values, positionals } = readOptions({
     server: { type: 'string', default: `http://127.0.0.1:${port}` },
     only: { type: 'string', default: '' },
     show: { type: 'string', default: '40' },
+    'min-percent': { type: 'string' },
     patches: { type: 'boolean', default: false },
     definitions: { type: 'boolean', default: false },
   },
@@ -38,6 +40,14 @@ else if (positionals.length === 0) await compareFields(pair, rules, values.only)
 else await compareManifests(pair, rules, await manifestsIn(positionals.map((file) => readFileSync(file, 'utf8'))))
 
 printRules()
+if (values['min-percent'] !== undefined) requireAgreement(Number(values['min-percent']))
+
+function requireAgreement(minPercent: number): void {
+  const percent = 100 * (1 - rules.different / rules.asked)
+  if (percent >= minPercent) return
+  console.error(`${percent.toFixed(2)}% of the responses are equal, but --min-percent requires ${minPercent}%`)
+  process.exitCode = 1
+}
 
 function shorten(text: string, most = 500): string {
   return text.length > most ? `${text.slice(0, most)}…` : text
