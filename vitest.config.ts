@@ -3,6 +3,7 @@ import { join } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
 import { node20Plugin } from './test/setup/node-20-plugin.ts'
 import { SlowestFirstSequencer } from './test/setup/sequencer.ts'
+import { SLOW_CASES, filesWithSlowCases } from './test/support/slow-cases.ts'
 
 const conditions = ['@freshread/source']
 
@@ -43,6 +44,28 @@ const rules = [
 // Node loads TypeScript faster than Vite's module runner, which also reads each import through a getter. Node 20 cannot.
 const native = process.features.typescript ? { experimental: { viteModuleRunner: false, nodeLoader: false } } : {}
 
+const projects = rules.map((rule, index) => ({
+  ...rule,
+  ...(rule.name === 'vite' ? {} : native),
+  exclude: [...configDefaults.exclude, ...rules.slice(0, index).flatMap(({ include }) => include)],
+}))
+
+const isQuickTier = process.argv.includes('--project=quick')
+const isSlowTier = process.argv.includes('--project=!quick')
+
+/** A run of one tier gets only its own tests from the quick files. Any other run gets whole files. */
+function projectsOfRun(): typeof projects {
+  if (!isQuickTier && !isSlowTier) return projects
+  return projects.map((project) => {
+    if (project.name !== 'quick') return project
+    const divided = { ...project, setupFiles: ['./test/setup/skip-other-tier.ts'] }
+    if (isQuickTier) return divided
+    const include = filesWithSlowCases(import.meta.dirname, project.include)
+    // These tests need much CPU time, and compete for it with the slow tier's browsers and servers.
+    return { ...divided, name: SLOW_CASES, include, testTimeout: 60_000 }
+  })
+}
+
 // Workers, and the programs that tests start, then compile each file once.
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, 'node_modules/.cache/node')
 
@@ -53,24 +76,17 @@ export default defineConfig({
     resolve: { conditions: [...conditions, 'module', 'node', 'import', 'default'], externalConditions: conditions },
   },
   test: {
-    projects: rules.map((rule, index) => ({
-      extends: true,
-      test: {
-        ...rule,
-        ...(rule.name === 'vite' ? {} : native),
-        exclude: [...configDefaults.exclude, ...rules.slice(0, index).flatMap(({ include }) => include)],
-      },
-    })),
+    projects: projectsOfRun().map((test) => ({ extends: true, test })),
     sequence: { sequencer: SlowestFirstSequencer },
     setupFiles: ['./test/setup/properties.ts', './test/setup/fail-on-warnings.ts'],
-    reporters: ['minimal', './scripts/summary-reporter.ts'],
+    reporters: ['minimal', './scripts/progress-reporter.ts', './scripts/summary-reporter.ts'],
     // Enough for a busy machine, because most tests step a FakeClock. A test that needs longer sets its own timeout.
     testTimeout: 20_000,
     // The workers already fill the cores, so the garbage collector's helper threads only add CPU time.
     execArgv: ['--expose-gc', '--single-threaded-gc'],
     maxConcurrency: 4,
-    // Each worker imports and optimizes the same modules again, which is much of the quick tier's CPU time. Slow tests
-    // often wait for etcd or a browser, so they get a spare worker.
-    maxWorkers: process.argv.includes('--project=quick') ? '50%' : availableParallelism() + 1,
+    // Each worker imports and optimizes the same modules again, which is much of the quick tier's CPU time. That tier
+    // therefore uses half of a larger machine. Slow tests often wait for etcd or a browser, so they get a spare worker.
+    maxWorkers: isQuickTier ? Math.max(2, Math.round(availableParallelism() / 2)) : availableParallelism() + 1,
   },
 })

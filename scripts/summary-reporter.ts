@@ -20,7 +20,7 @@ export default class SummaryReporter implements Reporter {
         const state = test.result().state
         if (state === 'passed') passed++
         else if (state === 'failed') failed++
-        else skipped++
+        else if (!('runsInOtherTier' in test.meta())) skipped++
       }
     }
     process.once('exit', () => {

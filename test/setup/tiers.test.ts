@@ -3,10 +3,11 @@ import { globSync, readFileSync } from 'node:fs'
 import { delimiter, join, relative } from 'node:path'
 import { expect, it } from 'vitest'
 import { ROOT } from '../../scripts/packaging/workspace.ts'
+import { SLOW_CASES, SLOW_MARK } from '../support/slow-cases.ts'
 
 const { scripts } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as { scripts: Record<string, string> }
 
-/** The test files that a script of package.json runs. */
+/** The test files that a script of package.json runs, except the quick files whose slow cases it runs. */
 function filesOf(script: string, ...given: string[]): string[] {
   const [program, ...args] = scripts[script]!.split(' ').map((word) => (/^(run|watch)$/.test(word) ? 'list' : word))
   const env = { ...process.env, PATH: [join(ROOT, 'node_modules/.bin'), process.env['PATH']].join(delimiter) }
@@ -15,8 +16,8 @@ function filesOf(script: string, ...given: string[]): string[] {
     env,
     encoding: 'utf8',
   })
-  const listed = JSON.parse(output) as { file: string }[]
-  return listed.map(({ file }) => relative(ROOT, file))
+  const listed = JSON.parse(output) as { file: string; projectName: string }[]
+  return listed.filter(({ projectName }) => projectName !== SLOW_CASES).map(({ file }) => relative(ROOT, file))
 }
 
 it('`pnpm test` and `pnpm test:slow` together run each test file once', () => {
@@ -36,6 +37,21 @@ it("`pnpm test` does not mistake an option's value for a file", () => {
 it('`pnpm test -- FILE` runs only that file', () => {
   expect(filesOf('test', '--', 'scripts/layers.test.ts')).toEqual(['scripts/layers.test.ts'])
 })
+
+it(
+  'a marked test runs only in the slow tier, and the rest of its file only in the quick tier',
+  { timeout: 120_000 },
+  () => {
+    const passedIn = (...options: string[]): string[] => {
+      const args = ['node_modules/vitest/vitest.mjs', 'run', 'common/pod-limit.test', '--reporter=tap-flat', ...options]
+      const lines = execFileSync(process.execPath, args, { cwd: ROOT, encoding: 'utf8' }).split('\n')
+      return lines.flatMap((line) => /^ok .* > (.*) # time=/.exec(line)?.[1] ?? [])
+    }
+    const { slow, quick } = Object.groupBy(passedIn(), (title) => (title.endsWith(SLOW_MARK) ? 'slow' : 'quick'))
+    expect(passedIn('--project=quick')).toEqual(quick)
+    expect(passedIn('--project=!quick')).toEqual(slow)
+  },
+)
 
 // Without a script, pnpm runs the system's `test` command, which succeeds for any file name.
 it("`pnpm test` in a workspace package runs the root's script", () => {

@@ -358,7 +358,7 @@ describe.each([
     informer.stop()
   })
 
-  it('never misses or repeats a change, whatever breaks', async () => {
+  it('never misses or repeats a change, whatever breaks [slow]', async () => {
     const steps = array(
       constantFrom(
         ...(['create', 'update', 'delete', 'drop', 'drop clean', 'restart', 'lag', 'no lag'] as const),

@@ -107,7 +107,7 @@ describe('a controller', () => {
     expect(made).toHaveLength(3)
   })
 
-  it('makes nothing twice, whatever breaks', async () => {
+  it('makes nothing twice, whatever breaks [slow]', async () => {
     allowWarning('waited 900 ms')
     const steps = array(constantFrom('want', 'lag', 'no lag', 'drop', 'restart', 'lose', 'refuse', 'delete', 'time'), {
       minLength: 3,

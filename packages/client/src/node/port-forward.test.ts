@@ -83,7 +83,7 @@ it('rejects a pod that is not running', async () => {
   await expect(portForward(stub.kube.resource('v1', 'pods').in('n'), 'p', 80)).rejects.toThrow('is Pending')
 })
 
-it('copies bytes both ways, also after the client has finished sending', async () => {
+it('copies bytes both ways, also after the client has finished sending [slow]', async () => {
   const bytes = randomBytes(300_000)
   const { connect } = await open('pods', 'web-1', 7)
   expect(bytes.equals(await buffer(connect().end(bytes)))).toBe(true)

@@ -106,7 +106,7 @@ describe('leaderElection', () => {
 })
 
 describe('onLeader', () => {
-  it.each([undefined, 4])('runs on one replica at a time, and moves (shards: %s)', async (shards) => {
+  it.each([undefined, 4])('runs on one replica at a time, and moves (shards: %s) [slow]', async (shards) => {
     const { cluster, clock } = setUp()
     const running = new Set<number>()
     let overlaps = 0

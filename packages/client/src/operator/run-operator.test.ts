@@ -308,7 +308,7 @@ describe('probes', () => {
     expect(await get('/readyz')).toBe('200 ok\n')
   })
 
-  it('fail while a reconcile outlives the default timeout', async () => {
+  it('fail while a reconcile outlives the default timeout [slow]', async () => {
     const { clock, create, serve } = setUp()
     await create('a')
     const { get } = await serve(withOptions({ reconcile: () => new Promise(() => {}) }))
@@ -334,7 +334,7 @@ describe('probes', () => {
     expect(await get('/livez')).toMatch(/^200/)
   })
 
-  it('fail while a reconcile that ignores its signal keeps a shard from moving', async () => {
+  it('fail while a reconcile that ignores its signal keeps a shard from moving [slow]', async () => {
     const { cluster, clock, create, serve } = setUp()
     for (const name of ['a', 'b', 'c', 'd']) await create(name)
     const { get } = await serve({

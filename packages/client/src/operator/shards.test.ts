@@ -99,7 +99,7 @@ describe('the assignment', () => {
   })
 })
 
-it('rebalances when a replica joins, leaves or is killed', async () => {
+it('rebalances when a replica joins, leaves or is killed [slow]', async () => {
   const { clock, start, kill, loads, create, finished, violations, owners } = setUp()
   const names = Array.from({ length: 12 }, (_, index) => `o${index}`).sort()
   for (const name of names) await create(name)
@@ -134,7 +134,7 @@ describe('if every Lease is deleted', () => {
     return { ...context, replicas, deleteAll }
   }
 
-  it('the replicas keep their shards', async () => {
+  it('the replicas keep their shards [slow]', async () => {
     const { clock, replicas, deleteAll, violations, loads } = await startWorking()
     await deleteAll()
     await clock.step(3000)
@@ -219,7 +219,7 @@ it.each([
   expect(finished.at(-1)?.[0]).toBe(upgraded)
 })
 
-it('eight replicas keep the shared Lease on a slow server, and remove a killed one from it', async () => {
+it('eight replicas keep the shared Lease on a slow server, and remove a killed one from it [slow]', async () => {
   const { clock, server, start, kill, loads } = setUp()
   const replicas = Array.from({ length: 8 }, () => start(8))
   for (const { process } of replicas) {
@@ -248,7 +248,7 @@ it('keeps out a plain LeaderElector', async () => {
 })
 
 it(
-  'no key runs in two places, gets two children or is left behind, whatever happens to the replicas',
+  'no key runs in two places, gets two children or is left behind, whatever happens to the replicas [slow]',
   { timeout: 120_000 },
   async () => {
     const actions = constantFrom(

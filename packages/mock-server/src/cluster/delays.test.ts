@@ -32,7 +32,7 @@ describe('delays', () => {
     expect([await after(39), await after(1)]).toEqual([['Running'], []])
   })
 
-  it('are the same for the same seed', async () => {
+  it('are the same for the same seed [slow]', async () => {
     const startOrder = async (seed: number) => {
       const { api, after } = await setUp({ delays: { seed, scheduling: 0 } })
       const started = new Set<string>()

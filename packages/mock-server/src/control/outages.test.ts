@@ -143,7 +143,7 @@ it.each(['before', 'during'])('close() leaves no timer if it is called %s the en
   expect(() => control.outage()).toThrow('outage: the server is closed')
 })
 
-it.each([false, true])('pods keep running through an outage (visibleTraffic: %s)', async (visibleTraffic) => {
+it.each([false, true])('pods keep running through an outage (visibleTraffic: %s) [slow]', async (visibleTraffic) => {
   if (visibleTraffic) allowWarning('fetch failed')
   const { kube, api, list, settled, clock } = await startCluster({ visibleTraffic })
   await api('pods').create(plainPod('a'))

@@ -705,7 +705,7 @@ describe('an object that is too large for its storage', () => {
     })
   })
 
-  test('gets the size error instead of validation errors if it has over 100,000 values', async () => {
+  test('gets the size error instead of validation errors if it has over 100,000 values [slow]', async () => {
     const { kube } = await setUp()
     const data = Object.fromEntries(Array.from({ length: 101_000 }, (_, i) => [`not a key ${i}`, 'value']))
     const maps = '/api/v1/namespaces/default/configmaps'

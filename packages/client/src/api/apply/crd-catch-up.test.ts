@@ -45,7 +45,7 @@ describe('on the mock server', () => {
     return { ...cluster, server: cluster.kube, kube }
   }
 
-  it('an object can use a changed CRD despite a lagging cache', async () => {
+  it('an object can use a changed CRD despite a lagging cache [slow]', async () => {
     const changes = fc.constantFrom(...Object.values(CHANGES))
     const uses = fc.constantFrom('same apply', 'next apply', 'create')
     const property = fc.asyncProperty(changes, uses, fc.nat(1800), async ([crd, object], use, lagMs) => {
@@ -62,7 +62,7 @@ describe('on the mock server', () => {
     await fc.assert(property, { seed: 1, numRuns: 30 })
   })
 
-  it('an apply ends although the cache is frozen and the clock stands still', async () => {
+  it('an apply ends although the cache is frozen and the clock stands still [slow]', async () => {
     const { kube, server } = await start()
     server.control.freeze()
     await expect(kube.apply(CHANGES.field)).rejects.toMatchObject({ name: 'ApplyError', errors: [{ code: 500 }] })

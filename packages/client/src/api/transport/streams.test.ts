@@ -82,7 +82,7 @@ describe.each<[string, WebSocketFactory]>([
     expect(received).toEqual([1, 2, 3, 4])
   })
 
-  it('reads no faster than onStdout accepts', async () => {
+  it('reads no faster than onStdout accepts [slow]', async () => {
     const { pods, connected } = await setUp()
     const messages = { received: 0, consumed: 0, mostUnread: 0 }
     const result = execInPod(pods, 'p', ['cat'], {
@@ -175,7 +175,7 @@ it.each([{ watch: 'false' }, { watch: '0' }, { follow: 'False' }])('opens no Web
   expect(webSocket).not.toHaveBeenCalled()
 })
 
-it("keeps a quiet log open beyond undici's body timeout", async () => {
+it("keeps a quiet log open beyond undici's body timeout [slow]", async () => {
   const server = await startRecordingServer()
   const original = undici.getGlobalDispatcher()
   undici.setGlobalDispatcher(new undici.Agent({ bodyTimeout: 1 }))

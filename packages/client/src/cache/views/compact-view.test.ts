@@ -45,7 +45,7 @@ const step = record({
   }),
 })
 
-it('returns what a plain map would, and keeps the identity of unchanged objects', async () => {
+it('returns what a plain map would, and keeps the identity of unchanged objects [slow]', async () => {
   const indexes = { list: ({ data }: Item) => data!.list }
   const agrees = asyncProperty(array(step, { minLength: 15, maxLength: 30 }), async (steps) => {
     const { server, cache, view, relist, items } = await setUp([], { indexes })
@@ -181,7 +181,7 @@ it('lets an index function change its argument', async () => {
   expect([(await view.byIndex('first', 'a')).length, server.warnings]).toEqual([2, []])
 })
 
-it.each([true, false])('retains nothing of an object that has gone (watchList: %s)', async (watchList) => {
+it.each([true, false])('retains nothing of an object that has gone (watchList: %s) [slow]', async (watchList) => {
   const objects = ['a', 'b', 'c'].map((name, index) => withData(name, index + 1, [name]))
   const { server, view } = await setUp(objects, { watchList, indexes: { all: () => ['all'] } })
   if (watchList) {

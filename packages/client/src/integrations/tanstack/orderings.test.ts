@@ -205,7 +205,7 @@ const SHORT_LIVED_OBJECT: Step[] = [
 it.each([
   ['followInformer', followedPage],
   ['live queries', livePage],
-])('%s: in any order, nothing goes back, rows stay sorted and the page converges', async (_, openPage) => {
+])('%s: in any order, nothing goes back, rows stay sorted and the page converges [slow]', async (_, openPage) => {
   const holds = fc.asyncProperty(fc.array(anyStep, { maxLength: 40, size: 'max' }), async (steps) => {
     expect(await play(openPage, steps)).toEqual([])
   })

@@ -138,7 +138,7 @@ describe.skipIf(process.platform === 'win32')('a credential plugin', () => {
     expect(tokensOf(server)).toEqual(['t'])
   })
 
-  it('causes no listener warning when eleven run at once', async () => {
+  it('causes no listener warning when eleven run at once [slow]', async () => {
     const command = printing('t')
     const listeners = process.listenerCount('exit')
     await Promise.all(Array.from({ length: 11 }, (_, n) => read(connectTo(configWith({ command, args: [`${n}`] })))))

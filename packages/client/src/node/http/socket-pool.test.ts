@@ -211,7 +211,7 @@ it.each([
   [300, 50, 'TLSv1.2'],
   [40, 1, 'TLSv1.3'],
 ] as const)(
-  'opens %i watches at once if the server allows %i per %s connection',
+  'opens %i watches at once if the server allows %i per %s connection [slow]',
   async (watches, maxConcurrentStreams, maxVersion) => {
     const { send, sessions } = await start('HTTP/2', keepOpen, { maxConcurrentStreams }, { maxVersion })
     await Promise.all(Array.from({ length: watches }, () => send({ method: 'GET' })))

@@ -5,7 +5,7 @@ import { INTERRUPTED, startContainer } from '../../../test/support/clusters/foll
 import { consume } from '../../../test/support/clusters/log-node.ts'
 import { followPodLogs, podLogs } from './pod-logs.ts'
 
-it('ends normally only if the cut has lost nothing', async () => {
+it('ends normally only if the cut has lost nothing [slow]', async () => {
   const texts = fc.array(fc.constantFrom('same\n', 'other\n', '\n', 'é part '), { minLength: 1, maxLength: 4 })
   const writes = fc.array(texts, { minLength: 1, maxLength: 3 })
   const holds = fc.asyncProperty(writes, fc.nat(), fc.boolean(), async (groups, seed, isAtLineEnd) => {

@@ -57,7 +57,7 @@ async function timeOut({ eventsPerPod = 1, namespaces = 1, podsMs = 100, eventsM
 it.each([
   ['three shared lists', 1, 3],
   ['further lists only for the pods whose Events exceed the shared page', 13, 5],
-])('finds the cause of every Job with %s', async (_, eventsPerPod, total) => {
+])('finds the cause of every Job with %s [slow]', async (_, eventsPerPod, total) => {
   const { lines, lists } = await timeOut({ eventsPerPod })
   expect(lines.map((line) => line.split('latest warning: ')[1])).toEqual(
     Array.from({ length: JOBS }, (_each, at) => `j${at} ${eventsPerPod}`),
@@ -75,7 +75,7 @@ it('shares the lists of each namespace if the objects are spread over several', 
   expect((await timeOut({ namespaces: 4 })).lists.total).toBe(12)
 })
 
-it('starts no further lists after two real seconds if the clock stands still', async () => {
+it('starts no further lists after two real seconds if the clock stands still [slow]', async () => {
   expect((await timeOut({ namespaces: JOBS, stopsClock: true })).lists.total).toBe(32)
 })
 

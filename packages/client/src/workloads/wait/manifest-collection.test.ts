@@ -35,7 +35,7 @@ async function waitWithRole(count: number, allowsNames: boolean) {
   return { warnings, wait: (timeoutMs = 10_000) => run(waitForManifests(kube, applied, { timeoutMs })) }
 }
 
-it.each([2, 16])('watches %i objects by name after a 403', async (count) => {
+it.each([2, 16])('watches %i objects by name after a 403 [slow]', async (count) => {
   const { wait, warnings } = await waitWithRole(count, true)
   await expect(wait(1000)).rejects.not.toHaveProperty('cause.code', 403)
   expect(await wait()).toHaveLength(count)
@@ -45,7 +45,7 @@ it.each([2, 16])('watches %i objects by name after a 403', async (count) => {
 it.each([
   [17, true],
   [3, false],
-])('reports the 403 once if %i objects cannot be watched by name', async (count, allowsNames) => {
+])('reports the 403 once if %i objects cannot be watched by name [slow]', async (count, allowsNames) => {
   const { wait, warnings } = await waitWithRole(count, allowsNames)
   await expect(wait()).rejects.toMatchObject({ name: 'TimeoutError', cause: { code: 403 } })
   expect(warnings).toEqual([expect.stringContaining('keeps retrying')])

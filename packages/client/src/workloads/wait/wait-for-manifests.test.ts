@@ -260,7 +260,7 @@ it.each(['waitForManifests', 'waitForJob'])('%s warns and retries if list and wa
   expect(cluster.warnings).toEqual([expect.stringContaining('fails and keeps retrying')])
 })
 
-it('reads 16 objects at once, and meanwhile watches a Job that is soon removed', async () => {
+it('reads 16 objects at once, and meanwhile watches a Job that is soon removed [slow]', async () => {
   const maps = Array.from({ length: 100 }, (_, index) => configMap(`c${index}`))
   const manifests = [...maps, job('a', 'sleep 2', { ttlSecondsAfterFinished: 0 })]
   const { server, clock, run } = await deploy(manifests)

@@ -92,7 +92,7 @@ async function seen(kube: KubeServer): Promise<unknown> {
   return { v1: await read('v1'), v2: await read('v2') }
 }
 
-it('serves the same objects after a CRD change as a freshly started server does', async () => {
+it('serves the same objects after a CRD change as a freshly started server does [slow]', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(versions, { minLength: 2, maxLength: 4 }), async (changes) => {
       const storage = new MemoryKV()

@@ -32,7 +32,7 @@ describe('CEL results recorded from a real kube-apiserver', () => {
 })
 
 describe('evaluation', () => {
-  it('stops a rule that exceeds the per-call cost limit', () => {
+  it('stops a rule that exceeds the per-call cost limit [slow]', () => {
     const list = Array.from({ length: 2000 }, (_, i) => i)
     const [message] = messagesOf({ rule: 'self.n.all(x, self.n.all(y, x + y >= 0))' }, { ...object, n: list })
     expect(message).toBe(
@@ -40,7 +40,7 @@ describe('evaluation', () => {
     )
   })
 
-  it('stops when the rules exceed the total cost budget', () => {
+  it('stops when the rules exceed the total cost budget [slow]', () => {
     const rules = Array.from({ length: 30 }, () => ({ rule: 'self.n.all(x, self.n.all(y, x + y >= 0))' }))
     const validator = newCelValidator({ ...schema, 'x-kubernetes-validations': rules }, false)!
     const list = Array.from({ length: 250 }, (_, i) => i)

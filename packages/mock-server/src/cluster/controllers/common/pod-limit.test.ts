@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { captureWarnings, startCluster } from '../../../../test/cluster.ts'
 import { jobSpec, podTemplate, runTasks, workload } from '../../../../test/workloads.ts'
 
-it('maxPods stops concurrent controllers at the limit, also behind a frozen cache', async () => {
+it('maxPods stops concurrent controllers at the limit, also behind a frozen cache [slow]', async () => {
   const warnings = captureWarnings()
   const { kube, api, list, step } = await startCluster({ maxPods: 6 })
   kube.control.freeze({ resource: 'pods' })
@@ -29,7 +29,7 @@ it('maxPods stops concurrent controllers at the limit, also behind a frozen cach
   expect(await list('replicasets.apps')).toMatchObject([{ status: { readyReplicas: 5 } }])
 })
 
-it('a workload that alone exceeds maxPods stops at 500 pods, until it is scaled to fit', async () => {
+it('a workload that alone exceeds maxPods stops at 500 pods, until it is scaled to fit [slow]', async () => {
   const warnings = captureWarnings()
   const { api, list, step } = await startCluster({ maxPods: 600 })
   const template = podTemplate('web')
