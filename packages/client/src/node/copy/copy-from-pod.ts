@@ -23,8 +23,8 @@ const OTHER_MESSAGE = /: (socket ignored|(error exit delayed from|Exiting with f
  * that are not UTF-8, and entries that would be written through a local link. Hard links become separate files. If `from`
  * itself is a symbolic link, as a mounted ConfigMap's files are, it is followed. The size of a copy is not limited.
  *
- * Names that Windows forbids are skipped there. If the local file system ignores case, the second of the files `A` and `a`
- * is skipped.
+ * Within a directory, names that Windows forbids are skipped there. If the local file system ignores case, the second of
+ * the files `A` and `a` is skipped. That needs a file system whose inode numbers identify its files.
  *
  * A new file gets the permissions of its source, within the umask. An existing file keeps its own, but becomes private or
  * executable if its source is.

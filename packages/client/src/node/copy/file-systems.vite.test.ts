@@ -72,6 +72,7 @@ describe('a download to a file system that ignores case', () => {
   it.each([
     { copied: ['A'], skipped: ['a'] },
     { copied: ['ab'], skipped: ['AB', 'Ab'] },
+    { copied: ['ß'], skipped: ['ẞ'] },
     { copied: ['\u00c9'], skipped: ['e\u0301'] },
     { copied: ['A'], skipped: ['a/', 'a/b'] },
     { copied: ['A/', 'A/b'], skipped: ['a'] },
@@ -119,3 +120,8 @@ it.each([
     expect(entry!.header.mode!.toString(8)).toBe(sent)
   },
 )
+
+it.runIf(platform === 'linux').each(['A', 'A/x', 'a'])('a download does not follow a link a to %s', async (target) => {
+  fs.symlinkSync(target, join(disk.root, 'a'))
+  expect(await extract(['A/x', 'a/x'])).toEqual([{ path: '/site/a/x', reason: 'behind a local symbolic link' }])
+})

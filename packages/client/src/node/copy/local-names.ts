@@ -32,6 +32,8 @@ export class CopiedNames {
   async collides(segments: readonly string[], isDirectory: boolean): Promise<boolean> {
     let path = this.#root
     for (const [index, segment] of segments.entries()) {
+      // The extraction skips an entry behind a link, so descend only into a directory.
+      if (index > 0 && !(await ifExists(lstat(path)))?.isDirectory()) return false
       path = join(path, segment)
       const earlierPath = this.#pathsByFoldedPath.get(fold(path))
       if (earlierPath === undefined || earlierPath === path) continue
@@ -45,7 +47,7 @@ export class CopiedNames {
 }
 
 function fold(path: string): string {
-  return path.normalize().toUpperCase()
+  return path.normalize().toLowerCase().toUpperCase()
 }
 
 export function ifExists<T>(stats: Promise<T>): Promise<T | undefined> {
