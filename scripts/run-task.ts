@@ -54,6 +54,6 @@ function usage(): string {
     ...[...tasks].map(([key, { purpose, needsBuild }]) => [key, needsBuild ? `${purpose} (builds first)` : purpose]),
     ...[...sets].map(([key, names]) => [key, `Runs ${names.join(', ')}`]),
   ]
-  const lines = rows.map(([key = '', text]) => `  ${key.padEnd(16)}${text}`)
+  const lines = rows.map(([key = '', text]) => `  ${key.padEnd(18)}${text}`)
   return [`Usage: pnpm ${groupName} [--no-build] TASK [ARGUMENT]...`, ...lines].join('\n')
 }

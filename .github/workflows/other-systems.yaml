@@ -24,6 +24,9 @@ jobs:
       # Continue after a failure, so that one run shows every broken command.
       - run: npx -y pnpm@12.21.0 test
         if: ${{ !cancelled() }}
+      # The slow cases of these files depend on the system too.
+      - run: npx -y pnpm@12.21.0 test port-forward.test socket-pool.test transport/streams.test exec-plugin.test
+        if: ${{ !cancelled() }}
       - run: npx -y pnpm@12.21.0 tarballs
         if: ${{ !cancelled() }}
       - run: npx -y pnpm@12.21.0 check quick

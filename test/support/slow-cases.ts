@@ -1,4 +1,4 @@
-// A title that ends with SLOW_MARK moves one test of a quick file to the slow tier. A vitest tag could not do this,
+// SLOW_MARK in a title moves a test or a group of a quick file to the slow tier. A vitest tag could not do this,
 // because a filter on tags applies to every project of a run.
 import fs from 'node:fs'
 import { join } from 'node:path'
