@@ -47,6 +47,8 @@ function runSuite(suite: string, { base, secureBase, controlBase }: RealServer):
   const env = {
     ...process.env,
     FRESHREAD_REAL_BEHAVIOURS: '1',
+    // A file may use this server after it has closed a mock server, which would otherwise cause a warning.
+    FRESHREAD_ALLOW_CLUSTERS: secureBase,
     KUBE_API: base,
     KUBE_TLS_API: secureBase,
     KUBE_CONTROL: controlBase,
