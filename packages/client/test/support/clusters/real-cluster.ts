@@ -47,7 +47,12 @@ export function connectRealServer(collection: string): KubeServer {
         'accept-encoding': 'identity',
         'content-type': method === 'PATCH' ? request.headers.get('content-type')! : 'application/json',
       }
-      return fetch(api + pathname + search, { method, signal, headers, body: (await request.text()) || null })
+      const body = (await request.text()) || null
+      const response = await fetch(api + pathname + search, { method, signal, headers, body })
+      // A test may forward this response over HTTP/2, which forbids the headers of an HTTP/1 connection.
+      const forwarded = new Response(response.body, response)
+      for (const name of ['connection', 'keep-alive', 'transfer-encoding']) forwarded.headers.delete(name)
+      return forwarded
     },
     async close() {
       control.lag(0)
