@@ -18,6 +18,8 @@ interface TimedOutRead {
   readonly at: number
 }
 
+type ReadIdentity = Pick<TimedOutRead, 'selection' | 'version'>
+
 const timedOut = new WeakMap<object, TimedOutRead[]>()
 
 /** Remembers the backlog of a read of `key` that got the 504 or 429 of a lagging cache. */
@@ -33,16 +35,17 @@ export function takeBacklog(scope: RequestScope, key: string): CacheBacklog | un
   const now = host.clock.now()
   const reads = timedOut.get(host) ?? []
   while (reads[0] && now - reads[0].at > MAX_DELAY_MS) reads.shift()
-  const index = reads.findIndex((read) => now - read.at >= MIN_DELAY_MS && isRetryOf(read, scope, key))
+  if (reads.length === 0) return host.cacheBacklog(resource)
+  const identity = identityOf(scope, key)
+  const index = reads.findIndex((read) => now - read.at >= MIN_DELAY_MS && isRetryOf(read, identity))
   return index < 0 ? host.cacheBacklog(resource) : reads.splice(index, 1)[0]!.backlog
 }
 
-function isRetryOf(earlier: TimedOutRead, scope: RequestScope, key: string): boolean {
-  const { selection, version } = identityOf(scope, key)
+function isRetryOf(earlier: TimedOutRead, { selection, version }: ReadIdentity): boolean {
   return selection === earlier.selection && version !== '0' && ['', version].includes(earlier.version)
 }
 
-function identityOf({ query }: RequestScope, key: string): Pick<TimedOutRead, 'selection' | 'version'> {
+function identityOf({ query }: RequestScope, key: string): ReadIdentity {
   const selectors = ['labelSelector', 'fieldSelector'].map((name) => firstValue(query, name))
   return { selection: JSON.stringify([key, selectors]), version: firstValue(query, 'resourceVersion') ?? '' }
 }
