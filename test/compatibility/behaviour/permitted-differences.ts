@@ -4,7 +4,7 @@ import type { PermittedDifference } from './compare.ts'
 export const PERMITTED_DIFFERENCES: readonly PermittedDifference[] = [
   {
     kind: 'corrected result',
-    reason: "After the gate's 429, a list returns to its pin instead of waiting for the lag again",
+    reason: "After the gate's 429, a list returns to its pin instead of running out of time",
     cases: /^a list after a write; defaults; lag of 20 s with the gate/,
     changes: ['result: threw KubeError -> succeeded'],
   },

@@ -78,10 +78,8 @@ export function isLost(pair: Pair, marginMs: number): boolean {
 /** Whether a read that must be consistent misses a write that any client had finished before it. */
 function missesWrite({ program, step, session, unpinned, overlapping, exchanges, sinceWriteMs }: Pair): boolean {
   const mayPin = step.read === 'cached list' || (!program.isResilient && sinceWriteMs <= PIN_WINDOW_MS)
-  const mayResume = step.read === 'cached list' || hasPinned504(exchanges)
-  const pins = ['pin', 'any', ...(mayResume ? ['resumed pin'] : [])]
   const isFromPin = exchanges.some(
-    ({ version, response }) => pins.includes(version) && [200, 404].includes(response?.status ?? 0),
+    ({ version, response }) => ['pin', 'any'].includes(version) && [200, 404].includes(response?.status ?? 0),
   )
   return [unpinned, overlapping, mayPin && isFromPin ? undefined : session].some((each) => each?.isCurrent === false)
 }
@@ -108,8 +106,10 @@ function failedUnderSteadyLag(pairs: readonly Pair[], noiseMs: number): Record<s
     faultless.filter((pair) => {
       const nextWriteMs = followsNextWrite(pair) ? BUSY_INTERVAL_MS : 0
       const droppedMs = pair.exchanges.find(({ version }) => version === 'none')?.sentMs ?? nextWriteMs
-      // A read returns to a pin that got a 504, so it loses at most the time of its consistent attempt.
-      const pinMs = Math.min(droppedMs, hasPinned504(pair.exchanges) ? PINNED_ATTEMPT_MS : Infinity)
+      // A read that returns to its pin loses at most the time of its consistent attempt. A busy session's list returns at
+      // once, and any other read whose pin got a 504 must return rather than fail.
+      const mustResume = followsNextWrite(pair) || (hasPinned504(pair.exchanges) && pair.session.outcome !== 'fresh')
+      const pinMs = Math.min(droppedMs, mustResume ? PINNED_ATTEMPT_MS : Infinity)
       const withoutPin = [pair.unpinned, pair.overlapping]
       return (
         isWrong(pair.session, pinMs + readMs, pair) || withoutPin.some((each) => each && isWrong(each, readMs, pair))

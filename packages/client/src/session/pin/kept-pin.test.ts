@@ -128,18 +128,38 @@ describe('after the 429 of a lagging cache', () => {
   })
 
   it.each([
-    ['a read at version 0 returns to its pin', POLL, 7],
-    ['a plain read that skipped its pin stays consistent', LIST, 20],
-  ])('%s', async (_, url, version) => {
+    ['resilient', { resilient: true }, {}],
+    ['a timeout', {}, { timeoutMs: 15_000 }],
+    ['a signal', {}, { signal: new AbortController().signal }],
+  ])("a list at version 0 with %s includes another client's earlier write", async (_, session, options) => {
+    const { clock, maps, others, server, timed } = await startLagging(10_000, { server: GATE, session })
+    await maps.create(GENERATED)
+    await clock.step(700)
+    const foreign = await others.create(GENERATED)
+    const { value } = await timed(maps.list({ resourceVersion: '0', ...options }).all())
+    expect(value?.items).toContainEqual(foreign)
+    expect(server.journal.reads().at(-1)).toMatchObject({ stale: false })
+  })
+
+  it('a read with time left stays consistent under a growing lag', async () => {
+    const { maps, others, server, timed } = await startLagging(9000, { server: GATE })
+    await maps.create(GENERATED)
+    server.control.lag(18_000)
+    const foreign = await others.create(GENERATED)
+    const { value } = await timed(maps.list({ signal: new AbortController().signal }).all())
+    expect(value?.items).toContainEqual(foreign)
+  })
+
+  it.each([POLL, LIST])('a read of %s that skipped its pin stays consistent', async (url) => {
     const { fetch, clock, queries } = await start([NAMES_20, NOT_YET, LISTED], { pinTimeoutMs: 0 })
     await after(clock, 8000, fetch(url))
-    expect(queries().slice(1)).toEqual(['', listAt(version), listAt(version)])
+    expect(queries().slice(1)).toEqual(['', listAt(20), listAt(20)])
   })
 
   it('a read does not return to a pin that is newer than the named version', async () => {
-    const { fetch, clock, queries } = await start([NAMES_20, configMap('a', '25'), LISTED], { pinTimeoutMs: 0 })
-    const read = fetch(POLL)
-    await clock.step(1000)
+    const { fetch, clock, queries } = await start([NOT_YET, NAMES_20, configMap('a', '25'), LISTED])
+    const read = fetch(LIST, { signal: new AbortController().signal })
+    await clock.step(5000)
     await fetch(LIST, write)
     await after(clock, 3000, read)
     expect(queries().at(-1)).toBe(listAt(20))
@@ -183,14 +203,10 @@ describe('after the 429 of a lagging cache', () => {
 })
 
 it("the mock's journal does not blame a resumed pin for a later write", async () => {
-  const { clock, maps, others, server, timed } = await startLagging(6000, {
-    server: GATE,
-    session: { resilient: true },
-  })
+  const { clock, maps, others, server, timed } = await startLagging(20_000, { server: GATE })
   await maps.create(GENERATED)
-  await server.load({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'other' } })
-  clock.setTimeout(() => void others.create(GENERATED), 1000)
-  await timed(maps.list({ resourceVersion: '0' }).all())
+  clock.setTimeout(() => void others.create(GENERATED), 12_000)
+  await timed(maps.list().all())
   expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: false })
 })
 

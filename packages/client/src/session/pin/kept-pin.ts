@@ -8,11 +8,15 @@
 // `pinWindowMs` therefore makes the read consistent, as it does without a kept pin.
 import { elapsedMs } from '../../lib/instant.ts'
 import { lastSequence } from '../../lib/sequence.ts'
-import { ANY_VERSION, isOlder, newerOf } from '../../protocol/resource-version.ts'
+import { isOlder, newerOf } from '../../protocol/resource-version.ts'
 import type { CallTime } from '../../retry/call-time.ts'
+import { STALLED_ATTEMPT_MS } from '../../retry/time-left.ts'
 import type { Address, ReadStart } from '../tracker/scope-tree.ts'
 import type { ReadRequirement, VersionTracker } from '../tracker/version-tracker.ts'
 import type { Plan, PlanInput } from './read-planner.ts'
+
+/** At least one whole attempt fits in this last part of a call's time. */
+const LAST_CHANCE_MS = 2 * STALLED_ATTEMPT_MS
 
 export interface KeptPinInput extends PlanInput {
   readonly time: CallTime
@@ -43,10 +47,16 @@ export class KeptPin {
     return isRaised ? { ...required, version: version! } : required
   }
 
-  /** Whether the pin may replace a consistent read that the server has refused. */
+  /**
+   * Whether the pin may replace a consistent read that the server has refused. Only the session's next write proves
+   * that the result has other clients' earlier writes. `#caughtUpAt` is an estimate, so it is a last resort.
+   */
   get isResumable(): boolean {
-    if (this.#read.request.query.get('resourceVersion') === ANY_VERSION) return true
-    return !!this.version && (!!this.#start.version || this.#read.time.now >= this.#caughtUpAt)
+    if (!this.version) return false
+    if (this.#start.version) return true
+    const { time } = this.#read
+    const leftMs = Math.min(time.budget.timeoutMs, time.budget.maxWaitMs) - time.elapsedMs
+    return leftMs <= LAST_CHANCE_MS && time.now >= this.#caughtUpAt
   }
 
   /**

@@ -55,12 +55,14 @@ it('with pinTimeoutMs: Infinity, only the first poll waits', async () => {
   expect(await poll(6)).toEqual([6000, 0, 0, 0, 0, 0])
 })
 
-it('polls return to the cache after one that resumed its pin', async () => {
+it('polls return to the cache with the first probe after the session stops writing', async () => {
   const { maps, others, poll } = await start(GATE)
   for (let round = 0; round < 4; round++) {
     await maps.create(GENERATED)
     await others.create(GENERATED)
     await poll(1)
   }
+  // Probes are at most a minute apart, and each slow poll takes eight seconds with its pause.
+  await poll(8)
   expect(await poll(3)).toEqual([0, 0, 0])
 })

@@ -80,10 +80,7 @@ export class ReadPinning {
     return planRead(input, followsWrites ? input.tracker.requiredFreshness(input.address) : this.kept.required)
   }
 
-  /**
-   * The dropped pin, if the read may return to it when the server refuses to read etcd. A plain read whose pin never got
-   * a 504 must stay consistent.
-   */
+  /** The dropped pin, if the read may return to it when the server refuses to read etcd. */
   get resumablePin(): string | undefined {
     return this.dropReason && this.kept.isResumable ? pinOf(planRead(this.#input, this.kept.required)) : undefined
   }
