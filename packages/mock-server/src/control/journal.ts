@@ -41,8 +41,9 @@ export interface JournalEntry extends RequestAttributes {
    * that was committed before the request. A cache that is behind only because etcd is slow does not set this flag.
    *
    * Never true for a watch, for a list with `resourceVersionMatch=Exact`, or for the retry of a consistent read at the
-   * version that this server's 429 has named. If a read is repeated one to five seconds after a lagging cache's 504 or
-   * 429, only changes from before its first attempt count.
+   * version that this server's 429 has named. If a read is retried after its version got a 504, only changes from before
+   * its first attempt count. A read counts as that retry if it has the same path and selectors, asks for no older
+   * version, and arrives within a few seconds after the `Retry-After`.
    */
   stale?: boolean
   /** Milliseconds until the response headers. */

@@ -1,4 +1,5 @@
 import { interpretGetError } from '@freshread/core'
+import { isNotFound } from '@freshread/core/apiserver'
 import { firstValue } from '../../wire/query.ts'
 import { keyOf } from '../../resources/storage-key.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
@@ -10,15 +11,15 @@ export async function get(scope: RequestScope): Promise<VerbResult> {
   const { resource, namespace, name, trace, signal } = scope
   const resourceVersion = firstValue(scope.query, 'resourceVersion') ?? ''
   const key = keyOf(resource, namespace, name)
-  const checkStale = beginStaleCheck(scope, { key, recursive: false, canBeStale: resourceVersion !== '' })
+  const checkStale = resourceVersion === '' ? undefined : beginStaleCheck(scope, { key, recursive: false })
   try {
     const object = await scope.host.storageOf(resource).get(key, { resourceVersion, trace, signal })
-    checkStale()
+    checkStale?.()
     return { type: 'object', code: 200, object }
   } catch (cause) {
     recordNamedVersion(scope, key, cause)
     const error = interpretGetError(cause, resource, name)
-    checkStale(error)
+    if (isNotFound(error)) checkStale?.()
     throw error
   }
 }

@@ -31,7 +31,7 @@ export async function listObjects(
   const resourceVersion = storageVersion(scope, options)
   const { resourceVersionMatch } = options
   const canBeStale = acceptsAnyNewer(options)
-  const checkStale = beginStaleCheck(scope, { key, recursive, predicate, canBeStale })
+  const checkStale = canBeStale ? beginStaleCheck(scope, { key, recursive, predicate }) : undefined
   const storage = selectingStorage(scope.host.storageOf(resource), resource, predicate)
   try {
     const result = await storage.getList(key, {
@@ -42,12 +42,11 @@ export async function listObjects(
       trace,
       signal,
     })
-    checkStale()
+    checkStale?.()
     if (canBeStale) scope.host.expiredVersions?.allow(resource, Number(result.resourceVersion))
     return result
   } catch (error) {
     recordNamedVersion(scope, key, error)
-    checkStale(error)
     throw interpretListError(error, resource)
   }
 }

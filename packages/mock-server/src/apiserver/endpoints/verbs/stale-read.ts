@@ -1,15 +1,11 @@
-import { type KeyValue, type SelectionPredicate, isTooLargeResourceVersion } from '@freshread/core'
-import { isNotFound } from '@freshread/core/apiserver'
+import type { KeyValue, SelectionPredicate } from '@freshread/core'
 import type { RequestScope } from '../../request/scope.ts'
 import { takeNamedVersion } from './named-versions.ts'
-import { recordTimedOutRead, takeBacklog } from './timed-out-reads.ts'
 
 /** The storage key or key prefix that a read covers, and the read's selectors. */
 interface ReadRange {
   readonly key: string
   readonly recursive: boolean
-  /** Whether the read accepts any state at or after its resourceVersion. */
-  readonly canBeStale: boolean
   readonly predicate?: SelectionPredicate
 }
 
@@ -17,12 +13,13 @@ interface ReadRange {
  * Detects a stale read from the watch cache. A read is stale if the cache lacks a change that affects the result and
  * was committed before the read began.
  *
- * Call this before a read. Afterwards, call the returned function with the read's error,
- * if any. It sets `trace.stale`.
+ * Call this before a read that has a resourceVersion. After the read has produced data or a 404, call the returned
+ * function, which sets `trace.stale`. Returns `undefined` if no changes are being held back from the cache.
  */
-export function beginStaleCheck(scope: RequestScope, range: ReadRange): (error?: unknown) => void {
-  const { resource, trace } = scope
-  const backlog = takeBacklog(scope, range.key)
+export function beginStaleCheck(scope: RequestScope, range: ReadRange): (() => void) | undefined {
+  const { host, resource, trace } = scope
+  const backlog = trace.firstAttempt ? trace.firstAttempt.backlog : host.cacheBacklog(resource)
+  if (backlog === undefined) return undefined
   const key = `/registry${range.key}`
   const isInRange = (other: string): boolean => (range.recursive ? other.startsWith(`${key}/`) : other === key)
   // If the resource has a conversion webhook, ignore the selectors and assume that every change in the key range
@@ -30,16 +27,14 @@ export function beginStaleCheck(scope: RequestScope, range: ReadRange): (error?:
   const predicate = resource.conversion === undefined ? range.predicate : undefined
   const isSelected = (version: KeyValue | undefined): boolean => {
     try {
-      return version !== undefined && (predicate?.matches(backlog!.decode(version.value)) ?? true)
+      return version !== undefined && (predicate?.matches(backlog.decode(version.value)) ?? true)
     } catch {
       // An object that cannot be decoded would make an up-to-date read fail, so it counts as affecting the result.
       return true
     }
   }
-  return (error) => {
-    if (isTooLargeResourceVersion(error) || trace.fallback === 'skipped') recordTimedOutRead(scope, range.key, backlog)
-    if (!range.canBeStale || (error && !isNotFound(error))) return
-    if (trace.source !== 'cache' || takeNamedVersion(scope, range.key) || !backlog) return
+  return () => {
+    if (trace.source !== 'cache' || takeNamedVersion(scope, range.key)) return
     const changes = new Map<string, { cached: KeyValue | undefined; stored: KeyValue | undefined }>()
     for (const { type, kv, previous } of backlog.remaining()) {
       if (!isInRange(kv.key)) continue
