@@ -70,7 +70,10 @@ export interface SessionEvents {
    * emits this event, with a `delayMs` of 0.
    */
   wait: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
-  /** A read drops its pin. A get or list is then sent as a consistent read, and a watch with `resourceVersion=0`. */
+  /**
+   * A read drops its pin. A get or list is then sent as a consistent read, and a watch with `resourceVersion=0`.
+   * The reason is `behind` whenever the pin's time has run out, even if an outage has used that time.
+   */
   unpin: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
   /**
    * A consistent read returned an older version than the session had already seen, as happens after an etcd restore.

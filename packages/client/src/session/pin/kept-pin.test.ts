@@ -110,13 +110,13 @@ describe('after a 504', () => {
 })
 
 describe('after the 429 of a lagging cache', () => {
-  it('a list that has dropped its pin takes about the lag', async () => {
+  it('a list that has dropped its pin returns to it before its timeout', async () => {
     const { maps, others, timed, keepWriting } = await startLagging(20_000, { server: GATE })
     await keepWriting(others)
     const created = await maps.create(GENERATED)
     const { value, ms } = await timed(maps.list({ timeoutMs: 30_000 }).all())
     expect(value?.items).toContainEqual(created)
-    expect(ms).toBeLessThanOrEqual(24_000)
+    expect(ms).toBeLessThanOrEqual(27_000)
   })
 
   it.each([0, 700, 5000, 9000])("a plain list includes another client's write from %d ms after its own", async (ms) => {
@@ -141,13 +141,42 @@ describe('after the 429 of a lagging cache', () => {
     expect(server.journal.reads().at(-1)).toMatchObject({ stale: false })
   })
 
-  it('a read with time left stays consistent under a growing lag', async () => {
-    const { maps, others, server, timed } = await startLagging(9000, { server: GATE })
+  it.each([
+    [9000, 18_000, { signal: new AbortController().signal }],
+    [5000, 9000, { timeoutMs: 15_000 }],
+    [21_000, 25_000, {}],
+  ])('a read with time left stays consistent if the lag grows from %d to %d ms', async (from, to, options) => {
+    const { maps, others, server, timed } = await startLagging(from, { server: GATE })
     await maps.create(GENERATED)
-    server.control.lag(18_000)
+    server.control.lag(to)
     const foreign = await others.create(GENERATED)
-    const { value } = await timed(maps.list({ signal: new AbortController().signal }).all())
+    const { value } = await timed(maps.list(options).all())
     expect(value?.items).toContainEqual(foreign)
+  })
+
+  it('a shared read stays consistent while any caller has time left', async () => {
+    const { maps, others, server, session, timed } = await startLagging(5000, { server: GATE })
+    await maps.create(GENERATED)
+    server.control.lag(13_000)
+    const foreign = await others.create(GENERATED)
+    const lists = [maps.list({ timeoutMs: 15_000, maxWaitMs: 30_000 }).all(), maps.list({ maxWaitMs: 30_000 }).all()]
+    const { value } = await timed(Promise.all(lists))
+    expect(session.stats().shared).toBe(1)
+    expect(value?.[1]?.items).toContainEqual(foreign)
+  })
+
+  it.each([
+    ['patch', 500],
+    ['create', 8500],
+  ])('a %s and a consistent list at %d ms do not fail an earlier list', async (verb, listAtMs) => {
+    const { clock, maps, others, timed, keepWriting } = await startLagging(13_000, { server: GATE })
+    await keepWriting(others)
+    await maps.create({ metadata: { name: 'a' } })
+    const first = maps.list({ maxWaitMs: 15_000 }).all()
+    await clock.step(400)
+    await (verb === 'patch' ? maps.patch('a', { data: { by: 'me' } }, 'merge') : maps.create(GENERATED))
+    await clock.step(listAtMs - 400)
+    expect((await timed(Promise.all([first, maps.list({ consistent: true }).all()]))).error).toBeUndefined()
   })
 
   it.each([POLL, LIST])('a read of %s that skipped its pin stays consistent', async (url) => {
@@ -200,36 +229,4 @@ describe('after the 429 of a lagging cache', () => {
     // The last request is the check for a rewind.
     expect(queries().at(-2)).toBe(expected)
   })
-})
-
-it("the mock's journal does not blame a resumed pin for a later write", async () => {
-  const { clock, maps, others, server, timed } = await startLagging(20_000, { server: GATE })
-  await maps.create(GENERATED)
-  clock.setTimeout(() => void others.create(GENERATED), 12_000)
-  await timed(maps.list().all())
-  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: false })
-})
-
-it.each([
-  ['precedes the Retry-After', 0, {}],
-  ['comes long after the Retry-After', 5500, {}],
-  ['has another selector', 1000, { labelSelector: '!absent' }],
-])("the mock's journal does not take a read for a retry if it %s", async (_, delayMs, options) => {
-  const { clock, maps, others, server, timed } = await startLagging(5000 + delayMs / 2)
-  const at = { resourceVersion: (await others.create(GENERATED)).metadata.resourceVersion!, maxWaitMs: 0 }
-  await timed(maps.list(at).all())
-  await others.create(GENERATED)
-  await clock.step(delayMs)
-  await timed(maps.list({ ...at, ...options }).all())
-  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
-})
-
-it.each([0, 4500])("the mock's journal accepts a busy session's concurrent lists at a latency of %d ms", async (ms) => {
-  const { clock, maps, server, timed, keepWriting } = await startLagging(9000, { server: GATE })
-  server.control.latency(ms, { method: 'GET' })
-  await keepWriting(maps)
-  const pinned = maps.list().all()
-  await clock.step(3500)
-  await timed(Promise.all([pinned, maps.list({ consistent: true }).all()]))
-  expect(server.journal.reads().filter(({ stale }) => stale)).toEqual([])
 })

@@ -10,13 +10,13 @@ import { elapsedMs } from '../../lib/instant.ts'
 import { lastSequence } from '../../lib/sequence.ts'
 import { isOlder, newerOf } from '../../protocol/resource-version.ts'
 import type { CallTime } from '../../retry/call-time.ts'
-import { STALLED_ATTEMPT_MS } from '../../retry/time-left.ts'
+import { SERVER_WAIT_MS } from '../../retry/time-left.ts'
 import type { Address, ReadStart } from '../tracker/scope-tree.ts'
 import type { ReadRequirement, VersionTracker } from '../tracker/version-tracker.ts'
 import type { Plan, PlanInput } from './read-planner.ts'
 
-/** At least one whole attempt fits in this last part of a call's time. */
-const LAST_CHANCE_MS = 2 * STALLED_ATTEMPT_MS
+/** The server's wait, and its Retry-After with the most jitter. */
+const ATTEMPT_INTERVAL_MS = SERVER_WAIT_MS + 1500
 
 export interface KeptPinInput extends PlanInput {
   readonly time: CallTime
@@ -33,10 +33,13 @@ export class KeptPin {
   readonly #start: ReadStart = { tick: this.#startTick }
   /** When a steadily lagging cache has every write from before that start. */
   #caughtUpAt = Infinity
+  /** Of the calls that share the request, the one that ends last. */
+  #time: CallTime
   #pinnedReads: Set<ReadStart> | undefined
 
   constructor(read: KeptPinInput) {
     this.#read = read
+    this.#time = read.time
   }
 
   /** The tracker's requirement, lowered to the kept version. */
@@ -53,10 +56,12 @@ export class KeptPin {
    */
   get isResumable(): boolean {
     if (!this.version) return false
-    if (this.#start.version) return true
-    const { time } = this.#read
-    const leftMs = Math.min(time.budget.timeoutMs, time.budget.maxWaitMs) - time.elapsedMs
-    return leftMs <= LAST_CHANCE_MS && time.now >= this.#caughtUpAt
+    return !!this.#start.version || (this.isLastAttempt && this.#time.now >= this.#caughtUpAt)
+  }
+
+  /** Whether the call may have no time for another attempt after one that starts now. */
+  get isLastAttempt(): boolean {
+    return leftMs(this.#time) < ATTEMPT_INTERVAL_MS
   }
 
   /**
@@ -64,7 +69,7 @@ export class KeptPin {
    * would then go back in time.
    */
   get isOvertaken(): boolean {
-    if (!this.version) return false
+    if (!this.version || !this.#start.version) return false
     const { pin, consistentListTick } = this.#read.tracker.scopes.resolve(this.#read.address).resource
     return isOlder(this.version, pin) && consistentListTick > this.#startTick
   }
@@ -87,10 +92,15 @@ export class KeptPin {
   }
 
   /** Raises or removes the kept version for a caller that joins the request, and would otherwise have sent `plan`. */
-  include({ resourceVersion }: Plan): void {
+  include({ resourceVersion }: Plan, time: CallTime): void {
+    if (leftMs(time) > leftMs(this.#time)) this.#time = time
     this.version &&= resourceVersion && newerOf(this.version, resourceVersion)
     this.#start.tick = lastSequence()
     this.#start.version = undefined
     this.#caughtUpAt = Infinity
   }
+}
+
+function leftMs({ budget, elapsedMs: usedMs }: CallTime): number {
+  return Math.min(budget.timeoutMs, budget.maxWaitMs) - usedMs
 }

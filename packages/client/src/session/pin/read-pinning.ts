@@ -76,7 +76,8 @@ export class ReadPinning {
     if (why === 'needs-limit') return { url: withResourceVersion(input.url, undefined), resourceVersion: undefined }
     if (why) return planRead(input, CONSISTENT)
     // A get soon falls back to etcd, as do later gets. At the kept pin, it could return an older object after them.
-    const followsWrites = input.request.verb === 'get' && input.settings.fallback === 'unpin'
+    // So could an overtaken list that has no time to drop its pin.
+    const followsWrites = input.settings.fallback === 'unpin' && (input.request.verb === 'get' || this.kept.isOvertaken)
     return planRead(input, followsWrites ? input.tracker.requiredFreshness(input.address) : this.kept.required)
   }
 
@@ -90,7 +91,7 @@ export class ReadPinning {
     if (!pinOf(plan) || pinOf(plan) === ANY_VERSION) return NO_LIMITS
     this.kept.open()
     const isOvertaken = this.#input.request.verb === 'list' && this.#mayBypass(plan) && this.kept.isOvertaken
-    const situation = this.observe({ kind: isOvertaken ? 'overtaken' : 'sending' }, plan)
+    const situation = this.observe({ kind: isOvertaken && !this.kept.isLastAttempt ? 'overtaken' : 'sending' }, plan)
     if (this.#pin.name === 'probing') this.observer.record('probe-sent', plan, this.#input.time.now)
     return attemptLimits(this.#pin, situation)
   }

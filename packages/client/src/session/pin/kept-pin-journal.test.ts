@@ -1,0 +1,71 @@
+import { expect, it } from 'vitest'
+import { GATE, GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
+
+it("the mock's journal does not blame a resumed pin for a later write", async () => {
+  const { clock, maps, others, server, timed } = await startLagging(20_000, { server: GATE })
+  await maps.create(GENERATED)
+  clock.setTimeout(() => void others.create(GENERATED), 12_000)
+  await timed(maps.list().all())
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: false })
+})
+
+it.each([
+  ['precedes the Retry-After', 0, {}],
+  ['comes long after the Retry-After', 5500, {}],
+  ['has another selector', 1000, { labelSelector: '!absent' }],
+])("the mock's journal does not take a read for a retry if it %s", async (_, delayMs, options) => {
+  const { clock, maps, others, server, timed } = await startLagging(5000 + delayMs / 2)
+  const at = { resourceVersion: (await others.create(GENERATED)).metadata.resourceVersion!, maxWaitMs: 0 }
+  await timed(maps.list(at).all())
+  await others.create(GENERATED)
+  await clock.step(delayMs)
+  await timed(maps.list({ ...at, ...options }).all())
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
+})
+
+it.each([0, 4500])("the mock's journal accepts a busy session's concurrent lists at a latency of %d ms", async (ms) => {
+  const { clock, maps, server, timed, keepWriting } = await startLagging(9000, { server: GATE })
+  server.control.latency(ms, { method: 'GET' })
+  await keepWriting(maps)
+  const pinned = maps.list().all()
+  await clock.step(3500)
+  await timed(Promise.all([pinned, maps.list({ consistent: true }).all()]))
+  expect(server.journal.reads().filter(({ stale }) => stale)).toEqual([])
+})
+
+it.each([
+  ['an injected 504', 800, 0, { status: 504, cause: 'ResourceVersionTooLarge' }],
+  ['a 504 and a long Retry-After', 8000, 3500, { status: 429, retryAfterSeconds: 8 }],
+  ['a 504 and a 503', 8000, 3500, { status: 503 }],
+] as const)("the mock's journal accepts a busy session's list after %s", async (_, lagMs, faultMs, fault) => {
+  const { clock, maps, server, timed, keepWriting } = await startLagging(lagMs)
+  await maps.create(GENERATED)
+  const fail = () => server.control.failNext({ ...fault, match: { verb: 'list' } })
+  if (faultMs) clock.setTimeout(fail, faultMs)
+  else fail()
+  clock.setTimeout(() => void keepWriting(maps), 500)
+  await timed(maps.list().all())
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: false })
+})
+
+it.each([1500, 4000, 4500])("the mock's journal accepts a busy session's lists that start %d ms apart", async (ms) => {
+  const { clock, maps, server, timed, keepWriting } = await startLagging(8000, { server: GATE })
+  await keepWriting(maps)
+  const first = maps.list().all()
+  await clock.step(ms)
+  await timed(Promise.all([first, maps.list().all()]))
+  expect(server.journal.reads({ stale: true })).toEqual([])
+})
+
+it("the mock's journal does not take a read at an older version for a retry", async () => {
+  const { clock, maps, others, server, timed } = await startLagging(0)
+  const { metadata } = await others.create({ metadata: { name: 'a' } })
+  await clock.step(100)
+  server.control.freeze()
+  const resourceVersion = (await others.create(GENERATED)).metadata.resourceVersion!
+  await timed(maps.get('a', { resourceVersion, maxWaitMs: 0 }))
+  await others.patch('a', { data: { by: 'other' } }, 'merge')
+  await clock.step(1000)
+  await timed(maps.get('a', { resourceVersion: metadata.resourceVersion! }))
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
+})
