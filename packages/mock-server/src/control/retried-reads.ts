@@ -23,7 +23,7 @@ interface ExpectedRetry {
   /** The version of the latest attempt, or `undefined` if that was consistent. */
   readonly version: number | undefined
   readonly dueAt: number
-  readonly expiresAt: number
+  readonly overdueAt: number
 }
 
 export class RetriedReads {
@@ -39,17 +39,18 @@ export class RetriedReads {
     if ((entry.verb !== 'get' && entry.verb !== 'list') || entry.resourceVersion === '0') return undefined
     const version = entry.resourceVersion ? Number(entry.resourceVersion) : undefined
     const retried = this.#find(call, version, entry.time)
-    // A read at another version may come from another caller, so the real retry stays expected until this one succeeds.
+    // A read at another version may come from another caller, so the real retry stays expected for now.
     if (retried && retried.version === version) this.#remove(retried)
     if (retried) call.trace.firstAttempt = retried.first
     const first = retried?.first ?? (version && { version, backlog: this.#backlogOf(call.info) })
     if (!first) return undefined
     return ({ status, headers }) => {
       const continues = retried ? status === 408 || status >= 429 : status === 504
-      if (!continues) return retried && this.#remove(retried)
       const now = entry.time + entry.durationMs
+      if (retried && (!continues || now > retried.overdueAt)) this.#remove(retried)
+      if (!continues) return
       const delayMs = 1000 * (Number(headers['retry-after']) || 0)
-      const times = { dueAt: now + delayMs - EARLY_MS, expiresAt: now + MAX_JITTER * delayMs + LATE_MS }
+      const times = { dueAt: now + delayMs - EARLY_MS, overdueAt: now + MAX_JITTER * delayMs }
       this.#expected.push({ selection: selectionOf(call), first, version, ...times })
       if (this.#expected.length > MAX_EXPECTED) this.#expected.shift()
     }
@@ -57,7 +58,7 @@ export class RetriedReads {
 
   #find(call: RequestContext, version: number | undefined, now: number): ExpectedRetry | undefined {
     if (this.#expected.length === 0) return undefined
-    this.#expected = this.#expected.filter(({ expiresAt }) => now <= expiresAt)
+    this.#expected = this.#expected.filter(({ overdueAt }) => now <= overdueAt + LATE_MS)
     const selection = selectionOf(call)
     const candidates = this.#expected.filter((each) => each.selection === selection)
     // A client that falls back to a consistent read does not wait first.
