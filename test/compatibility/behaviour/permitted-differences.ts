@@ -3,12 +3,6 @@ import type { PermittedDifference } from './compare.ts'
 /** How today's packages may differ from the last release. Recording a release empties this list. */
 export const PERMITTED_DIFFERENCES: readonly PermittedDifference[] = [
   {
-    kind: 'corrected result',
-    reason: "After the gate's 429, a list returns to its pin instead of running out of time",
-    cases: /^a list after a write; defaults; lag of 20 s with the gate/,
-    changes: ['result: threw KubeError -> succeeded'],
-  },
-  {
     kind: 'trade-off',
     reason: 'A later page outlasts a lag, so the same 504 comes later from a frozen cache',
     upgradeRow: 'comes later if the cache never reaches it',

@@ -106,10 +106,8 @@ function failedUnderSteadyLag(pairs: readonly Pair[], noiseMs: number): Record<s
     faultless.filter((pair) => {
       const nextWriteMs = followsNextWrite(pair) ? BUSY_INTERVAL_MS : 0
       const droppedMs = pair.exchanges.find(({ version }) => version === 'none')?.sentMs ?? nextWriteMs
-      // A read that returns to its pin loses at most the time of its consistent attempt. A busy session's list returns at
-      // once, and any other read whose pin got a 504 must return rather than fail.
-      const mustResume = followsNextWrite(pair) || (hasPinned504(pair.exchanges) && pair.session.outcome !== 'fresh')
-      const pinMs = Math.min(droppedMs, mustResume ? PINNED_ATTEMPT_MS : Infinity)
+      // A busy session's list returns to its pin, so it loses at most the time of its consistent attempt.
+      const pinMs = Math.min(droppedMs, followsNextWrite(pair) ? PINNED_ATTEMPT_MS : Infinity)
       const withoutPin = [pair.unpinned, pair.overlapping]
       return (
         isWrong(pair.session, pinMs + readMs, pair) || withoutPin.some((each) => each && isWrong(each, readMs, pair))

@@ -4,6 +4,7 @@ import { GATE, GENERATED, startLagging } from '../../../test/support/clusters/la
 it("the mock's journal does not blame a resumed pin for a later write", async () => {
   const { clock, maps, others, server, timed } = await startLagging(20_000, { server: GATE })
   await maps.create(GENERATED)
+  clock.setTimeout(() => void maps.create(GENERATED), 1000)
   clock.setTimeout(() => void others.create(GENERATED), 12_000)
   await timed(maps.list().all())
   expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: false })
@@ -67,5 +68,14 @@ it("the mock's journal does not take a read at an older version for a retry", as
   await others.patch('a', { data: { by: 'other' } }, 'merge')
   await clock.step(1000)
   await timed(maps.get('a', { resourceVersion: metadata.resourceVersion! }))
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
+})
+
+it("the mock's journal expects no retry after a 504, a 429 and a success", async () => {
+  const { clock, maps, others, server, timed } = await startLagging(7000, { server: GATE })
+  const resourceVersion = (await maps.create(GENERATED)).metadata.resourceVersion!
+  clock.setTimeout(() => void others.create(GENERATED), 6000)
+  await timed(maps.list({ timeoutMs: 15_000 }).all())
+  await timed(maps.list({ resourceVersion }).all())
   expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
 })

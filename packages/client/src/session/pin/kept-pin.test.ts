@@ -110,22 +110,26 @@ describe('after a 504', () => {
 })
 
 describe('after the 429 of a lagging cache', () => {
-  it('a list that has dropped its pin returns to it before its timeout', async () => {
-    const { maps, others, timed, keepWriting } = await startLagging(20_000, { server: GATE })
+  it.each([{ resilient: true }, { pinTimeoutMs: 250 }])('a list with %j takes about the lag', async (session) => {
+    const { maps, others, timed, keepWriting } = await startLagging(20_000, { server: GATE, session })
     await keepWriting(others)
     const created = await maps.create(GENERATED)
     const { value, ms } = await timed(maps.list({ timeoutMs: 30_000 }).all())
     expect(value?.items).toContainEqual(created)
-    expect(ms).toBeLessThanOrEqual(27_000)
+    expect(ms).toBeLessThanOrEqual(21_000)
   })
 
-  it.each([0, 700, 5000, 9000])("a plain list includes another client's write from %d ms after its own", async (ms) => {
-    const { clock, maps, others, timed, keepWriting } = await startLagging(21_000 + ms / 2, { server: GATE })
-    await maps.create(GENERATED)
-    await clock.step(ms)
-    const foreign = await keepWriting(others)
-    expect((await timed(maps.list({ timeoutMs: 30_000 }).all())).value?.items).toContainEqual(foreign)
-  })
+  it.each([0, 700, 5000, 9000])(
+    "a resumed pin includes another client's write from %d ms after its own",
+    async (ms) => {
+      const { clock, maps, others, timed, keepWriting } = await startLagging(21_000 + ms / 3, { server: GATE })
+      await maps.create(GENERATED)
+      await clock.step(ms)
+      const foreign = await keepWriting(others)
+      clock.setTimeout(() => void maps.create(GENERATED), 1000)
+      expect((await timed(maps.list({ timeoutMs: 30_000 }).all())).value?.items).toContainEqual(foreign)
+    },
+  )
 
   it.each([
     ['resilient', { resilient: true }, {}],
@@ -143,9 +147,9 @@ describe('after the 429 of a lagging cache', () => {
 
   it.each([
     [9000, 18_000, { signal: new AbortController().signal }],
-    [5000, 9000, { timeoutMs: 15_000 }],
-    [21_000, 25_000, {}],
-  ])('a read with time left stays consistent if the lag grows from %d to %d ms', async (from, to, options) => {
+    [5000, 8000, { timeoutMs: 10_000 }],
+    [21_000, 28_000, {}],
+  ])("a quiet session's list stays consistent if the lag grows from %d to %d ms", async (from, to, options) => {
     const { maps, others, server, timed } = await startLagging(from, { server: GATE })
     await maps.create(GENERATED)
     server.control.lag(to)
@@ -154,15 +158,15 @@ describe('after the 429 of a lagging cache', () => {
     expect(value?.items).toContainEqual(foreign)
   })
 
-  it('a shared read stays consistent while any caller has time left', async () => {
-    const { maps, others, server, session, timed } = await startLagging(5000, { server: GATE })
-    await maps.create(GENERATED)
-    server.control.lag(13_000)
-    const foreign = await others.create(GENERATED)
-    const lists = [maps.list({ timeoutMs: 15_000, maxWaitMs: 30_000 }).all(), maps.list({ maxWaitMs: 30_000 }).all()]
-    const { value } = await timed(Promise.all(lists))
-    expect(session.stats().shared).toBe(1)
-    expect(value?.[1]?.items).toContainEqual(foreign)
+  it('a late consistent list and a delete do not fail an earlier list', async () => {
+    const { clock, maps, others, timed, keepWriting } = await startLagging(16_000, { server: GATE })
+    await keepWriting(others)
+    await maps.create({ metadata: { name: 'a' } })
+    clock.setTimeout(() => void maps.create(GENERATED), 300)
+    clock.setTimeout(() => void maps.delete('a'), 17_000)
+    const first = maps.list().all()
+    await clock.step(13_000)
+    expect((await timed(Promise.all([first, maps.list().all()]))).error).toBeUndefined()
   })
 
   it.each([

@@ -6,20 +6,13 @@
 //
 // The tracker is still asked before each attempt, and its version is only lowered. A delete, a rewind or the end of
 // `pinWindowMs` therefore makes the read consistent, as it does without a kept pin.
-import { elapsedMs } from '../../lib/instant.ts'
 import { lastSequence } from '../../lib/sequence.ts'
 import { isOlder, newerOf } from '../../protocol/resource-version.ts'
-import type { CallTime } from '../../retry/call-time.ts'
-import { SERVER_WAIT_MS } from '../../retry/time-left.ts'
 import type { Address, ReadStart } from '../tracker/scope-tree.ts'
 import type { ReadRequirement, VersionTracker } from '../tracker/version-tracker.ts'
-import type { Plan, PlanInput } from './read-planner.ts'
+import type { Plan } from './read-planner.ts'
 
-/** The server's wait, and its Retry-After with the most jitter. */
-const ATTEMPT_INTERVAL_MS = SERVER_WAIT_MS + 1500
-
-export interface KeptPinInput extends PlanInput {
-  readonly time: CallTime
+export interface KeptPinInput {
   readonly address: Address
   readonly tracker: VersionTracker
 }
@@ -31,15 +24,10 @@ export class KeptPin {
   readonly #startTick = lastSequence()
   /** The start of the latest call that shares the request. */
   readonly #start: ReadStart = { tick: this.#startTick }
-  /** When a steadily lagging cache has every write from before that start. */
-  #caughtUpAt = Infinity
-  /** Of the calls that share the request, the one that ends last. */
-  #time: CallTime
   #pinnedReads: Set<ReadStart> | undefined
 
   constructor(read: KeptPinInput) {
     this.#read = read
-    this.#time = read.time
   }
 
   /** The tracker's requirement, lowered to the kept version. */
@@ -52,16 +40,10 @@ export class KeptPin {
 
   /**
    * Whether the pin may replace a consistent read that the server has refused. Only the session's next write proves
-   * that the result has other clients' earlier writes. `#caughtUpAt` is an estimate, so it is a last resort.
+   * that the result has other clients' earlier writes.
    */
   get isResumable(): boolean {
-    if (!this.version) return false
-    return !!this.#start.version || (this.isLastAttempt && this.#time.now >= this.#caughtUpAt)
-  }
-
-  /** Whether the call may have no time for another attempt after one that starts now. */
-  get isLastAttempt(): boolean {
-    return leftMs(this.#time) < ATTEMPT_INTERVAL_MS
+    return !!this.version && !!this.#start.version
   }
 
   /**
@@ -83,24 +65,10 @@ export class KeptPin {
     this.#pinnedReads?.delete(this.#start)
   }
 
-  /** Once the cache has the pinned write, it needs as long for the remaining writes as the read began after that one. */
-  recordCacheVersion(current: string): void {
-    const { required } = this
-    if (required.kind !== 'at-least' || !required.writtenAt || isOlder(current, required.version)) return
-    const { time, calledAt } = this.#read
-    this.#caughtUpAt = Math.min(this.#caughtUpAt, time.now + elapsedMs(required.writtenAt, calledAt))
-  }
-
   /** Raises or removes the kept version for a caller that joins the request, and would otherwise have sent `plan`. */
-  include({ resourceVersion }: Plan, time: CallTime): void {
-    if (leftMs(time) > leftMs(this.#time)) this.#time = time
+  include({ resourceVersion }: Plan): void {
     this.version &&= resourceVersion && newerOf(this.version, resourceVersion)
     this.#start.tick = lastSequence()
     this.#start.version = undefined
-    this.#caughtUpAt = Infinity
   }
-}
-
-function leftMs({ budget, elapsedMs: usedMs }: CallTime): number {
-  return Math.min(budget.timeoutMs, budget.maxWaitMs) - usedMs
 }

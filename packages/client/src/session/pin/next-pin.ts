@@ -8,7 +8,7 @@ import type { Outcome } from '../../retry/classify.ts'
 import { type Step, type Timing, attemptsUnderLag } from '../../retry/policy.ts'
 import { MAYBE_STUCK_MS } from '../../retry/time-left.ts'
 import type { CacheReport } from '../tracker/cache-health.ts'
-import { pinMsLeft } from './pin-time.ts'
+import { canStartOver, pinMsLeft } from './pin-time.ts'
 
 /** How long a probe runs before a consistent read is also sent. A nearby, healthy server responds sooner. */
 const PROBE_HEAD_START_MS = 10
@@ -90,6 +90,8 @@ export function nextPin(pin: Pin, observation: Observation, situation: Situation
       return dropped(WITHOUT_RESPONSE[pin.name])
     case 'failure':
       return afterFailure(pin, observation.outcome, observation.retry, situation)
+    case 'overtaken':
+      return canStartOver(situation.verb, situation) ? dropped('overtaken') : beforeAttempt(pin, situation)
     default:
       return dropped(observation.kind)
   }

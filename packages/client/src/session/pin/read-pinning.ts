@@ -3,6 +3,7 @@
 import { hasHiddenDeadline } from '../../lib/deadline.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable } from '../../protocol/resource-version.ts'
+import type { CallTime } from '../../retry/call-time.ts'
 import { type AttemptResponse, mayBeInitializing } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
 import { type Step, type Timing, waitFor } from '../../retry/policy.ts'
@@ -21,12 +22,13 @@ import {
   nextPin,
 } from './next-pin.ts'
 import { fallbackDelayMs, pinMsLeft } from './pin-time.ts'
-import { type AttemptRequest, type Plan, isPoll, lacksLimit, pinOf, planRead } from './read-planner.ts'
+import { type AttemptRequest, type Plan, type PlanInput, isPoll, lacksLimit, pinOf, planRead } from './read-planner.ts'
 
 /** The tolerance for comparing deadlines. Calls with equal timeouts reach the session at slightly different times. */
 const CLOCK_SLACK_MS = 50
 
-interface PinningInput extends KeptPinInput {
+interface PinningInput extends KeptPinInput, PlanInput {
+  readonly time: CallTime
   readonly signal: AbortSignal | undefined
   readonly exchange: object & { readonly hasTimeout?: boolean | undefined }
 }
@@ -91,7 +93,7 @@ export class ReadPinning {
     if (!pinOf(plan) || pinOf(plan) === ANY_VERSION) return NO_LIMITS
     this.kept.open()
     const isOvertaken = this.#input.request.verb === 'list' && this.#mayBypass(plan) && this.kept.isOvertaken
-    const situation = this.observe({ kind: isOvertaken && !this.kept.isLastAttempt ? 'overtaken' : 'sending' }, plan)
+    const situation = this.observe({ kind: isOvertaken ? 'overtaken' : 'sending' }, plan)
     if (this.#pin.name === 'probing') this.observer.record('probe-sent', plan, this.#input.time.now)
     return attemptLimits(this.#pin, situation)
   }
@@ -107,7 +109,6 @@ export class ReadPinning {
     if (observation) this.observe(observation, failed.plan, { ...timing, budget: this.#input.time.initial })
     if (observation?.kind === 'cut-off') this.observer.record('lost', failed.plan, failed.sentAt)
     if (failed.facts.isTimedOut && isComparable(pinOf(failed.plan))) this.kept.version = failed.plan.resourceVersion
-    if (failed.facts.cache?.current) this.kept.recordCacheVersion(failed.facts.cache.current)
     this.observer.recordFailure(failed)
     return this.dropReason === before ? undefined : this.#stepAfterDrop(failed, retry, timing)
   }

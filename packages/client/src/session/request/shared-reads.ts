@@ -72,7 +72,7 @@ export class SharedReads {
     leader.pinning.hasHiddenTimeout ||= call.pinning.hasHiddenTimeout
     // Use the later start time, so that the leader's next attempts stay within `pinWindowMs` for both callers.
     leader.calledAt = laterOf(leader.calledAt, call.calledAt)!
-    leader.pinning.kept.include(call.plan(), call.time)
+    leader.pinning.kept.include(call.plan())
     call.context.counters.shared++
     // If this follower has a time limit, keep the request running even if the leader's caller aborts. The follower may
     // not have time to start over.
