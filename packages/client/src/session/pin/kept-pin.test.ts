@@ -158,6 +158,18 @@ describe('after the 429 of a lagging cache', () => {
     expect(value?.items).toContainEqual(foreign)
   })
 
+  it("a get includes another client's earlier change while the session creates other objects", async () => {
+    const { clock, maps, server, timed, keepWriting } = await startLagging(15_000, {
+      server: { ...GATE, emulatedVersion: '1.38' },
+    })
+    await maps.create({ metadata: { name: 'a' } })
+    await clock.step(2000)
+    const data = { by: 'other' }
+    await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data })
+    clock.setTimeout(() => void keepWriting(maps), 1000)
+    expect(await timed(maps.get('a'))).toMatchObject({ value: { data }, ms: 15_000 })
+  })
+
   it('a late consistent list and a delete do not fail an earlier list', async () => {
     const { clock, maps, others, timed, keepWriting } = await startLagging(16_000, { server: GATE })
     await keepWriting(others)

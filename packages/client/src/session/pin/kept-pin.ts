@@ -33,17 +33,17 @@ export class KeptPin {
   /** The tracker's requirement, lowered to the kept version. */
   get required(): ReadRequirement {
     const required = this.#read.tracker.requiredFreshness(this.#read.address)
-    const version = this.version && this.#start.version && newerOf(this.version, this.#start.version)
+    const version = this.sufficientVersion
     const isRaised = required.kind === 'at-least' && isOlder(version, required.version)
     return isRaised ? { ...required, version: version! } : required
   }
 
   /**
-   * Whether the pin may replace a consistent read that the server has refused. Only the session's next write proves
-   * that the result has other clients' earlier writes.
+   * A version that includes the kept pin, and every client's writes from before the read. It is unknown until the pin
+   * has got a 504 and the session has written again.
    */
-  get isResumable(): boolean {
-    return !!this.version && !!this.#start.version
+  get sufficientVersion(): string | undefined {
+    return this.version && this.#start.version && newerOf(this.version, this.#start.version)
   }
 
   /**
@@ -51,7 +51,7 @@ export class KeptPin {
    * would then go back in time.
    */
   get isOvertaken(): boolean {
-    if (!this.version || !this.#start.version) return false
+    if (!this.sufficientVersion) return false
     const { pin, consistentListTick } = this.#read.tracker.scopes.resolve(this.#read.address).resource
     return isOlder(this.version, pin) && consistentListTick > this.#startTick
   }

@@ -83,9 +83,10 @@ export class ReadPinning {
     return planRead(input, followsWrites ? input.tracker.requiredFreshness(input.address) : this.kept.required)
   }
 
-  /** The dropped pin, if the read may return to it when the server refuses to read etcd. */
+  /** The pin to which the read may return if the server refuses to read etcd. The tracker must still allow a pin. */
   get resumablePin(): string | undefined {
-    return this.dropReason && this.kept.isResumable ? pinOf(planRead(this.#input, this.kept.required)) : undefined
+    const version = this.dropReason && this.kept.sufficientVersion
+    return version && isComparable(pinOf(planRead(this.#input, this.kept.required))) ? version : undefined
   }
 
   /** Returns the time limits for the planned attempt. If this drops the pin, the caller must call `plan()` again. */
