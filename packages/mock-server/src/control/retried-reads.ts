@@ -38,15 +38,17 @@ export class RetriedReads {
   begin(call: RequestContext, entry: JournalEntry): ((response: KubeResponse) => void) | undefined {
     if ((entry.verb !== 'get' && entry.verb !== 'list') || entry.resourceVersion === '0') return undefined
     const version = entry.resourceVersion ? Number(entry.resourceVersion) : undefined
-    const retried = this.#find(call, version, entry.time)
-    // A read at another version may come from another caller, so the real retry stays expected for now.
-    if (retried && retried.version === version) this.#remove(retried)
-    if (retried) call.trace.firstAttempt = retried.first
-    const first = retried?.first ?? (version && { version, backlog: this.#backlogOf(call.info) })
+    const candidates = this.#candidates(call, version, entry.time)
+    // In doubt, assume the oldest read, so that a correct result is not marked as stale.
+    const [oldest] = candidates.map(({ first }) => first).sort((a, b) => a.version - b.version)
+    if (oldest) call.trace.firstAttempt = oldest
+    const first = oldest ?? (version && { version, backlog: this.#backlogOf(call.info) })
     if (!first) return undefined
     return ({ status, headers }) => {
-      const continues = retried ? status === 408 || status >= 429 : status === 504
+      const continues = oldest ? status === 408 || status >= 429 : status === 504
       const now = entry.time + entry.durationMs
+      const retried = candidates.find((each) => each.version === version) ?? candidates[0]
+      // This read may have come from another caller. While the cache still lags, leave time for the real retry.
       if (retried && (!continues || now > retried.overdueAt)) this.#remove(retried)
       if (!continues) return
       const delayMs = 1000 * (Number(headers['retry-after']) || 0)
@@ -56,15 +58,14 @@ export class RetriedReads {
     }
   }
 
-  #find(call: RequestContext, version: number | undefined, now: number): ExpectedRetry | undefined {
-    if (this.#expected.length === 0) return undefined
+  #candidates(call: RequestContext, version: number | undefined, now: number): ExpectedRetry[] {
+    if (this.#expected.length === 0) return []
     this.#expected = this.#expected.filter(({ overdueAt }) => now <= overdueAt + LATE_MS)
     const selection = selectionOf(call)
     const candidates = this.#expected.filter((each) => each.selection === selection)
     // A client that falls back to a consistent read does not wait first.
-    if (version === undefined) return candidates[0]
-    const due = candidates.filter(({ first, dueAt }) => now >= dueAt && version >= first.version)
-    return due.find((each) => each.version === version) ?? due[0]
+    if (version === undefined) return candidates
+    return candidates.filter(({ first, dueAt }) => now >= dueAt && version >= first.version)
   }
 
   #remove(retried: ExpectedRetry): void {

@@ -49,14 +49,17 @@ it.each([
   expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: false })
 })
 
-it.each([1500, 4000, 4500])("the mock's journal accepts a busy session's lists that start %d ms apart", async (ms) => {
-  const { clock, maps, server, timed, keepWriting } = await startLagging(8000, { server: GATE })
-  await keepWriting(maps)
-  const first = maps.list().all()
-  await clock.step(ms)
-  await timed(Promise.all([first, maps.list().all()]))
-  expect(server.journal.reads({ stale: true })).toEqual([])
-})
+it.each([1500, 2500, 4000, 4500])(
+  "the mock's journal accepts a busy session's lists that start %d ms apart",
+  async (ms) => {
+    const { clock, maps, server, timed, keepWriting } = await startLagging(8000, { server: GATE })
+    await keepWriting(maps)
+    const first = maps.list().all()
+    await clock.step(ms)
+    await timed(Promise.all([first, maps.list().all()]))
+    expect(server.journal.reads({ stale: true })).toEqual([])
+  },
+)
 
 it("the mock's journal does not take a read at an older version for a retry", async () => {
   const { clock, maps, others, server, timed } = await startLagging(0)
