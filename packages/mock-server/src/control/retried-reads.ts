@@ -47,9 +47,10 @@ export class RetriedReads {
     return ({ status, headers }) => {
       const continues = oldest ? status === 408 || status >= 429 : status === 504
       const now = entry.time + entry.durationMs
-      const retried = candidates.find((each) => each.version === version) ?? candidates[0]
+      const retried = candidates.findLast((each) => each.version === version) ?? candidates.at(-1)
       // This read may have come from another caller. While the cache still lags, leave time for the real retry.
-      if (retried && (!continues || now > retried.overdueAt)) this.#remove(retried)
+      const ended = new Set(candidates.filter((each) => now > each.overdueAt || (each === retried && !continues)))
+      this.#expected = this.#expected.filter((each) => !ended.has(each))
       if (!continues) return
       const delayMs = 1000 * (Number(headers['retry-after']) || 0)
       const times = { dueAt: now + delayMs - EARLY_MS, overdueAt: now + MAX_JITTER * delayMs }
@@ -66,10 +67,6 @@ export class RetriedReads {
     // A client that falls back to a consistent read does not wait first.
     if (version === undefined) return candidates
     return candidates.filter(({ first, dueAt }) => now >= dueAt && version >= first.version)
-  }
-
-  #remove(retried: ExpectedRetry): void {
-    this.#expected = this.#expected.filter((each) => each !== retried)
   }
 }
 

@@ -82,3 +82,12 @@ it("the mock's journal expects no retry after a 504, a 429 and a success", async
   await timed(maps.list({ resourceVersion }).all())
   expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
 })
+
+it("the mock's journal expects no retry after several fast 504s and a success", async () => {
+  const { maps, others, server, timed } = await startLagging(3000, { server: { tuning: { blockTimeout: 20 } } })
+  await maps.create(GENERATED)
+  await timed(maps.list().all())
+  await others.create(GENERATED)
+  await timed(maps.list().all())
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
+})
