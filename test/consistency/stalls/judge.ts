@@ -106,8 +106,9 @@ function failedUnderSteadyLag(pairs: readonly Pair[], noiseMs: number): Record<s
     faultless.filter((pair) => {
       const nextWriteMs = followsNextWrite(pair) ? BUSY_INTERVAL_MS : 0
       const droppedMs = pair.exchanges.find(({ version }) => version === 'none')?.sentMs ?? nextWriteMs
-      // A busy session's list returns to its pin, so it loses at most the time of its consistent attempt.
-      const pinMs = Math.min(droppedMs, followsNextWrite(pair) ? PINNED_ATTEMPT_MS : Infinity)
+      // A busy session's read returns to its pin, so it loses at most the time of its consistent attempt.
+      const mustResume = pair.step.isBusy && hasPinned504(pair.exchanges)
+      const pinMs = Math.min(droppedMs, mustResume ? PINNED_ATTEMPT_MS : Infinity)
       const withoutPin = [pair.unpinned, pair.overlapping]
       return (
         isWrong(pair.session, pinMs + readMs, pair) || withoutPin.some((each) => each && isWrong(each, readMs, pair))
