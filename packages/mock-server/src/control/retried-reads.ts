@@ -24,6 +24,8 @@ interface ExpectedRetry {
   readonly version: number | undefined
   readonly dueAt: number
   readonly overdueAt: number
+  /** After a reset, a similar read belongs to another test. */
+  readonly storageReplaced: AbortSignal
 }
 
 export class RetriedReads {
@@ -35,7 +37,11 @@ export class RetriedReads {
   }
 
   /** Sets `trace.firstAttempt` if the request is a retry. Call the returned function once `entry` is complete. */
-  begin(call: RequestContext, entry: JournalEntry): ((response: KubeResponse) => void) | undefined {
+  begin(
+    call: RequestContext,
+    entry: JournalEntry,
+    storageReplaced: AbortSignal,
+  ): ((response: KubeResponse) => void) | undefined {
     if ((entry.verb !== 'get' && entry.verb !== 'list') || entry.resourceVersion === '0') return undefined
     const version = entry.resourceVersion ? Number(entry.resourceVersion) : undefined
     const candidates = this.#candidates(call, version, entry.time)
@@ -54,14 +60,14 @@ export class RetriedReads {
       if (!continues) return
       const delayMs = 1000 * (Number(headers['retry-after']) || 0)
       const times = { dueAt: now + delayMs - EARLY_MS, overdueAt: now + MAX_JITTER * delayMs }
-      this.#expected.push({ selection: selectionOf(call), first, version, ...times })
+      this.#expected.push({ selection: selectionOf(call), first, version, storageReplaced, ...times })
       if (this.#expected.length > MAX_EXPECTED) this.#expected.shift()
     }
   }
 
   #candidates(call: RequestContext, version: number | undefined, now: number): ExpectedRetry[] {
     if (this.#expected.length === 0) return []
-    this.#expected = this.#expected.filter(({ overdueAt }) => now <= overdueAt + LATE_MS)
+    this.#expected = this.#expected.filter((each) => !each.storageReplaced.aborted && now <= each.overdueAt + LATE_MS)
     const selection = selectionOf(call)
     const candidates = this.#expected.filter((each) => each.selection === selection)
     // A client that falls back to a consistent read does not wait first.

@@ -93,7 +93,7 @@ export class HandlerChain {
     if (!('info' in call)) return call
     const startedAt = monotonicNow(clock)
     const entry = beginEntry(journal, clock, call)
-    const endRead = this.#retriedReads.begin(call, entry)
+    const endRead = this.#retriedReads.begin(call, entry, faults.effectSignal)
     const refuse = (error: unknown): KubeResponse => {
       // If an outage interrupted the request, its journal entry is already complete.
       if (entry.reason === NO_RESPONSE) return LOST_RESPONSE

@@ -91,3 +91,16 @@ it("the mock's journal expects no retry after several fast 504s and a success", 
   await timed(maps.list().all())
   expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
 })
+
+it("the mock's journal expects no retry after a reset", async () => {
+  const { clock, maps, others, server, timed } = await startLagging(5000)
+  const resourceVersion = (await others.create(GENERATED)).metadata.resourceVersion!
+  await timed(maps.list({ resourceVersion, maxWaitMs: 0 }).all())
+  await server.control.reset()
+  await maps.create(GENERATED)
+  await clock.step(1000)
+  server.control.freeze()
+  await others.create(GENERATED)
+  await timed(maps.list().all())
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
+})
