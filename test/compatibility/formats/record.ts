@@ -1,6 +1,6 @@
 // Records the stored formats of a release by running that release's own build.
 //   FRESHREAD_ETCD=$(.ci/install-etcd) node test/compatibility/formats/record.ts REVISION BUILT_CHECKOUT
-import { existsSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdirSync, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { setTimeout } from 'node:timers/promises'
 import { pathToFileURL } from 'node:url'
@@ -22,6 +22,7 @@ if (checkout === '' || etcdBinary === undefined) {
   )
 }
 
+mkdirSync(releaseFile(release, ''), { recursive: true })
 const etcd = await runEtcd(etcdBinary)
 try {
   await recordStorage(etcd.endpoint)

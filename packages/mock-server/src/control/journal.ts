@@ -41,9 +41,8 @@ export interface JournalEntry extends RequestAttributes {
    * that was committed before the request. A cache that is behind only because etcd is slow does not set this flag.
    *
    * Never true for a watch, for a list with `resourceVersionMatch=Exact`, or for the retry of a consistent read at the
-   * version that this server's 429 has named. If a read is retried after its version got a 504, only changes from before
-   * its first attempt count. A read counts as that retry if it has the same path and selectors, asks for no older
-   * version, and arrives within a few seconds after the `Retry-After`.
+   * version that this server's 429 has named. Nor is it true for a retry that a session has labelled with
+   * `freshReadRetry=true`, which lacks only changes from after its first attempt.
    */
   stale?: boolean
   /** Milliseconds until the response headers. */

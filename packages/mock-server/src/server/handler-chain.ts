@@ -12,7 +12,6 @@ import type { Journal, JournalEntry } from '../control/journal.ts'
 import { LOST_RESPONSE, NO_RESPONSE } from '../control/lost-response.ts'
 import { REFUSED_RESPONSE, RESET_RESPONSE } from '../control/outage-errors.ts'
 import { throwIfInterrupted, type Outages } from '../control/outages.ts'
-import { RetriedReads } from '../control/retried-reads.ts'
 import type { Throttle } from '../control/throttle.ts'
 import type { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
 import { isUnderHealthPath } from '../apiserver/endpoints/discovery/health.ts'
@@ -71,7 +70,6 @@ export class HandlerChain {
   readonly #impersonation: Impersonation
   readonly #resources: ResourceHandler
   readonly #loopbackResources: ResourceHandler
-  readonly #retriedReads: RetriedReads
 
   constructor(parts: HandlerChainParts) {
     this.#parts = parts
@@ -79,10 +77,6 @@ export class HandlerChain {
     this.#impersonation = new Impersonation(parts.verbs.authorizer)
     this.#resources = new ResourceHandler(parts.verbs, parts.streams)
     this.#loopbackResources = new ResourceHandler(parts.loopbackVerbs, parts.streams)
-    this.#retriedReads = new RetriedReads((info) => {
-      const resource = parts.registry.find(info.apiGroup, info.apiVersion, info.resource)
-      return resource && parts.backend.cacheBacklog(resource)
-    })
   }
 
   /** Handles a client request. Never rejects. */
@@ -93,7 +87,6 @@ export class HandlerChain {
     if (!('info' in call)) return call
     const startedAt = monotonicNow(clock)
     const entry = beginEntry(journal, clock, call)
-    const endRead = this.#retriedReads.begin(call, entry, faults.effectSignal)
     const refuse = (error: unknown): KubeResponse => {
       // If an outage interrupted the request, its journal entry is already complete.
       if (entry.reason === NO_RESPONSE) return LOST_RESPONSE
@@ -129,7 +122,6 @@ export class HandlerChain {
       entry.reason = NO_RESPONSE
     } else if (request.method === 'HEAD') response = { status: response.status, headers: response.headers }
     endEntry(entry, monotonicNow(clock) - startedAt, call.trace, response)
-    endRead?.(response)
     this.#parts.log?.(entry)
     return exchanges?.keep(entry.id, request, response) ?? response
   }

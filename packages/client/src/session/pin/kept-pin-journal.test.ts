@@ -1,5 +1,9 @@
+import axios from 'axios'
+import fc from 'fast-check'
 import { expect, it } from 'vitest'
+import { BASE } from '../../../test/support/clusters/cluster.ts'
 import { GATE, GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
+import { KubeClient, attachFreshRead } from '../../index.ts'
 
 it("the mock's journal does not blame a resumed pin for a later write", async () => {
   const { clock, maps, others, server, timed } = await startLagging(20_000, { server: GATE })
@@ -12,9 +16,10 @@ it("the mock's journal does not blame a resumed pin for a later write", async ()
 
 it.each([
   ['precedes the Retry-After', 0, {}],
+  ['follows the Retry-After', 1000, {}],
   ['comes long after the Retry-After', 5500, {}],
   ['has another selector', 1000, { labelSelector: '!absent' }],
-])("the mock's journal does not take a read for a retry if it %s", async (_, delayMs, options) => {
+])("after a 504, the mock's journal flags a new stale read that %s", async (_, delayMs, options) => {
   const { clock, maps, others, server, timed } = await startLagging(5000 + delayMs / 2)
   const at = { resourceVersion: (await others.create(GENERATED)).metadata.resourceVersion!, maxWaitMs: 0 }
   await timed(maps.list(at).all())
@@ -61,46 +66,71 @@ it.each([1500, 2500, 4000, 4500])(
   },
 )
 
-it("the mock's journal does not take a read at an older version for a retry", async () => {
-  const { clock, maps, others, server, timed } = await startLagging(0)
-  const { metadata } = await others.create({ metadata: { name: 'a' } })
-  await clock.step(100)
-  server.control.freeze()
-  const resourceVersion = (await others.create(GENERATED)).metadata.resourceVersion!
-  await timed(maps.get('a', { resourceVersion, maxWaitMs: 0 }))
-  await others.patch('a', { data: { by: 'other' } }, 'merge')
-  await clock.step(1000)
-  await timed(maps.get('a', { resourceVersion: metadata.resourceVersion! }))
-  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
+it("the mock's journal flags every list that lacks another client's earlier write", async () => {
+  const scenario = fc.record({
+    lagMs: fc.integer({ min: 3500, max: 12_000 }),
+    server: fc.constantFrom({}, GATE),
+    fallback: fc.constantFrom('unpin', 'error'),
+    timeoutMs: fc.constantFrom(Infinity, 4000, 15_000),
+    ownWrites: fc.array(fc.nat(15_000), { maxLength: 6 }),
+    starts: fc.array(fc.nat(10_000), { minLength: 1, maxLength: 4 }),
+  })
+  const property = fc.asyncProperty(scenario, async ({ lagMs, fallback, timeoutMs, ownWrites, starts, ...rest }) => {
+    const { clock, maps, others, server, timed, keepWriting } = await startLagging(lagMs, {
+      ...rest,
+      session: { fallback },
+    })
+    await maps.create(GENERATED)
+    await keepWriting(others)
+    for (const ms of ownWrites) clock.setTimeout(() => void maps.create(GENERATED), ms)
+    const lackingVersions: unknown[] = []
+    const list = async (ms: number) => {
+      await new Promise<void>((resolve) => clock.setTimeout(resolve, ms))
+      const earlier = server.journal.entries({ verb: 'create', status: 201 }).at(-1)!.givenResourceVersion
+      const { resourceVersion } = await maps.list({ timeoutMs }).all()
+      if (Number(resourceVersion) < Number(earlier)) lackingVersions.push(resourceVersion)
+    }
+    await timed(Promise.allSettled(starts.map(list)))
+    const flagged = server.journal.reads({ stale: true }).map((entry) => entry.givenResourceVersion)
+    expect(flagged).toEqual(expect.arrayContaining(lackingVersions))
+  })
+  await fc.assert(property, { seed: 126, numRuns: 100 })
 })
 
-it("the mock's journal expects no retry after a 504, a 429 and a success", async () => {
-  const { clock, maps, others, server, timed } = await startLagging(7000, { server: GATE })
-  const resourceVersion = (await maps.create(GENERATED)).metadata.resourceVersion!
-  clock.setTimeout(() => void others.create(GENERATED), 6000)
-  await timed(maps.list({ timeoutMs: 15_000 }).all())
-  await timed(maps.list({ resourceVersion }).all())
-  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
-})
-
-it("the mock's journal expects no retry after several fast 504s and a success", async () => {
-  const { maps, others, server, timed } = await startLagging(3000, { server: { tuning: { blockTimeout: 20 } } })
+it("does not label a quiet session's retry", async () => {
+  const { maps, server, timed } = await startLagging(5000)
   await maps.create(GENERATED)
   await timed(maps.list().all())
-  await others.create(GENERATED)
-  await timed(maps.list().all())
-  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
+  const [first, retry] = server.journal.reads().slice(-2)
+  expect(first!.status).toBe(504)
+  expect(retry!.url).toBe(first!.url)
 })
 
-it("the mock's journal expects no retry after a reset", async () => {
-  const { clock, maps, others, server, timed } = await startLagging(5000)
-  const resourceVersion = (await others.create(GENERATED)).metadata.resourceVersion!
-  await timed(maps.list({ resourceVersion, maxWaitMs: 0 }).all())
-  await server.control.reset()
-  await maps.create(GENERATED)
-  await clock.step(1000)
-  server.control.freeze()
-  await others.create(GENERATED)
-  await timed(maps.list().all())
-  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
+it("puts the label in an axios config's params, because mock adapters match on its URL", async () => {
+  const { maps, server, session, timed, keepWriting } = await startLagging(5000)
+  const configs: object[] = []
+  const api = axios.create({
+    baseURL: BASE,
+    adapter: async (config) => {
+      configs.push({ url: config.url, params: config.params })
+      const response = await server.fetch(axios.getUri(config))
+      const { status, statusText, headers } = response
+      return { config, status, statusText, headers: Object.fromEntries(headers), data: await response.text() }
+    },
+  })
+  attachFreshRead(api, session)
+  await keepWriting(maps)
+  const url = '/api/v1/namespaces/default/configmaps'
+  await timed(api.get(url))
+  expect(configs.at(-1)).toMatchObject({ url, params: { freshReadRetry: 'true' } })
+})
+
+it('reads consistently if a gateway rejects the label', async () => {
+  const { maps, server, session, timed, keepWriting } = await startLagging(5000)
+  const fetch = async (url: string, init: RequestInit) =>
+    url.includes('freshReadRetry') ? new Response('Unknown parameter', { status: 400 }) : server.fetch(url, init)
+  const kube = new KubeClient({ baseURL: BASE, session, fetch })
+  await keepWriting(maps)
+  await timed(kube.resource('v1', 'configmaps', { namespace: 'default' }).list().all())
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, resourceVersion: undefined })
 })

@@ -7,6 +7,7 @@ const POLL = `${LIST}?resourceVersion=0`
 const [FIRST, SECOND, LISTED] = [configMap('a', '7'), configMap('a', '8'), configMapList('30')]
 const NAMES_20 = { ...LIST_NOT_YET, body: JSON.stringify(LIST_NOT_YET.body).replace('version: 7', 'version: 20') }
 const listAt = (version: number) => `?resourceVersion=${version}&resourceVersionMatch=NotOlderThan`
+const labelled = (query: string) => `${query}&freshReadRetry=true`
 
 /** A session that has written version 7. */
 async function start(...[script, options]: Parameters<typeof setup>) {
@@ -58,10 +59,10 @@ describe('after a 504', () => {
   })
 
   it.each([
-    ['a list keeps its pin', LIST, {}, PINNED_LIST],
-    ['a list at version 0 keeps its pin', POLL, {}, PINNED_LIST],
+    ['a list keeps its pin', LIST, {}, labelled(PINNED_LIST)],
+    ['a list at version 0 keeps its pin', POLL, {}, labelled(PINNED_LIST)],
     ['a get follows later writes', OBJECT, {}, '?resourceVersion=8'],
-    ['a get that cannot fall back keeps its pin', OBJECT, { fallback: 'error' }, '?resourceVersion=7'],
+    ['a get that cannot fall back keeps its pin', OBJECT, { fallback: 'error' }, labelled('?resourceVersion=7')],
   ] as const)('%s', async (_, url, options, expected) => {
     const { fetch, clock, queries } = await start([NOT_YET, SECOND, LISTED], options)
     const read = fetch(url)
@@ -83,7 +84,7 @@ describe('after a 504', () => {
 
   it.each([
     ['unpin', ''],
-    ['error', PINNED_LIST],
+    ['error', labelled(PINNED_LIST)],
   ] as const)('a list with the fallback %s sends "%s" after a later consistent list', async (fallback, expected) => {
     const { fetch, clock, queries } = await start([NOT_YET, SECOND, { ...LISTED, after: 3000 }], { fallback })
     const read = fetch(LIST)
@@ -216,7 +217,7 @@ describe('after the 429 of a lagging cache', () => {
     await clock.step(1000)
     await fetch(LIST, write)
     await after(clock, 7000, read)
-    expect(queries().slice(-2)).toEqual(['', PINNED_LIST])
+    expect(queries().slice(-2)).toEqual(['', labelled(PINNED_LIST)])
     expect(events).not.toContain('rewind')
   })
 
@@ -226,7 +227,7 @@ describe('after the 429 of a lagging cache', () => {
   })
 
   it.each([
-    ['raises the kept pin above the writes before its call', 10_000, '?resourceVersion=9'],
+    ['raises the kept pin above the writes before its call', 10_000, labelled('?resourceVersion=9')],
     ['removes the kept pin if it needs a consistent read', 100, '?resourceVersion=20'],
   ])('a caller that has joined %s', async (_, pinWindowMs, expected) => {
     const busy = { status: 429, headers: { 'retry-after': '1' } }

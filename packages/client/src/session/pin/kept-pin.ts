@@ -30,12 +30,11 @@ export class KeptPin {
     this.#read = read
   }
 
-  /** The tracker's requirement, lowered to the kept version. */
-  get required(): ReadRequirement {
-    const required = this.#read.tracker.requiredFreshness(this.#read.address)
+  /** Lowers the tracker's requirement to `sufficientVersion`. Returns `undefined` unless that is older. */
+  lower(required: ReadRequirement): ReadRequirement | undefined {
     const version = this.sufficientVersion
     const isRaised = required.kind === 'at-least' && isOlder(version, required.version)
-    return isRaised ? { ...required, version: version! } : required
+    return isRaised ? { ...required, version: version! } : undefined
   }
 
   /**

@@ -22,7 +22,16 @@ import {
   nextPin,
 } from './next-pin.ts'
 import { fallbackDelayMs, pinMsLeft } from './pin-time.ts'
-import { type AttemptRequest, type Plan, type PlanInput, isPoll, lacksLimit, pinOf, planRead } from './read-planner.ts'
+import {
+  type AttemptRequest,
+  type Plan,
+  type PlanInput,
+  isPoll,
+  lacksLimit,
+  pinOf,
+  planRead,
+  withRetryLabel,
+} from './read-planner.ts'
 
 /** The tolerance for comparing deadlines. Calls with equal timeouts reach the session at slightly different times. */
 const CLOCK_SLACK_MS = 50
@@ -80,13 +89,18 @@ export class ReadPinning {
     // A get soon falls back to etcd, as do later gets. At the kept pin, it could return an older object after them.
     // So could an overtaken list that has no time to drop its pin.
     const followsWrites = input.settings.fallback === 'unpin' && (input.request.verb === 'get' || this.kept.isOvertaken)
-    return planRead(input, followsWrites ? input.tracker.requiredFreshness(input.address) : this.kept.required)
+    const required = input.tracker.requiredFreshness(input.address)
+    const lowered = !followsWrites && this.kept.lower(required)
+    return lowered ? withRetryLabel(planRead(input, lowered)) : planRead(input, required)
   }
 
   /** The pin to which the read may return if the server refuses to read etcd. The tracker must still allow a pin. */
   get resumablePin(): string | undefined {
+    const { tracker, address } = this.#input
     const version = this.dropReason && this.kept.sufficientVersion
-    return version && isComparable(pinOf(planRead(this.#input, this.kept.required))) ? version : undefined
+    return version && isComparable(pinOf(planRead(this.#input, tracker.requiredFreshness(address))))
+      ? version
+      : undefined
   }
 
   /** Returns the time limits for the planned attempt. If this drops the pin, the caller must call `plan()` again. */

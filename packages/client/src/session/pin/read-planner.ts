@@ -1,6 +1,12 @@
 import { type Instant, elapsedMs } from '../../lib/instant.ts'
 import { resourceKey } from '../../protocol/cluster.ts'
-import { type RequestInfo, isObjectRead, isTrue, withResourceVersion } from '../../protocol/request-path.ts'
+import {
+  RETRY_LABEL,
+  type RequestInfo,
+  isObjectRead,
+  isTrue,
+  withResourceVersion,
+} from '../../protocol/request-path.ts'
 import { ANY_VERSION } from '../../protocol/resource-version.ts'
 import type { Settings } from '../options.ts'
 import type { Baseline, ReadRequirement } from '../tracker/version-tracker.ts'
@@ -52,6 +58,11 @@ export function planRead(input: PlanInput, required: ReadRequirement): Plan {
     resourceVersion: chosen,
     source: chosen ? 'pin' : undefined,
   }
+}
+
+/** Labels a plan whose pin includes every write from before the read, but not the session's later ones. */
+export function withRetryLabel(plan: Plan): Plan {
+  return pinOf(plan) ? { ...plan, url: `${plan.url}&${RETRY_LABEL}=true` } : plan
 }
 
 /** Returns the plan's version if it is the session's pin. */

@@ -12,7 +12,7 @@ import { ANY_VERSION, isComparable, isOlder } from '../../protocol/resource-vers
 import { followsLag429 } from '../../retry/classify.ts'
 import { MIN_SERVER_WAIT_MS } from '../../retry/time-left.ts'
 import type { Answered } from '../exchange.ts'
-import type { Plan } from '../pin/read-planner.ts'
+import { type Plan, withRetryLabel } from '../pin/read-planner.ts'
 import type { Attempt, AttemptInput } from './attempt.ts'
 
 export interface NamedVersion<A> {
@@ -57,7 +57,7 @@ export class ConsistentRetry<A extends Answered> implements SeenLag<A> {
     const source = isOlder(resumablePin, this.named.version) ? 'resumed-pin' : 'named'
     const version = source === 'named' ? this.named.version : resumablePin
     const match = this.#read.request.verb === 'list' ? 'NotOlderThan' : undefined
-    return { url: withResourceVersion(plan.url, version, match), resourceVersion: version, source }
+    return withRetryLabel({ url: withResourceVersion(plan.url, version, match), resourceVersion: version, source })
   }
 
   /** Updates `named` from an attempt's response. */

@@ -57,12 +57,6 @@ export interface CacheBacklog {
   readonly decode: ObjectDecoder
 }
 
-/** The version that a read first asked for, and the changes that the cache lacked at that time. */
-export interface FirstAttempt {
-  readonly version: number
-  readonly backlog: CacheBacklog | undefined
-}
-
 /** The server's services and settings that the verb handlers use. */
 export interface VerbHost {
   readonly clock: Clock
@@ -121,8 +115,6 @@ export interface VerbHost {
 
 /** Details of how a request was served, which appear in the request journal and the `Server-Timing` header. */
 export interface RequestTrace extends ReadTrace {
-  /** Set if the request retries a read that got a 504. */
-  firstAttempt?: FirstAttempt
   /** The resourceVersion of the returned object or list. */
   givenResourceVersion?: string
   /** Whether the response lacks a change that was committed before the read began. */

@@ -1,5 +1,6 @@
 import type { KeyValue, SelectionPredicate } from '@freshread/core'
 import type { RequestScope } from '../../request/scope.ts'
+import { firstValue } from '../../wire/query.ts'
 import { takeNamedVersion } from './named-versions.ts'
 
 /** The storage key or key prefix that a read covers, and the read's selectors. */
@@ -18,7 +19,7 @@ interface ReadRange {
  */
 export function beginStaleCheck(scope: RequestScope, range: ReadRange): (() => void) | undefined {
   const { host, resource, trace } = scope
-  const backlog = trace.firstAttempt ? trace.firstAttempt.backlog : host.cacheBacklog(resource)
+  const backlog = host.cacheBacklog(resource)
   if (backlog === undefined) return undefined
   const key = `/registry${range.key}`
   const isInRange = (other: string): boolean => (range.recursive ? other.startsWith(`${key}/`) : other === key)
@@ -34,6 +35,8 @@ export function beginStaleCheck(scope: RequestScope, range: ReadRange): (() => v
     }
   }
   return () => {
+    // A session sets this parameter on a retry whose version includes every write from before the first attempt.
+    if (firstValue(scope.query, 'freshReadRetry') === 'true') return
     if (trace.source !== 'cache' || takeNamedVersion(scope, range.key)) return
     const changes = new Map<string, { cached: KeyValue | undefined; stored: KeyValue | undefined }>()
     for (const { type, kv, previous } of backlog.remaining()) {
