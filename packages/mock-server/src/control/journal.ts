@@ -42,7 +42,7 @@ export interface JournalEntry extends RequestAttributes {
    *
    * Never true for a watch, for a list with `resourceVersionMatch=Exact`, or for the retry of a consistent read at the
    * version that this server's 429 has named. Nor is it true for a retry that a session has labelled with
-   * `freshReadRetry=true`, which lacks only changes from after its first attempt.
+   * `freshReadRetry`, which lacks only changes from after its first attempt.
    */
   stale?: boolean
   /** Milliseconds until the response headers. */

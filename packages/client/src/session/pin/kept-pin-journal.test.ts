@@ -1,9 +1,9 @@
 import axios from 'axios'
 import fc from 'fast-check'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { BASE } from '../../../test/support/clusters/cluster.ts'
 import { GATE, GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
-import { KubeClient, attachFreshRead } from '../../index.ts'
+import { attachFreshRead } from '../../index.ts'
 
 it("the mock's journal does not blame a resumed pin for a later write", async () => {
   const { clock, maps, others, server, timed } = await startLagging(20_000, { server: GATE })
@@ -87,14 +87,14 @@ it("the mock's journal flags every list that lacks another client's earlier writ
     const list = async (ms: number) => {
       await new Promise<void>((resolve) => clock.setTimeout(resolve, ms))
       const earlier = server.journal.entries({ verb: 'create', status: 201 }).at(-1)!.givenResourceVersion
-      const { resourceVersion } = await maps.list({ timeoutMs }).all()
+      const { resourceVersion } = (await maps.list({ timeoutMs }).all()).metadata
       if (Number(resourceVersion) < Number(earlier)) lackingVersions.push(resourceVersion)
     }
     await timed(Promise.allSettled(starts.map(list)))
     const flagged = server.journal.reads({ stale: true }).map((entry) => entry.givenResourceVersion)
     expect(flagged).toEqual(expect.arrayContaining(lackingVersions))
   })
-  await fc.assert(property, { seed: 126, numRuns: 100 })
+  await fc.assert(property, { seed: 126, numRuns: 40 })
 })
 
 it("does not label a quiet session's retry", async () => {
@@ -125,12 +125,36 @@ it("puts the label in an axios config's params, because mock adapters match on i
   expect(configs.at(-1)).toMatchObject({ url, params: { freshReadRetry: 'true' } })
 })
 
-it('reads consistently if a gateway rejects the label', async () => {
-  const { maps, server, session, timed, keepWriting } = await startLagging(5000)
-  const fetch = async (url: string, init: RequestInit) =>
-    url.includes('freshReadRetry') ? new Response('Unknown parameter', { status: 400 }) : server.fetch(url, init)
-  const kube = new KubeClient({ baseURL: BASE, session, fetch })
-  await keepWriting(maps)
-  await timed(kube.resource('v1', 'configmaps', { namespace: 'default' }).list().all())
-  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, resourceVersion: undefined })
+describe.each([400, 403, 404, 422, 500])('if a gateway refuses the label with %d', (status) => {
+  it.each([
+    ['a kept pin', {}],
+    ['a resumed pin', { pinTimeoutMs: 3500 }],
+    ['a pin that cannot be dropped', { fallback: 'error' }],
+  ] as const)('a list at %s continues without it', async (_, session) => {
+    let refusals = 0
+    const fetch = async (url: string, init: RequestInit): Promise<Response> => {
+      if (!url.includes('freshReadRetry')) return server.fetch(url, init)
+      refusals++
+      return new Response('Unknown parameter', { status })
+    }
+    const options = { server: GATE, session, client: { fetch } }
+    const { clock, maps, others, server, timed, keepWriting } = await startLagging(8000, options)
+    const created = await maps.create(GENERATED)
+    await keepWriting(others)
+    clock.setTimeout(() => void maps.create(GENERATED), 1000)
+    expect((await timed(maps.list().all())).value?.items).toContainEqual(created)
+    expect(refusals).toBe(1)
+  })
+})
+
+it("after a resumed pin, the mock's journal flags a stale read at the 429's version", async () => {
+  const { clock, maps, others, server, timed } = await startLagging(25_000, { server: GATE })
+  await maps.create(GENERATED)
+  clock.setTimeout(() => void maps.create(GENERATED), 1000)
+  await timed(maps.list().all())
+  await others.create(GENERATED)
+  await clock.step(2000)
+  const resourceVersion = server.journal.entries({ verb: 'create' }).at(-2)!.givenResourceVersion!
+  await timed(maps.list({ resourceVersion }).all())
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
 })

@@ -7,7 +7,7 @@ const POLL = `${LIST}?resourceVersion=0`
 const [FIRST, SECOND, LISTED] = [configMap('a', '7'), configMap('a', '8'), configMapList('30')]
 const NAMES_20 = { ...LIST_NOT_YET, body: JSON.stringify(LIST_NOT_YET.body).replace('version: 7', 'version: 20') }
 const listAt = (version: number) => `?resourceVersion=${version}&resourceVersionMatch=NotOlderThan`
-const labelled = (query: string) => `${query}&freshReadRetry=true`
+const labelled = (query: string, label = 'true') => `${query}&freshReadRetry=${label}`
 
 /** A session that has written version 7. */
 async function start(...[script, options]: Parameters<typeof setup>) {
@@ -70,6 +70,17 @@ describe('after a 504', () => {
     await fetch(LIST, write)
     await after(clock, 3000, read)
     expect(queries().at(-1)).toBe(expected)
+  })
+
+  it('a later list that cannot fall back joins the retry, and includes its own write', async () => {
+    const { clock, maps, timed } = await startLagging(8000, { session: { fallback: 'error' } })
+    await maps.create(GENERATED)
+    const first = maps.list().all()
+    await clock.step(1100)
+    const created = await maps.create(GENERATED)
+    await clock.step(2400)
+    const { value } = await timed(Promise.all([first, maps.list().all()]))
+    expect(value?.[1].items).toContainEqual(created)
   })
 
   it.each(['a delete', 'clear()'])('%s still removes the pin', async (change) => {
@@ -217,7 +228,7 @@ describe('after the 429 of a lagging cache', () => {
     await clock.step(1000)
     await fetch(LIST, write)
     await after(clock, 7000, read)
-    expect(queries().slice(-2)).toEqual(['', labelled(PINNED_LIST)])
+    expect(queries().slice(-2)).toEqual(['', labelled(PINNED_LIST, '20')])
     expect(events).not.toContain('rewind')
   })
 
@@ -227,7 +238,7 @@ describe('after the 429 of a lagging cache', () => {
   })
 
   it.each([
-    ['raises the kept pin above the writes before its call', 10_000, labelled('?resourceVersion=9')],
+    ['raises the kept pin above the writes before its call', 10_000, labelled('?resourceVersion=9', '20')],
     ['removes the kept pin if it needs a consistent read', 100, '?resourceVersion=20'],
   ])('a caller that has joined %s', async (_, pinWindowMs, expected) => {
     const busy = { status: 429, headers: { 'retry-after': '1' } }

@@ -60,7 +60,9 @@ export class KeptPin {
     this.#pinnedReads ??= this.#read.tracker.scopes.resolve(this.#read.address).resource.pinnedReads.add(this.#start)
   }
 
+  /** After this, the pin is never lowered again. */
   close(): void {
+    this.#start.version = undefined
     this.#pinnedReads?.delete(this.#start)
   }
 

@@ -19,6 +19,7 @@ export interface Plan {
   readonly resourceVersion: string | undefined
   /** Where `resourceVersion` comes from. */
   readonly source?: VersionSource | undefined
+  readonly isLabelled?: boolean
   /** An override of the deprecated `plan` can return a pin that differs from its `resourceVersion`. */
   readonly legacyPin?: string | undefined
 }
@@ -61,8 +62,8 @@ export function planRead(input: PlanInput, required: ReadRequirement): Plan {
 }
 
 /** Labels a plan whose pin includes every write from before the read, but not the session's later ones. */
-export function withRetryLabel(plan: Plan): Plan {
-  return pinOf(plan) ? { ...plan, url: `${plan.url}&${RETRY_LABEL}=true` } : plan
+export function withRetryLabel(plan: Plan, namedVersion?: string): Plan {
+  return pinOf(plan) ? { ...plan, url: `${plan.url}&${RETRY_LABEL}=${namedVersion ?? true}`, isLabelled: true } : plan
 }
 
 /** Returns the plan's version if it is the session's pin. */

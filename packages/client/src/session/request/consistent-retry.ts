@@ -57,7 +57,8 @@ export class ConsistentRetry<A extends Answered> implements SeenLag<A> {
     const source = isOlder(resumablePin, this.named.version) ? 'resumed-pin' : 'named'
     const version = source === 'named' ? this.named.version : resumablePin
     const match = this.#read.request.verb === 'list' ? 'NotOlderThan' : undefined
-    return withRetryLabel({ url: withResourceVersion(plan.url, version, match), resourceVersion: version, source })
+    const url = withResourceVersion(plan.url, version, match)
+    return withRetryLabel({ url, resourceVersion: version, source }, this.named.version)
   }
 
   /** Updates `named` from an attempt's response. */
@@ -67,7 +68,7 @@ export class ConsistentRetry<A extends Answered> implements SeenLag<A> {
     if (!followsLag429(plan)) {
       this.named = named ? { ...named, recheck: 'done' } : this.#versionNamedBy(attempt)
       if (facts.isThrottled) this.current = facts.cache?.current ?? this.current
-    } else if (outcome.kind === 'rejected') {
+    } else if (outcome.kind === 'rejected' && !plan.isLabelled) {
       this.named = undefined
       this.#wasRejected = true
     } else if (named && isOlder(facts.cache?.current, named.attempt.facts.cache?.current)) {

@@ -151,7 +151,11 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   }
 
   overrideStep(failed: Attempt<A>, step: Step, timing: Timing): NextStep | undefined {
-    if (followsLag429(failed.plan) && failed.outcome.kind === 'rejected') return { action: 'wait', ms: 0 }
+    const isRejected = failed.outcome.kind === 'rejected'
+    // A gateway may refuse the label as an unknown parameter, so retry at the version that needs none.
+    const isLabelRefused = failed.plan.isLabelled && (isRejected || failed.status === 403 || failed.status === 404)
+    if (isLabelRefused) this.pinning.kept.close()
+    if (isLabelRefused || (isRejected && followsLag429(failed.plan))) return { action: 'wait', ms: 0 }
     return this.pinning.afterFailure(failed, step, timing)
   }
 

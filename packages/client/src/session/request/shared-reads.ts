@@ -113,12 +113,14 @@ function canJoin(leader: Read<Answered>, call: Read<Answered>): boolean {
   // if the server has already recovered.
   const isWaitingToRetry = !leader.inFlight && leader.log.tries.length > 0
   if (isWaitingToRetry && (call.pinning.hasHiddenTimeout || deadlineOf(call.signal))) return false
-  const { resourceVersion: offered, source } = leader.inFlight?.plan ?? leader.plan()
+  const { resourceVersion: offered, source, isLabelled } = leader.inFlight?.plan ?? leader.plan()
   if (source === 'pin' && isComparable(offered) && !leader.pinning.isInTimeFor(call.pinning)) return false
   // Join a consistent read only before it is sent. After that, its response may miss a more recent write.
   if (offered === undefined) return !leader.inFlight
   const needed = call.plan().resourceVersion
-  return needed !== undefined && (needed === ANY_VERSION || !isNewer(needed, offered))
+  // Joining raises a lowered pin, which delays the leader. Allow that only if this call cannot fall back on its own.
+  const raisesPin = isLabelled && !leader.inFlight && call.settings.fallback === 'error'
+  return needed !== undefined && (raisesPin || needed === ANY_VERSION || !isNewer(needed, offered))
 }
 
 /** A body that may never end cannot be buffered, and so cannot be shared. */

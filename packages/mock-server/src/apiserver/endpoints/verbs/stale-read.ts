@@ -35,9 +35,11 @@ export function beginStaleCheck(scope: RequestScope, range: ReadRange): (() => v
     }
   }
   return () => {
-    // A session sets this parameter on a retry whose version includes every write from before the first attempt.
-    if (firstValue(scope.query, 'freshReadRetry') === 'true') return
-    if (trace.source !== 'cache' || takeNamedVersion(scope, range.key)) return
+    if (trace.source !== 'cache') return
+    // A session labels a retry whose version includes every write from before the first attempt. After a 429, the label
+    // is the named version that the retry replaces.
+    const label = firstValue(scope.query, 'freshReadRetry')
+    if (takeNamedVersion(scope, range.key, label ?? firstValue(scope.query, 'resourceVersion')) || label) return
     const changes = new Map<string, { cached: KeyValue | undefined; stored: KeyValue | undefined }>()
     for (const { type, kv, previous } of backlog.remaining()) {
       if (!isInRange(kv.key)) continue
