@@ -72,13 +72,17 @@ describe('after a 504', () => {
     expect(queries().at(-1)).toBe(expected)
   })
 
-  it('a later list that cannot fall back joins the retry, and includes its own write', async () => {
-    const { clock, maps, timed } = await startLagging(8000, { session: { fallback: 'error' } })
+  it.each([
+    ['during the Retry-After', 8000, 2400],
+    ['during a retry that fails', 8000, 3000],
+    ['during a retry that succeeds', 5000, 3000],
+  ])('a list that cannot fall back joins %s, and includes its own write', async (_, lagMs, delayMs) => {
+    const { clock, maps, timed } = await startLagging(lagMs, { session: { fallback: 'error' } })
     await maps.create(GENERATED)
     const first = maps.list().all()
     await clock.step(1100)
     const created = await maps.create(GENERATED)
-    await clock.step(2400)
+    await clock.step(delayMs)
     const { value } = await timed(Promise.all([first, maps.list().all()]))
     expect(value?.[1].items).toContainEqual(created)
   })

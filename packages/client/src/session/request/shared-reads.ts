@@ -67,6 +67,7 @@ export class SharedReads {
   async #follow<A extends Answered>(flight: Flight<Leader<A>, CallResult<A>>, call: Read<A>): Promise<CallResult<A>> {
     const leader = flight.leader.call
     const hasMoreTime = !!leader.lastAttempt || call.pinning.outlasts(leader.pinning)
+    const joinedPlan = leader.inFlight?.plan
     flight.leader.hasFollowers = true
     call.leader = leader
     leader.pinning.hasHiddenTimeout ||= call.pinning.hasHiddenTimeout
@@ -88,6 +89,8 @@ export class SharedReads {
     const wasAborted = leader.exchange.signal?.aborted && !(leader.sharedSignal && shared?.reply)
     if (wasAborted || (hasMoreTime && leader.log.giveUpReason)) return this.share(call)
     const result = await flight.result
+    // A pin that was lowered before this call began may lack its writes.
+    if (result.plan === joinedPlan && joinedPlan.isLabelled) return this.share(call)
     return isEndless(result) ? call.runAttempts() : copyFor(call, result)
   }
 }
@@ -119,7 +122,7 @@ function canJoin(leader: Read<Answered>, call: Read<Answered>): boolean {
   if (offered === undefined) return !leader.inFlight
   const needed = call.plan().resourceVersion
   // Joining raises a lowered pin, which delays the leader. Allow that only if this call cannot fall back on its own.
-  const raisesPin = isLabelled && !leader.inFlight && call.settings.fallback === 'error'
+  const raisesPin = isLabelled && call.settings.fallback === 'error'
   return needed !== undefined && (raisesPin || needed === ANY_VERSION || !isNewer(needed, offered))
 }
 
