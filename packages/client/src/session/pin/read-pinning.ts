@@ -96,11 +96,10 @@ export class ReadPinning {
 
   /** The pin to which the read may return if the server refuses to read etcd. The tracker must still allow a pin. */
   get resumablePin(): string | undefined {
-    const { tracker, address } = this.#input
     const version = this.dropReason && this.kept.sufficientVersion
-    return version && isComparable(pinOf(planRead(this.#input, tracker.requiredFreshness(address))))
-      ? version
-      : undefined
+    if (!version) return undefined
+    const required = this.#input.tracker.requiredFreshness(this.#input.address)
+    return isComparable(pinOf(planRead(this.#input, required))) ? version : undefined
   }
 
   /** Returns the time limits for the planned attempt. If this drops the pin, the caller must call `plan()` again. */

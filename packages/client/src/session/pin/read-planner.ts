@@ -19,6 +19,7 @@ export interface Plan {
   readonly resourceVersion: string | undefined
   /** Where `resourceVersion` comes from. */
   readonly source?: VersionSource | undefined
+  /** Whether the pin was lowered, so that `url` has `RETRY_LABEL`. */
   readonly isLabelled?: boolean
   /** An override of the deprecated `plan` can return a pin that differs from its `resourceVersion`. */
   readonly legacyPin?: string | undefined
