@@ -4,6 +4,7 @@ import { describe, expect, it } from 'vitest'
 import { BASE } from '../../../test/support/clusters/cluster.ts'
 import { GATE, GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
 import { attachFreshRead } from '../../index.ts'
+import { delay } from '../../lib/clock.ts'
 
 it("the mock's journal does not blame a resumed pin for a later write", async () => {
   const { clock, maps, others, server, timed } = await startLagging(20_000, { server: GATE })
@@ -85,7 +86,7 @@ it("the mock's journal flags every list that lacks another client's earlier writ
     for (const ms of ownWrites) clock.setTimeout(() => void maps.create(GENERATED), ms)
     const lackingVersions: unknown[] = []
     const list = async (ms: number) => {
-      await new Promise<void>((resolve) => clock.setTimeout(resolve, ms))
+      await delay(clock, ms)
       const earlier = server.journal.entries({ verb: 'create', status: 201 }).at(-1)!.givenResourceVersion
       const { resourceVersion } = (await maps.list({ timeoutMs }).all()).metadata
       if (Number(resourceVersion) < Number(earlier)) lackingVersions.push(resourceVersion)
@@ -156,5 +157,49 @@ it("after a resumed pin, the mock's journal flags a stale read at the 429's vers
   await clock.step(2000)
   const resourceVersion = server.journal.entries({ verb: 'create' }).at(-2)!.givenResourceVersion!
   await timed(maps.list({ resourceVersion }).all())
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
+})
+
+it("the mock's journal does not take a read at an older version for a retry", async () => {
+  const { clock, maps, others, server, timed } = await startLagging(0)
+  const { metadata } = await others.create({ metadata: { name: 'a' } })
+  await clock.step(100)
+  server.control.freeze()
+  const resourceVersion = (await others.create(GENERATED)).metadata.resourceVersion!
+  await timed(maps.get('a', { resourceVersion, maxWaitMs: 0 }))
+  await others.patch('a', { data: { by: 'other' } }, 'merge')
+  await clock.step(1000)
+  await timed(maps.get('a', { resourceVersion: metadata.resourceVersion! }))
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
+})
+
+it("the mock's journal expects no retry after a 504, a 429 and a success", async () => {
+  const { clock, maps, others, server, timed } = await startLagging(7000, { server: GATE })
+  const resourceVersion = (await maps.create(GENERATED)).metadata.resourceVersion!
+  clock.setTimeout(() => void others.create(GENERATED), 6000)
+  await timed(maps.list({ timeoutMs: 15_000 }).all())
+  await timed(maps.list({ resourceVersion }).all())
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
+})
+
+it("the mock's journal expects no retry after several fast 504s and a success", async () => {
+  const { maps, others, server, timed } = await startLagging(3000, { server: { tuning: { blockTimeout: 20 } } })
+  await maps.create(GENERATED)
+  await timed(maps.list().all())
+  await others.create(GENERATED)
+  await timed(maps.list().all())
+  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
+})
+
+it("the mock's journal expects no retry after a reset", async () => {
+  const { clock, maps, others, server, timed } = await startLagging(5000)
+  const resourceVersion = (await others.create(GENERATED)).metadata.resourceVersion!
+  await timed(maps.list({ resourceVersion, maxWaitMs: 0 }).all())
+  await server.control.reset()
+  await maps.create(GENERATED)
+  await clock.step(1000)
+  server.control.freeze()
+  await others.create(GENERATED)
+  await timed(maps.list().all())
   expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
 })
