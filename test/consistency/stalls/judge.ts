@@ -4,7 +4,7 @@ import { FeatureGates } from '@freshread/core'
 import { MAX_WAIT_MS } from './clients.ts'
 import { BLOCK_TIMEOUT_MS, type Exchange } from './network.ts'
 import type { Pair } from './play.ts'
-import { BUSY_INTERVAL_MS, type ReadResult } from './user.ts'
+import type { ReadResult } from './user.ts'
 
 /**
  * The longest that one pinned attempt takes: the server's 3 s wait for its cache, plus Retry-After with maximum jitter.
@@ -86,11 +86,8 @@ function missesWrite({ program, step, session, unpinned, overlapping, exchanges,
 
 /** Whether a list's pin rises to the session's next create, so that it includes other clients' earlier writes. */
 function followsNextWrite({ step, exchanges }: Pair): boolean {
-  return !!step.isBusy && typeof step.read !== 'number' && hasPinned504(exchanges)
-}
-
-function hasPinned504(exchanges: readonly Exchange[]): boolean {
-  return exchanges.some(({ version, response }) => version === 'pin' && response?.status === 504)
+  const has504 = exchanges.some(({ version, response }) => version === 'pin' && response?.status === 504)
+  return !!step.isBusy && typeof step.read !== 'number' && has504
 }
 
 /**
@@ -104,11 +101,7 @@ function failedUnderSteadyLag(pairs: readonly Pair[], noiseMs: number): Record<s
   const faultless = pairs.filter(({ step }) => !step.fault)
   const some = (isWrong: (result: ReadResult, dueMs: number, pair: Pair) => boolean): Pair[] =>
     faultless.filter((pair) => {
-      const nextWriteMs = followsNextWrite(pair) ? BUSY_INTERVAL_MS : 0
-      const droppedMs = pair.exchanges.find(({ version }) => version === 'none')?.sentMs ?? nextWriteMs
-      // A busy session's read returns to its pin, so it loses at most the time of its consistent attempt.
-      const mustResume = pair.step.isBusy && hasPinned504(pair.exchanges)
-      const pinMs = Math.min(droppedMs, mustResume ? PINNED_ATTEMPT_MS : Infinity)
+      const pinMs = pair.exchanges.find(({ version }) => version === 'none')?.sentMs ?? 0
       const withoutPin = [pair.unpinned, pair.overlapping]
       return (
         isWrong(pair.session, pinMs + readMs, pair) || withoutPin.some((each) => each && isWrong(each, readMs, pair))
@@ -283,7 +276,7 @@ interface Delay extends NonNullable<Exchange['response']> {
  */
 function delaysOf({ exchanges }: Pair, noiseMs: number): Delay[] {
   return exchanges.flatMap(({ response, hasLimit, version }, index) => {
-    if (!response?.retryAfterMs || (response.status === 504 && !['named', 'resumed pin'].includes(version))) return []
+    if (!response?.retryAfterMs || (response.status === 504 && version !== 'named')) return []
     const later = exchanges.slice(index + 1)
     // If the next request was sent before this response arrived, it is a parallel attempt and not a retry. Add
     // `noiseMs`, because the response's time is recorded slightly before the client receives it.

@@ -18,11 +18,8 @@ export interface Exchange {
    * - `any`: 0.
    * - `pin`: the version that the session requires.
    * - `named`: the version with which a consistent read is retried, after a lagging cache caused a 429.
-   * - `resumed pin`: any other version after such a 429.
    */
-  readonly version: 'none' | 'any' | 'pin' | 'named' | 'resumed pin'
-  /** The version that the response names, if it is the 429 of a lagging cache. */
-  named?: string | undefined
+  readonly version: 'none' | 'any' | 'pin' | 'named'
   readonly hasLimit: boolean
   response?: { readonly ms: number; readonly status: number; readonly retryAfterMs: number }
 }
@@ -69,7 +66,6 @@ export class Network {
     const handler = faultFor(step, exchange, exchanges) ?? this.#replicas[step.replica % this.#replicas.length]!
     exchanges.push(exchange)
     const response = await this.#carry(request, handler)
-    if (response.status === 429) exchange.named = /resource version: (\d+)/.exec(await response.clone().text())?.[1]
     const retryAfterMs = Number(response.headers.get('retry-after')) * 1000
     exchange.response = { ms: this.#elapsedMs, status: response.status, retryAfterMs }
     const isSlow = response.ok && typeof step.read !== 'number' && this.#program.bodyMs > 0
@@ -97,8 +93,9 @@ export class Network {
 function kindOf(resourceVersion: string | null, earlier: readonly Exchange[]): Exchange['version'] {
   if (!resourceVersion) return 'none'
   if (resourceVersion === '0') return 'any'
-  if (earlier.some(({ named }) => named === resourceVersion)) return 'named'
-  return earlier.some(({ named }) => named) ? 'resumed pin' : 'pin'
+  const hasTimedOut = ({ version, sentMs, response }: Exchange): boolean =>
+    version === 'none' && response?.status === 429 && response.ms - sentMs >= BLOCK_TIMEOUT_MS
+  return earlier.some(hasTimedOut) ? 'named' : 'pin'
 }
 
 function faultFor({ fault, read }: Step, { sentMs, hasLimit }: Exchange, earlier: Exchange[]): Handler | undefined {

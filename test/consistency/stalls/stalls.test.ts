@@ -2,7 +2,6 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { withResourceVersion } from '../../../packages/client/src/protocol/request-path.ts'
 import { CacheObserver } from '../../../packages/client/src/session/pin/cache-observer.ts'
-import { ReadPinning } from '../../../packages/client/src/session/pin/read-pinning.ts'
 import { Call } from '../../../packages/client/src/session/request/call.ts'
 import { ReadCall } from '../../../packages/client/src/session/request/read-call.ts'
 import { ConsistentRetry } from '../../../packages/client/src/session/request/consistent-retry.ts'
@@ -124,25 +123,20 @@ it.each([
   expect(violationsOf(pairs)).toContainEqual(expect.stringContaining(rule))
 })
 
-function forgetPins() {
-  return vi.spyOn(ReadPinning.prototype, 'resumablePin', 'get').mockReturnValue(undefined)
-}
-
 function countAllAttempts() {
   return vi.spyOn(ReadCall.prototype, 'describeFailure').mockImplementation(function (this: Call<never>, ...args) {
     return Call.prototype.describeFailure.apply(this, args)
   })
 }
 
-it.each([
-  ['a read took longer than the lag and one retry', forgetPins],
-  ["a read at the caller's version did worse", countAllAttempts],
-])('in a busy session, the checker finds that %s', { timeout: 60_000 }, async (rule, breakClient) => {
+it("the checker finds a read at the caller's version that stops too early", { timeout: 60_000 }, async () => {
   const get: Step = { writes: ['create'], pauseMs: 0, read: 0, limit: undefined, fault: undefined, replica: 0 }
   const steps = [{ ...get, isBusy: true }]
   const episodes: Episode[] = [{ condition: { kind: 'steady lag', ms: 15_000 }, steps, isRested: false }]
   const program = { ...withSteadyLag(programOf(1), 1), episodes }
   expect(violationsOf(await playOnMock(program))).toEqual([])
-  using _ = breakClient()
-  expect(violationsOf(await playOnMock(program))).toContainEqual(expect.stringContaining(rule))
+  using _ = countAllAttempts()
+  expect(violationsOf(await playOnMock(program))).toContainEqual(
+    expect.stringContaining("a read at the caller's version did worse"),
+  )
 })

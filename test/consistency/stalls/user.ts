@@ -55,7 +55,7 @@ export interface Results {
 
 type ConfigMap = KubeObject & { readonly data: { readonly value: string } }
 
-export const BUSY_INTERVAL_MS = 1000
+const BUSY_INTERVAL_MS = 1000
 const QUERIES = { list: '', 'first page': '?limit=500', 'cached list': '?resourceVersion=0&limit=500' }
 
 /** Whether an error message reports a 404. The pattern skips a resourceVersion that happens to be 404. */

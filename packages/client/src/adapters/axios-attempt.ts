@@ -2,7 +2,6 @@
 import type { AxiosError, InternalAxiosRequestConfig } from 'axios'
 import { tryRead } from '../lib/thrown.ts'
 import { withoutBodyHeaders } from '../protocol/headers.ts'
-import { RETRY_LABEL } from '../protocol/request-path.ts'
 import type { RequestOptions } from '../session/options.ts'
 import type { AxiosResult } from './axios-response.ts'
 import type { AxiosRetryState } from './axios-retry.ts'
@@ -92,7 +91,7 @@ export function urlOf(
 export function withUrl(config: Config, url: string, bare: BareInstance): Config {
   const query = new URLSearchParams(url.slice(url.indexOf('?') + 1))
   const params = { ...config.params } as Record<string, unknown>
-  for (const name of ['resourceVersion', 'resourceVersionMatch', RETRY_LABEL]) {
+  for (const name of ['resourceVersion', 'resourceVersionMatch']) {
     delete params[name]
     if (query.has(name)) params[name] = query.get(name)
   }

@@ -74,8 +74,8 @@ export interface ResponseFacts {
   readonly isServing?: boolean
 }
 
-/** Where an attempt's resource version comes from. The last two follow a lagging cache's 429 (`ConsistentRetry`). */
-export type VersionSource = 'caller' | 'pin' | 'named' | 'resumed-pin'
+/** Where an attempt's resource version comes from. `named` follows a lagging cache's 429 (`ConsistentRetry`). */
+export type VersionSource = 'caller' | 'pin' | 'named'
 
 /** The properties of a request that affect the name of its outcome. */
 export interface OutcomeRules {
@@ -160,7 +160,7 @@ function outcomeOf({ status, body, error }: Unclassified<unknown>, facts: Respon
   if (facts.isThrottled) return { kind: isPinned && cache && hintMs !== undefined ? 'behind' : 'throttled', hintMs }
 
   // The retries of a 429 keep its name, and an error about their version is not the caller's.
-  const isRetry = followsLag429(rules)
+  const isRetry = rules.source === 'named'
   // A 504 without a readable Status may be a gateway's, or the API server's in protobuf. Assume a lagging cache only if
   // the session chose the version.
   const isBehind = cache || ((isPinned || isRetry) && facts.isTimedOut && !asStatus(body))
@@ -193,10 +193,6 @@ export function noResponse(
 ): AttemptResponse<never> {
   const facts = { responder: 'none', transience: isNetworkFailure ? 'narrow' : 'none' } as const
   return { status: 0, error, facts, outcome: outcomeOf({ status: 0, error }, facts, rules) }
-}
-
-export function followsLag429({ source }: OutcomeRules): boolean {
-  return source === 'named' || source === 'resumed-pin'
 }
 
 export function isStorageFailure(failure: StatusLike | undefined): boolean {

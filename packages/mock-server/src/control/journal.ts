@@ -41,8 +41,7 @@ export interface JournalEntry extends RequestAttributes {
    * that was committed before the request. A cache that is behind only because etcd is slow does not set this flag.
    *
    * Never true for a watch, for a list with `resourceVersionMatch=Exact`, or for the retry of a consistent read at the
-   * version that this server's 429 has named. Nor is it true for a retry that a session has labelled with
-   * `freshReadRetry`, which lacks only changes from after its first attempt.
+   * version that this server's 429 has named.
    */
   stale?: boolean
   /** Milliseconds until the response headers. */

@@ -2,7 +2,7 @@
 import { monotonicNow } from '../../lib/clock.ts'
 import { elapsedMs, instantNow } from '../../lib/instant.ts'
 import { isComparable, isOlder } from '../../protocol/resource-version.ts'
-import { type AttemptResponse, followsLag429, isTimeout } from '../../retry/classify.ts'
+import { type AttemptResponse, isTimeout } from '../../retry/classify.ts'
 import { MAYBE_STUCK_MS, SERVER_WAIT_MS, SLOW_MS } from '../../retry/time-left.ts'
 import type { CacheReport } from '../tracker/cache-health.ts'
 import type { Evidence } from '../tracker/cache-lag.ts'
@@ -85,7 +85,7 @@ export class CacheObserver {
 
   /** @param isLate whether the response arrived after the time limit for the pin */
   recordSuccess({ plan, sentAt, respondedAt = this.#now }: AttemptRequest, isLate: boolean): void {
-    if (followsLag429(plan)) return
+    if (plan.source === 'named') return
     const { verb, query } = this.#input.request
     const responseMs = respondedAt - sentAt
     // Do not record a very slow consistent list as the usual duration: it has probably waited for a stalled cache.
@@ -119,7 +119,7 @@ export class CacheObserver {
     return isRealList && respondedAt - sentAt < Math.min(waitedMs, SERVER_WAIT_MS) / 2
   }
 
-  /** Whether the pin delays the response. A watch's starts at once, and a resumed pin only shortens the wait. */
+  /** Whether the server delays its response until the cache reaches the pin. A watch's response starts at once. */
   waitsForCache({ resourceVersion, source }: Plan): boolean {
     return source === 'pin' && isComparable(resourceVersion) && this.#input.request.verb !== 'watch'
   }

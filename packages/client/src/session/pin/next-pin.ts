@@ -8,7 +8,7 @@ import type { Outcome } from '../../retry/classify.ts'
 import { type Step, type Timing, attemptsUnderLag } from '../../retry/policy.ts'
 import { MAYBE_STUCK_MS } from '../../retry/time-left.ts'
 import type { CacheReport } from '../tracker/cache-health.ts'
-import { canStartOver, pinMsLeft } from './pin-time.ts'
+import { pinMsLeft } from './pin-time.ts'
 
 /** How long a probe runs before a consistent read is also sent. A nearby, healthy server responds sooner. */
 const PROBE_HEAD_START_MS = 10
@@ -35,8 +35,6 @@ export type DropReason =
   | 'unreachable'
   /** A gateway, or the server's `timeout` parameter, has ended an attempt that was waiting for the cache. */
   | 'cut-off'
-  /** The session has sent a consistent list since this list began, and that may return newer objects. */
-  | 'overtaken'
   | 'rejected'
   /** An initializing cache has refused a list, because the session had removed its limit. */
   | 'needs-limit'
@@ -65,7 +63,7 @@ export type Observation =
   | { readonly kind: 'no-response' }
   /** The attempt has failed. `retry` is the step that the retry policy proposes. */
   | { readonly kind: 'failure'; readonly outcome: Outcome; readonly retry: Step }
-  | { readonly kind: 'cut-off' | 'overtaken' | 'needs-limit' | 'stalled-watch' }
+  | { readonly kind: 'cut-off' | 'needs-limit' | 'stalled-watch' }
 
 /** The facts about a read and its watch cache on which `nextPin` bases its decision. */
 export interface Situation extends Timing {
@@ -90,8 +88,6 @@ export function nextPin(pin: Pin, observation: Observation, situation: Situation
       return dropped(WITHOUT_RESPONSE[pin.name])
     case 'failure':
       return afterFailure(pin, observation.outcome, observation.retry, situation)
-    case 'overtaken':
-      return canStartOver(situation.verb, situation) ? dropped('overtaken') : beforeAttempt(pin, situation)
     default:
       return dropped(observation.kind)
   }

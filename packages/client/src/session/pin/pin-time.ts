@@ -1,6 +1,6 @@
 // Divides a call's time between its pinned attempts and the consistent read that may have to follow.
 import type { Verb } from '../../protocol/request-path.ts'
-import { type Timing, attemptsUnderLag } from '../../retry/policy.ts'
+import type { Timing } from '../../retry/policy.ts'
 import { SLOW_MS, STALLED_ATTEMPT_MS, briefWaitMs } from '../../retry/time-left.ts'
 
 /** Unpinned lists are spread over this period, so that many clients do not reach etcd at once. */
@@ -22,14 +22,6 @@ export function pinMsLeft(verb: Verb, { budget, elapsedMs, random }: Timing, del
 export function fallbackDelayMs(verb: Verb, { budget, elapsedMs, random }: Timing): number {
   const availableMs = Math.min(budget.pinTimeoutMs, budget.timeoutMs / 2) - elapsedMs
   return Math.max(0, Math.min(spreadMs(verb, random, availableMs), budget.maxWaitMs - elapsedMs))
-}
-
-/**
- * Whether a consistent read that starts now outlasts any lag that the pin would have outlasted. If the server refuses to
- * read etcd, that read waits for the whole lag again.
- */
-export function canStartOver(verb: Verb, { budget, elapsedMs }: Timing): boolean {
-  return Math.min(budget.timeoutMs, budget.maxWaitMs) - elapsedMs >= attemptsUnderLag(verb) * STALLED_ATTEMPT_MS
 }
 
 function spreadMs(verb: Verb, random: number, availableMs: number): number {

@@ -20,12 +20,6 @@ async function start(server = {}, session = {}) {
   return { ...lagging, poll }
 }
 
-it('polls stay on the cache once a probe has succeeded', async () => {
-  const { poll, warnings } = await start(GATE)
-  expect((await poll(7)).slice(1)).toEqual([0, 0, 0, 0, 0, 0])
-  expect(warnings).toEqual([])
-})
-
 it('warns once after five polls in a row from etcd', async () => {
   const { poll, warnings } = await start()
   await poll(4)
@@ -50,19 +44,25 @@ it('does not warn if the caller asks for consistent lists', async () => {
   expect(warnings).toEqual([])
 })
 
-it('with pinTimeoutMs: Infinity, only the first poll waits', async () => {
-  const { poll } = await start({}, { pinTimeoutMs: Infinity })
+it.each([{}, GATE])('with pinTimeoutMs: Infinity and %j, only the first poll waits', async (server) => {
+  const { poll, warnings } = await start(server, { pinTimeoutMs: Infinity })
   expect(await poll(6)).toEqual([6000, 0, 0, 0, 0, 0])
+  expect(warnings).toEqual([])
 })
 
-it('polls return to the cache with the first probe after the session stops writing', async () => {
-  const { maps, others, poll } = await start(GATE)
-  for (let round = 0; round < 4; round++) {
-    await maps.create(GENERATED)
-    await others.create(GENERATED)
-    await poll(1)
-  }
-  // Probes are at most a minute apart, and each slow poll takes eight seconds with its pause.
-  await poll(8)
-  expect(await poll(3)).toEqual([0, 0, 0])
+it.each([{}, GATE])("a poll between probes includes another client's earlier write, with %j", async (options) => {
+  const { clock, maps, others, server, timed } = await startLagging(6000, {
+    server: options,
+    session: { resilient: true },
+  })
+  const poll = () => timed(maps.list({ resourceVersion: '0' }).all())
+  await maps.create(GENERATED)
+  await poll()
+  // This write takes the probe's result beyond its pin, so the next poll has a pin that the cache has not yet served.
+  await others.create(GENERATED)
+  await clock.step(7000)
+  expect((await poll()).ms).toBe(0)
+  const foreign = await others.create(GENERATED)
+  expect((await poll()).value?.items).toContainEqual(foreign)
+  expect(server.journal.reads({ stale: true })).toEqual([])
 })

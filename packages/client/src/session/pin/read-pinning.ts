@@ -2,14 +2,14 @@
 // `ReadPinning`, in this file, runs that machine for one call, and turns its states into URLs and delays.
 import { hasHiddenDeadline } from '../../lib/deadline.ts'
 import { withResourceVersion } from '../../protocol/request-path.ts'
-import { ANY_VERSION, isComparable } from '../../protocol/resource-version.ts'
+import { ANY_VERSION } from '../../protocol/resource-version.ts'
 import type { CallTime } from '../../retry/call-time.ts'
 import { type AttemptResponse, mayBeInitializing } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
 import { type Step, type Timing, waitFor } from '../../retry/policy.ts'
-import { CONSISTENT } from '../tracker/version-tracker.ts'
+import type { Address } from '../tracker/scope-tree.ts'
+import { CONSISTENT, type VersionTracker } from '../tracker/version-tracker.ts'
 import { CacheObserver } from './cache-observer.ts'
-import { KeptPin, type KeptPinInput } from './kept-pin.ts'
 import {
   type AttemptLimits,
   type DropReason,
@@ -22,21 +22,14 @@ import {
   nextPin,
 } from './next-pin.ts'
 import { fallbackDelayMs, pinMsLeft } from './pin-time.ts'
-import {
-  type AttemptRequest,
-  type Plan,
-  type PlanInput,
-  isPoll,
-  lacksLimit,
-  pinOf,
-  planRead,
-  withRetryLabel,
-} from './read-planner.ts'
+import { type AttemptRequest, type Plan, type PlanInput, lacksLimit, pinOf, planRead } from './read-planner.ts'
 
 /** The tolerance for comparing deadlines. Calls with equal timeouts reach the session at slightly different times. */
 const CLOCK_SLACK_MS = 50
 
-interface PinningInput extends KeptPinInput, PlanInput {
+interface PinningInput extends PlanInput {
+  readonly address: Address
+  readonly tracker: VersionTracker
   readonly time: CallTime
   readonly signal: AbortSignal | undefined
   readonly exchange: object & { readonly hasTimeout?: boolean | undefined }
@@ -46,7 +39,6 @@ type Failure = AttemptRequest & AttemptResponse
 
 export class ReadPinning {
   readonly observer: CacheObserver
-  readonly kept: KeptPin
   /** Whether any caller that waits for this request may have a timeout of unknown length. */
   hasHiddenTimeout: boolean
   readonly #input: PinningInput
@@ -55,7 +47,6 @@ export class ReadPinning {
   constructor(input: PinningInput) {
     const { signal, exchange, request, address, tracker } = input
     this.observer = new CacheObserver(input, address, tracker)
-    this.kept = new KeptPin(input)
     this.hasHiddenTimeout = exchange.hasTimeout || hasHiddenDeadline(signal) || request.query.has('timeout')
     this.#input = input
   }
@@ -85,29 +76,13 @@ export class ReadPinning {
       return { url: withResourceVersion(input.url, ANY_VERSION, 'NotOlderThan'), resourceVersion: ANY_VERSION }
     }
     if (why === 'needs-limit') return { url: withResourceVersion(input.url, undefined), resourceVersion: undefined }
-    if (why) return planRead(input, CONSISTENT)
-    // A get soon falls back to etcd, as do later gets. At the kept pin, it could return an older object after them.
-    // So could an overtaken list that has no time to drop its pin.
-    const followsWrites = input.settings.fallback === 'unpin' && (input.request.verb === 'get' || this.kept.isOvertaken)
-    const required = input.tracker.requiredFreshness(input.address)
-    const lowered = !followsWrites && this.kept.lower(required)
-    return lowered ? withRetryLabel(planRead(input, lowered)) : planRead(input, required)
-  }
-
-  /** The pin to which the read may return if the server refuses to read etcd. The tracker must still allow a pin. */
-  get resumablePin(): string | undefined {
-    const version = this.dropReason && this.kept.sufficientVersion
-    if (!version) return undefined
-    const required = this.#input.tracker.requiredFreshness(this.#input.address)
-    return isComparable(pinOf(planRead(this.#input, required))) ? version : undefined
+    return planRead(input, why ? CONSISTENT : input.tracker.requiredFreshness(input.address))
   }
 
   /** Returns the time limits for the planned attempt. If this drops the pin, the caller must call `plan()` again. */
   beforeAttempt(plan: Plan): AttemptLimits {
     if (!pinOf(plan) || pinOf(plan) === ANY_VERSION) return NO_LIMITS
-    this.kept.open()
-    const isOvertaken = this.#input.request.verb === 'list' && this.#mayBypass(plan) && this.kept.isOvertaken
-    const situation = this.observe({ kind: isOvertaken ? 'overtaken' : 'sending' }, plan)
+    const situation = this.observe({ kind: 'sending' }, plan)
     if (this.#pin.name === 'probing') this.observer.record('probe-sent', plan, this.#input.time.now)
     return attemptLimits(this.#pin, situation)
   }
@@ -122,7 +97,6 @@ export class ReadPinning {
     // Use the initial time limits. If a 429 has extended them, the extra time must not be spent waiting for the pin.
     if (observation) this.observe(observation, failed.plan, { ...timing, budget: this.#input.time.initial })
     if (observation?.kind === 'cut-off') this.observer.record('lost', failed.plan, failed.sentAt)
-    if (failed.facts.isTimedOut && isComparable(pinOf(failed.plan))) this.kept.version = failed.plan.resourceVersion
     this.observer.recordFailure(failed)
     return this.dropReason === before ? undefined : this.#stepAfterDrop(failed, retry, timing)
   }
@@ -130,8 +104,6 @@ export class ReadPinning {
   afterSuccess(sent: AttemptRequest): void {
     if (this.dropReason === 'rejected') this.observer.recordRejection()
     this.observer.recordSuccess(sent, this.dropReason === 'out-of-time')
-    const hasProbed = this.#pin.name === 'probing' || this.dropReason === 'slow-probe'
-    if (hasProbed && isPoll(this.#input.request)) this.observer.record('poll-served', sent.plan, sent.sentAt)
   }
 
   /** Advances the pin's state machine, and returns the `Situation` that was passed to it. */

@@ -1,12 +1,6 @@
 import { type Instant, elapsedMs } from '../../lib/instant.ts'
 import { resourceKey } from '../../protocol/cluster.ts'
-import {
-  RETRY_LABEL,
-  type RequestInfo,
-  isObjectRead,
-  isTrue,
-  withResourceVersion,
-} from '../../protocol/request-path.ts'
+import { type RequestInfo, isObjectRead, isTrue, withResourceVersion } from '../../protocol/request-path.ts'
 import { ANY_VERSION } from '../../protocol/resource-version.ts'
 import type { Settings } from '../options.ts'
 import type { Baseline, ReadRequirement } from '../tracker/version-tracker.ts'
@@ -19,8 +13,6 @@ export interface Plan {
   readonly resourceVersion: string | undefined
   /** Where `resourceVersion` comes from. */
   readonly source?: VersionSource | undefined
-  /** Whether the pin was lowered, so that `url` has `RETRY_LABEL`. */
-  readonly isLabelled?: boolean
   /** An override of the deprecated `plan` can return a pin that differs from its `resourceVersion`. */
   readonly legacyPin?: string | undefined
 }
@@ -62,14 +54,9 @@ export function planRead(input: PlanInput, required: ReadRequirement): Plan {
   }
 }
 
-/** Labels a plan whose pin includes every write from before the read, but not the session's later ones. */
-export function withRetryLabel(plan: Plan, namedVersion?: string): Plan {
-  return pinOf(plan) ? { ...plan, url: `${plan.url}&${RETRY_LABEL}=${namedVersion ?? true}`, isLabelled: true } : plan
-}
-
 /** Returns the plan's version if it is the session's pin. */
 export function pinOf({ resourceVersion, source, legacyPin }: Plan): string | undefined {
-  return source === 'pin' || source === 'resumed-pin' ? (legacyPin ?? resourceVersion) : undefined
+  return source === 'pin' ? (legacyPin ?? resourceVersion) : undefined
 }
 
 /** Whether the request is a list at `resourceVersion=0`, which applications usually repeat. */

@@ -3,16 +3,14 @@
 // retry would wait for an even newer revision, and so would never succeed under a steady lag.
 //
 // The retry therefore asks for the named version. It is still consistent, because the server read that version after
-// the call began. Unlike a pin, the version belongs to one read, and the session never records it. A read that
-// has dropped an older pin may return to that pin instead, because the cache reaches it sooner. See
+// the call began. Unlike a pin, the version belongs to one read, and the session never records it. See
 // docs/decisions/consistent-retry.md.
 import { type Instant, instantNow } from '../../lib/instant.ts'
 import { isObjectRead, withResourceVersion } from '../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable, isOlder } from '../../protocol/resource-version.ts'
-import { followsLag429 } from '../../retry/classify.ts'
 import { MIN_SERVER_WAIT_MS } from '../../retry/time-left.ts'
 import type { Answered } from '../exchange.ts'
-import { type Plan, withRetryLabel } from '../pin/read-planner.ts'
+import type { Plan } from '../pin/read-planner.ts'
 import type { Attempt, AttemptInput } from './attempt.ts'
 
 export interface NamedVersion<A> {
@@ -49,26 +47,24 @@ export class ConsistentRetry<A extends Answered> implements SeenLag<A> {
     this.#read = read
   }
 
-  /** If an earlier 429 has named a version, adds that to the plan, or `resumablePin` if that is older. */
-  apply(plan: Plan, resumablePin: string | undefined): Plan {
+  /** Adds the version from an earlier 429 to the plan, if there is such a version. */
+  apply(plan: Plan): Plan {
     // Forget the version after a rewind or `clear()`, because restored storage may never reach it.
     if (this.named?.epoch !== this.#read.tracker.epoch) this.named = undefined
     if (!this.named || this.named.recheck === 'due' || plan.resourceVersion === ANY_VERSION) return plan
-    const source = isOlder(resumablePin, this.named.version) ? 'resumed-pin' : 'named'
-    const version = source === 'named' ? this.named.version : resumablePin
+    const { version } = this.named
     const match = this.#read.request.verb === 'list' ? 'NotOlderThan' : undefined
-    const url = withResourceVersion(plan.url, version, match)
-    return withRetryLabel({ url, resourceVersion: version, source }, this.named.version)
+    return { url: withResourceVersion(plan.url, version, match), resourceVersion: version, source: 'named' }
   }
 
   /** Updates `named` from an attempt's response. */
   record(attempt: Attempt<A>): void {
     const { plan, outcome, facts } = attempt
     const { named } = this
-    if (!followsLag429(plan)) {
+    if (plan.source !== 'named') {
       this.named = named ? { ...named, recheck: 'done' } : this.#versionNamedBy(attempt)
       if (facts.isThrottled) this.current = facts.cache?.current ?? this.current
-    } else if (outcome.kind === 'rejected' && !plan.isLabelled) {
+    } else if (outcome.kind === 'rejected') {
       this.named = undefined
       this.#wasRejected = true
     } else if (named && isOlder(facts.cache?.current, named.attempt.facts.cache?.current)) {

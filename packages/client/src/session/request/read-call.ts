@@ -6,7 +6,7 @@
 // 4. `deliver` records the final response.
 import type { Instant } from '../../lib/instant.ts'
 import { isObjectRead } from '../../protocol/request-path.ts'
-import { type AttemptResponse, followsLag429, isTimeout } from '../../retry/classify.ts'
+import { type AttemptResponse, isTimeout } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
 import type { RequestState, Step, Timing } from '../../retry/policy.ts'
 import type { Answered, SignalSend } from '../exchange.ts'
@@ -66,7 +66,6 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
       return this.withHistory(this.consistentRetry.forCaller(await this.createLoop().run()))
     } finally {
       this.overlap.cancel()
-      this.pinning.kept.close()
     }
   }
 
@@ -84,7 +83,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   /** Chooses the next attempt's version, and how long it may wait for its pin. */
   planAttempt(): PlannedAttempt {
     const { pinning } = this
-    const plan = this.consistentRetry.apply(this.plan(), pinning.resumablePin)
+    const plan = this.consistentRetry.apply(this.plan())
     const wasDropped = pinning.dropReason !== undefined
     const limits = pinning.beforeAttempt(plan)
     if (wasDropped || !pinning.dropReason) return { plan, limits }
@@ -113,8 +112,6 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   #stamp(plan: Plan): AttemptRequest {
     const isConsistent = isObjectRead(this.request) && plan.resourceVersion === undefined
     const sent = this.sentNow(plan, isConsistent)
-    if (isConsistent && this.request.verb === 'list')
-      this.tracker.scopes.resolve(this.address).resource.consistentListTick = sent.baseline.tick
     return plan.source === 'named' ? { ...sent, baseline: this.consistentRetry.named!.attempt.baseline } : sent
   }
 
@@ -151,11 +148,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   }
 
   overrideStep(failed: Attempt<A>, step: Step, timing: Timing): NextStep | undefined {
-    const isRejected = failed.outcome.kind === 'rejected'
-    // A gateway may refuse the label as an unknown parameter, so retry at the version that needs none.
-    const isLabelRefused = failed.plan.isLabelled && (isRejected || failed.status === 403 || failed.status === 404)
-    if (isLabelRefused) this.pinning.kept.close()
-    if (isLabelRefused || (isRejected && followsLag429(failed.plan))) return { action: 'wait', ms: 0 }
+    if (failed.plan.source === 'named' && failed.outcome.kind === 'rejected') return { action: 'wait', ms: 0 }
     return this.pinning.afterFailure(failed, step, timing)
   }
 

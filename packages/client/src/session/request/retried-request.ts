@@ -2,7 +2,7 @@
 // loop passes one `RetriedRequest` to all those calls. They are then reported as one request, with one history.
 import { elapsedMs, instantNow } from '../../lib/instant.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
-import { type AttemptResponse, type Outcome, followsLag429 } from '../../retry/classify.ts'
+import type { AttemptResponse, Outcome } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
 import type { Answered } from '../exchange.ts'
 import type { Try } from '../history.ts'
@@ -67,7 +67,7 @@ export class RetriedRequest {
    */
   outcomeOf(ofError: Outcome): Outcome {
     const attempt = this.#latest?.lastAttempt
-    return attempt && followsLag429(attempt.plan) && ofError.kind === 'throttled' ? attempt.outcome : ofError
+    return attempt?.plan.source === 'named' && ofError.kind === 'throttled' ? attempt.outcome : ofError
   }
 
   /**

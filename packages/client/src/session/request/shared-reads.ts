@@ -67,13 +67,11 @@ export class SharedReads {
   async #follow<A extends Answered>(flight: Flight<Leader<A>, CallResult<A>>, call: Read<A>): Promise<CallResult<A>> {
     const leader = flight.leader.call
     const hasMoreTime = !!leader.lastAttempt || call.pinning.outlasts(leader.pinning)
-    const joinedPlan = leader.inFlight?.plan
     flight.leader.hasFollowers = true
     call.leader = leader
     leader.pinning.hasHiddenTimeout ||= call.pinning.hasHiddenTimeout
     // Use the later start time, so that the leader's next attempts stay within `pinWindowMs` for both callers.
     leader.calledAt = laterOf(leader.calledAt, call.calledAt)!
-    leader.pinning.kept.include(call.plan())
     call.context.counters.shared++
     // If this follower has a time limit, keep the request running even if the leader's caller aborts. The follower may
     // not have time to start over.
@@ -89,8 +87,6 @@ export class SharedReads {
     const wasAborted = leader.exchange.signal?.aborted && !(leader.sharedSignal && shared?.reply)
     if (wasAborted || (hasMoreTime && leader.log.giveUpReason)) return this.share(call)
     const result = await flight.result
-    // A pin that was lowered before this call began may lack its writes.
-    if (result.plan === joinedPlan && joinedPlan.isLabelled) return this.share(call)
     return isEndless(result) ? call.runAttempts() : copyFor(call, result)
   }
 }
@@ -116,14 +112,12 @@ function canJoin(leader: Read<Answered>, call: Read<Answered>): boolean {
   // if the server has already recovered.
   const isWaitingToRetry = !leader.inFlight && leader.log.tries.length > 0
   if (isWaitingToRetry && (call.pinning.hasHiddenTimeout || deadlineOf(call.signal))) return false
-  const { resourceVersion: offered, source, isLabelled } = leader.inFlight?.plan ?? leader.plan()
+  const { resourceVersion: offered, source } = leader.inFlight?.plan ?? leader.plan()
   if (source === 'pin' && isComparable(offered) && !leader.pinning.isInTimeFor(call.pinning)) return false
   // Join a consistent read only before it is sent. After that, its response may miss a more recent write.
   if (offered === undefined) return !leader.inFlight
   const needed = call.plan().resourceVersion
-  // Joining raises a lowered pin, which delays the leader. Allow that only if this call cannot fall back on its own.
-  const raisesPin = isLabelled && call.settings.fallback === 'error'
-  return needed !== undefined && (raisesPin || needed === ANY_VERSION || !isNewer(needed, offered))
+  return needed !== undefined && (needed === ANY_VERSION || !isNewer(needed, offered))
 }
 
 /** A body that may never end cannot be buffered, and so cannot be shared. */

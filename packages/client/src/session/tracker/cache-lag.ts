@@ -45,8 +45,6 @@ export const HEALTHY: Lag = { name: 'healthy', served: undefined, missedAt: -Inf
 export interface Evidence {
   readonly kind:
     | 'probe-sent'
-    /** The probe of a list at `resourceVersion=0` has succeeded. */
-    | 'poll-served'
     /** The cache did not reach the version in the time that the server or the session allowed. */
     | 'missed'
     /** The caller's or a gateway's timeout ended the attempt. */
@@ -69,10 +67,6 @@ export function nextLag(lag: Lag, evidence: Evidence, now: number): Lag {
   switch (kind) {
     case 'probe-sent':
       return isOpen(lag) ? { ...lag, probeAt: now + PROBE_TIMEOUT_MS } : lag
-    case 'poll-served':
-      // The next poll is pinned to this result, which came from the cache. Bypassing the cache would raise the pin
-      // beyond its reach again.
-      return isOpen(lag) ? { ...lag, probeAt: now } : lag
     case 'missed':
       return open(hasBeenSlow ? 'lagging' : 'stalled', lag, evidence, now)
     case 'lost':

@@ -33,12 +33,6 @@ export interface OwnWrite {
   readonly at: Instant
 }
 
-/** When a read began. The session's next write supplies a `version` that includes all changes from before then. */
-export interface ReadStart {
-  tick: number
-  version?: string | undefined
-}
-
 const NO_FACTS: readonly Fact[] = []
 
 /** A node in the tree of cluster, API group, resource, namespace and object. Ticks are sequence numbers. */
@@ -86,10 +80,6 @@ export class ResourceScope extends Scope {
   conflictAt: number = -Infinity
   /** How long the latest write took. Writes do not wait for the cache, so this estimates the latency without lag. */
   latencyMs = 0
-  /** The tick at which the last consistent list was sent, in any namespace. */
-  consistentListTick = 0
-  /** The pinned reads that have not finished. */
-  readonly pinnedReads: Set<ReadStart> = new Set()
   /** How many lists at `resourceVersion=0` in a row have dropped their pin and been read from etcd. */
   pollsFromEtcd = 0
   /** When the last fact was added. */

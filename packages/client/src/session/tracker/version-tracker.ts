@@ -9,7 +9,6 @@ import type { Metadata } from '../observe-stream.ts'
 import {
   type Address,
   CORE_GROUP,
-  type ResourceScope,
   type Scope,
   type ScopePath,
   ScopeTree,
@@ -208,9 +207,6 @@ export class VersionTracker {
     const path = this.#resolveUnlessReset(address, baseline)
     if (!path) return
     const { resource, target } = path
-    // A possible no-op proves only that its version is from after the last request that showed the object's current state.
-    if (isNewer(version, resource.pin))
-      recordReadStarts(resource, version, isEffective ? baseline.tick : target.confirmedTick)
     recordObject(path, version, metadata.uid, baseline)
     recordOwnWrite(target, version, baseline.sentAt)
 
@@ -318,13 +314,6 @@ function recordList({ resource, target }: ScopePath, version: string, isFiltered
   if (!baseline?.isConsistent) return
   target.confirmedTick = Math.max(target.confirmedTick, baseline.tick)
   resource.currentAt = laterOf(resource.currentAt, baseline.sentAt)
-}
-
-/** `version` was committed after `tick`, so the version before it suffices for the reads that had begun by then. */
-function recordReadStarts({ pinnedReads }: ResourceScope, version: string, tick: number): void {
-  for (const read of pinnedReads) {
-    if (read.tick < tick) read.version ??= String(BigInt(version) - 1n)
-  }
 }
 
 function recordOwnWrite(scope: Scope, version: string, at: Instant | undefined): void {

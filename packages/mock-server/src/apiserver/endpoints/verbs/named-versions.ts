@@ -1,6 +1,7 @@
 // A client may retry a consistent read at the version that its 429 names. The result then includes every change from
 // before the first attempt, so the journal must not mark it as stale.
 import type { RequestScope } from '../../request/scope.ts'
+import { firstValue } from '../../wire/query.ts'
 
 /** Many clients never send such a retry. */
 const MAX_EXPECTED = 1000
@@ -16,9 +17,9 @@ export function recordNamedVersion({ host, trace }: RequestScope, key: string, e
 }
 
 /** Whether a successful read of `key` is the retry of such a 429. Each 429 explains one read. */
-export function takeNamedVersion({ host }: RequestScope, key: string, version: string | undefined): boolean {
+export function takeNamedVersion({ host, query }: RequestScope, key: string): boolean {
   const retries = expected.get(host) ?? []
-  const index = retries.indexOf(`${key} ${version}`)
+  const index = retries.indexOf(`${key} ${firstValue(query, 'resourceVersion')}`)
   if (index >= 0) retries.splice(index, 1)
   return index >= 0
 }

@@ -1,6 +1,5 @@
 import type { KeyValue, SelectionPredicate } from '@freshread/core'
 import type { RequestScope } from '../../request/scope.ts'
-import { firstValue } from '../../wire/query.ts'
 import { takeNamedVersion } from './named-versions.ts'
 
 /** The storage key or key prefix that a read covers, and the read's selectors. */
@@ -35,11 +34,7 @@ export function beginStaleCheck(scope: RequestScope, range: ReadRange): (() => v
     }
   }
   return () => {
-    if (trace.source !== 'cache') return
-    // A session labels a retry whose version includes every write from before the first attempt. After a 429, the label
-    // is the named version that the retry replaces.
-    const label = firstValue(scope.query, 'freshReadRetry')
-    if (takeNamedVersion(scope, range.key, label ?? firstValue(scope.query, 'resourceVersion')) || label) return
+    if (trace.source !== 'cache' || takeNamedVersion(scope, range.key)) return
     const changes = new Map<string, { cached: KeyValue | undefined; stored: KeyValue | undefined }>()
     for (const { type, kv, previous } of backlog.remaining()) {
       if (!isInRange(kv.key)) continue

@@ -1,13 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import { GATE, GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
-import { LIST, OBJECT, PINNED_LIST, after, setup, write } from '../../../test/support/stubs/scripted-session.ts'
+import { LIST, OBJECT, after, setup, write } from '../../../test/support/stubs/scripted-session.ts'
 import { DELETED, LIST_NOT_YET, NOT_YET, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
 
 const POLL = `${LIST}?resourceVersion=0`
 const [FIRST, SECOND, LISTED] = [configMap('a', '7'), configMap('a', '8'), configMapList('30')]
 const NAMES_20 = { ...LIST_NOT_YET, body: JSON.stringify(LIST_NOT_YET.body).replace('version: 7', 'version: 20') }
 const listAt = (version: number) => `?resourceVersion=${version}&resourceVersionMatch=NotOlderThan`
-const labelled = (query: string, label = 'true') => `${query}&freshReadRetry=${label}`
 
 /** A session that has written version 7. */
 async function start(...[script, options]: Parameters<typeof setup>) {
@@ -17,13 +16,29 @@ async function start(...[script, options]: Parameters<typeof setup>) {
 }
 
 describe('after a 504', () => {
-  it.each([{}, GATE])('a list in a busy session takes about the lag, with %j', async (options) => {
+  it.each([{}, GATE])("a busy session's list at its write's version takes the lag, with %j", async (options) => {
     const { maps, server, timed, keepWriting } = await startLagging(8000, { server: options })
     const created = await keepWriting(maps)
-    const { value, ms } = await timed(maps.list().all())
+    const { value, ms } = await timed(maps.list({ resourceVersion: created.metadata.resourceVersion! }).all())
     expect(value?.items).toContainEqual(created)
     expect(ms).toBe(8000)
-    expect(server.journal.reads().at(-1)).toMatchObject({ source: 'cache', stale: false })
+    expect(server.journal.reads().at(-1)).toMatchObject({ source: 'cache' })
+  })
+
+  describe.each([{}, GATE])('with %j', (options) => {
+    it.each([
+      ['a resilient list', { resilient: true }, {}, 9000],
+      ['a resilient list at version 0', { resilient: true }, { resourceVersion: '0' }, 9000],
+      ['a consistent list', {}, { consistent: true }, 9000],
+      ['a default list', {}, {}, 27_000],
+    ])('%s in a busy session is not stale', async (_, session, listOptions, maxMs) => {
+      const { maps, server, timed, keepWriting } = await startLagging(8000, { server: options, session })
+      const created = await keepWriting(maps)
+      const { value, ms } = await timed(maps.list(listOptions).all())
+      expect(value?.items).toContainEqual(created)
+      expect(ms).toBeLessThanOrEqual(maxMs)
+      expect(server.journal.reads({ stale: true })).toEqual([])
+    })
   })
 
   it.each(['creates', 'patches'])("a list during %s includes another client's earlier write", async (writes) => {
@@ -36,7 +51,7 @@ describe('after a 504', () => {
     for (let ms = 1000; ms < 7000; ms += 1000) clock.setTimeout(() => void change(), ms)
     const { value, ms } = await timed(maps.list().all())
     expect(value?.items).toContainEqual(foreign)
-    expect(ms).toBeLessThanOrEqual(8000)
+    expect(ms).toBeLessThanOrEqual(12_000)
   })
 
   it("a no-op write's old version does not hide another client's earlier write", async () => {
@@ -49,7 +64,7 @@ describe('after a 504', () => {
     expect((await timed(maps.list().all())).value?.items).toContainEqual(foreign)
   })
 
-  it("the mock's journal still reports a write from before the first attempt", async () => {
+  it("the mock's journal reports a write from before the first attempt", async () => {
     const { clock, maps, others, server, timed } = await startLagging(7000)
     await maps.create(GENERATED)
     await clock.step(2000)
@@ -59,11 +74,11 @@ describe('after a 504', () => {
   })
 
   it.each([
-    ['a list keeps its pin', LIST, {}, labelled(PINNED_LIST)],
-    ['a list at version 0 keeps its pin', POLL, {}, labelled(PINNED_LIST)],
-    ['a get follows later writes', OBJECT, {}, '?resourceVersion=8'],
-    ['a get that cannot fall back keeps its pin', OBJECT, { fallback: 'error' }, labelled('?resourceVersion=7')],
-  ] as const)('%s', async (_, url, options, expected) => {
+    ['a list', LIST, {}, listAt(8)],
+    ['a list at version 0', POLL, {}, listAt(8)],
+    ['a get', OBJECT, {}, '?resourceVersion=8'],
+    ['a get that cannot fall back', OBJECT, { fallback: 'error' }, '?resourceVersion=8'],
+  ] as const)('%s follows later writes', async (_, url, options, expected) => {
     const { fetch, clock, queries } = await start([NOT_YET, SECOND, LISTED], options)
     const read = fetch(url)
     await clock.step(1000)
@@ -76,7 +91,7 @@ describe('after a 504', () => {
     ['during the Retry-After', 8000, 2400],
     ['during a retry that fails', 8000, 3000],
     ['during a retry that succeeds', 5000, 3000],
-  ])('a list that cannot fall back joins %s, and includes its own write', async (_, lagMs, delayMs) => {
+  ])('a list that cannot fall back starts %s, and includes its own write', async (_, lagMs, delayMs) => {
     const { clock, maps, timed } = await startLagging(lagMs, { session: { fallback: 'error' } })
     await maps.create(GENERATED)
     const first = maps.list().all()
@@ -87,7 +102,7 @@ describe('after a 504', () => {
     expect(value?.[1].items).toContainEqual(created)
   })
 
-  it.each(['a delete', 'clear()'])('%s still removes the pin', async (change) => {
+  it.each(['a delete', 'clear()'])('%s removes the pin', async (change) => {
     const { fetch, clock, queries, session } = await start([NOT_YET, DELETED, LISTED])
     const read = fetch(LIST)
     await clock.step(3500)
@@ -95,18 +110,6 @@ describe('after a 504', () => {
     else await fetch(OBJECT, { method: 'DELETE' })
     await after(clock, 500, read)
     expect(queries().at(-1)).toBe('')
-  })
-
-  it.each([
-    ['unpin', ''],
-    ['error', labelled(PINNED_LIST)],
-  ] as const)('a list with the fallback %s sends "%s" after a later consistent list', async (fallback, expected) => {
-    const { fetch, clock, queries } = await start([NOT_YET, SECOND, { ...LISTED, after: 3000 }], { fallback })
-    const read = fetch(LIST)
-    await clock.step(2000)
-    await fetch(LIST, write)
-    await after(clock, 5000, Promise.all([read, fetch(`${LIST}?limit=9`, { freshRead: { consistent: true } })]))
-    expect(queries().at(-1)).toBe(expected)
   })
 
   it.each([500, 2000, 3500, 5000, 6500])(
@@ -134,18 +137,6 @@ describe('after the 429 of a lagging cache', () => {
     expect(value?.items).toContainEqual(created)
     expect(ms).toBeLessThanOrEqual(21_000)
   })
-
-  it.each([0, 700, 5000, 9000])(
-    "a resumed pin includes another client's write from %d ms after its own",
-    async (ms) => {
-      const { clock, maps, others, timed, keepWriting } = await startLagging(21_000 + ms / 3, { server: GATE })
-      await maps.create(GENERATED)
-      await clock.step(ms)
-      const foreign = await keepWriting(others)
-      clock.setTimeout(() => void maps.create(GENERATED), 1000)
-      expect((await timed(maps.list({ timeoutMs: 30_000 }).all())).value?.items).toContainEqual(foreign)
-    },
-  )
 
   it.each([
     ['resilient', { resilient: true }, {}],
@@ -183,7 +174,7 @@ describe('after the 429 of a lagging cache', () => {
     const data = { by: 'other' }
     await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data })
     clock.setTimeout(() => void keepWriting(maps), 1000)
-    expect(await timed(maps.get('a'))).toMatchObject({ value: { data }, ms: 15_000 })
+    expect(await timed(maps.get('a'))).toMatchObject({ value: { data }, ms: 21_000 })
   })
 
   it('a late consistent list and a delete do not fail an earlier list', async () => {
@@ -217,7 +208,7 @@ describe('after the 429 of a lagging cache', () => {
     expect(queries().slice(1)).toEqual(['', listAt(20), listAt(20)])
   })
 
-  it('a read does not return to a pin that is newer than the named version', async () => {
+  it('a later write does not raise the named version', async () => {
     const { fetch, clock, queries } = await start([NOT_YET, NAMES_20, configMap('a', '25'), LISTED])
     const read = fetch(LIST, { signal: new AbortController().signal })
     await clock.step(5000)
@@ -226,25 +217,12 @@ describe('after the 429 of a lagging cache', () => {
     expect(queries().at(-1)).toBe(listAt(20))
   })
 
-  it('a result at the kept pin is not mistaken for a rewind', async () => {
-    const { fetch, clock, events, queries } = await start([NOT_YET, SECOND, NAMES_20, configMapList('7')])
-    const read = fetch(LIST, { signal: new AbortController().signal })
-    await clock.step(1000)
-    await fetch(LIST, write)
-    await after(clock, 7000, read)
-    expect(queries().slice(-2)).toEqual(['', labelled(PINNED_LIST, '20')])
-    expect(events).not.toContain('rewind')
-  })
-
   it('a read whose pin is never reached returns the 429', async () => {
     const { fetch, clock } = await start([NOT_YET, NOT_YET, NAMES_20, NOT_YET])
     expect((await after(clock, 35_000, fetch(OBJECT))).status).toBe(429)
   })
 
-  it.each([
-    ['raises the kept pin above the writes before its call', 10_000, labelled('?resourceVersion=9', '20')],
-    ['removes the kept pin if it needs a consistent read', 100, '?resourceVersion=20'],
-  ])('a caller that has joined %s', async (_, pinWindowMs, expected) => {
+  it.each([10_000, 100])('a shared read uses the named version, with a pinWindowMs of %d', async (pinWindowMs) => {
     const busy = { status: 429, headers: { 'retry-after': '1' } }
     const script = [NOT_YET, NOT_YET, busy, SECOND, NAMES_20, configMap('a', '10'), configMap('a', '25')]
     const { fetch, clock, queries, session } = await start(script, { pinWindowMs })
@@ -259,6 +237,6 @@ describe('after the 429 of a lagging cache', () => {
     await after(clock, 4000, Promise.all([first, second]))
     expect(session.stats().shared).toBe(1)
     // The last request is the check for a rewind.
-    expect(queries().at(-2)).toBe(expected)
+    expect(queries().at(-2)).toBe('?resourceVersion=20')
   })
 })

@@ -1,19 +1,7 @@
-import axios from 'axios'
 import fc from 'fast-check'
-import { describe, expect, it } from 'vitest'
-import { BASE } from '../../../test/support/clusters/cluster.ts'
+import { expect, it } from 'vitest'
 import { GATE, GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
-import { attachFreshRead } from '../../index.ts'
 import { delay } from '../../lib/clock.ts'
-
-it("the mock's journal does not blame a resumed pin for a later write", async () => {
-  const { clock, maps, others, server, timed } = await startLagging(20_000, { server: GATE })
-  await maps.create(GENERATED)
-  clock.setTimeout(() => void maps.create(GENERATED), 1000)
-  clock.setTimeout(() => void others.create(GENERATED), 12_000)
-  await timed(maps.list().all())
-  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: false })
-})
 
 it.each([
   ['precedes the Retry-After', 0, {}],
@@ -96,68 +84,6 @@ it("the mock's journal flags every list that lacks another client's earlier writ
     expect(flagged).toEqual(expect.arrayContaining(lackingVersions))
   })
   await fc.assert(property, { seed: 126, numRuns: 40 })
-})
-
-it("does not label a quiet session's retry", async () => {
-  const { maps, server, timed } = await startLagging(5000)
-  await maps.create(GENERATED)
-  await timed(maps.list().all())
-  const [first, retry] = server.journal.reads().slice(-2)
-  expect(first!.status).toBe(504)
-  expect(retry!.url).toBe(first!.url)
-})
-
-it("puts the label in an axios config's params, because mock adapters match on its URL", async () => {
-  const { maps, server, session, timed, keepWriting } = await startLagging(5000)
-  const configs: object[] = []
-  const api = axios.create({
-    baseURL: BASE,
-    adapter: async (config) => {
-      configs.push({ url: config.url, params: config.params })
-      const response = await server.fetch(axios.getUri(config))
-      const { status, statusText, headers } = response
-      return { config, status, statusText, headers: Object.fromEntries(headers), data: await response.text() }
-    },
-  })
-  attachFreshRead(api, session)
-  await keepWriting(maps)
-  const url = '/api/v1/namespaces/default/configmaps'
-  await timed(api.get(url))
-  expect(configs.at(-1)).toMatchObject({ url, params: { freshReadRetry: 'true' } })
-})
-
-describe.each([400, 403, 404, 422, 500])('if a gateway refuses the label with %d', (status) => {
-  it.each([
-    ['a kept pin', {}],
-    ['a resumed pin', { pinTimeoutMs: 3500 }],
-    ['a pin that cannot be dropped', { fallback: 'error' }],
-  ] as const)('a list at %s continues without it', async (_, session) => {
-    let refusals = 0
-    const fetch = async (url: string, init: RequestInit): Promise<Response> => {
-      if (!url.includes('freshReadRetry')) return server.fetch(url, init)
-      refusals++
-      return new Response('Unknown parameter', { status })
-    }
-    const options = { server: GATE, session, client: { fetch } }
-    const { clock, maps, others, server, timed, keepWriting } = await startLagging(8000, options)
-    const created = await maps.create(GENERATED)
-    await keepWriting(others)
-    clock.setTimeout(() => void maps.create(GENERATED), 1000)
-    expect((await timed(maps.list().all())).value?.items).toContainEqual(created)
-    expect(refusals).toBe(1)
-  })
-})
-
-it("after a resumed pin, the mock's journal flags a stale read at the 429's version", async () => {
-  const { clock, maps, others, server, timed } = await startLagging(25_000, { server: GATE })
-  await maps.create(GENERATED)
-  clock.setTimeout(() => void maps.create(GENERATED), 1000)
-  await timed(maps.list().all())
-  await others.create(GENERATED)
-  await clock.step(2000)
-  const resourceVersion = server.journal.entries({ verb: 'create' }).at(-2)!.givenResourceVersion!
-  await timed(maps.list({ resourceVersion }).all())
-  expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
 })
 
 it("the mock's journal does not take a read at an older version for a retry", async () => {
