@@ -13,11 +13,11 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 51.5 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 117.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 148.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 158.5 },
-  { entry: 'node', imports: 'connect', limitKb: 211.5 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 51 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 117 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 148 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 158 },
+  { entry: 'node', imports: 'connect', limitKb: 211 },
   { entry: 'extension', imports: 'defineResource', limitKb: 63 },
 ]
 

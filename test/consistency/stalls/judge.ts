@@ -36,11 +36,11 @@ const SLOW_MS = 1000
 export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
   const stalls = Map.groupBy(pairs, ({ client, episode }) => `${client} ${episode}`)
   return [...stalls.values()].flatMap((stall) => {
-    const lost = stall.filter((pair) => isLost(pair, noiseMs))
+    const lost = stall.filter((pair) => isLost(pair, noiseMs) && !isOutrunByWrites(pair, noiseMs))
     // Once one read has met a stall, later reads should avoid it. Exempt reads whose version came only from a token: a
     // token can be forged, so their timeouts are not reported to other sessions as a stall.
     const shared = stall.filter(({ program, step }) => !program.isPerRequest || step.writes.length > 0)
-    const unexpected = shared.filter((pair) => isLost(pair, laterMarginMs(pair) + noiseMs))
+    const unexpected = shared.filter((pair) => lost.includes(pair) && isLost(pair, laterMarginMs(pair) + noiseMs))
     // Exempt lists with resourceVersion=0. A list may be slow just because it is large, so the session does not treat a
     // slow list as a stall.
     const slow = shared.filter(
@@ -90,6 +90,27 @@ function followsNextWrite({ step, exchanges }: Pair): boolean {
   return !!step.isBusy && typeof step.read !== 'number' && has504
 }
 
+/** The documented limit of a busy session: its writes kept a list on its pin until too little time was left for the lag. */
+function isOutrunByWrites(pair: Pair, noiseMs: number): boolean {
+  if (pair.condition.kind !== 'steady lag' || !followsNextWrite(pair)) return false
+  const pinMs = pinMsOf(pair)
+  return (
+    pinMs > pair.condition.ms && pinMs + consistentReadMs(pair, pair.condition.ms, noiseMs) >= callMsOf(pair, noiseMs)
+  )
+}
+
+/** The time that a read spent on pins that it then dropped, or that the session's writes replaced with a served one. */
+function pinMsOf(pair: Pair): number {
+  const { exchanges } = pair
+  const raised = followsNextWrite(pair) ? exchanges.find(({ response }) => response?.status === 200) : undefined
+  return (exchanges.find(({ version }) => version === 'none') ?? raised)?.sentMs ?? 0
+}
+
+/** The longest that a consistent read may take under a steady lag. */
+function consistentReadMs({ program }: Pair, lagMs: number, noiseMs: number): number {
+  return lagMs + RETRY_MS + 2 * program.latencyMs + program.bodyMs + noiseMs
+}
+
 /**
  * Returns the reads that break each rule for a constantly lagging cache. The rules do not compare with reads without a
  * session, because those always fail under such a lag.
@@ -97,14 +118,14 @@ function followsNextWrite({ step, exchanges }: Pair): boolean {
 function failedUnderSteadyLag(pairs: readonly Pair[], noiseMs: number): Record<string, readonly Pair[]> {
   const { condition, program } = pairs[0]!
   if (condition.kind !== 'steady lag') return {}
-  const readMs = condition.ms + RETRY_MS + 2 * program.latencyMs + program.bodyMs + noiseMs
+  const readMs = consistentReadMs(pairs[0]!, condition.ms, noiseMs)
   const faultless = pairs.filter(({ step }) => !step.fault)
   const some = (isWrong: (result: ReadResult, dueMs: number, pair: Pair) => boolean): Pair[] =>
     faultless.filter((pair) => {
-      const pinMs = pair.exchanges.find(({ version }) => version === 'none')?.sentMs ?? 0
       const withoutPin = [pair.unpinned, pair.overlapping]
       return (
-        isWrong(pair.session, pinMs + readMs, pair) || withoutPin.some((each) => each && isWrong(each, readMs, pair))
+        isWrong(pair.session, pinMsOf(pair) + readMs, pair) ||
+        withoutPin.some((each) => each && isWrong(each, readMs, pair))
       )
     })
   return {
@@ -121,7 +142,10 @@ function failedUnderSteadyLag(pairs: readonly Pair[], noiseMs: number): Record<s
     // Unlike the other rules, this rule allows no extra time for the pinned attempt.
     'a read failed although the hand-written client succeeded': faultless.filter(
       (pair) =>
-        pair.session.outcome !== 'fresh' && pair.byHand?.outcome === 'fresh' && callMsOf(pair, noiseMs) === MAX_WAIT_MS,
+        pair.session.outcome !== 'fresh' &&
+        pair.byHand?.outcome === 'fresh' &&
+        callMsOf(pair, noiseMs) === MAX_WAIT_MS &&
+        !isOutrunByWrites(pair, noiseMs),
     ),
     "a read at the caller's version did worse than the hand-written client": faultless.filter(
       ({ byHand, ownVersion }) =>

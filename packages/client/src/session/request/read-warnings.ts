@@ -64,7 +64,8 @@ export function reportPoll(call: Read<Answered>, attempt: Attempt<Answered>): vo
   if (resource.pollsFromEtcd < MAX_POLLS_FROM_ETCD) return
   const message =
     `FreshRead: ${MAX_POLLS_FROM_ETCD} lists of ${request.resource} at resourceVersion=0 in a row have scanned etcd, ` +
-    'because the watch cache lags behind their pins. Read from a view of a KubeCache whose "waitMs" exceeds the lag, ' +
-    'or let the lists wait for the cache with "pinTimeoutMs: Infinity", without a signal, your HTTP client\'s timeout or a short "timeoutMs"'
+    'because the watch cache lags behind their pins. Read from a view of a KubeCache whose "waitMs" exceeds the lag. ' +
+    'If the session rarely writes, you can instead let the lists wait for the cache with "pinTimeoutMs: Infinity", ' +
+    'without a signal, your HTTP client\'s timeout or a short "timeoutMs"'
   warnOnce(session, 'pin', message, 'polls')
 }
