@@ -102,8 +102,10 @@ function isOutrunByWrites(pair: Pair, noiseMs: number): boolean {
 /** The time that a read spent on pins that it then dropped, or that the session's writes replaced with a served one. */
 function pinMsOf(pair: Pair): number {
   const { exchanges } = pair
-  const raised = followsNextWrite(pair) ? exchanges.find(({ response }) => response?.status === 200) : undefined
-  return (exchanges.find(({ version }) => version === 'none') ?? raised)?.sentMs ?? 0
+  const isRaised = followsNextWrite(pair)
+  const sincePin = isRaised ? exchanges.slice(exchanges.findIndex(({ version }) => version === 'pin')) : exchanges
+  const served = isRaised ? sincePin.find(({ response }) => response?.status === 200) : undefined
+  return (sincePin.find(({ version }) => version === 'none') ?? served)?.sentMs ?? 0
 }
 
 /** The longest that a consistent read may take under a steady lag. */

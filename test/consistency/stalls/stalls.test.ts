@@ -123,20 +123,25 @@ it.each([
   expect(violationsOf(pairs)).toContainEqual(expect.stringContaining(rule))
 })
 
+function delayRetries() {
+  return vi.spyOn(ReadCall.prototype, 'overrideStep').mockReturnValue({ action: 'wait', ms: 20_000 })
+}
+
 function countAllAttempts() {
   return vi.spyOn(ReadCall.prototype, 'describeFailure').mockImplementation(function (this: Call<never>, ...args) {
     return Call.prototype.describeFailure.apply(this, args)
   })
 }
 
-it("the checker finds a read at the caller's version that stops too early", { timeout: 60_000 }, async () => {
+it.each([
+  ['a read took longer than the lag and one retry', delayRetries],
+  ["a read at the caller's version did worse", countAllAttempts],
+])('in a busy session, the checker finds that %s', { timeout: 60_000 }, async (rule, breakClient) => {
   const get: Step = { writes: ['create'], pauseMs: 0, read: 0, limit: undefined, fault: undefined, replica: 0 }
   const steps = [{ ...get, isBusy: true }]
   const episodes: Episode[] = [{ condition: { kind: 'steady lag', ms: 15_000 }, steps, isRested: false }]
   const program = { ...withSteadyLag(programOf(1), 1), episodes }
   expect(violationsOf(await playOnMock(program))).toEqual([])
-  using _ = countAllAttempts()
-  expect(violationsOf(await playOnMock(program))).toContainEqual(
-    expect.stringContaining("a read at the caller's version did worse"),
-  )
+  using _ = breakClient()
+  expect(violationsOf(await playOnMock(program))).toContainEqual(expect.stringContaining(rule))
 })

@@ -22,7 +22,7 @@ describe('after a 504', () => {
     const { value, ms } = await timed(maps.list({ resourceVersion: created.metadata.resourceVersion! }).all())
     expect(value?.items).toContainEqual(created)
     expect(ms).toBe(8000)
-    expect(server.journal.reads().at(-1)).toMatchObject({ source: 'cache' })
+    expect(server.journal.reads().at(-1)).toMatchObject({ source: 'cache', stale: true })
   })
 
   describe.each([{}, GATE])('with %j', (options) => {
@@ -222,17 +222,16 @@ describe('after the 429 of a lagging cache', () => {
     expect((await after(clock, 35_000, fetch(OBJECT))).status).toBe(429)
   })
 
-  it.each([10_000, 100])('a shared read uses the named version, with a pinWindowMs of %d', async (pinWindowMs) => {
+  it('a shared read uses the named version', async () => {
     const busy = { status: 429, headers: { 'retry-after': '1' } }
     const script = [NOT_YET, NOT_YET, busy, SECOND, NAMES_20, configMap('a', '10'), configMap('a', '25')]
-    const { fetch, clock, queries, session } = await start(script, { pinWindowMs })
+    const { fetch, clock, queries, session } = await start(script)
     const first = fetch(OBJECT)
     await clock.step(7100)
     await fetch(LIST, write)
     await clock.step(400)
     const second = fetch(OBJECT)
     await clock.step(1000)
-    // This write opens `pinWindowMs` again.
     await fetch(LIST, write)
     await after(clock, 4000, Promise.all([first, second]))
     expect(session.stats().shared).toBe(1)

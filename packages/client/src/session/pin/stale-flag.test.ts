@@ -24,7 +24,8 @@ it.each([0, 4500])("the mock's journal accepts a busy session's concurrent lists
   await keepWriting(maps)
   const pinned = maps.list().all()
   await clock.step(3500)
-  await timed(Promise.all([pinned, maps.list({ consistent: true }).all()]))
+  const { value } = await timed(Promise.allSettled([pinned, maps.list({ consistent: true }).all()]))
+  expect(value?.[1].status).toBe('fulfilled')
   expect(server.journal.reads().filter(({ stale }) => stale)).toEqual([])
 })
 
@@ -50,7 +51,8 @@ it.each([1500, 2500, 4000, 4500])(
     await keepWriting(maps)
     const first = maps.list().all()
     await clock.step(ms)
-    await timed(Promise.all([first, maps.list().all()]))
+    const { value } = await timed(Promise.allSettled([first, maps.list().all()]))
+    expect(value?.[1].status).toBe('fulfilled')
     expect(server.journal.reads({ stale: true })).toEqual([])
   },
 )
@@ -99,7 +101,7 @@ it("the mock's journal does not take a read at an older version for a retry", as
   expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
 })
 
-it("the mock's journal expects no retry after a 504, a 429 and a success", async () => {
+it("the mock's journal flags a stale read after a 504, a 429 and a success", async () => {
   const { clock, maps, others, server, timed } = await startLagging(7000, { server: GATE })
   const resourceVersion = (await maps.create(GENERATED)).metadata.resourceVersion!
   clock.setTimeout(() => void others.create(GENERATED), 6000)
@@ -108,7 +110,7 @@ it("the mock's journal expects no retry after a 504, a 429 and a success", async
   expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
 })
 
-it("the mock's journal expects no retry after several fast 504s and a success", async () => {
+it("the mock's journal flags a stale read after several fast 504s and a success", async () => {
   const { maps, others, server, timed } = await startLagging(3000, { server: { tuning: { blockTimeout: 20 } } })
   await maps.create(GENERATED)
   await timed(maps.list().all())
@@ -117,7 +119,7 @@ it("the mock's journal expects no retry after several fast 504s and a success", 
   expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
 })
 
-it("the mock's journal expects no retry after a reset", async () => {
+it("the mock's journal flags a stale read after a reset", async () => {
   const { clock, maps, others, server, timed } = await startLagging(5000)
   const resourceVersion = (await others.create(GENERATED)).metadata.resourceVersion!
   await timed(maps.list({ resourceVersion, maxWaitMs: 0 }).all())
