@@ -2,6 +2,7 @@ import { expect, it, onTestFinished } from 'vitest'
 import { GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
 import { listAll } from '../../cache/watch/list-watch.ts'
 import { Informer, triesOf } from '../../index.ts'
+import { delay } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 
 const RESILIENT = { session: { resilient: true } }
@@ -58,6 +59,39 @@ it('reads that start together share their attempts', async () => {
   const { maps, session, timed } = await startLagging(0, RESILIENT)
   await timed(Promise.allSettled([1, 2, 3].map(() => maps.get('a', IMPOSSIBLE))))
   expect(session.stats()).toMatchObject({ shared: 2, sent: 8 })
+})
+
+it.each(CHOSEN)('reads that start a moment apart share a request with %j and %j', async (options, call) => {
+  const { clock, maps, others, session, timed } = await startLagging(2000, options)
+  const created = await others.create({ metadata: { name: 'a' } })
+  const at = { ...call, resourceVersion: created.metadata.resourceVersion! }
+  const reads = [0, 5, 100, 300].map((ms) => delay(clock, ms).then(() => maps.get('a', at)))
+  expect((await timed(Promise.all(reads))).value).toEqual([created, created, created, created])
+  expect(session.stats()).toMatchObject({ shared: 3, sent: 1 })
+})
+
+it('simultaneous reads with and without a signal share two requests', async () => {
+  const { maps, session, timed } = await startLagging(0, RESILIENT)
+  const { signal } = new AbortController()
+  const reads = [{}, { signal }, {}, { signal }].map((call) => maps.get('a', { ...IMPOSSIBLE, ...call }))
+  await timed(Promise.allSettled(reads))
+  expect(session.stats()).toMatchObject({ shared: 2, sent: 8 + 2 })
+})
+
+it('a read with a signal gets its own attempts after those that it has shared', async () => {
+  const { clock, maps, others, timed } = await startLagging(10_000, RESILIENT)
+  const created = await others.create({ metadata: { name: 'a' } })
+  const read = (call = {}) => maps.get('a', { resourceVersion: created.metadata.resourceVersion!, ...call })
+  const later = delay(clock, 50).then(() => read({ signal: new AbortController().signal }))
+  expect((await timed(Promise.all([read(), later]))).value).toEqual([created, created])
+})
+
+it("a read that has joined another outlasts that read's timeout", async () => {
+  const { clock, maps, others, timed } = await startLagging(13_000)
+  const { metadata } = await others.create({ metadata: { name: 'a' } })
+  const read = () => maps.get('a', { resourceVersion: metadata.resourceVersion!, timeoutMs: 12_000 })
+  const { value } = await timed(Promise.allSettled([read(), delay(clock, 4100).then(read)]))
+  expect(value).toMatchObject([{ reason: { code: 504 } }, { value: { metadata } }])
 })
 
 it.each([{}, RESILIENT])("a get does not use up a reconcile's time with %j", async (options) => {

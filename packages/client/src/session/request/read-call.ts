@@ -8,7 +8,7 @@ import type { Instant } from '../../lib/instant.ts'
 import { isObjectRead } from '../../protocol/request-path.ts'
 import { type AttemptResponse, isTimeout } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
-import type { RequestState, Step, Timing } from '../../retry/policy.ts'
+import { type RequestState, type Step, type Timing, attemptsUnderLag } from '../../retry/policy.ts'
 import type { Answered, SignalSend } from '../exchange.ts'
 import type { Try } from '../history.ts'
 import { ReadPinning } from '../pin/read-pinning.ts'
@@ -38,7 +38,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     this,
     retriedRequestOf(this.settings)?.lagSeenBy<A>(this.log),
   )
-  readonly waitsForOwnVersion: boolean = waitsForOwnVersion(this)
+  readonly ownVersionWait: AbortController | undefined = waitsForOwnVersion(this) ? new AbortController() : undefined
   readonly overlap: Race<A> = new Race<A>(this)
   inFlight: AttemptRequest | undefined
   leader: Read<A> | undefined
@@ -138,12 +138,13 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   override describeFailure(failed: Attempt<A>, earlier: number): RequestState {
     const state = super.describeFailure(failed, earlier)
     if (failed.outcome.kind !== 'behind') return state
+    if (earlier + 1 >= attemptsUnderLag(state.verb)) this.ownVersionWait?.abort()
     const unpinnedMisses = this.log.tries.filter((each) => each.outcome === 'behind' && each.resourceVersion === '')
     return {
       ...state,
       // After the pin is dropped, count only unpinned failures, so that the consistent read gets its own retries.
       earlier: this.pinning.dropReason ? unpinnedMisses.length : earlier,
-      ownVersionWaitMs: this.waitsForOwnVersion ? this.msSince(failed) : undefined,
+      ownVersionWaitMs: this.ownVersionWait ? this.msSince(failed) : undefined,
     }
   }
 

@@ -10,8 +10,11 @@ import type { AttemptRequest } from '../pin/read-planner.ts'
 export interface Read<A extends Answered> extends Call<A> {
   readonly pinning: ReadPinning
   readonly consistentRetry: ConsistentRetry<A>
-  /** Time, not the number of attempts, limits the wait for the caller's resource version or continue token. */
-  readonly waitsForOwnVersion: boolean
+  /**
+   * Present if time, not the number of attempts, limits the wait for the caller's resource version or continue token.
+   * It aborts once the read has used the usual number of attempts.
+   */
+  readonly ownVersionWait: AbortController | undefined
   /** The attempt in flight; `undefined` while the read waits to be sent. */
   readonly inFlight: AttemptRequest | undefined
   readonly overlap: Race<A>
