@@ -3,13 +3,6 @@ import type { PermittedDifference } from './compare.ts'
 /** How today's packages may differ from the last release. Recording a release empties this list. */
 export const PERMITTED_DIFFERENCES: readonly PermittedDifference[] = [
   {
-    kind: 'trade-off',
-    reason: 'A later page outlasts a lag, so the same 504 comes later from a frozen cache',
-    upgradeRow: 'comes later if the cache never reaches it',
-    cases: /^ResourceClient.list; resilient; lagging cache 504 always; from GET \S+continue/,
-    changes: ['ms: more', 'session.give-up.policy: emitted -> absent', 'session.give-up.deadline: absent -> emitted'],
-  },
-  {
     kind: 'corrected result',
     reason: 'A held write is no longer sent into an outage of over a minute',
     cases: /^a create that is repeated while unsent; resilient; 90 s of /,

@@ -9,7 +9,7 @@ import {
 } from '@freshread/client'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import type { ClientName } from '../wiring/senders.ts'
-import { type ApiRequest, type Client, MAX_WAIT_MS, atVersion, createClient, readByHand } from './clients.ts'
+import { type ApiRequest, type Client, atVersion, createClient, readByHand } from './clients.ts'
 import type { Exchange } from './network.ts'
 import type { Condition, Program, Step } from './program.ts'
 import type { Server } from './servers.ts'
@@ -102,8 +102,8 @@ export class User {
     const unpinned = new FreshReadSession({ ...options, consistent: true, share: true, warn() {} } as SessionOptions)
     this.#plain = createClient(name, server, `${name} plain`)
     this.#unpinned = createClient(name, server, `${name} unpinned`, unpinned)
-    const timed = new FreshReadSession({ ...options, ...(!isResilient && { maxWaitMs: MAX_WAIT_MS }) })
-    this.#ownVersion = createClient(name, server, `${name} own version`, timed)
+    const waiting = new FreshReadSession({ ...options, waitForVersion: true })
+    this.#ownVersion = createClient(name, server, `${name} own version`, waiting)
     this.#middleware = isPerRequest ? freshReadToken({ session: () => new FreshReadSession(options) }) : undefined
     this.#session = new FreshReadSession(options)
     this.#withSession = createClient(name, server, name, this.#session)

@@ -24,13 +24,13 @@ export class Flight<Leader, Result> {
     return this.#controller?.signal.aborted ?? false
   }
 
-  /** Settles like the request, or rejects when either signal aborts. */
-  async join(signal: AbortSignal | undefined, leave?: AbortSignal): Promise<Result> {
+  /** Settles like the request, or rejects when `signal` aborts. */
+  async join(signal: AbortSignal | undefined): Promise<Result> {
     this.#callers++
     try {
-      return await abortable(abortable(this.result, leave), signal)
+      return await abortable(this.result, signal)
     } finally {
-      if (--this.#callers === 0 && (signal?.aborted || leave?.aborted)) this.abort(signal?.reason)
+      if (--this.#callers === 0 && signal?.aborted) this.abort(signal.reason)
     }
   }
 

@@ -3,7 +3,7 @@ import { type Verb, isRead } from '../protocol/request-path.ts'
 import { type Schedule, doubled, withJitter } from './backoff.ts'
 import type { CallBudget } from './call-time.ts'
 import type { AttemptResponse, Outcome } from './classify.ts'
-import { MIN_SERVER_WAIT_MS, STALLED_ATTEMPT_MS } from './time-left.ts'
+import { STALLED_ATTEMPT_MS } from './time-left.ts'
 
 interface LimitedSchedule extends Schedule {
   readonly retries: number
@@ -15,8 +15,8 @@ const UNAVAILABLE: LimitedSchedule = { retries: 3, initialMs: 250 }
 const QUOTA_CONFLICT: LimitedSchedule = { retries: 5, initialMs: 100 }
 /** The backoff while a call waits for the server. Even with jitter, the call notices a recovery within two seconds. */
 const OUTAGE: Schedule = { initialMs: 250, maxMs: 1000 }
-/** How much later than the previous one a 504 may arrive, and still precede the caller's timeout. */
-const TIMEOUT_MARGIN_MS = 500
+/** The least delay before the extra attempts of `waitForVersion`, so that `Retry-After: 0` causes no busy loop. */
+const MIN_VERSION_DELAY_MS = 1000
 
 /**
  * The outcome that caused a wait or an unpinned read.
@@ -81,8 +81,8 @@ export interface RequestState {
   readonly isWidelyTransient?: boolean | undefined
   /** The request is part of an operation such as a wait, so its retries are limited by time and not by count. */
   readonly isLasting?: boolean | undefined
-  /** How long the attempt waited for the caller's own version. It is set only if time alone limits such attempts. */
-  readonly ownVersionWaitMs?: number | undefined
+  /** Only the call's time limits its attempts while the cache lags. */
+  readonly waitsForVersion?: boolean | undefined
 }
 
 /** The time and randomness that the policy needs. They are passed in, so that the policy is a pure function. */
@@ -146,13 +146,9 @@ export function attemptsUnderLag(verb: Verb): number {
 }
 
 function waitForCache(retryAfterMs: number, request: RequestState, timing: Timing): Step {
-  const { verb, earlier, ownVersionWaitMs = 0 } = request
+  const { verb, earlier, waitsForVersion } = request
   if (earlier + 1 < attemptsUnderLag(verb)) return waitFor(retryAfterMs, timing)
-  if (ownVersionWaitMs < MIN_SERVER_WAIT_MS) return NO_RETRY
-  // Stop while another 504 can still precede the timeout, so that the caller gets that error and not a TimeoutError.
-  const { budget } = timing
-  const maxWaitMs = Math.min(budget.maxWaitMs, budget.timeoutMs - ownVersionWaitMs - TIMEOUT_MARGIN_MS)
-  return waitFor(retryAfterMs, { ...timing, budget: { ...budget, maxWaitMs } })
+  return waitsForVersion ? waitFor(Math.max(retryAfterMs, MIN_VERSION_DELAY_MS), timing) : NO_RETRY
 }
 
 function retryLater(

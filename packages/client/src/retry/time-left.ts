@@ -2,8 +2,6 @@ import { deadlineOf } from '../lib/deadline.ts'
 
 /** How long kube-apiserver waits for its cache, whether the read is pinned or consistent. */
 export const SERVER_WAIT_MS = 3000
-/** If the error of a lagging cache arrives sooner than this, a test has probably injected it. */
-export const MIN_SERVER_WAIT_MS = 1000
 /** How long any attempt may take while the cache is stalled, with a second for the network and other work. */
 export const STALLED_ATTEMPT_MS: number = SERVER_WAIT_MS + 1000
 /** A watch cache that takes this long counts as slow. Keep it below a second, as some reads cannot wait longer. */

@@ -19,6 +19,8 @@ export interface RequestOptions extends DeprecatedRequestOptions {
   readonly maxWaitMs?: number
   /** How long this read may wait for the watch cache to reach its pin, including retries. It can be 0 or `Infinity`. */
   readonly pinTimeoutMs?: number
+  /** Retries the 504 for your own `resourceVersion` or a later page until `maxWaitMs`. Default false. */
+  readonly waitForVersion?: boolean
   /** How long this call keeps trying while the server is unreachable or unavailable. 0 turns the wait off. */
   readonly waitForServerMs?: number
   /**
@@ -62,9 +64,6 @@ export function skipAdmissionWaits(options: RequestOptions): void {
 export function waitsForAdmission(settings: Settings): boolean {
   return !!settings.resilient && !(SKIPS_ADMISSION in settings)
 }
-
-/** Marks a read whose caller may fall back after the 504 of a lagging cache, so that more attempts would only delay it. */
-export const HAS_OWN_FALLBACK: unique symbol = /* @__PURE__ */ Symbol.for('freshread.hasOwnFallback')
 
 /** Whether options include {@link SINGLE_ATTEMPT}. */
 export function isStep(options: object): boolean {
@@ -218,6 +217,15 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    */
   readonly pinTimeoutMs?: number
   /**
+   * Retries the 504 of a lagging cache until `maxWaitMs`, for a read at your own `resourceVersion` or a list's later page.
+   * Otherwise, such a get has two attempts, and a list has five. Default false, even with `resilient`.
+   *
+   * A waiting read holds a connection. The option does not affect pins, watches, or the lists of informers and views.
+   *
+   * @see `docs/reference/retry-rules.md#your-own-version-and-later-pages`
+   */
+  readonly waitForVersion?: boolean
+  /**
    * How long a call keeps retrying while the server is unreachable or unavailable, in milliseconds from the call's
    * start. A write is retried only if it provably was not processed, or is `idempotent`. If you set `maxWaitMs`, that
    * also ends the wait. With the default of 0, a read is retried three times.
@@ -247,8 +255,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * clusters with `proxy-url` are never shared. Neither are an application's own routes, such as `/api/v1/users`.
    *
    * A read does not join a request that has been in flight for 400 ms, because that request may never end. A read with a
-   * timeout or signal does not join a request that is waiting for a retry. A read that may wait for your own
-   * `resourceVersion` until its time limit joins only a request that has not been sent yet.
+   * timeout or signal does not join a request that is waiting for a retry.
    *
    * If callers join an attempt that is already in flight, the first caller can still abort it. The others then send the
    * request again, within their remaining time.
@@ -298,9 +305,11 @@ export interface SessionOptions extends DeprecatedSessionOptions {
 }
 
 /** The type of `session.options`: every option with its default filled in. */
-export interface ResolvedOptions extends Required<Omit<SessionOptions, 'servers' | 'resilient'>> {
+export interface ResolvedOptions extends Required<Omit<SessionOptions, 'servers' | 'resilient' | 'waitForVersion'>> {
   /** Present only if the option was passed to the session. */
   readonly resilient?: boolean
+  /** Present only if the option was passed to the session. */
+  readonly waitForVersion?: boolean
   /** Server ids by URL. */
   readonly servers: ReadonlyMap<string, string> | undefined
   readonly retryBudget: RetryBudget
@@ -367,6 +376,7 @@ const CALL_RULES: Rules<CallOverrides> = {
   maxWaitMs: duration,
   pinTimeoutMs: duration,
   waitForServerMs: duration,
+  waitForVersion: ofType('boolean'),
   idempotent: ofType('boolean'),
   retryBudget: { expected: 'a RetryBudget, its options or false', test: (value) => value === false || isObject(value) },
   share: ofType('boolean'),
@@ -381,7 +391,7 @@ export function isRequestOption(name: string): boolean {
 /** Validates a request's options and omits undefined values. Throws a TypeError for an unknown or invalid option. */
 export function checkRequestOptions(options: RequestOptions): CallOverrides {
   const checked = validateOptions<CallOverrides>('FreshRead', options, CALL_RULES)
-  for (const mark of [IS_STEP, RETRIED_REQUEST, SKIPS_ADMISSION, HAS_OWN_FALLBACK]) {
+  for (const mark of [IS_STEP, RETRIED_REQUEST, SKIPS_ADMISSION]) {
     if (mark in options) Reflect.set(checked, mark, Reflect.get(options, mark))
   }
   return checked

@@ -13,6 +13,7 @@ const ANY_CALL = [
   'pinTimeoutMs',
   'fallback',
   'waitForServerMs',
+  'waitForVersion',
   'idempotent',
 ]
 const SELECTORS = ['labelSelector', 'fieldSelector', 'shardSelector']

@@ -1,13 +1,12 @@
 import { ownError } from '../../lib/caller-stack.ts'
-import { deadlineOf } from '../../lib/deadline.ts'
 import { type WarningSession, logWarning } from '../../lib/warnings.ts'
-import { HAS_OWN_FALLBACK, type RequestOptions, checkRequestOptions, isRequestOption } from '../../session/options.ts'
+import { type RequestOptions, checkRequestOptions, isRequestOption } from '../../session/options.ts'
 import { callOptionRemedy, optionRemedy } from '../explain/options.ts'
 import { type CallOptions, type KubeRequest, requestInfo } from './kube-request.ts'
 
 /** The options of a call that concern the session. Throws a TypeError for an unknown or invalid one. */
 export function sessionOptions(options: CallOptions, request?: KubeRequest): RequestOptions {
-  const { signal, timeoutMs, ...rest } = options
+  const { signal: _, timeoutMs, ...rest } = options
   for (const [name, value] of Object.entries(rest)) {
     if (value === undefined || isRequestOption(name)) continue
     throw ownError(
@@ -16,12 +15,7 @@ export function sessionOptions(options: CallOptions, request?: KubeRequest): Req
       ),
     )
   }
-  return checkRequestOptions({
-    ...(timeoutMs !== undefined && timeoutMs >= 0 && { maxWaitMs: timeoutMs }),
-    // The deadline of a signal, such as a reconcile's, also covers whatever the caller does after this call.
-    ...(deadlineOf(signal) && { [HAS_OWN_FALLBACK]: true }),
-    ...rest,
-  })
+  return checkRequestOptions({ ...(timeoutMs !== undefined && timeoutMs >= 0 && { maxWaitMs: timeoutMs }), ...rest })
 }
 
 /**

@@ -5,7 +5,7 @@ import { messageOf } from '../../lib/platform.ts'
 import { isEqualJson } from '../../protocol/json.ts'
 import type { KubeList, KubeObject, ObjectMeta, WatchEvent } from '../../protocol/kube-types.ts'
 import { isVersionTooLarge } from '../../retry/classify.ts'
-import { HAS_OWN_FALLBACK, type RequestOptions } from '../../session/options.ts'
+import type { RequestOptions } from '../../session/options.ts'
 import { displayName } from '../store/indexes.ts'
 import { protectAdditions } from '../store/sharing.ts'
 import type { StoreEvent } from '../store/store.ts'
@@ -153,7 +153,8 @@ export async function listAll<T extends KubeObject>(
   limit: number | undefined,
   convert?: (object: T) => T,
 ): Promise<KubeList<T>> {
-  const call = { ...options, timeoutMs: REQUEST_TIMEOUT_MS, [HAS_OWN_FALLBACK]: true }
+  // A longer wait for a later page would only delay the fallback below.
+  const call = { ...options, timeoutMs: REQUEST_TIMEOUT_MS, waitForVersion: false }
   const list = (paging?: ListOptions): Promise<KubeList<T>> =>
     collectPages(resource.list({ ...call, ...paging }), convert)
   if (!limit) return list()

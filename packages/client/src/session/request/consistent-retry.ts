@@ -8,10 +8,12 @@
 import { type Instant, instantNow } from '../../lib/instant.ts'
 import { isObjectRead, withResourceVersion } from '../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable, isOlder } from '../../protocol/resource-version.ts'
-import { MIN_SERVER_WAIT_MS } from '../../retry/time-left.ts'
 import type { Answered } from '../exchange.ts'
 import type { Plan } from '../pin/read-planner.ts'
 import type { Attempt, AttemptInput } from './attempt.ts'
+
+/** If the error of a lagging cache arrives sooner than this, a test has probably injected it. */
+const MIN_SERVER_WAIT_MS = 1000
 
 export interface NamedVersion<A> {
   readonly version: string

@@ -5,10 +5,11 @@
 // 3. After a failure, the loop calls `describeFailure`, asks the policy, and lets `overrideStep` drop the pin.
 // 4. `deliver` records the final response.
 import type { Instant } from '../../lib/instant.ts'
-import { isObjectRead } from '../../protocol/request-path.ts'
+import { type RequestInfo, isObjectRead } from '../../protocol/request-path.ts'
+import { isComparable } from '../../protocol/resource-version.ts'
 import { type AttemptResponse, isTimeout } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
-import { type RequestState, type Step, type Timing, attemptsUnderLag } from '../../retry/policy.ts'
+import type { RequestState, Step, Timing } from '../../retry/policy.ts'
 import type { Answered, SignalSend } from '../exchange.ts'
 import type { Try } from '../history.ts'
 import { ReadPinning } from '../pin/read-pinning.ts'
@@ -19,7 +20,6 @@ import { ConsistentRetry } from './consistent-retry.ts'
 import { type InFlight, type PlannedAttempt, Race } from './hedging.ts'
 import { trackOutgoing } from './nested-requests.ts'
 import { observeNotFound, observeRead } from './observe-read.ts'
-import { waitsForOwnVersion } from './own-version.ts'
 import type { Read } from './read.ts'
 import { reportPoll, reportTimeout } from './read-warnings.ts'
 import { retriedRequestOf } from './retried-request.ts'
@@ -38,7 +38,6 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     this,
     retriedRequestOf(this.settings)?.lagSeenBy<A>(this.log),
   )
-  readonly ownVersionWait: AbortController | undefined = waitsForOwnVersion(this) ? new AbortController() : undefined
   readonly overlap: Race<A> = new Race<A>(this)
   inFlight: AttemptRequest | undefined
   leader: Read<A> | undefined
@@ -138,13 +137,12 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   override describeFailure(failed: Attempt<A>, earlier: number): RequestState {
     const state = super.describeFailure(failed, earlier)
     if (failed.outcome.kind !== 'behind') return state
-    if (earlier + 1 >= attemptsUnderLag(state.verb)) this.ownVersionWait?.abort()
     const unpinnedMisses = this.log.tries.filter((each) => each.outcome === 'behind' && each.resourceVersion === '')
     return {
       ...state,
       // After the pin is dropped, count only unpinned failures, so that the consistent read gets its own retries.
       earlier: this.pinning.dropReason ? unpinnedMisses.length : earlier,
-      ownVersionWaitMs: this.ownVersionWait ? this.msSince(failed) : undefined,
+      waitsForVersion: this.settings.waitForVersion && hasOwnVersion(this.request),
     }
   }
 
@@ -176,4 +174,11 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   override get lastError(): unknown {
     return this.leader ? this.leader.lastError : super.lastError
   }
+}
+
+/** Whether the caller chose a read's resource version or continue token. Unlike a pin, neither can be dropped. */
+function hasOwnVersion(request: RequestInfo): boolean {
+  const { verb, query } = request
+  const isLaterPage = verb === 'list' && !!query.get('continue')
+  return isLaterPage || (isObjectRead(request) && isComparable(query.get('resourceVersion')))
 }

@@ -10,11 +10,6 @@ import type { AttemptRequest } from '../pin/read-planner.ts'
 export interface Read<A extends Answered> extends Call<A> {
   readonly pinning: ReadPinning
   readonly consistentRetry: ConsistentRetry<A>
-  /**
-   * Present if time, not the number of attempts, limits the wait for the caller's resource version or continue token.
-   * It aborts once the read has used the usual number of attempts.
-   */
-  readonly ownVersionWait: AbortController | undefined
   /** The attempt in flight; `undefined` while the read waits to be sent. */
   readonly inFlight: AttemptRequest | undefined
   readonly overlap: Race<A>

@@ -38,9 +38,7 @@ export class SharedReads {
     const flight = this.#flights.find(
       call.url,
       (leader) =>
-        !leader.hasResult &&
-        hasCompatibleWait(leader.call, call) &&
-        (leader.identity ??= identityOf(leader.call)) === (identity ??= identityOf(call)),
+        !leader.hasResult && (leader.identity ??= identityOf(leader.call)) === (identity ??= identityOf(call)),
     ) as Flight<Leader<A>, CallResult<A>> | undefined
     if (flight && canJoin(flight.leader.call, call)) return this.#follow(flight, call)
     return this.#lead({ call, identity, hasFollowers: false, hasResult: false })
@@ -68,7 +66,7 @@ export class SharedReads {
 
   async #follow<A extends Answered>(flight: Flight<Leader<A>, CallResult<A>>, call: Read<A>): Promise<CallResult<A>> {
     const leader = flight.leader.call
-    const hasMoreTime = canStartOver(leader, call)
+    const hasMoreTime = !!leader.lastAttempt || call.pinning.outlasts(leader.pinning)
     flight.leader.hasFollowers = true
     call.leader = leader
     leader.pinning.hasHiddenTimeout ||= call.pinning.hasHiddenTimeout
@@ -81,15 +79,13 @@ export class SharedReads {
       leader.sharedSignal = flight.signal
       flight.join(leader.signal).catch(flight.leader.reject!)
     }
-    // After the leader's extra attempts, it would be too late to start over and still get a 504 before the timeout.
-    const leave = hasMoreTime ? leader.ownVersionWait?.signal : undefined
-    const shared = await flight.join(call.signal, leave).catch(() => void call.signal?.throwIfAborted())
+    const shared = await flight.join(call.signal).catch(() => void call.signal?.throwIfAborted())
     // If the leader got a 429 that names a resource version, let this call retry at that version too. The version is
     // fresh enough, because this call started before the leader sent that request.
     call.consistentRetry.named = leader.consistentRetry.named
     // Start over if the leader was aborted, or gave up while this call still has time or attempts left.
     const wasAborted = leader.exchange.signal?.aborted && !(leader.sharedSignal && shared?.reply)
-    if (wasAborted || leave?.aborted || (hasMoreTime && leader.log.giveUpReason)) return this.share(call)
+    if (wasAborted || (hasMoreTime && leader.log.giveUpReason)) return this.share(call)
     const result = await flight.result
     return isEndless(result) ? call.runAttempts() : copyFor(call, result)
   }
@@ -97,17 +93,6 @@ export class SharedReads {
 
 function identityOf({ exchange: { method, identity, options }, request }: Read<Answered>): string {
   return identityKey([method.toUpperCase(), request.cluster, identity, options])
-}
-
-/** Whether `call` would still have time or attempts left if it joined now and the leader then gave up. */
-function canStartOver(leader: Read<Answered>, call: Read<Answered>): boolean {
-  return !!leader.lastAttempt || call.pinning.outlasts(leader.pinning)
-}
-
-/** A read that waits for the caller's version retries until its deadline. A follower must leave earlier, or wait as long. */
-function hasCompatibleWait(leader: Read<Answered>, call: Read<Answered>): boolean {
-  if (canStartOver(leader, call)) return !leader.ownVersionWait?.signal.aborted
-  return leader.ownVersionWait ? !!call.ownVersionWait && !leader.pinning.outlasts(call.pinning) : !call.ownVersionWait
 }
 
 /** Whether `call` can share the leader's request. The response must arrive in time, and be fresh enough for `call`. */
