@@ -139,3 +139,18 @@ it('an informer with two pages syncs under a frozen cache', async () => {
   await clock.step(26_000)
   expect(informer.store.size).toBeGreaterThan(500)
 })
+
+it("the deletion of a shard's later page outlasts a lag", async () => {
+  const { maps, others, timed } = await startLagging(27_000)
+  await Promise.all([others.create(GENERATED), others.create(GENERATED), others.create(GENERATED)])
+  const shard = { shardSelector: "shardRange(object.metadata.uid, '0x0000000000000000', '0x10000000000000000')" }
+  const first = await timed(maps.list({ limit: 1 })[Symbol.asyncIterator]().next())
+  const page = { ...shard, limit: 1, continue: first.value!.value.metadata.continue }
+  const { value } = await timed(maps.deleteCollection({ ...page, ...WAIT }))
+  expect(value?.items).toHaveLength(1)
+})
+
+it('the error for a misplaced option says where it applies', async () => {
+  const { maps } = await startLagging(0)
+  expect(() => new Informer(maps, WAIT as never)).toThrow(/new FreshReadSession\(\).*informers and views ignore it/)
+})
