@@ -12,8 +12,11 @@ import type { Answered } from '../exchange.ts'
 import type { Plan } from '../pin/read-planner.ts'
 import type { Attempt, AttemptInput } from './attempt.ts'
 
-/** If the error of a lagging cache arrives sooner than this, a test has probably injected it. */
-const MIN_SERVER_WAIT_MS = 1000
+/**
+ * The version in a 429 is used only if the response took at least this long. A real server first waits three seconds,
+ * so a faster 429 probably comes from a test stub with an invented version.
+ */
+const MIN_WAIT_MS = 1000
 
 export interface NamedVersion<A> {
   readonly version: string
@@ -29,23 +32,14 @@ export interface NamedVersion<A> {
   readonly recheck?: 'due' | 'done'
 }
 
-/** The versions from a request's earlier 429s. */
-export interface SeenLag<A> {
-  readonly named: NamedVersion<A> | undefined
-  /** The cache's version in the latest 429. */
-  readonly current: string | undefined
-}
-
 /** Retries a consistent read at the resource version from the message of its 429. */
-export class ConsistentRetry<A extends Answered> implements SeenLag<A> {
+export class ConsistentRetry<A extends Answered> {
   named: NamedVersion<A> | undefined
-  current: string | undefined
   readonly #read: AttemptInput<A>
   #wasRejected = false
 
-  constructor(read: AttemptInput<A>, earlier: SeenLag<A> | undefined) {
-    this.named = earlier?.named
-    this.current = earlier?.current
+  constructor(read: AttemptInput<A>, named: NamedVersion<A> | undefined) {
+    this.named = named
     this.#read = read
   }
 
@@ -65,7 +59,6 @@ export class ConsistentRetry<A extends Answered> implements SeenLag<A> {
     const { named } = this
     if (plan.source !== 'named') {
       this.named = named ? { ...named, recheck: 'done' } : this.#versionNamedBy(attempt)
-      if (facts.isThrottled) this.current = facts.cache?.current ?? this.current
     } else if (outcome.kind === 'rejected') {
       this.named = undefined
       this.#wasRejected = true
@@ -87,19 +80,8 @@ export class ConsistentRetry<A extends Answered> implements SeenLag<A> {
     if (settings.pin === false || this.#wasRejected) return undefined
     const version = facts.cache?.awaited
     const receivedAt = instantNow(settings.clock)
-    if (!isComparable(version)) return undefined
-    // A test's stub may invent a version that the server never reaches, so require a sign of real lag.
-    const hasWaited = receivedAt.monotonic - sentAt >= MIN_SERVER_WAIT_MS
-    if (!hasWaited && !this.#isCatchingUp(facts.cache?.current, version)) return undefined
+    if (!isComparable(version) || receivedAt.monotonic - sentAt < MIN_WAIT_MS) return undefined
     if (exchange.canChangeUrl?.() === false) return undefined
     return { version, attempt, receivedAt, epoch: this.#read.tracker.epoch }
-  }
-
-  /**
-   * Whether the cache has advanced since the previous 429, and is still more than one version behind. The 429s of the
-   * mock server's `failNext` also advance when others write, but are exactly one version behind.
-   */
-  #isCatchingUp(current: string | undefined, awaited: string): boolean {
-    return isOlder(this.current, current) && BigInt(awaited) - BigInt(current!) > 1
   }
 }

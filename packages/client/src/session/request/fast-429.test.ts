@@ -4,7 +4,8 @@ import { LIST, after, setup } from '../../../test/support/stubs/scripted-session
 import { LIST_NOT_YET, configMapList } from '../../../test/support/stubs/scripted.ts'
 import { Informer, type KubeClient } from '../../index.ts'
 
-const FAST_GATE = { ...GATE, tuning: { blockTimeout: 20 } }
+/** The shortest wait after which the session trusts the version in a 429. */
+const FAST_GATE = { ...GATE, tuning: { blockTimeout: 1000 } }
 
 it.each([{}, { resilient: true }])('a list outlasts a steady lag with a short blockTimeout and %j', async (session) => {
   const { maps, others, timed, keepWriting } = await startLagging(4000, { server: FAST_GATE, session })
@@ -35,16 +36,13 @@ it('injected 429s are retried unchanged while another client writes', async () =
   expect(server.journal.reads().at(-1)?.url).not.toContain('resourceVersion')
 })
 
-it.each([
-  ['12, current: 6', '?resourceVersion=12&resourceVersionMatch=NotOlderThan'],
-  ['12, current: 5', ''],
-  ['12, current: 4', ''],
-  ['12, current: 11', ''],
-  ['12', ''],
-])('after "7, current: 5" and "%s", the retry has the query "%s"', async (versions, expected) => {
-  const first = { ...LIST_NOT_YET, after: 0 }
-  const second = { ...first, body: JSON.stringify(first.body).replace('7, current: 5', versions) }
-  const { fetch, clock, queries } = setup([first, second, configMapList('12')])
-  await after(clock, 2000, fetch(LIST))
-  expect(queries()).toEqual(['', '', expected])
-})
+it.each(['12, current: 6', '12, current: 5', '12, current: 4', '12, current: 11', '12'])(
+  "a stub's 429s are retried unchanged if the second names %s",
+  async (versions) => {
+    const first = { ...LIST_NOT_YET, after: 0 }
+    const second = { ...first, body: JSON.stringify(first.body).replace('7, current: 5', versions) }
+    const { fetch, clock, queries } = setup([first, second, configMapList('12')])
+    await after(clock, 2000, fetch(LIST))
+    expect(queries()).toEqual(['', '', ''])
+  },
+)

@@ -36,7 +36,7 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   readonly pinning: ReadPinning = new ReadPinning(this)
   readonly consistentRetry: ConsistentRetry<A> = new ConsistentRetry<A>(
     this,
-    retriedRequestOf(this.settings)?.lagSeenBy<A>(this.log),
+    retriedRequestOf(this.settings)?.namedFor<A>(this.log),
   )
   readonly overlap: Race<A> = new Race<A>(this)
   inFlight: AttemptRequest | undefined

@@ -9,13 +9,13 @@ import type { Try } from '../history.ts'
 import { RETRIED_REQUEST, type RequestOptions, SINGLE_ATTEMPT, type Settings } from '../options.ts'
 import type { Attempt, AttemptInput } from './attempt.ts'
 import type { CallLog } from './call-log.ts'
-import type { NamedVersion, SeenLag } from './consistent-retry.ts'
+import type { NamedVersion } from './consistent-retry.ts'
 
 /** The session's `Call` for one attempt of the outer loop. */
 interface SingleAttempt extends AttemptInput<Answered> {
   readonly log: CallLog
   readonly lastAttempt: Attempt<Answered> | undefined
-  readonly consistentRetry?: SeenLag<Answered>
+  readonly consistentRetry?: { readonly named: NamedVersion<Answered> | undefined }
   readonly leader?: SingleAttempt | undefined
 }
 
@@ -51,12 +51,9 @@ export class RetriedRequest {
     return failed && requestKey(failed, failed.request) === requestKey(call, request) ? failed.log : undefined
   }
 
-  /** Returns the versions from earlier 429s, if `log` belongs to the read that received them. */
-  lagSeenBy<A>(log: CallLog): SeenLag<A> | undefined {
-    const failed = this.#failed
-    if (log !== failed?.log) return undefined
-    const current = (failed.leader ?? failed).consistentRetry?.current
-    return { named: this.named as NamedVersion<A> | undefined, current }
+  /** Returns the version from the earlier 429, if `log` belongs to the read that received it. */
+  namedFor<A>(log: CallLog): NamedVersion<A> | undefined {
+    return log === this.#failed?.log ? (this.named as NamedVersion<A> | undefined) : undefined
   }
 
   /**
