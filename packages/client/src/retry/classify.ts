@@ -3,7 +3,7 @@
 import { causeOf, lastFailureOf } from '../lib/timeout-error.ts'
 import { fieldsOf, tryRead } from '../lib/thrown.ts'
 import { type HeaderLookup, headerValue } from '../protocol/headers.ts'
-import { errorHeaders } from './implied-headers.ts'
+import { type ImpliedHeaders, errorHeaders } from './implied-headers.ts'
 import { retryAfterMs } from './retry-after.ts'
 
 /** The status and headers of an HTTP response. */
@@ -15,7 +15,7 @@ export interface ResponseHead {
 /** A failed attempt. Without a response, its status is 0. */
 export interface Failure {
   readonly status: number
-  readonly headers?: HeaderLookup | undefined
+  readonly headers?: ImpliedHeaders | undefined
   /** The parsed body, if it is JSON. */
   readonly body?: unknown
 }

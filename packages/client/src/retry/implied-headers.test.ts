@@ -12,9 +12,9 @@ const UNAVAILABLE = { status: 503, body: 'service unavailable\n' }
 const OK = configMap('a', '7')
 const NAMESPACE = '/api/v1/namespaces/default'
 
-function start(script: readonly Scripted[], resilient = false) {
+function start(script: readonly Scripted[], options = {}) {
   const clock = new FakeClock(0)
-  const session = new FreshReadSession({ clock, random: () => 0, resilient })
+  const session = new FreshReadSession({ clock, random: () => 0, ...options })
   const { fetch, sent } = scriptedFetch(clock, script)
   const kube = new KubeClient({ baseURL: BASE, fetch, session })
   const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
@@ -25,6 +25,10 @@ function errorOf(response: Scripted, resource: string, body = {}): Promise<KubeE
   return start([response])
     .kube.request<never>({ method: 'POST', path: `${NAMESPACE}/${resource}`, body }, { maxWaitMs: 0 })
     .catch((error: KubeError) => error)
+}
+
+function delayOf(error: KubeError): number {
+  return failureOf(error).headers?.hiddenRetryAfterMs ?? retryAfterOf(error, 0)
 }
 
 describe.each<[string, Scripted, string, number[]]>([
@@ -53,30 +57,43 @@ describe.each<[string, Scripted, string, number[]]>([
   })
 
   it('a loop finds the same delay in the error', async () => {
-    expect(retryAfterOf(await errorOf(response, resource), 0)).toBe(expected.at(-1))
+    expect(delayOf(await errorOf(response, resource))).toBe(expected.at(-1))
   })
 })
 
 describe('a hidden Retry-After', () => {
   it.each<[string, (client: ReturnType<typeof start>) => unknown]>([
+    ['a get', ({ maps }) => maps.get('a')],
+    ['a get with a short timeout', ({ maps }) => maps.get('a', { timeoutMs: 900 })],
+    ['an idempotent write', ({ maps }) => maps.delete('a', { idempotent: true })],
     ['discovery', ({ kube }) => kube.kindOf('example.com/v1', 'things')],
     ['a wait', ({ maps }) => waitFor(maps, 'a', () => false)],
     ['an informer', ({ maps }) => new Informer(maps).start()],
-  ])('paces %s like a visible one', async (_, run) => {
+  ])('does not change the retries of %s', async (_, run) => {
     const timesOf = async (response: Scripted): Promise<number[]> => {
       const client = start([response])
       void Promise.allSettled([run(client)])
-      await client.clock.step(2500)
+      await client.clock.step(60_000)
       await client.kube.close()
       return client.times()
     }
-    expect(await timesOf(THROTTLED)).toEqual(await timesOf({ ...THROTTLED, headers: { 'retry-after': '1' } }))
+    expect(await timesOf(THROTTLED)).toEqual(await timesOf({ status: 429, body: 'Slow down' }))
+  })
+
+  it.each<[string, (client: ReturnType<typeof start>) => Promise<unknown>]>([
+    ['a get', ({ maps }) => maps.get('a')],
+    ['discovery', ({ kube }) => kube.kindOf('example.com/v1', 'things')],
+  ])('paces %s until maxWaitMs once the retry budget is empty', async (_, run) => {
+    const client = start([THROTTLED], { retryBudget: { capacity: 1 } })
+    const [result] = await after(client.clock, 60_000, Promise.allSettled([run(client)]))
+    expect(result).toMatchObject({ reason: { code: 429 } })
+    expect(client.times()).toEqual([0, ...Array.from({ length: 30 }, (__, index) => 500 + index * 1000)])
   })
 
   it('survives the redaction of a Secret', async () => {
     const error = await errorOf(THROTTLED, 'secrets', { stringData: { password: 'please' } })
     expect(error.message).not.toContain('please')
-    expect(retryAfterOf(error, 0)).toBe(1000)
+    expect(delayOf(error)).toBe(1000)
   })
 
   it('does not repeat a write that was redirected', async () => {
@@ -105,7 +122,7 @@ describe.each([
   ['a 502 with the same text', { ...UNAVAILABLE, status: 502 }, false],
 ])('%s without an Audit-Id', (_, response, isFromServer) => {
   it(`${isFromServer ? 'does not hold' : 'holds'} a write to another API`, async () => {
-    const { clock, kube, maps, sent } = start([response, OK], true)
+    const { clock, kube, maps, sent } = start([response, OK], { resilient: true })
     await Promise.allSettled([kube.request({ method: 'POST', path: '/apis/metrics.k8s.io/v1beta1/nodes', body: {} })])
     await after(clock, 60_000, maps.create({ metadata: { name: 'a' } }))
     expect(sent[1]!.method).toBe(isFromServer ? 'POST' : 'GET')

@@ -16,7 +16,7 @@ import { anySignal } from '../lib/any-signal.ts'
 import { type Clock, delay } from '../lib/clock.ts'
 import type { CallTime } from './call-time.ts'
 import type { AttemptResponse, Outcome } from './classify.ts'
-import { nextDelay, ruleFor } from './policy.ts'
+import { isSafeToRepeat, nextDelay, ruleFor, waitFor } from './policy.ts'
 import type { Delay, GiveUpReason, RequestState, Step, Timing } from './policy.ts'
 import type { TrafficControl } from './traffic-control.ts'
 
@@ -62,6 +62,7 @@ export class RetryLoop<T extends AttemptResponse> {
   readonly #request: Retryable<T>
   readonly #maxRetries: number
   readonly #retries: Partial<Record<Outcome['kind'], number>> = {}
+  #isOutOfBudget = false
 
   constructor(request: Retryable<T>, maxRetries: number = Infinity) {
     this.#request = request
@@ -107,11 +108,18 @@ export class RetryLoop<T extends AttemptResponse> {
     const { time, traffic, settings, overlap } = request
     const earlier = this.#retries[failed.outcome.kind] ?? 0
     const state = traffic.applyStartUpRule(request.describeFailure(failed, earlier))
-    const rule = ruleFor(failed, state, overlap?.minDelayMs ?? 0)
+    // A hidden Retry-After applies only if the usual backoff does not. That starts sooner, so it fits a shorter timeout.
+    const hiddenMs = failed.headers?.hiddenRetryAfterMs ?? 0
+    const hasBackoff = isSafeToRepeat(state) && !this.#isOutOfBudget
+    const rule = ruleFor(failed, state, Math.max(overlap?.minDelayMs ?? 0, hasBackoff ? 0 : hiddenMs))
     const timing = { ...time.afterFailure(rule), random: settings.random() }
     const proposed = nextDelay(rule, state, timing)
     const override = request.overrideStep?.(failed, proposed, timing)
-    const step = override ?? traffic.charge(proposed)
+    let step = override ?? traffic.charge(proposed)
+    if (hiddenMs && step.action === 'give-up' && step.reason === 'retry-budget') {
+      this.#isOutOfBudget = true
+      step = waitFor(hiddenMs, timing, 'resource')
+    }
     request.onFailure(failed, step, override !== undefined)
     if (step.action === 'wait') this.#retries[failed.outcome.kind] = earlier + 1
     return step

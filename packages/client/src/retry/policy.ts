@@ -105,9 +105,13 @@ export function ruleFor({ facts, outcome }: AttemptResponse, { refusal }: Reques
   return { kind, hintMs: minDelayMs > Math.max(0, outcome.hintMs ?? 0) ? minDelayMs : outcome.hintMs }
 }
 
+export function isSafeToRepeat(request: RequestState): boolean {
+  return isRead(request) || (request.replayable && !!request.idempotent)
+}
+
 export function nextDelay({ kind, hintMs }: Outcome, request: RequestState, timing: Timing): Step {
-  const { replayable, earlier, idempotent, refusal, isLasting, isWidelyTransient } = request
-  const isRepeatable = isRead(request) || (replayable && idempotent)
+  const { replayable, earlier, refusal, isLasting, isWidelyTransient } = request
+  const isRepeatable = isSafeToRepeat(request)
   switch (kind) {
     case 'behind':
       return isRepeatable ? waitForCache(hintMs ?? 0, request, timing) : NO_RETRY

@@ -17,7 +17,7 @@ it.each<[string, Scripted, number]>([
   ["the Status of the server's own 504", { status: 504, body }, 3900],
   ['the Status of a 429', { status: 429, body }, 3900],
   ['the Status of a 503, during the delay', { status: 503, body, after: 1100 }, 4100],
-  ["the server's plain-text 429", { status: 429, body: 'Too many requests, please try again later.\n' }, 1900],
+  ["the server's plain-text 429", { status: 429, body: 'Too many requests, please try again later.\n' }, 1250],
   ['a 400, which is never retried', { status: 400, headers }, 1250],
   ["the cache's 504", { ...NOT_YET, after: 900 }, 1250],
   ["the cache's 504 in protobuf", { status: 504, headers: { ...headers, 'audit-id': '1' } }, 1250],
