@@ -9,7 +9,7 @@ import { parseRequest } from '../protocol/request-path.ts'
 import { REDACTED, type Redact, secretRedactor } from '../protocol/redaction.ts'
 import { withoutUserInfo } from '../protocol/user-info.ts'
 import { asStatus } from '../retry/classify.ts'
-import { errorHeaders, withImpliedHeaders } from '../retry/implied-headers.ts'
+import { hasThrottlingText, throttlingResponses } from '../retry/hidden-retry-after.ts'
 import { inheritHistory } from '../session/write-outcome.ts'
 
 /** The end of the Go layout that the server quotes when it cannot parse a MicroTime, such as a Lease's `renewTime`. */
@@ -101,7 +101,7 @@ export function errorFromBody(
   const status = asStatus(json) as Status | undefined
   // Prefer `path` to the full URL, because the server's base URL may itself contain an API path.
   const info = parseRequest(method, path ? `http://server${path}` : request.url)
-  errorHeaders.set(response, withImpliedHeaders(info, response, text))
+  if (hasThrottlingText(info, response, text)) throttlingResponses.add(response)
   const redact = secretRedactor(info, body)
   if (!redact) return ownError(new KubeError(response.status, status, response, request, text))
   const safeStatus = status && redactMessages(status, redact)
@@ -109,7 +109,7 @@ export function errorFromBody(
   const isSafe = safeText === (json ? JSON.stringify(json) : text) && !response.headers?.get?.('warning')
   if (isSafe) return ownError(new KubeError(response.status, status, response, request, text))
   const safeResponse = redactResponse(response, safeText, redact)
-  errorHeaders.set(safeResponse, withImpliedHeaders(info, safeResponse, text))
+  if (throttlingResponses.has(response)) throttlingResponses.add(safeResponse)
   return ownError(new KubeError(response.status, safeStatus, safeResponse, request, safeText))
 }
 

@@ -3,7 +3,7 @@
 import { causeOf, lastFailureOf } from '../lib/timeout-error.ts'
 import { fieldsOf, tryRead } from '../lib/thrown.ts'
 import { type HeaderLookup, headerValue } from '../protocol/headers.ts'
-import { type ImpliedHeaders, errorHeaders } from './implied-headers.ts'
+import { throttlingResponses } from './hidden-retry-after.ts'
 import { retryAfterMs } from './retry-after.ts'
 
 /** The status and headers of an HTTP response. */
@@ -15,7 +15,9 @@ export interface ResponseHead {
 /** A failed attempt. Without a response, its status is 0. */
 export interface Failure {
   readonly status: number
-  readonly headers?: ImpliedHeaders | undefined
+  readonly headers?: HeaderLookup | undefined
+  /** The body is the text of the API server's throttling, which implies a Retry-After. */
+  readonly hasThrottlingText?: boolean
   /** The parsed body, if it is JSON. */
   readonly body?: unknown
 }
@@ -273,12 +275,13 @@ export function failureOf(error: unknown): Failure {
   if (typeof code !== 'number' || !('response' in Object(error))) return { status: 0 }
   // The error may come from another library, so use its body and headers only if reading them does not throw.
   const body = tryRead(() => (JSON.stringify(status) ? asStatus(status) : undefined))
-  const headers = errorHeaders.get(response as object) ?? (fieldsOf(response).headers as HeaderLookup)
+  const headers = fieldsOf(response).headers as HeaderLookup
   const hasLookup = tryRead(() => headerValue(headers, 'retry-after')) !== undefined
   // Ignore a 4xx without a Kubernetes reason or Status. It may come from another service, so it must not stop a watch
   // or an operator.
   if (PERMANENT.has(code) && typeof reason !== 'string' && !body) return { status: 0 }
-  return { status: code, headers: hasLookup ? headers : undefined, body }
+  const hasThrottlingText = throttlingResponses.has(response as object)
+  return { status: code, headers: hasLookup ? headers : undefined, body, hasThrottlingText }
 }
 
 /** The Retry-After of a `KubeError`, or of the last failure before a timeout, in milliseconds. It is 0 without one. */

@@ -4,7 +4,7 @@ import { hasFiniteBody } from '../../protocol/headers.ts'
 import { type RequestInfo, isUnstoredSubresource } from '../../protocol/request-path.ts'
 import type { CallTime } from '../../retry/call-time.ts'
 import { type AttemptResponse, type ResponseHead, classified, noResponse, responseIn } from '../../retry/classify.ts'
-import { withImpliedHeaders } from '../../retry/implied-headers.ts'
+import { hasThrottlingText } from '../../retry/hidden-retry-after.ts'
 import type { Repeat } from '../../retry/repeats.ts'
 import type { Answered, OwnExchange } from '../exchange.ts'
 import type { AttemptRequest, Plan, PlanInput } from '../pin/read-planner.ts'
@@ -57,8 +57,8 @@ export async function receive<A extends Answered>(
     content: unknown,
     origin: { reply: A } | { error: unknown },
   ): AttemptResponse<A> => {
-    const headers = withImpliedHeaders(request, head, content)
-    return classified<A>({ status: head.status, headers, body: jsonOf(content), ...origin }, clock.now(), rules)
+    const parsed = { body: jsonOf(content), hasThrottlingText: hasThrottlingText(request, head, content) }
+    return classified<A>({ status: head.status, headers: head.headers, ...parsed, ...origin }, clock.now(), rules)
   }
   try {
     const reply = await pending

@@ -4,7 +4,7 @@ import { BASE, LIST, after, setup, write } from '../../test/support/stubs/script
 import { type Scripted, configMap, scriptedFetch } from '../../test/support/stubs/scripted.ts'
 import { wrapFetch } from '../fetch.ts'
 import { FreshReadSession, Informer, KubeClient, type KubeError, classify, waitFor } from '../index.ts'
-import { failureOf, isFromApiServer, retryAfterOf } from './classify.ts'
+import { failureOf } from './classify.ts'
 
 const TEXT = 'Too many requests, please try again later.\n'
 const THROTTLED = { status: 429, body: TEXT }
@@ -25,10 +25,6 @@ function errorOf(response: Scripted, resource: string, body = {}): Promise<KubeE
   return start([response])
     .kube.request<never>({ method: 'POST', path: `${NAMESPACE}/${resource}`, body }, { maxWaitMs: 0 })
     .catch((error: KubeError) => error)
-}
-
-function delayOf(error: KubeError): number {
-  return failureOf(error).headers?.hiddenRetryAfterMs ?? retryAfterOf(error, 0)
 }
 
 describe.each<[string, Scripted, string, number[]]>([
@@ -56,8 +52,8 @@ describe.each<[string, Scripted, string, number[]]>([
     expect(times()).toEqual(expected)
   })
 
-  it('a loop finds the same delay in the error', async () => {
-    expect(delayOf(await errorOf(response, resource))).toBe(expected.at(-1))
+  it('a loop finds the same evidence in the error', async () => {
+    expect(failureOf(await errorOf(response, resource)).hasThrottlingText).toBe(expected.length > 1)
   })
 })
 
@@ -93,7 +89,7 @@ describe('a hidden Retry-After', () => {
   it('survives the redaction of a Secret', async () => {
     const error = await errorOf(THROTTLED, 'secrets', { stringData: { password: 'please' } })
     expect(error.message).not.toContain('please')
-    expect(delayOf(error)).toBe(1000)
+    expect(failureOf(error).hasThrottlingText).toBe(true)
   })
 
   it('does not repeat a write that was redirected', async () => {
@@ -115,29 +111,9 @@ describe('a hidden Retry-After', () => {
   })
 })
 
-describe.each([
-  ["the aggregator's 503", UNAVAILABLE, true],
-  ["a gateway's 503", { status: 503, body: 'Service Unavailable\n' }, false],
-  ['the same text with visible headers', { ...UNAVAILABLE, headers: { 'x-content-type-options': 'nosniff' } }, false],
-  ['a 502 with the same text', { ...UNAVAILABLE, status: 502 }, false],
-])('%s without an Audit-Id', (_, response, isFromServer) => {
-  it(`${isFromServer ? 'does not hold' : 'holds'} a write to another API`, async () => {
-    const { clock, kube, maps, sent } = start([response, OK], { resilient: true })
-    await Promise.allSettled([kube.request({ method: 'POST', path: '/apis/metrics.k8s.io/v1beta1/nodes', body: {} })])
-    await after(clock, 60_000, maps.create({ metadata: { name: 'a' } }))
-    expect(sent[1]!.method).toBe(isFromServer ? 'POST' : 'GET')
-  })
-
-  it('has the same source for a loop that catches the error', async () => {
-    const sent = start([response]).kube.request({
-      method: 'POST',
-      path: '/apis/metrics.k8s.io/v1beta1/nodes',
-      body: {},
-    })
-    expect(isFromApiServer(failureOf(await sent.catch((error) => error)))).toBe(isFromServer)
-  })
-})
-
-it("the aggregator's text for a core resource comes from a gateway", async () => {
-  expect(isFromApiServer(failureOf(await errorOf(UNAVAILABLE, 'configmaps')))).toBe(false)
+it("a 503 with the aggregator's text holds writes, because a gateway can send it too", async () => {
+  const { clock, kube, maps, sent } = start([UNAVAILABLE, OK], { resilient: true })
+  await Promise.allSettled([kube.request({ method: 'POST', path: '/apis/metrics.k8s.io/v1beta1/nodes', body: {} })])
+  await after(clock, 60_000, maps.create({ metadata: { name: 'a' } }))
+  expect(sent[1]!.method).toBe('GET')
 })
