@@ -153,8 +153,10 @@ export async function listAll<T extends KubeObject>(
   limit: number | undefined,
   convert?: (object: T) => T,
 ): Promise<KubeList<T>> {
-  // A longer wait for a later page would only delay the fallback below.
-  const call = { ...options, timeoutMs: REQUEST_TIMEOUT_MS, waitForVersion: false }
+  // A longer wait for a later page would only delay the fallback below. Override the option only if it is set, because
+  // an older release's client rejects it.
+  const { waitForVersion } = resource.client.session.options
+  const call = { ...options, timeoutMs: REQUEST_TIMEOUT_MS, ...(waitForVersion && { waitForVersion: false }) }
   const list = (paging?: ListOptions): Promise<KubeList<T>> =>
     collectPages(resource.list({ ...call, ...paging }), convert)
   if (!limit) return list()

@@ -1,4 +1,4 @@
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
 import { listAll } from '../../cache/watch/list-watch.ts'
 import { FreshReadSession, Informer, KubeClient, triesOf } from '../../index.ts'
@@ -153,4 +153,11 @@ it("the deletion of a shard's later page outlasts a lag", async () => {
 it('the error for a misplaced option says where it applies', async () => {
   const { maps } = await startLagging(0)
   expect(() => new Informer(maps, WAIT as never)).toThrow(/new FreshReadSession\(\).*informers and views ignore it/)
+})
+
+it("a cache's list omits the option by default, because an older release's client rejects it", async () => {
+  const { maps, timed } = await startLagging(0, RESILIENT)
+  const list = vi.spyOn(maps, 'list')
+  await timed(listAll(maps, {}, 1))
+  expect(list.mock.calls[0]![0]).not.toHaveProperty('waitForVersion')
 })
