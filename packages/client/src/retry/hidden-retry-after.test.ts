@@ -4,7 +4,7 @@ import { BASE, LIST, after, setup, write } from '../../test/support/stubs/script
 import { type Scripted, configMap, scriptedFetch } from '../../test/support/stubs/scripted.ts'
 import { wrapFetch } from '../fetch.ts'
 import { FreshReadSession, Informer, KubeClient, type KubeError, classify, waitFor } from '../index.ts'
-import { failureOf } from './classify.ts'
+import { failureOf, isFromApiServer } from './classify.ts'
 
 const TEXT = 'Too many requests, please try again later.\n'
 const THROTTLED = { status: 429, body: TEXT }
@@ -111,9 +111,16 @@ describe('a hidden Retry-After', () => {
   })
 })
 
-it("a 503 with the aggregator's text holds writes, because a gateway can send it too", async () => {
-  const { clock, kube, maps, sent } = start([UNAVAILABLE, OK], { resilient: true })
+// A gateway can send the aggregator's text too.
+it.each([
+  ["the aggregator's 503", UNAVAILABLE],
+  ["a gateway's 503", { status: 503, body: 'Service Unavailable\n' }],
+  ['the same text with visible headers', { ...UNAVAILABLE, headers: { 'x-content-type-options': 'nosniff' } }],
+  ['a 502 with the same text', { ...UNAVAILABLE, status: 502 }],
+])('%s without an Audit-Id holds a write to another API', async (_, response) => {
+  const { clock, kube, maps, sent } = start([response, OK], { resilient: true })
   await Promise.allSettled([kube.request({ method: 'POST', path: '/apis/metrics.k8s.io/v1beta1/nodes', body: {} })])
   await after(clock, 60_000, maps.create({ metadata: { name: 'a' } }))
   expect(sent[1]!.method).toBe('GET')
+  expect(isFromApiServer(failureOf(await errorOf(response, 'configmaps')))).toBe(false)
 })

@@ -3,6 +3,7 @@ import { GENERATED, startLagging } from '../../../test/support/clusters/lagging-
 import { listAll } from '../../cache/watch/list-watch.ts'
 import { FreshReadSession, Informer, KubeClient, triesOf } from '../../index.ts'
 import { delay } from '../../lib/clock.ts'
+import { withDeadline } from '../../lib/deadline.ts'
 
 const WAIT = { waitForVersion: true }
 const WAITING = { session: WAIT }
@@ -63,6 +64,9 @@ it.each([
   [{ client: { timeoutMs: 60_000 } }, {}],
   [{}, { timeoutMs: 20_000 }],
   [{}, { maxWaitMs: 60_000 }],
+  [{}, { timeoutMs: Infinity }],
+  [RESILIENT, { maxWaitMs: Infinity }],
+  [RESILIENT, { signal: new AbortController().signal, timeoutMs: 60_000 }],
   [WAITING, { waitForVersion: false }],
 ])('a get fails after two attempts with %j and %j', async (options, call) => {
   const { maps, timed } = await startLagging(0, options)
@@ -160,4 +164,26 @@ it("a cache's list omits the option by default, because an older release's clien
   const list = vi.spyOn(maps, 'list')
   await timed(listAll(maps, {}, 1))
   expect(list.mock.calls[0]![0]).not.toHaveProperty('waitForVersion')
+})
+
+it('each of two overlapping reads gets the 504 before its timeout', async () => {
+  const { clock, maps, timed } = await startLagging(0)
+  const read = () => maps.get('a', { ...IMPOSSIBLE, timeoutMs: 20_000 }).catch(({ code }) => code)
+  const first = read()
+  await clock.step(100)
+  expect((await timed(Promise.all([first, read()]))).value).toEqual([504, 504])
+})
+
+it('a read with a signal outlasts a lag after it has joined another', async () => {
+  const { clock, maps, others, timed } = await startLagging(10_000, WAITING)
+  const created = await others.create({ metadata: { name: 'a' } })
+  const read = (call = {}) => maps.get('a', { resourceVersion: created.metadata.resourceVersion!, ...call })
+  const later = delay(clock, 50).then(() => read({ signal: new AbortController().signal }))
+  expect((await timed(Promise.all([read(), later]))).value).toEqual([created, created])
+})
+
+it.each([{}, RESILIENT])("a get does not use up a reconcile's time with %j", async (options) => {
+  const { clock, maps, timed } = await startLagging(0, options)
+  const read = withDeadline(clock, { timeoutMs: 30_000 }, (signal) => maps.get('a', { ...IMPOSSIBLE, signal }))
+  expect((await timed(read)).ms).toBe(7000)
 })
