@@ -3,7 +3,7 @@
 import { causeOf, lastFailureOf } from '../lib/timeout-error.ts'
 import { fieldsOf, tryRead } from '../lib/thrown.ts'
 import { type HeaderLookup, headerValue } from '../protocol/headers.ts'
-import { throttlingResponses } from './hidden-retry-after.ts'
+import { HIDDEN_RETRY_AFTER_MS, throttlingResponses } from './hidden-retry-after.ts'
 import { retryAfterMs } from './retry-after.ts'
 
 /** The status and headers of an HTTP response. */
@@ -68,6 +68,8 @@ export interface ResponseFacts {
   /** Present if the watch cache is behind, with any versions that the message names. */
   readonly cache?: { readonly awaited: string | undefined; readonly current: string | undefined } | undefined
   readonly retryAfterMs?: number | undefined
+  /** The Retry-After that the body implies, if none is visible. */
+  readonly hiddenRetryAfterMs?: number | undefined
   /** The client should slow down. */
   readonly isThrottled?: boolean
   /** The server or a gateway has stopped waiting for the result. */
@@ -136,6 +138,7 @@ export function classify(response: Failure, now: number): ResponseFacts {
     transience: transienceOf(status, failure, delayMs !== undefined),
     cache: isBehind ? { awaited: awaitedVersion(body), current: CURRENT.exec(failure?.message ?? '')?.[1] } : undefined,
     retryAfterMs: delayMs,
+    hiddenRetryAfterMs: response.hasThrottlingText && delayMs === undefined ? HIDDEN_RETRY_AFTER_MS : undefined,
     isThrottled: status === 429,
     isTimedOut: status === 504,
     isServing: status < 500,

@@ -86,6 +86,24 @@ describe('a hidden Retry-After', () => {
     expect(client.times()).toEqual([0, ...Array.from({ length: 30 }, (__, index) => 500 + index * 1000)])
   })
 
+  it('lets a create look up its kind while other reads empty the retry budget', async () => {
+    const clock = new FakeClock(0)
+    const discovery = { kind: 'APIResourceList', resources: [{ name: 'things', kind: 'Thing', namespaced: false }] }
+    const fetch = async (url: unknown) => {
+      if (clock.now() < 2000) return new Response(TEXT, { status: 429 })
+      return Response.json(String(url).endsWith('/v1') ? discovery : { kind: 'Thing', metadata: { name: 'a' } })
+    }
+    const session = new FreshReadSession({ clock, random: () => 0 })
+    const things = new KubeClient({ baseURL: BASE, fetch, session }).resource('example.com/v1', 'things')
+    const gets = Array.from({ length: 200 }, (_, index) => things.get(`thing-${index}`))
+    const results = await after(
+      clock,
+      60_000,
+      Promise.allSettled([...gets, things.create({ metadata: { name: 'a' } })]),
+    )
+    expect(results.filter(({ status }) => status === 'rejected')).toEqual([])
+  })
+
   it('survives the redaction of a Secret', async () => {
     const error = await errorOf(THROTTLED, 'secrets', { stringData: { password: 'please' } })
     expect(error.message).not.toContain('please')

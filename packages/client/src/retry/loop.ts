@@ -16,8 +16,7 @@ import { anySignal } from '../lib/any-signal.ts'
 import { type Clock, delay } from '../lib/clock.ts'
 import type { CallTime } from './call-time.ts'
 import type { AttemptResponse, Outcome } from './classify.ts'
-import { HIDDEN_RETRY_AFTER_MS } from './hidden-retry-after.ts'
-import { isSafeToRepeat, nextDelay, ruleFor, waitFor } from './policy.ts'
+import { nextDelay, ruleFor, waitFor } from './policy.ts'
 import type { Delay, GiveUpReason, RequestState, Step, Timing } from './policy.ts'
 import type { TrafficControl } from './traffic-control.ts'
 
@@ -109,14 +108,12 @@ export class RetryLoop<T extends AttemptResponse> {
     const { time, traffic, settings, overlap } = request
     const earlier = this.#retries[failed.outcome.kind] ?? 0
     const state = traffic.applyStartUpRule(request.describeFailure(failed, earlier))
-    // A hidden Retry-After applies only if the usual backoff does not. That starts sooner, so it fits a shorter timeout.
-    const hiddenMs = failed.hasThrottlingText && failed.facts.retryAfterMs === undefined ? HIDDEN_RETRY_AFTER_MS : 0
-    const hasBackoff = isSafeToRepeat(state) && !this.#isOutOfBudget
-    const rule = ruleFor(failed, state, Math.max(overlap?.minDelayMs ?? 0, hasBackoff ? 0 : hiddenMs))
+    const rule = ruleFor(failed, { ...state, isOutOfBudget: this.#isOutOfBudget }, overlap?.minDelayMs ?? 0)
     const timing = { ...time.afterFailure(rule), random: settings.random() }
     const proposed = nextDelay(rule, state, timing)
     const override = request.overrideStep?.(failed, proposed, timing)
     let step = override ?? traffic.charge(proposed)
+    const hiddenMs = failed.facts.hiddenRetryAfterMs
     if (hiddenMs && step.action === 'give-up' && step.reason === 'retry-budget') {
       this.#isOutOfBudget = true
       step = waitFor(hiddenMs, timing, 'resource')

@@ -83,6 +83,8 @@ export interface RequestState {
   readonly isLasting?: boolean | undefined
   /** Only the call's time limits its attempts while the cache lags. */
   readonly waitsForVersion?: boolean | undefined
+  /** The retry budget has already refused a retry of this request. */
+  readonly isOutOfBudget?: boolean
 }
 
 /** The time and randomness that the policy needs. They are passed in, so that the policy is a pure function. */
@@ -98,14 +100,17 @@ export const NO_RETRY: Step = { action: 'give-up', reason: 'policy' }
 const SURFACE: Step = { action: 'surface' }
 
 /** Selects the rule of {@link nextDelay} and the delay for a failure. Events still report the failure's own outcome. */
-export function ruleFor({ facts, outcome }: AttemptResponse, { refusal }: RequestState, minDelayMs: number): Outcome {
-  if (refusal === 'starting') return { kind: 'unavailable' }
+export function ruleFor({ facts, outcome }: AttemptResponse, request: RequestState, minDelayMs: number): Outcome {
+  if (request.refusal === 'starting') return { kind: 'unavailable' }
   // A 429 asks the client to slow down, even if it also says that the cache is behind.
   const kind = outcome.kind === 'behind' && facts.isThrottled ? 'throttled' : outcome.kind
-  return { kind, hintMs: minDelayMs > Math.max(0, outcome.hintMs ?? 0) ? minDelayMs : outcome.hintMs }
+  // A hidden Retry-After applies only if the usual backoff does not. That starts sooner, so it fits a shorter timeout.
+  const hasBackoff = isSafeToRepeat(request) && !request.isOutOfBudget
+  const hintMs = outcome.hintMs ?? (hasBackoff ? undefined : facts.hiddenRetryAfterMs)
+  return { kind, hintMs: minDelayMs > Math.max(0, hintMs ?? 0) ? minDelayMs : hintMs }
 }
 
-export function isSafeToRepeat(request: RequestState): boolean {
+function isSafeToRepeat(request: RequestState): boolean {
   return isRead(request) || (request.replayable && !!request.idempotent)
 }
 
