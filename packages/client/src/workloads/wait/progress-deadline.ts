@@ -8,8 +8,7 @@ import type { Deployment } from '../../api/types/objects.generated.ts'
 import { delay, monotonicNow } from '../../lib/clock.ts'
 import type { BoundCall } from '../../api/transport/lifetime.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
-import { TIME_LIMIT_MS } from '../status/brief-reads.ts'
-import { BriefReads } from '../status/brief-reads.ts'
+import { BriefReads, TIME_LIMIT_MS } from '../status/brief-reads.ts'
 import { hasCurrentTemplate, replicaSetsOf } from '../status/current-pods.ts'
 
 const DEFAULT_DEADLINE_SECONDS = 600
