@@ -239,6 +239,25 @@ describe.each([oldest, newest].map((axios) => [axios.VERSION, axios] as const))(
       expect(session.stats().sent).toBe(1)
     })
 
+    it("is left to an instance that replaces its adapter, as an older release's attachFreshRead does", async () => {
+      const { session, config } = await refusedPatch()
+      const other = create()
+      other.interceptors.request.use((resent) => ({
+        ...resent,
+        adapter: (final) => axios({ ...final, adapter: resent.adapter!, transformRequest: [] }),
+      }))
+      expect((await other(config)).status).toBe(200)
+      expect(session.stats().sent).toBe(1)
+    })
+
+    it('stays in its session with the custom adapter that first sent it', async () => {
+      const [http, session] = [create(), instantSession()]
+      http.defaults.adapter = async (config) => ({ config, status: 200, statusText: '', headers: {}, data: '{}' })
+      attachFreshRead(http, session)
+      await axios((await http.patch(`${PODS}/a`, {})).config)
+      expect(session.stats().sent).toBe(2)
+    })
+
     it('bypasses a detached session', async () => {
       const { session, config, detach } = await refusedPatch()
       detach()
