@@ -401,6 +401,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       onList: (list) => progress.onList(list),
       currentVersion: (signal) => progress.currentVersion(signal),
       onLoaded: () => progress.onLoaded(),
+      onListSkipped: (error) => this.#warnOfSkippedList(error),
       onOpen: () => this.#connection.recordOpen(),
       onClose: (isRoutine) => this.#connection.recordClose(isRoutine),
       onSynced: () => {
@@ -458,6 +459,12 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
         'A proxy may drop bookmarks or buffer watches, or the server may have queued the load. ' +
         'To list at once, pass watchList: false',
     )
+  }
+
+  #warnOfSkippedList(error: unknown): void {
+    const { client, apiVersion, name } = this.resource
+    const problem = `FreshRead: the Informer of ${name} (${apiVersion}) may miss changes, because its list has no resourceVersion and could not be repeated`
+    warnOnce(client.session, 'informer', `${problem}: ${describeThrown(error)}`, problem)
   }
 
   /** Logs one warning for a series of consecutive failures. */

@@ -135,6 +135,52 @@ describe("a list without a version, like OpenShift's Projects", () => {
     expect(names(informer.store.list())).toEqual(['a', 'b'])
   })
 
+  it('whose order alone has changed does not undo events', async () => {
+    const { follow, send, endWatch, clock, storage } = startServer()
+    storage.items = [item('a', 5), item('b', 6)]
+    const { informer } = await follow()
+    await send('ADDED', item('c', 11))
+    storage.items = storage.items.toReversed()
+    await endWatch()
+    await clock.step(5000)
+    expect(names(informer.store.list())).toEqual(['a', 'b', 'c'])
+  })
+
+  describe('that fails before a later watch', () => {
+    async function failList(respond: () => Response) {
+      const server = startServer()
+      const { informer } = await server.follow()
+      const list = server.overrides.get('list')!
+      await server.send('ADDED', item('b', 11))
+      server.overrides.set('list', respond)
+      await server.endWatch()
+      await server.clock.step(5000)
+      server.overrides.set('list', list)
+      server.storage.items = [item('d', 13)]
+      return { ...server, store: informer.store }
+    }
+
+    it.each<[string, () => Response]>([
+      ['403', () => new Response('', { status: 403 })],
+      ['404', () => new Response('', { status: 404 })],
+      ["a stub's error", () => expect.unreachable('No match for the request')],
+    ])('with %s lets that watch resume, and is tried before the next', async (_, respond) => {
+      const { send, endWatch, clock, store, warnings } = await failList(respond)
+      await send('ADDED', item('c', 12))
+      expect(names(store.list())).toEqual(['a', 'b', 'c'])
+      expect(warnings).toEqual([expect.stringMatching(/configmaps.*may miss changes/)])
+      await endWatch()
+      await clock.step(5000)
+      expect(names(store.list())).toEqual(['d'])
+    })
+
+    it.each([429, 500, 503])('with %i is retried', async (status) => {
+      const { clock, store } = await failList(() => new Response('', { status }))
+      await clock.step(30_000)
+      expect(names(store.list())).toEqual(['d'])
+    })
+  })
+
   it('is followed by `synced` after a 410', async () => {
     const { follow, send, clock } = startServer()
     const { informer } = await follow()

@@ -1,5 +1,6 @@
 import { KubeError } from '../../api/kube-error.ts'
-import { failedAttempt } from '../../api/transport/failed-attempt.ts'
+import { canOutlast, failedAttempt } from '../../api/transport/failed-attempt.ts'
+import { isClientClosed } from '../../api/transport/lifetime.ts'
 import type { streamSettingsOf } from '../../api/transport/stream-settings.ts'
 import { delay, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
@@ -96,6 +97,8 @@ interface ReflectorOptions<T extends KubeObject> {
   /** The list is about to replace the store's contents. */
   onList(list: KubeList<T>): void
   onLoaded(): void
+  /** The list before a resumed watch has failed, and the store keeps its contents. */
+  onListSkipped(error: unknown): void
   /** Requests the server's current version. If it is older than the store's, the session triggers `rewind()`. */
   currentVersion(signal: AbortSignal): Promise<string | undefined>
   /** The store is complete, and a watch is open. */
@@ -304,7 +307,7 @@ export class Reflector<T extends KubeObject> {
       this.#options.onConnect()
       if (state.name === 'watch-list') this.#options.onLoading(true)
       if (state.name === 'list') await this.#list(state.notOlderThan, signal)
-      if (state.name === 'watch' && this.#unversioned) await this.#list(MOST_RECENT, signal)
+      if (state.name === 'watch' && this.#unversioned) await this.#listBeforeResuming(signal)
       const hadEvents = await this.#watch(connection, state.name === 'watch' && !this.#unversioned)
       const hasLasted = monotonicNow(clock) - startedAt >= HEALTHY_MS
       this.#onWatchEnded(hadEvents || hasLasted)
@@ -347,6 +350,19 @@ export class Reflector<T extends KubeObject> {
   #resetFailures(): void {
     this.#failures = 0
     this.#reconnects.reset()
+  }
+
+  /** If the list fails permanently, the watch resumes without it, because events may still arrive. */
+  async #listBeforeResuming(signal: AbortSignal): Promise<void> {
+    try {
+      await this.#list(MOST_RECENT, signal)
+    } catch (error) {
+      const canResume = this.#store.resourceVersion !== '' && !signal.aborted && !isClientClosed(error)
+      if (!canResume || canOutlast(error)) throw error
+      this.#request.retryAfter(failedAttempt(error, this.#options.settings.clock.now()), undefined)
+      this.#options.onLoaded()
+      this.#options.onListSkipped(error)
+    }
   }
 
   async #list(notOlderThan: string, signal: AbortSignal): Promise<void> {

@@ -23,7 +23,8 @@ export class UnversionedLists<T extends KubeObject> {
   }
 
   onList({ items }: KubeList<T>): void {
-    const listed = digest(items.map((item) => `${storeKey(item)} ${item.metadata?.resourceVersion}`).join())
+    const versions = items.map((item) => `${storeKey(item)} ${item.metadata?.resourceVersion}`)
+    const listed = digest(versions.sort().join())
     this.#firstDigest ??= listed
     this.#hasChanged ||= listed !== this.#firstDigest
   }
