@@ -11,6 +11,7 @@ const COMMITS: Readonly<Record<string, string>> = {
   'v0.4.0': '377814da413308519f923f22805e1f4e954b9c30',
   'v0.5.0': 'b7e241afb55944c2e6602dc7f0d30bc19b4e6a30',
   'v0.6.0': 'c90b86f4bc9ff3a286d3db159a02dab650e13109',
+  'v0.7.0': '95d525c3dc1a31a4fdfef4cc860011e9407d3328',
 }
 
 /** Every release, by the name of its folder: a version or an abbreviated commit. */

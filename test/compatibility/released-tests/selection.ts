@@ -226,11 +226,34 @@ const release060: Selection = {
   },
 }
 
+function movedIn070(file: string): string {
+  return file
+    .replace('test/connect-interception', 'test/connections/connect-interception')
+    .replace('test/identities', 'test/identities/identities.real')
+    .replace('test/resource-schemas', 'test/resources/resource-schemas.real')
+    .replace('test/tanstack-query', 'test/integrations/tanstack-query')
+    .replace('test/zod', 'test/resources/zod')
+}
+
+const release070: Selection = {
+  ...release060,
+  release: 'v0.7.0',
+  supportPaths: [...release060.supportPaths, 'test/support'],
+  excludedFiles: {
+    ...Object.fromEntries(Object.entries(release060.excludedFiles).map(([file, reason]) => [movedIn070(file), reason])),
+    'packages/client/test/browsers/cross-origin.test.ts': DRIVES_BROWSERS,
+    [`${client}/node/copy/file-systems.vite.test.ts`]: MOCKS_A_MODULE,
+  },
+  skippedTests: release060.skippedTests.map(([file, ...rest]): SkippedTest => [movedIn070(file), ...rest]),
+  untypedFiles: [...release060.untypedFiles, /session-matrix/],
+}
+
 /**
  * The tests to run for each release, newest first. A file that is identical in several releases runs only for the
  * newest.
  */
 export const selections: readonly Selection[] = [
+  release070,
   release060,
   release050,
   release040,
