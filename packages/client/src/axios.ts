@@ -10,7 +10,7 @@
 
 import type { RequestOptions } from './session/options.ts'
 
-export { attachFreshRead } from './adapters/axios.ts'
+export { attachFreshRead } from './adapters/axios/axios.ts'
 export { triesOf } from './session/history.ts'
 export { mayHaveBeenApplied } from './session/write-outcome.ts'
 export type { RequestOptions, SessionOptions } from './session/options.ts'

@@ -8,8 +8,8 @@
  * @module
  */
 
-export { wrapFetch } from './adapters/fetch.ts'
-export type { Fetch, FreshRequestInit } from './adapters/fetch.ts'
+export { wrapFetch } from './adapters/fetch/fetch.ts'
+export type { Fetch, FreshRequestInit } from './adapters/fetch/fetch.ts'
 export { triesOf } from './session/history.ts'
 export { mayHaveBeenApplied } from './session/write-outcome.ts'
 export type { RequestOptions, SessionOptions } from './session/options.ts'

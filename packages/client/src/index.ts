@@ -29,7 +29,7 @@ export type { CallOptions, KubeRequest, KubeSender } from './api/transport/kube-
 export type { HeaderValues, HeadersProvider } from './api/transport/header-source.ts'
 export type { WebSocketConnection, WebSocketFactory, WebSocketLike } from './api/transport/websocket.ts'
 export type { ApplyOptions } from './api/apply/apply-manifests.ts'
-export type { AxiosLike } from './adapters/axios-fetch.ts'
+export type { AxiosLike } from './adapters/axios/as-fetch.ts'
 export type { CallLimits } from './lib/deadline.ts'
 export type { ByteStream } from './protocol/json-lines.ts'
 
@@ -178,8 +178,8 @@ export type {
 } from './session/session-events.ts'
 export type { ExportedPins, ImportOptions } from './session/token/pins.ts'
 export type { ClusterSelector } from './protocol/cluster.ts'
-export { wrapFetch } from './adapters/fetch.ts'
-export type { Fetch, FreshRequestInit } from './adapters/fetch.ts'
+export { wrapFetch } from './adapters/fetch/fetch.ts'
+export type { Fetch, FreshRequestInit } from './adapters/fetch/fetch.ts'
 export { attachDebugLog } from './integrations/debug-log.ts'
 
 // Retries: their budget, their reasons and the attempts behind a result.

@@ -8,6 +8,6 @@
  * @module
  */
 
-export { freshReadInterceptor } from './adapters/undici.ts'
-export type { UndiciInterceptor } from './adapters/undici.ts'
+export { freshReadInterceptor } from './adapters/undici/undici.ts'
+export type { UndiciInterceptor } from './adapters/undici/undici.ts'
 export { FreshReadSession } from './session/fresh-read-session.ts'

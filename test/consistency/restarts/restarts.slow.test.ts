@@ -1,5 +1,5 @@
 import { expect, it, vi } from 'vitest'
-import { FetchRequest } from '../../../packages/client/src/adapters/fetch-request.ts'
+import { FetchRequest } from '../../../packages/client/src/adapters/fetch/request.ts'
 import { Doubt } from '../../../packages/client/src/retry/doubt.ts'
 import { HeldWrite } from '../../../packages/client/src/session/request/held-write.ts'
 import { TrafficControl } from '../../../packages/client/src/retry/traffic-control.ts'

@@ -7,9 +7,9 @@ import * as undici from 'undici'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { KubeClient } from '../api/kube-client.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
-import { attachFreshRead } from './axios.ts'
+import { attachFreshRead } from './axios/axios.ts'
 import { freshReadHttpLibrary } from './client-node/http-library.ts'
-import { freshReadInterceptor } from './undici.ts'
+import { freshReadInterceptor } from './undici/undici.ts'
 import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 /** A server that starts a body and leaves it open. */

@@ -10,7 +10,7 @@ import {
 } from '../../test/support/stubs/recording-server.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
-import { wrapFetch } from './fetch.ts'
+import { wrapFetch } from './fetch/fetch.ts'
 
 const USERS = '/api/v1/users'
 

@@ -1,9 +1,9 @@
 // The interface between a KubeClient and the HTTP library below it. fetch, axios and our client for Node implement it.
 import type { HeaderLookup } from '../protocol/headers.ts'
 import type { ChunkSource } from '../protocol/json-lines.ts'
-import { callFetch } from './call-fetch.ts'
-import { type ResponseHead, createResponse } from './fetch-response.ts'
-import { type Fetch, type TransportTraits, describeTransport, globalFetch, traitsOf } from './fetch.ts'
+import { callFetch } from './fetch/call-fetch.ts'
+import { type ResponseHead, createResponse } from './fetch/response.ts'
+import { type Fetch, type TransportTraits, describeTransport, globalFetch, traitsOf } from './fetch/fetch.ts'
 import { sendKeepingMethod } from './redirected-write.ts'
 
 /** The options of one attempt. They have the same meaning as in `fetch`. */

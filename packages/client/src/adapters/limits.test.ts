@@ -11,10 +11,10 @@ import {
 } from '../../test/support/stubs/recording-server.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { standardSignal } from '../lib/signal.ts'
-import { attachFreshRead } from './axios.ts'
+import { attachFreshRead } from './axios/axios.ts'
 import { freshReadHttpLibrary } from './client-node/http-library.ts'
-import { wrapFetch } from './fetch.ts'
-import { freshReadInterceptor } from './undici.ts'
+import { wrapFetch } from './fetch/fetch.ts'
+import { freshReadInterceptor } from './undici/undici.ts'
 
 let server: RecordingServer
 beforeEach(async () => {

@@ -1,8 +1,8 @@
 import axios from 'axios'
 import { expect, it } from 'vitest'
-import { attachFreshRead } from './axios.ts'
+import { attachFreshRead } from './axios/axios.ts'
 import { freshReadHttpLibrary } from './client-node/http-library.ts'
-import { wrapFetch } from './fetch.ts'
+import { wrapFetch } from './fetch/fetch.ts'
 
 it.each([
   ['attachFreshRead', (session: never) => attachFreshRead(axios.create(), session)],

@@ -15,10 +15,10 @@ import {
 import { KubeClient } from '../api/kube-client.ts'
 import type { KubeError } from '../api/kube-error.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import { attachFreshRead } from './axios.ts'
+import { attachFreshRead } from './axios/axios.ts'
 import { freshReadHttpLibrary } from './client-node/http-library.ts'
-import { wrapFetch } from './fetch.ts'
-import { freshReadInterceptor } from './undici.ts'
+import { wrapFetch } from './fetch/fetch.ts'
+import { freshReadInterceptor } from './undici/undici.ts'
 
 let server: RecordingServer
 beforeEach(async () => {

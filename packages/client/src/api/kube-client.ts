@@ -9,7 +9,7 @@
 // checks permissions. `explain/` writes the remedies in errors and warnings. `types/` has the types of the built-in
 // kinds, most of which are generated. Logs, exec and eviction are in `../workloads/`.
 import { showingCaller, withCallerStack } from '../lib/caller-stack.ts'
-import type { AxiosLike } from '../adapters/axios-fetch.ts'
+import type { AxiosLike } from '../adapters/axios/as-fetch.ts'
 import { currentRequestOptions } from '../compat/options.ts'
 import {
   type Rule,

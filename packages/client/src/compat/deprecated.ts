@@ -11,7 +11,7 @@
 // - `released-policy.ts` implements `decide` with the retry policy of earlier releases.
 // - `informer-follower.ts` has `followInformer`, which updates TanStack queries from an informer.
 // - `deprecated-members.ts` declares the deprecated members that public interfaces inherit.
-import { attachFreshRead as attachToAxios } from '../adapters/axios.ts'
+import { attachFreshRead as attachToAxios } from '../adapters/axios/axios.ts'
 import type { HeaderLookup } from '../protocol/headers.ts'
 import * as classification from '../retry/classify.ts'
 import type { Reason } from '../retry/policy.ts'

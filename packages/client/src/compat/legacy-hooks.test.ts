@@ -3,7 +3,7 @@ import { expect, it } from 'vitest'
 import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { BASE, LIST, OBJECT, after, write } from '../../test/support/stubs/scripted-session.ts'
 import { NOT_YET, type Scripted, configMap, scriptedFetch } from '../../test/support/stubs/scripted.ts'
-import { wrapFetch } from '../adapters/fetch.ts'
+import { wrapFetch } from '../adapters/fetch/fetch.ts'
 import { parseRequest } from '../protocol/request-path.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 

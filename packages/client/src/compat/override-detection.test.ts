@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { OBJECT } from '../../test/support/stubs/scripted-session.ts'
-import { wrapFetch } from '../adapters/fetch.ts'
+import { wrapFetch } from '../adapters/fetch/fetch.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { callsInherited } from './override-detection.ts'
 

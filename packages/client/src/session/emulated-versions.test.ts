@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { BASE, CONFIG_MAPS, settle, startCluster } from '../../test/support/clusters/cluster.ts'
-import { wrapFetch } from '../adapters/fetch.ts'
+import { wrapFetch } from '../adapters/fetch/fetch.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 
 async function start() {

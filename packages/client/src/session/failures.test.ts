@@ -2,7 +2,7 @@ import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it } from 'vitest'
 import { LIST_NOT_YET, type Scripted, configMap, configMapList } from '../../test/support/stubs/scripted.ts'
 import { BASE, LIST, OBJECT, setup, write, after } from '../../test/support/stubs/scripted-session.ts'
-import { wrapFetch } from '../adapters/fetch.ts'
+import { wrapFetch } from '../adapters/fetch/fetch.ts'
 import { triesOf } from './history.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 

@@ -10,7 +10,7 @@
 // `token/` exports the recorded versions as a token for another process, and imports them. `options.ts` has the
 // settings, and `session-events.ts` has the events. docs/internals/pinned-read.md follows one write and one read.
 import type { EventEmitter } from 'eventemitter3'
-import { type Fetch, globalFetch, wrapFetch } from '../adapters/fetch.ts'
+import { type Fetch, globalFetch, wrapFetch } from '../adapters/fetch/fetch.ts'
 import { type CompatibleExchange, sendLegacyExchange } from '../compat/legacy-exchange.ts'
 import { HookedCore, type LegacyCall, type LegacyPlan, type LegacyResult } from '../compat/legacy-hooks.ts'
 import { currentRequestOptions, publicOptions, withCurrentNames } from '../compat/options.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { NOT_YET, type Scripted, configMap, scriptedFetch } from '../../test/support/stubs/scripted.ts'
 import { LIST, OBJECT, PINNED_GET, setup, write, after } from '../../test/support/stubs/scripted-session.ts'
-import { wrapFetch } from '../adapters/fetch.ts'
+import { wrapFetch } from '../adapters/fetch/fetch.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 
 describe('the session', () => {

@@ -2,7 +2,7 @@ import { createRequire } from 'node:module'
 import { FakeClock } from '@freshread/core/testing'
 import type { AxiosStatic } from 'axios'
 import { expect, it } from 'vitest'
-import { attachFreshRead } from '../../src/adapters/axios.ts'
+import { attachFreshRead } from '../../src/adapters/axios/axios.ts'
 import { FreshReadSession } from '../../src/session/fresh-read-session.ts'
 import { listen } from '../support/http-front.ts'
 

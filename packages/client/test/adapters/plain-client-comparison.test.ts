@@ -1,7 +1,7 @@
 import { ApiException, CoreV1Api, KubeConfig } from '@kubernetes/client-node'
 import { type AxiosInstance, type AxiosResponse, create } from 'axios'
 import { afterEach, describe, expect, it } from 'vitest'
-import { attachFreshRead } from '../../src/adapters/axios.ts'
+import { attachFreshRead } from '../../src/adapters/axios/axios.ts'
 import { makeApi } from '../../src/client-node.ts'
 import { isConflict } from '../../src/api/kube-error.ts'
 import { retryOnConflict } from '../../src/api/resource/retry-on-conflict.ts'

@@ -2,7 +2,7 @@
 import { getEventListeners, setMaxListeners } from 'node:events'
 import { create } from 'axios'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { attachFreshRead } from '../../src/adapters/axios.ts'
+import { attachFreshRead } from '../../src/adapters/axios/axios.ts'
 import { KubeClient } from '../../src/api/kube-client.ts'
 import { followPodLogs } from '../../src/workloads/logs/pod-logs.ts'
 import { Informer } from '../../src/cache/informer.ts'

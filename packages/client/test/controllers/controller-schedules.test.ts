@@ -1,7 +1,7 @@
 import { explore, type RunContext } from '@freshread/mock-server/explore'
 import type { KubeServer } from '@freshread/mock-server'
 import { expect, it } from 'vitest'
-import { wrapFetch } from '../../src/adapters/fetch.ts'
+import { wrapFetch } from '../../src/adapters/fetch/fetch.ts'
 import { Controller } from '../../src/controller/controller.ts'
 import { Informer } from '../../src/cache/informer.ts'
 import { KubeClient } from '../../src/api/kube-client.ts'

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
-import { wrapFetch } from '../../src/adapters/fetch.ts'
+import { wrapFetch } from '../../src/adapters/fetch/fetch.ts'
 import { FreshReadSession } from '../../src/session/fresh-read-session.ts'
 import { Informer } from '../../src/cache/informer.ts'
 import { KubeClient } from '../../src/api/kube-client.ts'

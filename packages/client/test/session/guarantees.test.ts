@@ -1,5 +1,5 @@
 import { afterEach, describe, expect, it } from 'vitest'
-import { wrapFetch } from '../../src/adapters/fetch.ts'
+import { wrapFetch } from '../../src/adapters/fetch/fetch.ts'
 import type { SessionOptions } from '../../src/session/options.ts'
 import { retryOnConflict } from '../../src/api/resource/retry-on-conflict.ts'
 import { FreshReadSession } from '../../src/session/fresh-read-session.ts'

@@ -1,6 +1,6 @@
 import { array, assert, asyncProperty, constantFrom, nat, record } from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { wrapFetch, type Fetch } from '../../src/adapters/fetch.ts'
+import { wrapFetch, type Fetch } from '../../src/adapters/fetch/fetch.ts'
 import { FreshReadSession } from '../../src/session/fresh-read-session.ts'
 import { BASE, CONFIG_MAPS, type Cluster, settle, startCluster } from '../support/clusters/cluster.ts'
 

@@ -1,5 +1,5 @@
 import type { RequestContext } from '@kubernetes/client-node'
-import { plainAgentOptions } from '../undici-internals.ts'
+import { plainAgentOptions } from '../undici/internals.ts'
 
 /** The request's undici dispatcher (client-node 2) or Node agent (client-node 1). */
 export function agentOf(request: RequestContext & { getAgent?(): object | undefined }): object | undefined {

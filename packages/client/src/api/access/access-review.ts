@@ -1,6 +1,6 @@
 // Asks the API server whether a user is allowed a read, before the client serves that read from memory.
 import { ownError } from '../../lib/caller-stack.ts'
-import { globalFetch, wrapFetch } from '../../adapters/fetch.ts'
+import { globalFetch, wrapFetch } from '../../adapters/fetch/fetch.ts'
 import { responseText } from '../../adapters/streams.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { jsonOf } from '../../lib/platform.ts'

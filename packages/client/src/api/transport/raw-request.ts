@@ -1,4 +1,4 @@
-import { withoutBodyTimeout } from '../../adapters/undici-internals.ts'
+import { withoutBodyTimeout } from '../../adapters/undici/internals.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { isIdentityHeader } from './identity-headers.ts'
 import { KubeError } from '../kube-error.ts'

@@ -1,6 +1,6 @@
 // The whole body of a response. It is decoded and parsed once, for both the session and the caller.
 import { ownError } from '../../lib/caller-stack.ts'
-import { NULL_BODY_STATUSES } from '../../adapters/fetch-response.ts'
+import { NULL_BODY_STATUSES } from '../../adapters/fetch/response.ts'
 import { RawResponse, type TransportResponse } from '../../adapters/http-transport.ts'
 import { isStream } from '../../adapters/streams.ts'
 import { codedError } from '../../lib/coded-error.ts'

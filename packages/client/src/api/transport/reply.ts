@@ -1,5 +1,5 @@
 // The body of a response for a KubeClient's caller, as a stream of bytes, events or lines.
-import { NULL_BODY_STATUSES, responseForCaller } from '../../adapters/fetch-response.ts'
+import { NULL_BODY_STATUSES, responseForCaller } from '../../adapters/fetch/response.ts'
 import { isNodeStream, observeReader } from '../../adapters/streams.ts'
 import { isWebStream } from '../../lib/platform.ts'
 import { type ByteStream, type ChunkReader, jsonLines, lineBatches, textOf } from '../../protocol/json-lines.ts'

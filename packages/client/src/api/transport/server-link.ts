@@ -1,5 +1,5 @@
-import { type AxiosLike, axiosTransport } from '../../adapters/axios-fetch.ts'
-import type { Fetch } from '../../adapters/fetch.ts'
+import { type AxiosLike, axiosTransport } from '../../adapters/axios/as-fetch.ts'
+import type { Fetch } from '../../adapters/fetch/fetch.ts'
 import { type HttpTransport, fetchTransport } from '../../adapters/http-transport.ts'
 import { MAX_BODY_SIZE } from '../../protocol/body.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'

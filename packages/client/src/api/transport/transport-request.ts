@@ -1,5 +1,5 @@
 // Converts a `KubeRequest` to the request that an HTTP library receives.
-import { globalFetch } from '../../adapters/fetch.ts'
+import { globalFetch } from '../../adapters/fetch/fetch.ts'
 import type { HttpTransport, TransportRequest } from '../../adapters/http-transport.ts'
 import type { CallOptions, KubeRequest } from './kube-request.ts'
 import { mayBecomeGet } from './redirects.ts'

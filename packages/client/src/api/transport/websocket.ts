@@ -1,5 +1,5 @@
 import { ownError } from '../../lib/caller-stack.ts'
-import { findTcpSocket } from '../../adapters/undici-internals.ts'
+import { findTcpSocket } from '../../adapters/undici/internals.ts'
 import type { Clock } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { isBrowserFetch, jsonOf } from '../../lib/platform.ts'

@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { breakConnection } from '../../../test/support/clusters/cluster.ts'
 import { INITIAL_EVENTS_END, bookmark, item, manualServer, track } from '../../../test/support/stubs/manual-server.ts'
 import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
-import { wrapFetch } from '../../adapters/fetch.ts'
+import { wrapFetch } from '../../adapters/fetch/fetch.ts'
 import { delay } from '../../lib/clock.ts'
 import { FreshReadSession, KubeCache, type KubeCacheOptions, type KubeObject, type ViewOptions } from '../../index.ts'
 

@@ -1,7 +1,7 @@
 // An application can set a proxy, a CA or a mock for its whole process with undici's `setGlobalDispatcher()`.
 import type { Readable } from 'node:stream'
 import type { ConnectionOptions } from 'node:tls'
-import { globalDispatcher, plainAgentOptions } from '../../adapters/undici-internals.ts'
+import { globalDispatcher, plainAgentOptions } from '../../adapters/undici/internals.ts'
 import { type WebSocketLike, globalWebSocket } from '../../api/transport/websocket.ts'
 import { BodyReader } from './body-reader.ts'
 import { SAFE_SIZE, exceeds, sizeOf } from './header-size.ts'

@@ -1,6 +1,6 @@
 import { type Transform, pipeline } from 'node:stream'
 import zlib from 'node:zlib'
-import { NULL_BODY_STATUSES } from '../../adapters/fetch-response.ts'
+import { NULL_BODY_STATUSES } from '../../adapters/fetch/response.ts'
 import { RawResponse } from '../../adapters/http-transport.ts'
 import { type ChunkReader, chunksOf } from '../../protocol/json-lines.ts'
 import { BodyReader } from './body-reader.ts'

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { LIST, OBJECT, after, setup, write } from '../../../test/support/stubs/scripted-session.ts'
 import { NOT_YET, type Scripted, configMap } from '../../../test/support/stubs/scripted.ts'
-import { wrapFetch } from '../../adapters/fetch.ts'
+import { wrapFetch } from '../../adapters/fetch/fetch.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 
 const OK = configMap('a', '7')

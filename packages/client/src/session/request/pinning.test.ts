@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { DELETED, NOT_YET, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
 import { BASE, LIST, OBJECT, PINNED_LIST, after, setup, write } from '../../../test/support/stubs/scripted-session.ts'
-import { wrapFetch } from '../../adapters/fetch.ts'
+import { wrapFetch } from '../../adapters/fetch/fetch.ts'
 import { FreshReadSession } from '../fresh-read-session.ts'
 import { trackerOf } from '../tracker/version-tracker.ts'
 

@@ -2,7 +2,7 @@ import { FakeClock } from '@freshread/core/testing'
 import { assert, dictionary, property, string, uniqueArray } from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { DELETED, type Scripted, configMap, scriptedFetch } from '../../../test/support/stubs/scripted.ts'
-import { type Fetch, wrapFetch } from '../../adapters/fetch.ts'
+import { type Fetch, wrapFetch } from '../../adapters/fetch/fetch.ts'
 import type { SessionOptions } from '../options.ts'
 import { FreshReadSession } from '../fresh-read-session.ts'
 

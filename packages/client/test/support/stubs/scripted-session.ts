@@ -1,6 +1,6 @@
 import { FakeClock } from '@freshread/core/testing'
 import { expect } from 'vitest'
-import { wrapFetch, type Fetch } from '../../../src/adapters/fetch.ts'
+import { wrapFetch, type Fetch } from '../../../src/adapters/fetch/fetch.ts'
 import { FreshReadSession } from '../../../src/session/fresh-read-session.ts'
 import type { SessionOptions } from '../../../src/session/options.ts'
 import { type Scripted, scriptedFetch } from './scripted.ts'

@@ -1,0 +1,105 @@
+// Decides which of an application's axios requests belong to a session. `axios-request.ts` then runs each of them.
+import { sharedState } from '../../lib/shared-state.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
+import { CONSOLE, type WarningSession, warnOnce } from '../../lib/warnings.ts'
+import type { Requester } from '../../session/exchange.ts'
+import { type Config, createBareInstance } from './attempt.ts'
+import { withRejoin, withoutRejoin } from './rejoin.ts'
+import { adaptRequest } from './request.ts'
+import { checkSession } from '../check-session.ts'
+
+/** An axios instance, described structurally because axios has different types for CommonJS and ESM. */
+export interface AxiosAttachable {
+  readonly interceptors: {
+    readonly request: {
+      use(...handlers: never[]): number
+      eject(id: number): void
+    }
+  }
+}
+
+/** A request interceptor that has been added to an instance. */
+interface Registration {
+  isActive(): boolean
+  readonly eject: () => void
+}
+
+const IGNORED_OPTIONS =
+  'FreshRead: attachFreshRead() ignores its third argument. ' +
+  'Pass options to the session instead, as in new FreshReadSession({ resilient: true })'
+
+const registrations = sharedState('axiosRegistrations', () => new WeakMap<object, Registration>())
+
+/**
+ * Sends an axios instance's requests through a session. Interceptors and transforms run once per request; `timeout`
+ * applies to each attempt.
+ *
+ * @example
+ * ```ts
+ * const http = axios.create({ baseURL: 'https://my.cluster' })
+ * const detach = attachFreshRead(http, new FreshReadSession())
+ * ```
+ * @remarks
+ * - `response.config` and `error.config` do not contain the pin, so an interceptor can resend them with any instance.
+ * - If one of your interceptors replaces `config.adapter`, add it after you call this function.
+ * - axios buffers the response, so its size limit applies instead of FreshRead's.
+ *
+ * @returns an idempotent function that detaches the session
+ * @throws TypeError if the instance is not from axios 1 or already has a session
+ */
+export function attachFreshRead(instance: AxiosAttachable, session: Requester): () => void {
+  checkSession('attachFreshRead', session)
+  const bare = createBareInstance(instance)
+  if (registrations.get(instance)?.isActive()) {
+    throw new TypeError('attachFreshRead: this instance is already attached to a session; detach that one first')
+  }
+  if (arguments[2] !== undefined) warnOnce(canWarn(session) ? session : CONSOLE, 'option', IGNORED_OPTIONS)
+
+  // Wrap the adapter, because it runs after every request interceptor and so sees the final config.
+  function join(config: Config, isResent = false): Config {
+    const { adapter, transformRequest } = config
+    // A resent config now belongs to this session, whichever session sent it first.
+    if (transformRequest) config.transformRequest = withoutRejoin(transformRequest)
+    config.adapter = (own) => {
+      const snapshot = { ...own, adapter } as Config
+      // Unlike an assignment, this does not throw for a frozen config.
+      Reflect.set(own, 'adapter', adapter)
+      Reflect.set(
+        own,
+        'transformRequest',
+        withRejoin(own.transformRequest, (resent) => rejoin(resent, adapter)),
+      )
+      return adaptRequest(snapshot, own, { bare, session, isResent })
+    }
+    return config
+  }
+  function rejoin(config: Config, firstAdapter: Config['adapter']): void {
+    // A new adapter may lead to an older release's session, whose retries would multiply with ours.
+    const hasNewAdapter = typeof config.adapter === 'function' && config.adapter !== firstAdapter
+    if (registration.isActive() && !hasNewAdapter) join(config, true)
+  }
+  const registration = register(instance, (config) => join(config))
+  registrations.set(instance, registration)
+  return registration.eject
+}
+
+/** Adds a request interceptor, which the application may later remove with `interceptors.request.clear()`. */
+function register({ interceptors }: AxiosAttachable, interceptor: (config: Config) => Config): Registration {
+  const id = interceptors.request.use(...([interceptor, null, { synchronous: true }] as never[]))
+  // `handlers` is private. If it does not show the entry, `clear()` cannot be detected.
+  const handlers = (): unknown[] => (interceptors.request as { handlers?: unknown[] }).handlers ?? []
+  const entry = handlers().find((each) => fieldsOf(each).fulfilled === interceptor)
+  let isEjected = false
+  const isActive = (): boolean => !isEjected && (!entry || handlers().includes(entry))
+  const eject = (): void => {
+    // After `clear()`, older axios versions give the id to another interceptor.
+    if (isActive()) interceptors.request.eject(id)
+    isEjected = true
+  }
+  return { isActive, eject }
+}
+
+/** An application's own `Requester` may have no `warn` option. */
+function canWarn(session: Requester & Partial<WarningSession>): session is Requester & WarningSession {
+  return typeof session.options?.warn === 'function'
+}

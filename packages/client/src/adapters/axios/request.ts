@@ -1,0 +1,143 @@
+// Runs one axios request through a session, and gives its response or error the form that plain axios would.
+import type { AxiosError, AxiosResponse } from 'axios'
+import { anySignal, releaseWith } from '../../lib/any-signal.ts'
+import { withCallerStack } from '../../lib/caller-stack.ts'
+import { copyError } from '../../lib/copy-error.ts'
+import { type OwnExchange, type Requester, acceptingSignal } from '../../session/exchange.ts'
+import { triesOf } from '../../session/history.ts'
+import { inheritHistory } from '../../session/write-outcome.ts'
+import { rememberServer } from '../../session/known-servers.ts'
+import { trackOutgoing } from '../../session/request/nested-requests.ts'
+import { type BareInstance, type Config, UNSUPPORTED, asGet, callAxios, urlOf, withUrl } from './attempt.ts'
+import { StreamProgress, isStreamUrl } from './progress.ts'
+import { type AxiosResult, copyResult, observeBody, readBody } from './response.ts'
+import { withSessionRetries } from './retry.ts'
+import { isNetworkFailure, ownIfFromNetwork } from '../network-error.ts'
+import { isStream } from '../streams.ts'
+
+/**
+ * Matches the proxy URL of a pod, service or node. Such a URL usually leads to an application such as Prometheus, whose
+ * `/api/v1` must not be mistaken for the Kubernetes API.
+ */
+const APPLICATION_PROXY = /\/(pods|services|nodes)\/[^/]+\/proxy(\/|$)/
+
+interface Sender {
+  readonly bare: BareInstance
+  readonly session: Requester
+  /** An instance without a session is resending the config. */
+  readonly isResent: boolean
+}
+
+/**
+ * Sends `config`, which is a snapshot of the caller's `own` config. The response or error refers to `own`. The headers
+ * that an adapter adds are not copied to it, because an old `Content-Length` would break a resend with another body.
+ */
+export async function adaptRequest(config: Config, own: Config, sender: Sender): Promise<AxiosResponse> {
+  // Reject the last axios 0.x releases. Their instances look like 1.x, but they lack its AxiosHeaders.
+  if (!config.headers.getContentType) throw new TypeError(UNSUPPORTED)
+  try {
+    const { response, error } =
+      config.freshRead === false ? await bypassSession(config, sender) : await enterSession(config, sender)
+    response.config = own
+    if (error) throw Object.assign(error, { config: own })
+    return response
+  } catch (error) {
+    const state = config['axios-retry']
+    if (state && !config.signal?.aborted) config['axios-retry'] = withSessionRetries(state, triesOf(error) ?? [], error)
+    const failure = ownIfFromNetwork(withConfig(error as AxiosError, own))
+    // axios replaces the error of an aborted request, and keeps only its config.
+    if (config.signal?.aborted) inheritHistory(own, failure)
+    // Put the caller's frames near the top of the stack. axios would only append them after the attempt's frames.
+    throw withCallerStack(failure, config.signal as AbortSignal | undefined)
+  } finally {
+    if (config['axios-retry']) Reflect.set(own, 'axios-retry', config['axios-retry'])
+  }
+}
+
+function bypassSession(config: Config, { bare, session }: Sender): Promise<AxiosResult> {
+  const outgoing = {
+    session,
+    method: config.method!,
+    url: urlOf(config, bare),
+    customTransport: hasCustomTransport(config),
+    isBypass: true,
+  }
+  return trackOutgoing(outgoing, () => callAxios(config, bare))
+}
+
+async function enterSession(config: Config, { bare, session, isResent }: Sender): Promise<AxiosResult> {
+  // `identity` is the part of the config that must be equal for two reads to share a request. It omits per-caller
+  // settings. It also omits `params`, which are compared as part of the URL.
+  const { signal, cancelToken, params: _, transformResponse: _transform, 'axios-retry': retry, ...identity } = config
+  const url = urlOf(config, bare)
+  if (config.baseURL && !APPLICATION_PROXY.test(config.baseURL)) rememberServer(session, config.baseURL, url)
+  const { pinTimeoutMs = Infinity } = config.freshRead || {}
+  // Let the session warn if the timeout is too short. Skip the check when axios-retry resends a request, because
+  // axios-retry reduces the timeout on every retry.
+  if (!(pinTimeoutMs < config.timeout!) && !retry?.retryCount) session.checkTimeout(config.timeout)
+  // Ignore a signal without `addEventListener`. axios accepts an object that only has `aborted`.
+  const callerSignal = signal?.addEventListener && (signal as AbortSignal)
+  const cancellation = cancelToken && new AbortController()
+  const abort = (): void => cancellation?.abort(cancelToken?.reason)
+  cancelToken?.subscribe(abort)
+  const linked = cancellation && anySignal([callerSignal, cancellation.signal])
+  const progress =
+    config.onDownloadProgress && isStreamUrl(url) ? new StreamProgress(config.onDownloadProgress) : undefined
+  try {
+    const exchange: OwnExchange<AxiosResult> = {
+      method: config.method!,
+      url,
+      headers: config.headers,
+      contentType: config.headers.getContentType() as string | null,
+      body: config.data,
+      replayable: !isStream(config.data),
+      signal: linked?.signal ?? callerSignal,
+      hasTimeout: config.timeout! > 0,
+      earlierRetries: retry?.sessionRetries,
+      onUnrepeatable() {
+        // An instance that the application has not attached keeps its own retry rules.
+        if (!isResent) config['axios-retry'] = { ...retry, retries: 0 }
+      },
+      options: config.freshRead || undefined,
+      identity: config.responseType !== 'stream' && [bare, identity],
+      hasFixedIdentity: true,
+      customTransport: hasCustomTransport(config),
+      send: acceptingSignal((target, replacement) => {
+        const attempt = target === url ? { ...config } : withUrl(config, target, bare)
+        if (replacement) attempt.signal = replacement
+        if (progress) attempt.onDownloadProgress = progress.listenerFor(target)
+        return callAxios(attempt, bare)
+      }),
+      sendGet: (target, ended) => callAxios(asGet(config, target, ended), bare),
+      read: readBody,
+      heard: observeBody,
+      copy: copyResult,
+      isBroken: (error) => !progress?.hasStarted && isNetworkFailure(error),
+    }
+    // Keep the signals linked for a streamed body, which the caller can abort after this function returns.
+    if (linked && config.responseType === 'stream') releaseWith(exchange, linked)
+    const result = await session.request(exchange)
+    progress?.flush()
+    return result
+  } finally {
+    cancelToken?.unsubscribe(abort)
+    if (config.responseType !== 'stream') linked?.release()
+  }
+}
+
+/**
+ * Returns the error with the caller's original config, because interceptors resend `error.config`. The attempt's config
+ * may be pinned, or shared with other callers.
+ */
+function withConfig(error: AxiosError, config: Config): AxiosError {
+  if (!error?.config || error.config === config) return error
+  const copy = Object.assign(copyError(error), { config })
+  if (error.response) copy.response = { ...error.response, config }
+  inheritHistory(copy, error)
+  return copy
+}
+
+function hasCustomTransport({ adapter, env, transport, fetchOptions }: Config): boolean {
+  const hasCustomAdapter = [adapter].flat().some((candidate) => typeof candidate === 'function')
+  return hasCustomAdapter || !!env?.fetch || !!transport || 'dispatcher' in Object(fetchOptions)
+}

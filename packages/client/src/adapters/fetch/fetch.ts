@@ -1,0 +1,152 @@
+// `adapters/` connects sessions to HTTP libraries. An adapter describes a library's request as an `Exchange`
+// (`session/exchange.ts`), and passes it to `session.request`. The session chooses the pin and the retries, and calls
+// the exchange to send each attempt. The adapter then returns the final response in the library's own form.
+//
+// Start with `wrapFetch`, in this file. The other adapters are `axios.ts`, `undici.ts` and `client-node/`. Files such
+// as `fetch-request.ts` and `axios-response.ts` handle one library's requests or responses.
+//
+// A `KubeClient` builds its own exchanges, so it only needs a library to send single attempts. `http-transport.ts`
+// defines that interface and implements it for fetch. `axios-fetch.ts` implements it for axios.
+import { withCallerStack } from '../../lib/caller-stack.ts'
+import { sharedState } from '../../lib/shared-state.ts'
+import { type WarningSession, isNewWarning, logWarning } from '../../lib/warnings.ts'
+import { type OwnExchange, type Requester, acceptingSignal } from '../../session/exchange.ts'
+import { trackOutgoing } from '../../session/request/nested-requests.ts'
+import type { RequestOptions } from '../../session/options.ts'
+import { callFetch } from './call-fetch.ts'
+import { checkSession } from '../check-session.ts'
+import { FetchRequest, type FreshRequestInit } from './request.ts'
+import { type FetchResult, readBytes, responseForCaller } from './response.ts'
+import { isNetworkFailure } from '../network-error.ts'
+
+export type { FreshRequestInit }
+
+/** `fetch`, with a `freshRead` option. */
+export type Fetch = (input: string | URL | Request, init?: FreshRequestInit) => Promise<Response>
+
+/** What a session may assume about a transport. */
+export interface TransportTraits {
+  /** Whether the transport uses the same credentials for every caller, so that callers can share a response. */
+  readonly shareable?: boolean
+  /** Looks up a header that the transport adds to each request. Such a header may select the cluster. */
+  defaultHeader?(name: string): unknown
+  /** Whether the transport applies its own timeout to each attempt. */
+  hasTimeout?(): boolean
+}
+
+const transports = sharedState('transports', () => new WeakMap<object, TransportTraits>())
+
+export function describeTransport<F extends object>(fetch: F, traits: TransportTraits): F {
+  transports.set(fetch, traits)
+  return fetch
+}
+
+export function traitsOf(fetch: Fetch): TransportTraits {
+  return transports.get(fetch) ?? { shareable: fetch === globalFetch || fetch === globalThis.fetch }
+}
+
+/** The global `fetch`, looked up on each call so that mocks installed later take effect. */
+export const globalFetch: Fetch = (input, init) => {
+  if (globalThis.fetch) return globalThis.fetch(input, init)
+  throw new TypeError("There is no global fetch. In Jest, use the test environment 'jest-fixed-jsdom' or 'node'")
+}
+
+/**
+ * Returns a `fetch` that sends Kubernetes requests through a session. Other requests pass through unchanged. Lists,
+ * watches and logs are streamed instead of buffered.
+ *
+ * In Node, a `Request` object is always sent through its own undici dispatcher, which limits pinning. To avoid these
+ * limits, pass the URL and `dispatcher` as fetch's arguments instead.
+ * - A `Request` without a `resourceVersion` is sent unchanged, as a consistent read.
+ * - A `Request` with `resourceVersion=0` is pinned by copying it, with its dispatcher, to a new URL. Since undici 7
+ *   (Node 24), reading the dispatcher needs an in-process inspector session. If Node forbids the inspector, the request
+ *   is sent unpinned with a warning, and a lagging cache's 429 is retried unchanged.
+ *
+ * If a request passes through several adapters, only the outermost pins and retries it, even if the inner adapters have
+ * other sessions. If a transport sends a request of its own, for example to fetch a token, the inner adapter handles
+ * that request as usual.
+ *
+ * Once a custom transport or the undici interceptor is in use, Node recognizes stacked adapters with an
+ * `AsyncLocalStorage`. In browsers, an inner adapter cannot recognize a request after an `await`. If your custom
+ * transport awaits something there before it calls another adapter, pass `freshRead: false` to that adapter.
+ *
+ * @throws TypeError if `fetch` is not a function or `session` is not a session
+ *
+ * @example
+ * ```ts
+ * const freshFetch = wrapFetch(fetch, new FreshReadSession())
+ * await freshFetch('https://my.cluster/api/v1/pods?resourceVersion=0')
+ * ```
+ */
+export function wrapFetch(
+  fetch: (input: string | URL | Request, init?: RequestInit) => Promise<Response>,
+  session: Requester,
+): Fetch
+/** Wraps a fetch that has its own Request and Response types, such as undici's or node-fetch. */
+export function wrapFetch<Input, Init, Result extends { readonly status: number }>(
+  fetch: (input: Input, init?: Init) => Promise<Result>,
+  session: Requester,
+): (input: Input, init?: Init & Pick<FreshRequestInit, 'freshRead'>) => Promise<Result>
+export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
+  if (typeof fetch !== 'function') throw new TypeError('wrapFetch: the first argument must be a fetch function')
+  checkSession('wrapFetch', session)
+  const { shareable = false, defaultHeader } = traitsOf(fetch)
+  return async (input, given) => {
+    const options = given?.freshRead
+    if (options === false) {
+      const { url = String(input), method = 'GET' } = input as Partial<Request>
+      const outgoing = { session, url, method: given?.method ?? method, customTransport: !shareable, isBypass: true }
+      return trackOutgoing(outgoing, async () => (await callFetch(fetch, input, given)).response)
+    }
+    const request = new FetchRequest(input, given)
+    const { url, headers, init, identity } = request
+    const exchange: OwnExchange<FetchResult> = {
+      method: request.method,
+      url,
+      headers: { get: (name) => headers.get(name) ?? defaultHeader?.(name) },
+      contentType: headers.get('content-type'),
+      body: init.body,
+      replayable: request.replayable,
+      signal: request.signal,
+      options: request.mayHideDispatcher ? { ...options, ...keepDispatcher(request, session) } : options,
+      identity: identity && [fetch, identity],
+      hasFixedIdentity: shareable && !options,
+      customTransport: !shareable || !!(init.dispatcher ?? init.agent),
+      canChangeUrl: () => request.canChangeUrl,
+      sendImmediately: !!init.dispatcher,
+      send: acceptingSignal((target, signal) =>
+        callFetch(fetch, request.inputFor(target), signal ? { ...init, signal } : init),
+      ),
+      sendGet: (target, signal) => callFetch(fetch, target, request.initForGet(signal)),
+      read: readBytes,
+      heard: (result, listener) => ({ ...result, listener }),
+      isBroken: isNetworkFailure,
+    }
+    const sent = session.request(exchange)
+    try {
+      return responseForCaller(await sent)
+    } catch (error) {
+      throw withCallerStack(error, request.signal)
+    }
+  }
+}
+
+/**
+ * Returns options that limit pinning for a Request object. Pinning copies the Request to a new URL, which can lose its
+ * undici dispatcher.
+ */
+function keepDispatcher(request: FetchRequest, session: Requester & Partial<WarningSession>): RequestOptions {
+  const version = /[?&]resourceVersion=([^&#]+)/.exec(request.url)?.[1]
+  // A read without a resourceVersion is already consistent, so send it unchanged. Its URL changes only if a 429
+  // response supplies a resourceVersion for the retry.
+  if (!version) return { consistent: true }
+  if (version !== '0' || request.canChangeUrl) return {}
+  if (session.options && isNewWarning(session, 'hidden dispatcher')) {
+    logWarning(
+      { options: session.options },
+      'hidden dispatcher',
+      "FreshRead: a Request with resourceVersion=0 is sent unpinned and may be stale, because this runtime hides its dispatcher; pass the URL and the dispatcher as fetch's arguments",
+    )
+  }
+  return { pin: false, consistent: false }
+}

@@ -1,0 +1,134 @@
+import { withoutBodyHeaders } from '../../protocol/headers.ts'
+import { parseRequest } from '../../protocol/request-path.ts'
+import type { RequestOptions } from '../../session/options.ts'
+import { isStream } from '../streams.ts'
+import { acceptsDispatcher, dispatcherStorage, privateDispatcher, visibleDispatcher } from '../undici/internals.ts'
+
+/** The options of `fetch`, plus `freshRead`. */
+export interface FreshRequestInit extends RequestInit {
+  /** Overrides the session's options for this request. `false` bypasses the session. */
+  readonly freshRead?: RequestOptions | false
+}
+
+/** The options that fetch reads even if they are inherited properties, as in `fetch(url, request)`. */
+const INIT_MEMBERS = [
+  'body',
+  'cache',
+  'credentials',
+  'dispatcher',
+  'duplex',
+  'headers',
+  'integrity',
+  'keepalive',
+  'method',
+  'mode',
+  'priority',
+  'redirect',
+  'referrer',
+  'referrerPolicy',
+  'signal',
+] as const
+
+/** The arguments of a `fetch` call, captured so that they can be sent later, repeatedly and to another URL. */
+export class FetchRequest {
+  readonly url: string
+  readonly method: string
+  readonly headers: Headers | ReadonlyMap<string, string>
+  readonly signal: AbortSignal | null | undefined
+  readonly init: FreshRequestInit & { dispatcher?: unknown; agent?: unknown }
+  readonly replayable: boolean
+  #request: Request | undefined
+
+  constructor(input: string | URL | Request, given: FreshRequestInit | undefined) {
+    const request = typeof input === 'object' && 'method' in input ? input : undefined
+    const init = snapshotInit(given ?? {})
+    this.#request = request
+    this.url = request?.url ?? String(input)
+    this.method = init.method ?? request?.method ?? 'GET'
+    this.headers = readHeaders(init.headers ?? request?.headers ?? {})
+    this.signal = init.signal === undefined ? request?.signal : init.signal
+    // Replay a Request's body only for Kubernetes URLs. Replaying needs a clone, which buffers the whole upload.
+    this.replayable =
+      !isStream(init.body) && (!request || !mayHaveBody(request) || !!parseRequest(this.method, this.url))
+    // Bypass any session inside the wrapped fetch, so that two retry loops do not multiply.
+    this.init = { ...init, freshRead: false }
+    if (request) this.#inheritDispatcher(visibleDispatcher(request))
+  }
+
+  /**
+   * Two reads of the same URL can share a request only if their identities are equal. The identity is `false` (never
+   * share) if the call has a body. It is also `false` for a Request object, whose private state cannot be compared.
+   */
+  get identity(): unknown {
+    const { body, signal: _, ...init } = this.init
+    return !body && !this.#request && { ...init, headers: [...this.headers] }
+  }
+
+  /** Whether the input is a Request that may hold an undici dispatcher, which copying it to a new URL would drop. */
+  get mayHideDispatcher(): boolean {
+    return !!this.#request && !this.init.dispatcher && acceptsDispatcher(this.#request)
+  }
+
+  /** Whether an attempt at another URL would use the same dispatcher. */
+  get canChangeUrl(): boolean {
+    return !this.#request || !!this.init.dispatcher || dispatcherStorage(this.#request) !== 'unreadable'
+  }
+
+  /** The first argument of `fetch` for an attempt at `url`. */
+  inputFor(url: string): string | Request {
+    const request = this.#request
+    if (!request) return url
+    if (url !== this.url) {
+      this.#inheritPrivateDispatcher(request)
+      return new (request.constructor as typeof Request)(url, request)
+    }
+    if (this.replayable && request.body !== null && !request.bodyUsed) this.#request = request.clone()
+    return request
+  }
+
+  /** The second argument of `fetch` for a GET with the same credentials. */
+  initForGet(signal: AbortSignal): RequestInit {
+    // The GET must use this request's dispatcher, or it could reach another server and leak the credentials.
+    if (!this.canChangeUrl) throw new TypeError("This runtime hides a Request's dispatcher")
+    const request = this.#request
+    if (request) this.#inheritPrivateDispatcher(request)
+    const { body: _, ...init } = this.init
+    const inherited = request && { credentials: request.credentials, mode: request.mode }
+    return { ...inherited, ...init, method: 'GET', headers: withoutBodyHeaders(this.headers), signal }
+  }
+
+  #inheritPrivateDispatcher(request: Request): void {
+    if (!this.init.dispatcher && dispatcherStorage(request) === 'private')
+      this.#inheritDispatcher(privateDispatcher(request))
+  }
+
+  #inheritDispatcher(dispatcher: unknown): void {
+    if (dispatcher) this.init.dispatcher ??= dispatcher
+  }
+}
+
+/** Whether a Request may have a body. Firefox has no `Request.body`, so the HTTP method decides in that case. */
+function mayHaveBody({ body, method }: Request): boolean {
+  return body === undefined ? method !== 'GET' && method !== 'HEAD' : !!body
+}
+
+/** Copies the options. fetch reads them synchronously, so callers may change them as soon as it returns. */
+function snapshotInit(given: RequestInit): RequestInit {
+  const init = { ...given }
+  for (const name of INIT_MEMBERS) {
+    if (name in given) Reflect.set(init, name, Reflect.get(given, name))
+  }
+  const { headers } = init
+  if (headers) init.headers = Symbol.iterator in headers ? new Headers(headers) : { ...headers }
+  return init
+}
+
+/** Normalizes headers for lookup. Returns a Map if they are already normalized, as `Headers` is slow to create. */
+function readHeaders(given: NonNullable<RequestInit['headers']>): Headers | ReadonlyMap<string, string> {
+  if (Symbol.iterator in given) return new Headers(given)
+  const entries = Object.entries(given).toSorted(([a], [b]) => (a < b ? -1 : 1))
+  const isNormalized = entries.every(
+    ([name, value]) => /^[a-z-]+$/.test(name) && typeof value === 'string' && /^(?! )[ -~]*[!-~]$/.test(value),
+  )
+  return isNormalized ? new Map(entries) : new Headers(given)
+}

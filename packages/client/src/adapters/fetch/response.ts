@@ -1,0 +1,76 @@
+import { isWebStream } from '../../lib/platform.ts'
+import { bytesOf } from '../../protocol/body.ts'
+import { chunksOf } from '../../protocol/json-lines.ts'
+import { inheritHistory } from '../../session/write-outcome.ts'
+import type { Listener } from '../../session/observe-stream.ts'
+import { isNodeStream, isStream, observeNodeStream, observeWebStream } from '../streams.ts'
+
+/** A response. `bytes` is set once the session has read the body. `listener` observes the body as the caller reads. */
+export interface FetchResult {
+  readonly response: Response
+  bytes?: ArrayBuffer | Uint8Array<ArrayBuffer> | undefined
+  readonly listener?: Listener | undefined
+}
+
+/** The status line and headers of a response from another HTTP client. */
+export interface ResponseHead {
+  readonly status: number
+  readonly statusText?: string | undefined
+  readonly headers: Readonly<Record<string, unknown>>
+}
+
+export const NULL_BODY_STATUSES: readonly number[] = [204, 205, 304]
+
+/** Converts another HTTP client's response to a fetch `Response`. */
+export function createResponse(body: BodyInit | null, head: ResponseHead): Response {
+  const { status, statusText = '' } = head
+  const headers = new Headers()
+  for (const [name, values] of Object.entries(head.headers)) {
+    for (const value of [values ?? []].flat()) headers.append(name, String(value))
+  }
+  return new Response(NULL_BODY_STATUSES.includes(status) ? null : body, { status, statusText, headers })
+}
+
+export async function readBytes(result: FetchResult): Promise<FetchResult['bytes']> {
+  const { response } = result
+  const { body, headers } = response
+  if (!body) return undefined
+  // A Response of node-fetch may hold a Buffer instead of a stream.
+  result.bytes ??= isStream(body) ? (await bytesOf(chunksOf(body), headers)).buffer : await response.arrayBuffer()
+  return result.bytes
+}
+
+/** The response that the caller receives, with an unread body. */
+export function responseForCaller({ response, bytes, listener }: FetchResult): Response {
+  if (bytes) {
+    listener?.transform(bytes)
+    listener?.flush()
+    // Pass a Uint8Array, because happy-dom's Response does not recognize an ArrayBuffer from Jest's sandbox.
+    return withBody(response, new Uint8Array(bytes))
+  }
+  const body: unknown = response.body
+  if (listener && isWebStream(body)) return withBody(response, observeWebStream(body, listener))
+  if (listener && isNodeStream(body)) observeNodeStream(body, listener)
+  return response
+}
+
+function withBody(original: Response, body: BodyInit): Response {
+  // Use the original's class, because undici and node-fetch have their own Response classes.
+  const ResponseClass = (original.constructor === Object ? Response : original.constructor) as typeof Response
+  const { status, statusText, headers } = original
+  // The constructor rejects a status above 599, which a server can send. `withMetadata` restores the real status.
+  return withMetadata(new ResponseClass(body, { status: Math.min(status, 599), statusText, headers }), original)
+}
+
+/** Copies the properties that the Response constructor cannot set. */
+function withMetadata(copy: Response, original: Response): Response {
+  inheritHistory(copy, original)
+  const clone = copy.clone.bind(copy)
+  return Object.defineProperties(copy, {
+    url: { value: original.url, configurable: true },
+    redirected: { value: original.redirected, configurable: true },
+    status: { value: original.status, configurable: true },
+    type: { value: original.type, configurable: true },
+    clone: { value: () => withMetadata(clone(), copy), configurable: true, writable: true },
+  })
+}
