@@ -9,7 +9,7 @@ import type { Try } from '../history.ts'
 import { RETRIED_REQUEST, type RequestOptions, SINGLE_ATTEMPT, type Settings } from '../options.ts'
 import type { Attempt, AttemptInput } from './attempt.ts'
 import type { CallLog } from './call-log.ts'
-import type { NamedVersion } from './consistent-retry.ts'
+import type { NamedVersion } from './read/consistent-retry.ts'
 
 /** The session's `Call` for one attempt of the outer loop. */
 interface SingleAttempt extends AttemptInput<Answered> {

@@ -10,19 +10,25 @@
 // too, so the oldest write is sent as a trial instead.
 //
 // Released writes are sent in growing batches, and in order within each identity and API group.
-import { withAnySignal } from '../../lib/any-signal.ts'
-import { delay } from '../../lib/clock.ts'
-import { abortable, deadlineOf, withDeadline } from '../../lib/deadline.ts'
-import { headerValue } from '../../protocol/headers.ts'
-import { withResourceVersion } from '../../protocol/request-path.ts'
-import { type AttemptResponse, isFromApiServer, isServerFailure, isTimeout, noResponse } from '../../retry/classify.ts'
-import type { Doubt } from '../../retry/doubt.ts'
-import type { TrafficControl } from '../../retry/traffic-control.ts'
-import type { QueuedWrite, WriteQueue } from '../../retry/write-queue.ts'
-import type { Answered } from '../exchange.ts'
-import { type AttemptInput, outgoingOf, receive } from './attempt.ts'
-import { type AvailabilityObserver, isInterruption, mayBeCorsError } from './availability-observer.ts'
-import { trackOutgoing } from './nested-requests.ts'
+import { withAnySignal } from '../../../lib/any-signal.ts'
+import { delay } from '../../../lib/clock.ts'
+import { abortable, deadlineOf, withDeadline } from '../../../lib/deadline.ts'
+import { headerValue } from '../../../protocol/headers.ts'
+import { withResourceVersion } from '../../../protocol/request-path.ts'
+import {
+  type AttemptResponse,
+  isFromApiServer,
+  isServerFailure,
+  isTimeout,
+  noResponse,
+} from '../../../retry/classify.ts'
+import type { Doubt } from '../../../retry/doubt.ts'
+import type { TrafficControl } from '../../../retry/traffic-control.ts'
+import type { QueuedWrite, WriteQueue } from '../../../retry/write-queue.ts'
+import type { Answered } from '../../exchange.ts'
+import { type AttemptInput, outgoingOf, receive } from '../attempt.ts'
+import { type AvailabilityObserver, isInterruption, mayBeCorsError } from '../availability-observer.ts'
+import { trackOutgoing } from '../nested-requests.ts'
 
 const PROBE_NAME = 'freshread-probe'
 /** If a probe gets no response for this long, it may be lost, so another is sent. */

@@ -1,5 +1,5 @@
 import { describe, expect, it, vi } from 'vitest'
-import { NOT_YET, type Scripted, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
+import { NOT_YET, type Scripted, configMap, configMapList } from '../../../../test/support/stubs/scripted.ts'
 import {
   BASE,
   LIST,
@@ -8,10 +8,10 @@ import {
   type Setup,
   setup,
   write,
-} from '../../../test/support/stubs/scripted-session.ts'
-import { KubeClient } from '../../api/kube-client.ts'
-import { ownSignal } from '../../lib/deadline.ts'
-import type { SessionOptions } from '../options.ts'
+} from '../../../../test/support/stubs/scripted-session.ts'
+import { KubeClient } from '../../../api/kube-client.ts'
+import { ownSignal } from '../../../lib/deadline.ts'
+import type { SessionOptions } from '../../options.ts'
 
 type Server = (url: URL) => Scripted
 

@@ -1,6 +1,6 @@
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { labelled, namesOf, setUpCache } from '../../../test/support/clusters/cache-setup.ts'
-import { BASE, LIST, OBJECT, after, setup, write } from '../../../test/support/stubs/scripted-session.ts'
+import { labelled, namesOf, setUpCache } from '../../../../test/support/clusters/cache-setup.ts'
+import { BASE, LIST, OBJECT, after, setup, write } from '../../../../test/support/stubs/scripted-session.ts'
 import {
   DELETED,
   LIST_NOT_YET,
@@ -8,8 +8,8 @@ import {
   STORAGE_BEHIND,
   configMap,
   configMapList,
-} from '../../../test/support/stubs/scripted.ts'
-import { Informer, KubeClient, triesOf, waitForCondition } from '../../index.ts'
+} from '../../../../test/support/stubs/scripted.ts'
+import { Informer, KubeClient, triesOf, waitForCondition } from '../../../index.ts'
 
 const NAMED = 'resourceVersion=7&resourceVersionMatch=NotOlderThan'
 const LISTED = configMapList('9')

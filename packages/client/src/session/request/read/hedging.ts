@@ -3,20 +3,20 @@
 // The pinned attempt may be waiting for a stalled cache, or the server may be slow for every request. With a slow
 // server, starting over could miss a deadline that the pinned attempt would have met. That attempt therefore keeps
 // running, and the first result wins.
-import { startTimer } from '../../lib/clock.ts'
-import { onAbort } from '../../lib/signal.ts'
-import { anySignal, releaseWith } from '../../lib/any-signal.ts'
-import { hasFiniteBody } from '../../protocol/headers.ts'
-import { type ResponseHead, classify, isPinIndependent, responseIn } from '../../retry/classify.ts'
-import { MAYBE_STUCK_MS } from '../../retry/time-left.ts'
-import type { Answered } from '../exchange.ts'
-import type { AttemptLimits } from '../pin/next-pin.ts'
-import type { ReadPinning } from '../pin/read-pinning.ts'
-import type { AttemptEvent } from '../session-events.ts'
-import { type Attempt, receive } from './attempt.ts'
-import type { Call } from './call.ts'
-import type { Overlap } from '../../retry/loop.ts'
-import type { AttemptRequest, Plan } from '../pin/read-planner.ts'
+import { startTimer } from '../../../lib/clock.ts'
+import { onAbort } from '../../../lib/signal.ts'
+import { anySignal, releaseWith } from '../../../lib/any-signal.ts'
+import { hasFiniteBody } from '../../../protocol/headers.ts'
+import { type ResponseHead, classify, isPinIndependent, responseIn } from '../../../retry/classify.ts'
+import { MAYBE_STUCK_MS } from '../../../retry/time-left.ts'
+import type { Answered } from '../../exchange.ts'
+import type { AttemptLimits } from '../../pin/next-pin.ts'
+import type { ReadPinning } from '../../pin/read-pinning.ts'
+import type { AttemptEvent } from '../../session-events.ts'
+import { type Attempt, receive } from '../attempt.ts'
+import type { Call } from '../call.ts'
+import type { Overlap } from '../../../retry/loop.ts'
+import type { AttemptRequest, Plan } from '../../pin/read-planner.ts'
 
 /** An attempt whose body has not been read yet. */
 export interface InFlight<A> {

@@ -1,12 +1,12 @@
 // Warns when a pin has delayed a read or made it fail.
-import { deadlineOf } from '../../lib/deadline.ts'
-import { warnOnce } from '../../lib/warnings.ts'
-import { fieldsOf } from '../../lib/thrown.ts'
-import { isTimeout } from '../../retry/classify.ts'
-import { SERVER_WAIT_MS } from '../../retry/time-left.ts'
-import type { Answered } from '../exchange.ts'
-import { isPoll } from '../pin/read-planner.ts'
-import type { Attempt } from './attempt.ts'
+import { deadlineOf } from '../../../lib/deadline.ts'
+import { warnOnce } from '../../../lib/warnings.ts'
+import { fieldsOf } from '../../../lib/thrown.ts'
+import { isTimeout } from '../../../retry/classify.ts'
+import { SERVER_WAIT_MS } from '../../../retry/time-left.ts'
+import type { Answered } from '../../exchange.ts'
+import { isPoll } from '../../pin/read-planner.ts'
+import type { Attempt } from '../attempt.ts'
 import type { Read } from './read.ts'
 
 /** A timer can fire slightly before its time. */

@@ -1,4 +1,4 @@
-import { sharedState } from '../../lib/shared-state.ts'
+import { sharedState } from '../../../lib/shared-state.ts'
 
 const ids = sharedState('referenceIds', () => new WeakMap<object, number>())
 const counter = sharedState('lastReferenceId', () => ({ lastId: 0 }))

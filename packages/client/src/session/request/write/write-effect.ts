@@ -1,17 +1,17 @@
 // Determines whether a failed attempt of a write can have had an effect.
-import type { RequestInfo } from '../../protocol/request-path.ts'
-import type { RequestState } from '../../retry/policy.ts'
+import type { RequestInfo } from '../../../protocol/request-path.ts'
+import type { RequestState } from '../../../retry/policy.ts'
 import {
   isAdmissionUnavailable,
   isNotServing,
   isPartialDeletion,
   isQuotaConflict,
   provesNoEffect,
-} from '../../retry/refusals.ts'
-import { wasUnsent } from '../../retry/unsent.ts'
-import type { Answered } from '../exchange.ts'
-import { waitsForAdmission } from '../options.ts'
-import type { Attempt, AttemptInput } from './attempt.ts'
+} from '../../../retry/refusals.ts'
+import { wasUnsent } from '../../../retry/unsent.ts'
+import type { Answered } from '../../exchange.ts'
+import { waitsForAdmission } from '../../options.ts'
+import type { Attempt, AttemptInput } from '../attempt.ts'
 
 export function refusalOf(
   { request, settings }: AttemptInput<Answered>,

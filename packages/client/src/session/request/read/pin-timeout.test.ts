@@ -7,12 +7,12 @@ import {
   configMap,
   configMapList,
   scriptedFetch,
-} from '../../../test/support/stubs/scripted.ts'
-import { BASE, LIST, OBJECT, setup, write } from '../../../test/support/stubs/scripted-session.ts'
-import { KubeClient } from '../../api/kube-client.ts'
-import { Reconciles } from '../../controller/reconciles.ts'
-import { FreshReadSession } from '../fresh-read-session.ts'
-import type { SessionOptions } from '../options.ts'
+} from '../../../../test/support/stubs/scripted.ts'
+import { BASE, LIST, OBJECT, setup, write } from '../../../../test/support/stubs/scripted-session.ts'
+import { KubeClient } from '../../../api/kube-client.ts'
+import { Reconciles } from '../../../controller/reconciles.ts'
+import { FreshReadSession } from '../../fresh-read-session.ts'
+import type { SessionOptions } from '../../options.ts'
 
 const isPinned = (url: URL) => url.searchParams.has('resourceVersion')
 const resultOf = (url: URL, after = 0): Scripted => ({

@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { BASE, CONFIG_MAPS, settle, startCluster } from '../../../test/support/clusters/cluster.ts'
-import { wrapFetch } from '../../adapters/fetch/fetch.ts'
-import { jsonLines } from '../../protocol/json-lines.ts'
-import { FreshReadSession } from '../fresh-read-session.ts'
-import type { SessionOptions } from '../options.ts'
+import { BASE, CONFIG_MAPS, settle, startCluster } from '../../../../test/support/clusters/cluster.ts'
+import { wrapFetch } from '../../../adapters/fetch/fetch.ts'
+import { jsonLines } from '../../../protocol/json-lines.ts'
+import { FreshReadSession } from '../../fresh-read-session.ts'
+import type { SessionOptions } from '../../options.ts'
 
 const WATCH = `${BASE}${CONFIG_MAPS}?watch=1&sendInitialEvents=true&allowWatchBookmarks=true&resourceVersion=0&resourceVersionMatch=NotOlderThan`
 

@@ -1,9 +1,17 @@
 import { describe, expect, it, vi } from 'vitest'
-import { DELETED, NOT_YET, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
-import { BASE, LIST, OBJECT, PINNED_LIST, after, setup, write } from '../../../test/support/stubs/scripted-session.ts'
-import { wrapFetch } from '../../adapters/fetch/fetch.ts'
-import { FreshReadSession } from '../fresh-read-session.ts'
-import { trackerOf } from '../tracker/version-tracker.ts'
+import { DELETED, NOT_YET, configMap, configMapList } from '../../../../test/support/stubs/scripted.ts'
+import {
+  BASE,
+  LIST,
+  OBJECT,
+  PINNED_LIST,
+  after,
+  setup,
+  write,
+} from '../../../../test/support/stubs/scripted-session.ts'
+import { wrapFetch } from '../../../adapters/fetch/fetch.ts'
+import { FreshReadSession } from '../../fresh-read-session.ts'
+import { trackerOf } from '../../tracker/version-tracker.ts'
 
 const ANY = '?resourceVersion=0'
 

@@ -1,10 +1,10 @@
-import { instantNow } from '../../lib/instant.ts'
-import { isComparable } from '../../protocol/resource-version.ts'
-import { type Attempt, sendCheck } from './attempt.ts'
+import { instantNow } from '../../../lib/instant.ts'
+import { isComparable } from '../../../protocol/resource-version.ts'
+import { type Attempt, sendCheck } from '../attempt.ts'
 import type { Read } from './read.ts'
-import type { Answered } from '../exchange.ts'
-import { metadataOf } from '../observe-stream.ts'
-import { pinOf } from '../pin/read-planner.ts'
+import type { Answered } from '../../exchange.ts'
+import { metadataOf } from '../../observe-stream.ts'
+import { pinOf } from '../../pin/read-planner.ts'
 
 export function suggestsRewind({ request, pinning, log }: Read<Answered>, last: Attempt<Answered>): boolean {
   if (!last.reply || request.verb !== 'get' || log.giveUpReason) return false

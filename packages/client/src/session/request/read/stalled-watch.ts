@@ -1,12 +1,12 @@
 // A watch cannot bypass a stalled cache. Its initial events wait for the cache even without a resource version, and end
 // with a 504 event after the response has begun. Only version 0 does not wait, but that may be stale.
-import { withResourceVersion } from '../../protocol/request-path.ts'
-import { isNewer } from '../../protocol/resource-version.ts'
-import type { Answered } from '../exchange.ts'
-import { isOpen } from '../tracker/cache-lag.ts'
-import { sendCheck } from './attempt.ts'
+import { withResourceVersion } from '../../../protocol/request-path.ts'
+import { isNewer } from '../../../protocol/resource-version.ts'
+import type { Answered } from '../../exchange.ts'
+import { isOpen } from '../../tracker/cache-lag.ts'
+import { sendCheck } from '../attempt.ts'
 import type { Read } from './read.ts'
-import { type Plan, pinOf } from '../pin/read-planner.ts'
+import { type Plan, pinOf } from '../../pin/read-planner.ts'
 
 const WATCH_PARAMETER = /([?&])(watch|sendInitialEvents|allowWatchBookmarks|timeoutSeconds)(=[^&#]*)?(?=[&#]|$)/g
 

@@ -1,9 +1,9 @@
 // A retry library above the session, such as axios-retry or ky, sends each attempt as a new call. This file links those
 // calls, so that the final error still reports that an earlier attempt may have been applied.
-import { digest } from '../../lib/digest.ts'
-import { LruMap } from '../../lib/lru-map.ts'
-import type { Answered } from '../exchange.ts'
-import type { Call } from './call.ts'
+import { digest } from '../../../lib/digest.ts'
+import { LruMap } from '../../../lib/lru-map.ts'
+import type { Answered } from '../../exchange.ts'
+import type { Call } from '../call.ts'
 
 const MAX_WRITES = 10_000
 /** How long a failed write is remembered. This exceeds the delays of retry libraries. */

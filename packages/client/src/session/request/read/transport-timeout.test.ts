@@ -1,6 +1,6 @@
 import { expect, it, vi } from 'vitest'
-import { LIST, OBJECT, after, setup, write } from '../../../test/support/stubs/scripted-session.ts'
-import { NOT_YET, configMap } from '../../../test/support/stubs/scripted.ts'
+import { LIST, OBJECT, after, setup, write } from '../../../../test/support/stubs/scripted-session.ts'
+import { NOT_YET, configMap } from '../../../../test/support/stubs/scripted.ts'
 
 function timeOut(): never {
   throw new DOMException('The transport timed out', 'TimeoutError')

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { type Scripted, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
-import { BASE, LIST, OBJECT, setup, write, after } from '../../../test/support/stubs/scripted-session.ts'
+import { type Scripted, configMap, configMapList } from '../../../../test/support/stubs/scripted.ts'
+import { BASE, LIST, OBJECT, setup, write, after } from '../../../../test/support/stubs/scripted-session.ts'
 
 describe('rewind', () => {
   it('is seen in a list older than the pin it was sent under', async () => {

@@ -1,9 +1,9 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
-import { listAll } from '../../cache/watch/list-watch.ts'
-import { FreshReadSession, Informer, KubeClient, triesOf } from '../../index.ts'
-import { delay } from '../../lib/clock.ts'
-import { withDeadline } from '../../lib/deadline.ts'
+import { GENERATED, startLagging } from '../../../../test/support/clusters/lagging-cluster.ts'
+import { listAll } from '../../../cache/watch/list-watch.ts'
+import { FreshReadSession, Informer, KubeClient, triesOf } from '../../../index.ts'
+import { delay } from '../../../lib/clock.ts'
+import { withDeadline } from '../../../lib/deadline.ts'
 
 const WAIT = { waitForVersion: true }
 const WAITING = { session: WAIT }

@@ -5,12 +5,12 @@
 // The retry therefore asks for the named version. It is still consistent, because the server read that version after
 // the call began. Unlike a pin, the version belongs to one read, and the session never records it. See
 // docs/decisions/consistent-retry.md.
-import { type Instant, instantNow } from '../../lib/instant.ts'
-import { isObjectRead, withResourceVersion } from '../../protocol/request-path.ts'
-import { ANY_VERSION, isComparable, isOlder } from '../../protocol/resource-version.ts'
-import type { Answered } from '../exchange.ts'
-import type { Plan } from '../pin/read-planner.ts'
-import type { Attempt, AttemptInput } from './attempt.ts'
+import { type Instant, instantNow } from '../../../lib/instant.ts'
+import { isObjectRead, withResourceVersion } from '../../../protocol/request-path.ts'
+import { ANY_VERSION, isComparable, isOlder } from '../../../protocol/resource-version.ts'
+import type { Answered } from '../../exchange.ts'
+import type { Plan } from '../../pin/read-planner.ts'
+import type { Attempt, AttemptInput } from '../attempt.ts'
 
 /**
  * The version in a 429 is used only if the response took at least this long. A real server first waits three seconds,

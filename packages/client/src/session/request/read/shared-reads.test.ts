@@ -1,9 +1,9 @@
 import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it } from 'vitest'
-import { DELETED, NOT_YET, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
-import { LIST, OBJECT, setup, write, after } from '../../../test/support/stubs/scripted-session.ts'
-import { wrapFetch } from '../../adapters/fetch/fetch.ts'
-import { FreshReadSession } from '../fresh-read-session.ts'
+import { DELETED, NOT_YET, configMap, configMapList } from '../../../../test/support/stubs/scripted.ts'
+import { LIST, OBJECT, setup, write, after } from '../../../../test/support/stubs/scripted-session.ts'
+import { wrapFetch } from '../../../adapters/fetch/fetch.ts'
+import { FreshReadSession } from '../../fresh-read-session.ts'
 
 describe('reads in flight', () => {
   it('that are identical are one request', async () => {

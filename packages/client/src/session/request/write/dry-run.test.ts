@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { BASE, after, setup, write } from '../../../test/support/stubs/scripted-session.ts'
+import { BASE, after, setup, write } from '../../../../test/support/stubs/scripted-session.ts'
 
 it.each([
   ['repeats a dry run', 'services', 3],

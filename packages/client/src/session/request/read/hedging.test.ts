@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { LIST, OBJECT, after, setup, write } from '../../../test/support/stubs/scripted-session.ts'
-import { NOT_YET, type Scripted, configMap } from '../../../test/support/stubs/scripted.ts'
-import { wrapFetch } from '../../adapters/fetch/fetch.ts'
-import { withDeadline } from '../../lib/deadline.ts'
+import { LIST, OBJECT, after, setup, write } from '../../../../test/support/stubs/scripted-session.ts'
+import { NOT_YET, type Scripted, configMap } from '../../../../test/support/stubs/scripted.ts'
+import { wrapFetch } from '../../../adapters/fetch/fetch.ts'
+import { withDeadline } from '../../../lib/deadline.ts'
 
 const OK = configMap('a', '7')
 const headers = { 'retry-after': '3' }

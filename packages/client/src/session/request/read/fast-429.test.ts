@@ -1,8 +1,8 @@
 import { expect, it, onTestFinished } from 'vitest'
-import { GATE, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
-import { LIST, after, setup } from '../../../test/support/stubs/scripted-session.ts'
-import { LIST_NOT_YET, configMapList } from '../../../test/support/stubs/scripted.ts'
-import { Informer, type KubeClient } from '../../index.ts'
+import { GATE, startLagging } from '../../../../test/support/clusters/lagging-cluster.ts'
+import { LIST, after, setup } from '../../../../test/support/stubs/scripted-session.ts'
+import { LIST_NOT_YET, configMapList } from '../../../../test/support/stubs/scripted.ts'
+import { Informer, type KubeClient } from '../../../index.ts'
 
 /** The shortest wait after which the session trusts the version in a 429. */
 const FAST_GATE = { ...GATE, tuning: { blockTimeout: 1000 } }

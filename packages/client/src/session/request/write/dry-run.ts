@@ -1,7 +1,7 @@
-import { jsonOf } from '../../lib/platform.ts'
-import { isUnstoredSubresource } from '../../protocol/request-path.ts'
-import type { Answered } from '../exchange.ts'
-import type { AttemptInput } from './attempt.ts'
+import { jsonOf } from '../../../lib/platform.ts'
+import { isUnstoredSubresource } from '../../../protocol/request-path.ts'
+import type { Answered } from '../../exchange.ts'
+import type { AttemptInput } from '../attempt.ts'
 
 type Write = Pick<AttemptInput<Answered>, 'request' | 'exchange'>
 

@@ -1,10 +1,10 @@
-import type { Instant } from '../../lib/instant.ts'
-import type { Answered } from '../exchange.ts'
-import type { ReadPinning } from '../pin/read-pinning.ts'
-import type { Call, CallResult } from './call.ts'
+import type { Instant } from '../../../lib/instant.ts'
+import type { Answered } from '../../exchange.ts'
+import type { ReadPinning } from '../../pin/read-pinning.ts'
+import type { Call, CallResult } from '../call.ts'
 import type { ConsistentRetry } from './consistent-retry.ts'
 import type { Race } from './hedging.ts'
-import type { AttemptRequest } from '../pin/read-planner.ts'
+import type { AttemptRequest } from '../../pin/read-planner.ts'
 
 /** `ReadCall` as its helpers see it, declared here to avoid an import cycle. Only `SharedReads` sets its members. */
 export interface Read<A extends Answered> extends Call<A> {
