@@ -6,7 +6,7 @@ import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { KubeClient, type KubeClientOptions } from './kube-client.ts'
 import { sendRawRequest } from './transport/raw-request.ts'
 import { NODE_TRANSPORT } from './transport/server-link.ts'
-import type { WebSocketLike } from './transport/websocket.ts'
+import type { WebSocketLike } from './transport/websocket/websocket.ts'
 
 const CLOSED = { code: 'ERR_CLIENT_CLOSED' }
 

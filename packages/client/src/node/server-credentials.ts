@@ -1,5 +1,5 @@
 import type { ConnectionOptions } from 'node:tls'
-import { parseBearerToken } from '../api/transport/identity.ts'
+import { parseBearerToken } from '../api/transport/identity/identity.ts'
 import { abortable } from '../lib/deadline.ts'
 import { LruMap } from '../lib/lru-map.ts'
 import type { CredentialSource, Credentials } from './authenticated-client.ts'

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util'
 import type { KubeClient } from '../api/kube-client.ts'
 import { KubeError, isRefusal } from '../api/kube-error.ts'
-import { type Sender, senderOf } from '../api/transport/error-sender.ts'
-import { isIdentityHeader } from '../api/transport/identity-headers.ts'
+import { type Sender, senderOf } from '../api/transport/identity/error-sender.ts'
+import { isIdentityHeader } from '../api/transport/identity/identity-headers.ts'
 import { findTransport } from '../api/transport/transport.ts'
 
 /** Matches the 403 message for a missing permission. Other 403s, such as for a quota, concern only one object. */

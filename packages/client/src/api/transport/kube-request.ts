@@ -3,7 +3,7 @@ import type { ByteStream } from '../../protocol/json-lines.ts'
 import { type RequestInfo, parseRequest } from '../../protocol/request-path.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { RequestOptions } from '../../session/options.ts'
-import type { WebSocketConnection } from './websocket.ts'
+import type { WebSocketConnection } from './websocket/websocket.ts'
 
 /** Options that every call accepts. */
 export interface CallOptions extends CallLimits, RequestOptions {}

@@ -1,6 +1,6 @@
 import { withoutBodyTimeout } from '../../adapters/undici/internals.ts'
 import { abortable } from '../../lib/deadline.ts'
-import { isIdentityHeader } from './identity-headers.ts'
+import { isIdentityHeader } from './identity/identity-headers.ts'
 import { KubeError } from '../kube-error.ts'
 import type { KubeSender } from './kube-request.ts'
 import { transportOf } from './transport.ts'

@@ -4,11 +4,11 @@ import { type HttpTransport, fetchTransport } from '../../adapters/http-transpor
 import { MAX_BODY_SIZE } from '../../protocol/body.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { SessionOptions } from '../../session/options.ts'
-import { axiosAs } from './axios-identity.ts'
-import { HeaderSource, type HeaderValues, type HeadersProvider } from './header-source.ts'
-import { refuseRepeatedHeaders } from './identity-headers.ts'
-import type { Identity } from './identity.ts'
-import { type WebSocketFactory, globalWebSocket, markBypassesFetch } from './websocket.ts'
+import { axiosAs } from './identity/axios-identity.ts'
+import { HeaderSource, type HeaderValues, type HeadersProvider } from './identity/header-source.ts'
+import { refuseRepeatedHeaders } from './identity/identity-headers.ts'
+import type { Identity } from './identity/identity.ts'
+import { type WebSocketFactory, globalWebSocket, markBypassesFetch } from './websocket/websocket.ts'
 
 /** The key of a client option that only `connect()` and `makeKubeClient()` set. */
 export const NODE_TRANSPORT: unique symbol = Symbol('NodeTransport')

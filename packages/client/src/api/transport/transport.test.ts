@@ -4,7 +4,7 @@ import { FakeWebSocket } from '../../../test/support/stubs/fake-websocket.ts'
 import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { matchFields, matchLabels } from '../resource/selectors.ts'
-import { globalWebSocket } from './websocket.ts'
+import { globalWebSocket } from './websocket/websocket.ts'
 
 const ok = () => Response.json({ metadata: { name: 'a' } })
 function setUp(...args: Parameters<typeof stubClient>) {

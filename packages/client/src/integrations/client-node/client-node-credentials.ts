@@ -1,7 +1,7 @@
 import type { RequestOptions } from 'node:https'
 import type { KubeConfig } from '@kubernetes/client-node'
 import { discardCachedToken, hasCustomAuthenticator } from '../../adapters/client-node/internals.ts'
-import { impersonationHeaders } from '../../api/transport/identity-headers.ts'
+import { impersonationHeaders } from '../../api/transport/identity/identity-headers.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { abortable } from '../../lib/deadline.ts'
 import type { CredentialSource, Credentials } from '../../node/authenticated-client.ts'

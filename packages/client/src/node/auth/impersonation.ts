@@ -1,4 +1,4 @@
-import { impersonationHeaders } from '../../api/transport/identity-headers.ts'
+import { impersonationHeaders } from '../../api/transport/identity/identity-headers.ts'
 import type { Entry, User } from '../kubeconfig/types.ts'
 import type { Warn } from './credential-cache.ts'
 

@@ -2,7 +2,7 @@
 import type { Readable } from 'node:stream'
 import type { ConnectionOptions } from 'node:tls'
 import { globalDispatcher, plainAgentOptions } from '../../adapters/undici/internals.ts'
-import { type WebSocketLike, globalWebSocket } from '../../api/transport/websocket.ts'
+import { type WebSocketLike, globalWebSocket } from '../../api/transport/websocket/websocket.ts'
 import { BodyReader } from './body-reader.ts'
 import { SAFE_SIZE, exceeds, sizeOf } from './header-size.ts'
 import type { HeaderRecord, HttpResponse, Pool } from './types.ts'

@@ -1,9 +1,9 @@
 // The protocols of exec and port-forward. The first byte of each WebSocket message is a channel number.
 import { delay, systemClock } from '../../lib/clock.ts'
 import type { KubeSender } from '../../api/transport/kube-request.ts'
-import { countInput } from '../../api/transport/pong-deadline.ts'
-import { upgrade } from '../../api/transport/upgrade.ts'
-import type { WebSocketConnection, WebSocketLike } from '../../api/transport/websocket.ts'
+import { countInput } from '../../api/transport/websocket/pong-deadline.ts'
+import { upgrade } from '../../api/transport/websocket/upgrade.ts'
+import type { WebSocketConnection, WebSocketLike } from '../../api/transport/websocket/websocket.ts'
 
 /** The channels of exec and attach. */
 export const CHANNEL = { stdin: 0, stdout: 1, stderr: 2, status: 3, resize: 4, close: 255 } as const

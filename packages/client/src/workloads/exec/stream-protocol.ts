@@ -9,9 +9,9 @@ import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 import { asStatus } from '../../retry/classify.ts'
-import type { HandshakeResponse } from '../../api/transport/handshake-response.ts'
-import { HandshakeError, type WebSocketConnection } from '../../api/transport/websocket.ts'
-import { PROTOCOL_V4, PROTOCOL_V5 } from '../../api/transport/subprotocols.ts'
+import type { HandshakeResponse } from '../../api/transport/websocket/handshake-response.ts'
+import { HandshakeError, type WebSocketConnection } from '../../api/transport/websocket/websocket.ts'
+import { PROTOCOL_V4, PROTOCOL_V5 } from '../../api/transport/websocket/subprotocols.ts'
 
 /** The statuses with which WebSocket servers reject a subprotocol. */
 const REFUSALS = [400, 403, 406, 426]

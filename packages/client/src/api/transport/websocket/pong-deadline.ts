@@ -4,8 +4,8 @@
 // is queued behind that input gets no pong, even on a healthy connection. Such pings therefore have no deadline.
 //
 // Each ping carries the number of input bytes sent so far. Its pong confirms that the server has read those bytes.
-import { systemClock } from '../../lib/clock.ts'
-import { startReplyTimer } from '../../lib/reply-timer.ts'
+import { systemClock } from '../../../lib/clock.ts'
+import { startReplyTimer } from '../../../lib/reply-timer.ts'
 
 /** Methods of the `ws` package that the standard WebSocket lacks. */
 export interface PingableSocket {

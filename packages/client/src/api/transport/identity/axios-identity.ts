@@ -1,4 +1,4 @@
-import type { AxiosLike } from '../../adapters/axios/as-fetch.ts'
+import type { AxiosLike } from '../../../adapters/axios/as-fetch.ts'
 import type { Identity } from './identity.ts'
 
 /** The part of an axios request's configuration that can authenticate it. */

@@ -2,8 +2,8 @@ import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket, WebSocketServer } from 'ws'
-import { type Clock, systemClock } from '../../lib/clock.ts'
-import { writeChannel } from '../../workloads/exec/channels.ts'
+import { type Clock, systemClock } from '../../../lib/clock.ts'
+import { writeChannel } from '../../../workloads/exec/channels.ts'
 import { connectWebSocket, failIfTruncated } from './websocket.ts'
 
 /** The server sends no pongs of its own accord. */

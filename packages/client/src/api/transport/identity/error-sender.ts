@@ -1,7 +1,7 @@
-import { sharedState } from '../../lib/shared-state.ts'
-import type { KubeError } from '../kube-error.ts'
+import { sharedState } from '../../../lib/shared-state.ts'
+import type { KubeError } from '../../kube-error.ts'
 import type { Identity } from './identity.ts'
-import type { ServerLink } from './server-link.ts'
+import type { ServerLink } from '../server-link.ts'
 
 /** The connection and identity with which a request was sent. */
 export interface Sender {

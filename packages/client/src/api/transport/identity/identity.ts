@@ -1,4 +1,4 @@
-import { type Rule, type Rules, describeValue, isRecord, validateOptions } from '../../lib/validate.ts'
+import { type Rule, type Rules, describeValue, isRecord, validateOptions } from '../../../lib/validate.ts'
 import {
   type Impersonation,
   impersonationHeaders,

@@ -1,5 +1,5 @@
 // Authentication and impersonation headers.
-import { ownError } from '../../lib/caller-stack.ts'
+import { ownError } from '../../../lib/caller-stack.ts'
 
 export interface Impersonation {
   readonly user: string

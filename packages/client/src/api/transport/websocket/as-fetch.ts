@@ -1,8 +1,8 @@
 // `fetch` functions that stream over WebSocket, so that a session observes and retries their requests like any other.
-import type { Fetch } from '../../adapters/fetch/fetch.ts'
-import type { Clock } from '../../lib/clock.ts'
-import { fieldsOf } from '../../lib/thrown.ts'
-import { asksForStream, baseUrl } from '../../protocol/request-path.ts'
+import type { Fetch } from '../../../adapters/fetch/fetch.ts'
+import type { Clock } from '../../../lib/clock.ts'
+import { fieldsOf } from '../../../lib/thrown.ts'
+import { asksForStream, baseUrl } from '../../../protocol/request-path.ts'
 import { toResponse } from './handshake-response.ts'
 import {
   HandshakeError,

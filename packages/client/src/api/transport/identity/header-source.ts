@@ -1,7 +1,7 @@
-import { ownError } from '../../lib/caller-stack.ts'
-import { abortable } from '../../lib/deadline.ts'
+import { ownError } from '../../../lib/caller-stack.ts'
+import { abortable } from '../../../lib/deadline.ts'
 import { addImpersonationHeader, isImpersonationHeader } from './identity-headers.ts'
-import { KubeError } from '../kube-error.ts'
+import { KubeError } from '../../kube-error.ts'
 
 /** A record, a `Headers` object, or name-value pairs. */
 export type HeaderValues = Readonly<Record<string, string>> | Headers | readonly (readonly [string, string])[]

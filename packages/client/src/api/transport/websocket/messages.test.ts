@@ -1,7 +1,7 @@
 import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it, vi } from 'vitest'
-import { FakeWebSocket } from '../../../test/support/stubs/fake-websocket.ts'
-import { MessageReceiver } from './websocket-messages.ts'
+import { FakeWebSocket } from '../../../../test/support/stubs/fake-websocket.ts'
+import { MessageReceiver } from './messages.ts'
 
 const MIB = 2 ** 20
 

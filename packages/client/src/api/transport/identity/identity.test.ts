@@ -1,9 +1,9 @@
 import { Agent } from 'node:https'
 import axios, { type AxiosAdapter, AxiosError } from 'axios'
 import { describe, expect, it, vi } from 'vitest'
-import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
-import { FreshReadSession } from '../../session/fresh-read-session.ts'
-import { KubeClient } from '../kube-client.ts'
+import { statusResponse, stubClient } from '../../../../test/support/stubs/stub-client.ts'
+import { FreshReadSession } from '../../../session/fresh-read-session.ts'
+import { KubeClient } from '../../kube-client.ts'
 
 const GET = { method: 'GET', path: '/api/v1/namespaces/team/pods/a' }
 const ok = (): Response => Response.json({})

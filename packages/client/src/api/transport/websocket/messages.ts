@@ -1,7 +1,7 @@
-import { ownError } from '../../lib/caller-stack.ts'
-import type { TcpSocket } from '../../adapters/undici/internals.ts'
-import { type Clock, startTimer, systemClock } from '../../lib/clock.ts'
-import { onAbort } from '../../lib/signal.ts'
+import { ownError } from '../../../lib/caller-stack.ts'
+import type { TcpSocket } from '../../../adapters/undici/internals.ts'
+import { type Clock, startTimer, systemClock } from '../../../lib/clock.ts'
+import { onAbort } from '../../../lib/signal.ts'
 import { PongDeadline } from './pong-deadline.ts'
 import { PROTOCOL_V4 } from './subprotocols.ts'
 

@@ -1,6 +1,6 @@
 // The WebSocket API hides the response to a handshake, but the `ws` package exposes it.
-import { startTimer, systemClock } from '../../lib/clock.ts'
-import { Utf8Decoder } from '../../protocol/utf8.ts'
+import { startTimer, systemClock } from '../../../lib/clock.ts'
+import { Utf8Decoder } from '../../../protocol/utf8.ts'
 import { PROTOCOL_V4, PROTOCOL_V5 } from './subprotocols.ts'
 
 export interface HandshakeResponse {
