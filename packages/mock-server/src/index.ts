@@ -72,24 +72,24 @@ export type { ClusterDelays, ClusterOptions, Delay, NodeOptions } from './cluste
 // Caches and faults.
 export type { CacheStatus } from './control/cache-status.ts'
 export type { CompactOptions, Control, ControlState, ResourceFilter, Snapshot } from './control/control.ts'
-export type { FaultResponse } from './control/fault-response.ts'
-export type { FaultResponder } from './control/faults.ts'
-export type { FaultMatch, RequestFault, StatusFault } from './control/request-fault.ts'
-export type { ScheduleActors } from './control/schedule-control.ts'
-export type { ThrottleOptions } from './control/throttle.ts'
+export type { FaultResponse } from './control/faults/fault-response.ts'
+export type { FaultResponder } from './control/faults/faults.ts'
+export type { FaultMatch, RequestFault, StatusFault } from './control/faults/request-fault.ts'
+export type { ScheduleActors } from './control/faults/schedule-control.ts'
+export type { ThrottleOptions } from './control/faults/throttle.ts'
 
 // Recorded requests and events.
-export type { KeptBody, KeptExchange } from './control/exchanges.ts'
-export type { Happening, ServerEvent } from './control/server-events.ts'
+export type { KeptBody, KeptExchange } from './control/journal/exchanges.ts'
+export type { Happening, ServerEvent } from './control/routes/server-events.ts'
 
 // Caches and faults.
-export { CONTROL_PREFIX } from './control/http.ts'
+export { CONTROL_PREFIX } from './control/routes/http.ts'
 
 // Recorded requests and events.
-export type { Journal, JournalEntry } from './control/journal.ts'
+export type { Journal, JournalEntry } from './control/journal/journal.ts'
 
 // Authorization and auditing.
-export { rbacRules, type RbacRule } from './control/rbac-rules.ts'
+export { rbacRules, type RbacRule } from './control/journal/rbac-rules.ts'
 
 // Requests and responses.
 export {

@@ -1,2 +1,2 @@
-export type { DashboardInfo, Difference } from '../../mock-server/src/control/dashboard-routes.ts'
-export type { ActiveFault } from '../../mock-server/src/control/faults.ts'
+export type { DashboardInfo, Difference } from '../../mock-server/src/control/routes/dashboard-routes.ts'
+export type { ActiveFault } from '../../mock-server/src/control/faults/faults.ts'

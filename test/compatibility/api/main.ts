@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { createProgram, type Commands } from '../../../packages/mock-server/src/cli/program.ts'
-import { controlRoutes } from '../../../packages/mock-server/src/control/http.ts'
+import { controlRoutes } from '../../../packages/mock-server/src/control/routes/http.ts'
 import { commitOf, releaseFile, releases } from '../releases.ts'
 import { cliFlags } from './cli-flags.ts'
 import { entryPoints } from './entry-points.ts'

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { captureWarnings, plainPod, startCluster } from '../../test/cluster.ts'
-import { formatEntries } from '../control/journal-format.ts'
+import { formatEntries } from '../control/journal/format.ts'
 import { createKubeServer } from '../index.ts'
 
 const RAW = '\u001b[2J\u0007\u009b\u202e'

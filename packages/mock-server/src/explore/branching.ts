@@ -1,4 +1,4 @@
-import type { SearchPoint } from '../control/fault-points.ts'
+import type { SearchPoint } from '../control/faults/fault-points.ts'
 import type { RunCoverage } from './coverage.ts'
 import { RequestHistory } from './request-history.ts'
 import type { Scenario } from './scenario.ts'

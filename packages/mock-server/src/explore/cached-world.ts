@@ -1,4 +1,4 @@
-import type { Outcome, ObservableStage } from '../control/fault-points.ts'
+import type { Outcome, ObservableStage } from '../control/faults/fault-points.ts'
 import type { KubeServer } from '../server/kube-server.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import { RequestLabels } from './request-labels.ts'

@@ -1,4 +1,4 @@
-import { printSchedule, type Schedule } from '../control/schedule.ts'
+import { printSchedule, type Schedule } from '../control/faults/schedule.ts'
 import { fetchFrom } from '../hosts/fetch.ts'
 import { InProcessSocket } from '../hosts/in-process-socket.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'

@@ -8,9 +8,9 @@
  * @module
  */
 
-import { defaultFaults, faultPoints, type Fault } from '../control/fault-points.ts'
-import { warnIfOptional } from '../control/optional-reads.ts'
-import { splitEvent, type Schedule } from '../control/schedule.ts'
+import { defaultFaults, faultPoints, type Fault } from '../control/faults/fault-points.ts'
+import { warnIfOptional } from '../control/faults/optional-reads.ts'
+import { splitEvent, type Schedule } from '../control/faults/schedule.ts'
 import { inExploration } from './async-context.ts'
 import { CachedWorld } from './cached-world.ts'
 import { withCancellation } from './cancellation.ts'

@@ -1,4 +1,4 @@
-import { printSchedule, withFormatVersion, type Schedule } from '../control/schedule.ts'
+import { printSchedule, withFormatVersion, type Schedule } from '../control/faults/schedule.ts'
 import { printWarning } from '../lib/terminal.ts'
 import type { ExploreOptions } from './options.ts'
 import type { Replay, RunResult } from './scenario.ts'

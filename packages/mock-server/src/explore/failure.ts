@@ -1,5 +1,5 @@
 import { isError } from '@freshread/core/apiserver'
-import { printSchedule, withFormatVersion, type Schedule } from '../control/schedule.ts'
+import { printSchedule, withFormatVersion, type Schedule } from '../control/faults/schedule.ts'
 import { drawTrace } from './drawing.ts'
 import { HotLoopError } from './hot-loop.ts'
 import type { ExploreOptions } from './options.ts'

@@ -1,4 +1,4 @@
-import { splitEvent, type Schedule } from '../control/schedule.ts'
+import { splitEvent, type Schedule } from '../control/faults/schedule.ts'
 import { printWarning } from '../lib/terminal.ts'
 import { Coverage } from './coverage.ts'
 import { report } from './failure.ts'

@@ -1,5 +1,5 @@
 import type { KubeRequest } from '../apiserver/wire/message.ts'
-import type { Schedule } from '../control/schedule.ts'
+import type { Schedule } from '../control/faults/schedule.ts'
 import { HEARTBEAT_MS, STEADY_AFTER } from './heartbeats.ts'
 import { HotLoopError, SHOWN_ROUNDS } from './hot-loop.ts'
 import { isLeasePath } from './request-labels.ts'

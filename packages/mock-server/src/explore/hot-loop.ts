@@ -1,5 +1,5 @@
 import type { KubeRequest } from '../apiserver/wire/message.ts'
-import { nameInBody } from '../control/fault-points.ts'
+import { nameInBody } from '../control/faults/fault-points.ts'
 import type { Trace } from './trace.ts'
 import type { VirtualTime } from './virtual-time.ts'
 

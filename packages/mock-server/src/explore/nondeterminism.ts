@@ -1,5 +1,5 @@
 import type { KubeRequest } from '../apiserver/wire/message.ts'
-import { nameInBody } from '../control/fault-points.ts'
+import { nameInBody } from '../control/faults/fault-points.ts'
 import { escapeLines } from '../lib/terminal.ts'
 import { NondeterminismError, type RunResult } from './scenario.ts'
 

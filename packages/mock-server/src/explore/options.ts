@@ -1,5 +1,5 @@
-import { defaultFaults, faultPoints, faults, type Fault } from '../control/fault-points.ts'
-import { parseSchedule, type Schedule } from '../control/schedule.ts'
+import { defaultFaults, faultPoints, faults, type Fault } from '../control/faults/fault-points.ts'
+import { parseSchedule, type Schedule } from '../control/faults/schedule.ts'
 import type { KubeServer, KubeServerOptions } from '../server/kube-server.ts'
 import { withPreset } from '../server/preset.ts'
 import type { OtherActor, RunContext, Scenario } from './scenario.ts'

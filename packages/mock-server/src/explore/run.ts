@@ -1,6 +1,6 @@
 import { isError } from '@freshread/core/apiserver'
-import type { JournalEntry } from '../control/journal.ts'
-import { discard, SERVED, type Fate } from '../control/fate.ts'
+import type { JournalEntry } from '../control/journal/journal.ts'
+import { discard, SERVED, type Fate } from '../control/faults/fate.ts'
 import {
   checkVariant,
   faultPoints,
@@ -8,10 +8,10 @@ import {
   requestTimeoutMs,
   type SearchPoint,
   type Outcome,
-} from '../control/fault-points.ts'
-import { connectionLost } from '../control/lost-response.ts'
-import { isProbe } from '../control/optional-reads.ts'
-import { actorOf, splitEvent, type Event, type Schedule } from '../control/schedule.ts'
+} from '../control/faults/fault-points.ts'
+import { connectionLost } from '../control/faults/lost-response.ts'
+import { isProbe } from '../control/faults/optional-reads.ts'
+import { actorOf, splitEvent, type Event, type Schedule } from '../control/faults/schedule.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import { callCode } from './call-code.ts'
 import { describeThrown } from './failure.ts'

@@ -1,5 +1,5 @@
-import type { FaultPoint } from '../control/fault-points.ts'
-import type { Schedule } from '../control/schedule.ts'
+import type { FaultPoint } from '../control/faults/fault-points.ts'
+import type { Schedule } from '../control/faults/schedule.ts'
 import type { KubeServer } from '../server/kube-server.ts'
 import type { KubeRequest } from '../apiserver/wire/message.ts'
 import type { Check, Trace } from './trace.ts'

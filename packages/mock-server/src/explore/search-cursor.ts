@@ -1,4 +1,4 @@
-import { splitEvent, type Event } from '../control/schedule.ts'
+import { splitEvent, type Event } from '../control/faults/schedule.ts'
 import type { Site } from './request-history.ts'
 import { NondeterminismError } from './scenario.ts'
 import type { Candidate, Point, Search, State } from './search.ts'

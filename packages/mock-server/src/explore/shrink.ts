@@ -1,4 +1,4 @@
-import { actorOf, splitEvent, type Schedule } from '../control/schedule.ts'
+import { actorOf, splitEvent, type Schedule } from '../control/faults/schedule.ts'
 import { NondeterminismError, type RunResult } from './scenario.ts'
 import { Search, unqueued, type Candidate } from './search.ts'
 

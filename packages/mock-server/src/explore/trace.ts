@@ -1,5 +1,5 @@
-import type { Fate } from '../control/fate.ts'
-import type { JournalEntry } from '../control/journal.ts'
+import type { Fate } from '../control/faults/fate.ts'
+import type { JournalEntry } from '../control/journal/journal.ts'
 import { firstValue, parseQuery } from '../apiserver/wire/query.ts'
 import { escapeControls } from '../lib/terminal.ts'
 import type { KubeRequest } from '../apiserver/wire/message.ts'

@@ -8,8 +8,8 @@
  * @module
  */
 
-import { formatEntries } from '../control/journal-format.ts'
-import type { Journal, JournalFilter } from '../control/journal.ts'
+import { formatEntries } from '../control/journal/format.ts'
+import type { Journal, JournalFilter } from '../control/journal/journal.ts'
 
 export type { JournalFilter }
 

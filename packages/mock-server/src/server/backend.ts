@@ -34,7 +34,7 @@ import { storedObjectDecoder } from '../apiserver/storage/stored-decoder.ts'
 import type { CacheBacklog } from '../apiserver/request/scope.ts'
 import { storagePrefixOf } from '../control/cache-status.ts'
 import { advanceRevision, ExpiredVersions, REVISION_PREFIX } from '../apiserver/resources/expired-versions.ts'
-import { withStorageTimeout } from '../control/storage-timeout.ts'
+import { withStorageTimeout } from '../control/faults/storage-timeout.ts'
 import { printWarning } from '../lib/terminal.ts'
 
 /** Keeps a copy of stored objects up to date, like an informer. */

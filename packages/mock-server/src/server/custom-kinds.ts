@@ -2,7 +2,7 @@ import { isProtectedCommunityGroup } from '../apiserver/apiextensions/definition
 import type { CustomResourceDefinition } from '../apiserver/apiextensions/types.ts'
 import { groupVersion } from '../apiserver/resources/group-version.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
-import type { JournalEntry } from '../control/journal.ts'
+import type { JournalEntry } from '../control/journal/journal.ts'
 import { printWarning } from '../lib/terminal.ts'
 import { isDNS1035Label, isDNSSubdomain } from '../lib/validation/names.ts'
 import type { KubeServerOptions } from './options.ts'

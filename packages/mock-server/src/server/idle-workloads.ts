@@ -5,7 +5,7 @@
 import type { KubeObject } from '@freshread/core'
 import { fieldsAt } from '../apiserver/resources/fields.ts'
 import type { Resource } from '../apiserver/resources/resource.ts'
-import type { JournalEntry } from '../control/journal.ts'
+import type { JournalEntry } from '../control/journal/journal.ts'
 
 const KINDS: ReadonlyMap<string, string> = new Map([
   ['apps/daemonsets', 'DaemonSet'],

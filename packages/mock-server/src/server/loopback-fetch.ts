@@ -1,7 +1,7 @@
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { Connection } from '../cluster/framework/connection.ts'
-import { unlessLost } from '../control/lost-response.ts'
-import { unlessOutage } from '../control/outage-errors.ts'
+import { unlessLost } from '../control/faults/lost-response.ts'
+import { unlessOutage } from '../control/faults/outage-errors.ts'
 import { readableBody } from '../hosts/readable-body.ts'
 
 const encoder = new TextEncoder()

@@ -126,7 +126,7 @@ export interface RequestTrace extends ReadTrace {
 }
 
 /**
- * The facts about a write from which `control/implied-permissions.ts` derives the RBAC permissions that the client
+ * The facts about a write from which `control/journal/implied-permissions.ts` derives the RBAC permissions that the client
  * needs.
  */
 export interface WriteSummary {

@@ -1,6 +1,6 @@
 import * as msw from 'msw'
-import { isConnectionLost, LOST_RESPONSE } from '../../control/lost-response.ts'
-import { isOutageError, type OutageError } from '../../control/outage-errors.ts'
+import { isConnectionLost, LOST_RESPONSE } from '../../control/faults/lost-response.ts'
+import { isOutageError, type OutageError } from '../../control/faults/outage-errors.ts'
 import { connections } from './connection.ts'
 import { rawHeaders } from './raw-headers.ts'
 

@@ -1,7 +1,7 @@
 import type { ClientRequest } from 'node:http'
 import type { Socket } from 'node:net'
 import type { TLSSocket } from 'node:tls'
-import { connectionReset } from '../../control/outage-errors.ts'
+import { connectionReset } from '../../control/faults/outage-errors.ts'
 import { subscribeAll } from '../diagnostics.ts'
 
 /**

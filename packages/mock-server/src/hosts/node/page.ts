@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises'
 import { createRequire } from 'node:module'
 import { dirname, extname, join } from 'node:path'
-import { CONTROL_PREFIX } from '../../control/http.ts'
+import { CONTROL_PREFIX } from '../../control/routes/http.ts'
 import type { KubeResponse } from '../../apiserver/wire/message.ts'
 
 const TYPES: Readonly<Record<string, string>> = {

@@ -1,5 +1,5 @@
 import type { AddressInfo } from 'node:net'
-import type { OutageHost } from '../../control/outages.ts'
+import type { OutageHost } from '../../control/faults/outages.ts'
 import type { Listener } from './listener.ts'
 import { LocalClients } from './local-clients.ts'
 

@@ -1,0 +1,68 @@
+import type { KubeResponse } from '../../apiserver/wire/message.ts'
+import type { RequestInfo } from '../../apiserver/wire/request-info.ts'
+import type { ResponseContext } from '../../apiserver/wire/response-context.ts'
+import { isUnderHealthPath } from '../../apiserver/endpoints/discovery/health.ts'
+import { isLongRunning } from '../../apiserver/filters/request-timeout.ts'
+import { respondText } from '../../apiserver/wire/status.ts'
+import { checkDelay, checkFields } from '../option-checks.ts'
+import type { FaultMatch } from './request-fault.ts'
+
+/** Options of `Control.throttle`. */
+export interface ThrottleOptions {
+  /** The number of seats: how many requests the server handles at once. 0 refuses every request. */
+  readonly concurrency: number
+  /** How long a request holds its seat before it is served, in milliseconds on the server's clock. Default 50. */
+  readonly serviceMs?: number | undefined
+  /** The `Retry-After` header of a refusal. Default 1. */
+  readonly retryAfterSeconds?: number | undefined
+  /** Selects the requests that need a seat. Default: all. */
+  readonly match?: FaultMatch | undefined
+}
+
+/** A limit on concurrent requests, like a priority level of API Priority and Fairness that has no queue. */
+export class Throttle {
+  readonly concurrency: number
+  readonly serviceMs: number
+  readonly #retryAfterSeconds: number
+  readonly #seats = new Set<symbol>()
+
+  /** @throws TypeError if an option is invalid */
+  constructor(options: ThrottleOptions) {
+    checkFields('throttle', options, ['concurrency', 'serviceMs', 'retryAfterSeconds', 'match'])
+    const { concurrency, serviceMs = 50, retryAfterSeconds = 1 } = { ...options }
+    checkWholeNumber('concurrency', concurrency)
+    checkWholeNumber('retryAfterSeconds', retryAfterSeconds)
+    checkDelay('throttle', serviceMs, 'serviceMs')
+    this.concurrency = concurrency
+    this.serviceMs = serviceMs
+    this.#retryAfterSeconds = retryAfterSeconds
+  }
+
+  get isFull(): boolean {
+    return this.#seats.size >= this.concurrency
+  }
+
+  /** Occupies a seat, and returns an idempotent function that frees it. */
+  occupy(): () => void {
+    const seat = Symbol('seat')
+    this.#seats.add(seat)
+    return () => this.#seats.delete(seat)
+  }
+
+  /** The response to a request without a seat (`pkg/server/filters/priority-and-fairness.go: tooManyRequests`). */
+  refusal(context: ResponseContext): KubeResponse {
+    const response = respondText(context, 429, 'Too many requests, please try again later.\n')
+    return { ...response, headers: { ...response.headers, 'retry-after': String(this.#retryAfterSeconds) } }
+  }
+}
+
+/** Health checks and long-running requests need no seat, except that a watch needs one to open. */
+export function needsSeat(info: RequestInfo): boolean {
+  return !isUnderHealthPath(info.path) && (!isLongRunning(info) || info.verb === 'watch')
+}
+
+function checkWholeNumber(name: string, value: number): void {
+  if (Number.isSafeInteger(value) && value >= 0) return
+  const given = typeof value === 'string' ? JSON.stringify(value) : String(value)
+  throw new TypeError(`throttle: ${name} must be a whole number from 0, got ${given}`)
+}

@@ -1,0 +1,185 @@
+import type { RequestAttributes } from '../../lib/auth/attributes.ts'
+import type { Exchanges, KeptExchange } from './exchanges.ts'
+import type { Resource } from '../../apiserver/resources/resource.ts'
+import { printWarning } from '../../lib/terminal.ts'
+import { filterProblems, VERBS, type FieldTypes } from '../filter-check.ts'
+import { formatEntries } from './format.ts'
+
+/** One request and how it was served. */
+export interface JournalEntry extends RequestAttributes {
+  /** The sequence number, from 1. */
+  readonly id: number
+  /** The arrival time, in milliseconds since the epoch. */
+  readonly time: number
+  readonly method: string
+  /** Path with the query, as sent. */
+  readonly url: string
+  /** The requested resourceVersion, if any. */
+  readonly resourceVersion: string | undefined
+  readonly resourceVersionMatch: string | undefined
+  readonly userAgent: string | undefined
+  /** The HTTP status, or 0 while the request is pending. Over a WebSocket, a watch records 200 and an exec records 101. */
+  status: number
+  /**
+   * The `reason` of a Status response. If a schedule or an outage broke the connection, the reason is `NoResponse` and
+   * the status is 502. If `control.throttle` refused the request, the reason is `Throttled` and the status is 429.
+   */
+  reason: string | undefined
+  /** The resourceVersion of the returned object or list. */
+  givenResourceVersion: string | undefined
+  /** Which layer served a read. */
+  source: 'cache' | 'storage' | undefined
+  /** Milliseconds the read waited for the cache to catch up; `undefined` when it did not have to. */
+  waitedMs: number | undefined
+  /**
+   * Set if a read timed out waiting for the cache. It is `'true'` if the read then fell back to storage, and
+   * `'skipped'` if the read failed with 429 instead.
+   */
+  fallback: 'true' | 'skipped' | undefined
+  /**
+   * True if a get or list returned stale data because of `freeze` or `lag`. Stale means that the response lacks a change
+   * that was committed before the request. A cache that is behind only because etcd is slow does not set this flag.
+   *
+   * Never true for a watch, for a list with `resourceVersionMatch=Exact`, or for the retry of a consistent read at the
+   * version that this server's 429 has named.
+   */
+  stale?: boolean
+  /** Milliseconds until the response headers. */
+  durationMs: number
+}
+
+/** Selects entries: by fields that must be equal, or by a function. */
+export type JournalFilter = Partial<JournalEntry> | ((entry: JournalEntry) => boolean)
+
+const FIELD_TYPES: Readonly<Record<keyof JournalEntry, FieldTypes[string]>> = {
+  verb: 'string',
+  group: 'string',
+  version: 'string',
+  resource: 'string',
+  subresource: 'string',
+  namespace: 'string',
+  name: 'string',
+  method: 'string',
+  url: 'string',
+  resourceVersion: 'string',
+  resourceVersionMatch: 'string',
+  userAgent: 'string',
+  reason: 'string',
+  givenResourceVersion: 'string',
+  source: 'string',
+  fallback: 'string',
+  id: 'number',
+  time: 'number',
+  status: 'number',
+  waitedMs: 'number',
+  durationMs: 'number',
+  stale: 'boolean',
+}
+
+const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
+
+/** A server's most recent requests, oldest first. */
+export class Journal {
+  readonly #limit: number
+  readonly #exchanges: Exchanges | undefined
+  #entries: JournalEntry[] = []
+  #nextId = 1
+  #firstId = 1
+  readonly #resources: (() => readonly Resource[]) | undefined
+  readonly #warned = new Set<string>()
+
+  /**
+   * @param limit the number of entries to keep
+   * @param exchanges the recorded headers and bodies, if recording is enabled
+   * @param resources the served resources, against which filters are checked
+   */
+  constructor(limit: number, exchanges?: Exchanges, resources?: () => readonly Resource[]) {
+    this.#resources = resources
+    this.#limit = limit
+    this.#exchanges = exchanges
+  }
+
+  /** Records an incoming request. Its response fields are filled in later. */
+  add(entry: Omit<JournalEntry, 'id'>): JournalEntry {
+    const added = entry as Omit<JournalEntry, 'id'> & { id: number }
+    added.id = this.#nextId++
+    this.#entries.push(added)
+    // Trim in batches, so that a full journal does not shift all its entries on each request.
+    if (this.#entries.length >= this.#limit * 2) this.#entries = this.#entries.slice(-this.#limit)
+    return added
+  }
+
+  /** The number of requests since the last `clear()` that were dropped because the journal exceeded `journalLimit`. */
+  get dropped(): number {
+    return Math.max(0, this.#nextId - this.#firstId - this.#limit)
+  }
+
+  /** All entries, or those that match `filter`. Warns once about a filter that can never match. */
+  entries(filter?: JournalFilter): readonly JournalEntry[] {
+    const kept = this.#entries.slice(-this.#limit)
+    if (filter === undefined) return kept
+    if (typeof filter === 'function') return kept.filter(filter)
+    const found = kept.filter((entry) => matches(entry, filter))
+    if (found.length === 0) for (const problem of this.checkFilter(filter)) this.#warn(problem)
+    return found
+  }
+
+  /** Returns the reasons why `filter` can never match a request. The list is empty for a valid filter. */
+  checkFilter(filter: JournalFilter): readonly string[] {
+    if (typeof filter === 'function' || this.#resources === undefined) return []
+    return filterProblems(filter, FIELD_TYPES, this.#resources())
+  }
+
+  /** The last `count` requests (default 20) as text, one per line. */
+  format(count?: number): string {
+    return formatEntries(this.entries(), count)
+  }
+
+  /** Returns the entries after `id`. */
+  since(id: number): readonly JournalEntry[] {
+    const kept = this.#entries.slice(-this.#limit)
+    // Ids are consecutive, so an entry's index follows from its id.
+    return kept.slice(Math.max(0, id + 1 - (kept[0]?.id ?? 0)))
+  }
+
+  /** Returns an entry's headers and bodies, once it has a response. Requires the option `journalBodies`. */
+  exchange(id: number): KeptExchange | undefined {
+    return this.#exchanges?.get(id)
+  }
+
+  /** Returns the matching get, list and watch requests. */
+  reads(filter?: JournalFilter): readonly JournalEntry[] {
+    return this.#ofKind('reads', filter)
+  }
+
+  /** Returns the matching writes. */
+  writes(filter?: JournalFilter): readonly JournalEntry[] {
+    return this.#ofKind('writes', filter)
+  }
+
+  #ofKind(kind: 'reads' | 'writes', filter: JournalFilter | undefined): readonly JournalEntry[] {
+    const kindOf = (verb: string): string => (READS.has(verb) ? 'reads' : 'writes')
+    const verb = typeof filter === 'object' ? filter.verb : undefined
+    if (verb !== undefined && VERBS.includes(verb) && kindOf(verb) !== kind) {
+      this.#warn(`verb: '${verb}' can never match in ${kind}(). Did you mean ${kindOf(verb)}()?`)
+    }
+    return this.entries(filter).filter((entry) => entry.resource !== '' && kindOf(entry.verb) === kind)
+  }
+
+  #warn(problem: string): void {
+    if (!this.#warned.has(problem)) printWarning(`journal filter: ${problem}`)
+    this.#warned.add(problem)
+  }
+
+  /** Removes all entries. Ids keep increasing. */
+  clear(): void {
+    this.#entries = []
+    this.#firstId = this.#nextId
+    this.#exchanges?.clear()
+  }
+}
+
+function matches(entry: JournalEntry, filter: Partial<JournalEntry>): boolean {
+  for (const [name, value] of Object.entries(filter)) if (entry[name as keyof JournalEntry] !== value) return false
+  return true
+}

@@ -1,0 +1,88 @@
+// Routes under `/_freshread/dashboard/`. They are not public API and may change freely, because the dashboard page and
+// the server are always built together.
+import type { KVEvent } from '@freshread/core'
+import { WarningRecorder } from '../../apiserver/wire/headers.ts'
+import type { KubeRequest, KubeResponse } from '../../apiserver/wire/message.ts'
+import type { AccessControl } from './access.ts'
+import type { Faults } from '../faults/faults.ts'
+
+export interface DashboardTarget {
+  readonly access: AccessControl
+  readonly cluster: { readonly enabled: boolean }
+  readonly faults: Pick<Faults, 'active' | 'remove'>
+  handle(request: KubeRequest): Promise<KubeResponse>
+  /** The changes that a resource's cache has not received, with keys of the form `namespace/name` or `name`. */
+  heldChanges(resource: string): readonly HeldChange[]
+}
+
+export interface HeldChange {
+  readonly key: string
+  readonly event: KVEvent
+}
+
+export interface DashboardInfo {
+  readonly hasCluster: boolean
+  /** Whether the API treats the browser as `system:anonymous`. */
+  readonly isAnonymous: boolean
+}
+
+/** How storage differs from the cache for one object. */
+export type Difference = 'created' | 'changed' | 'deleted'
+
+const ADMIN = 'admin/'
+const REMOVE_FAULT = /^faults\/(\d+)\/remove$/
+
+/**
+ * Serves a dashboard route, or returns `undefined` if the route is unknown. This function does not check access, so the
+ * caller must first apply the same admin check as for the `load` and `dump` routes.
+ */
+export async function respondDashboard(
+  server: DashboardTarget,
+  route: string,
+  request: KubeRequest,
+): Promise<KubeResponse | undefined> {
+  if (route.startsWith(ADMIN)) {
+    // Forward the request to the Kubernetes API with the admin token, because the browser lacks the kubeconfig's
+    // credentials. It is then handled like any other request: the journal records it, and faults apply.
+    const headers = { ...request.headers, authorization: `Bearer ${server.access.authenticator.adminToken}` }
+    return server.handle({ ...request, path: route.slice(ADMIN.length - 1), headers })
+  }
+  const [, faultId] = REMOVE_FAULT.exec(route) ?? []
+  if (faultId !== undefined && request.method === 'POST') {
+    server.faults.remove(Number(faultId))
+    return json(server.faults.active())
+  }
+  if (request.method !== 'GET') return undefined
+  if (route === 'faults') return json(server.faults.active())
+  if (route === 'info') return json(await infoOf(server, request))
+  if (route !== 'differences') return undefined
+  const resources = new URLSearchParams(request.query).getAll('resource')
+  return json(resources.map((resource) => differencesOf(server.heldChanges(resource))))
+}
+
+async function infoOf({ access, cluster }: DashboardTarget, request: KubeRequest): Promise<DashboardInfo> {
+  const info = { hasCluster: cluster.enabled, isAnonymous: false }
+  try {
+    const { username } = await access.authenticator.authenticateRequest(request, new WarningRecorder())
+    return { ...info, isAnonymous: username === 'system:anonymous' }
+  } catch {
+    // Ignore the authentication failure here. The page shows the error when its own API requests are rejected.
+    return info
+  }
+}
+
+function differencesOf(changes: readonly HeldChange[]): (readonly [key: string, difference: Difference])[] {
+  const objects = new Map<string, { readonly isCached: boolean; readonly isStored: boolean }>()
+  for (const { key, event } of changes) {
+    const isCached = objects.get(key)?.isCached ?? event.previous !== undefined
+    objects.set(key, { isCached, isStored: event.type !== 'delete' })
+  }
+  return [...objects]
+    .filter(([, { isCached, isStored }]) => isCached || isStored)
+    .map(([key, { isCached, isStored }]) => [key, isCached ? (isStored ? 'changed' : 'deleted') : 'created'])
+}
+
+function json(value: unknown): KubeResponse {
+  const headers = { 'content-type': 'application/json', 'cache-control': 'no-store' }
+  return { status: 200, headers, body: new TextEncoder().encode(JSON.stringify(value)) }
+}

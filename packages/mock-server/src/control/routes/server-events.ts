@@ -1,0 +1,125 @@
+import type { Clock, TimerHandle } from '@freshread/core'
+import { toError } from '@freshread/core/apiserver'
+import type { BodySink, BodyStream } from '../../apiserver/wire/message.ts'
+import type { CacheStatus } from '../cache-status.ts'
+import type { Control, ControlState } from '../control.ts'
+import type { Journal, JournalEntry } from '../journal/journal.ts'
+
+/**
+ * One message of the stream at `/_freshread/happenings`. It holds the mock server's current state and the changes since the
+ * previous message. It is unrelated to Kubernetes Events and watch events.
+ */
+export interface ServerEvent {
+  /** The server's time, in milliseconds since the epoch. */
+  readonly time: number
+  readonly state: ControlState
+  /** The status of all caches. Present only if one of them has changed. */
+  readonly caches?: readonly CacheStatus[]
+  /** Requests that have arrived or completed. */
+  readonly journal?: readonly JournalEntry[]
+}
+
+/** @deprecated Use {@link ServerEvent}. */
+export type Happening = ServerEvent
+
+/** The state that a {@link ServerEventStream} reports. */
+export interface ServerEventSources {
+  readonly clock: Clock
+  readonly control: Control
+  readonly journal: Journal
+}
+
+/**
+ * The interval at which the stream polls the server's state. It is short enough for a smooth dashboard. The stream
+ * polls instead of sending an event for each change, so that a high request rate cannot flood the reader with events.
+ */
+const PERIOD_MS = 100
+
+const encoder = new TextEncoder()
+
+/** Streams server state changes as JSON lines, one {@link ServerEvent} per line. */
+export class ServerEventStream implements BodyStream {
+  readonly #sources: ServerEventSources
+  readonly #onClose: (stream: ServerEventStream) => void
+  #sink: BodySink | undefined
+  #timer: TimerHandle | undefined
+  /** The last state that was sent, as JSON. */
+  #state = ''
+  #caches = ''
+  #lastId = 0
+  #pendingEntries: readonly JournalEntry[] = []
+  #isFull = false
+  #isClosed = false
+
+  /** @param onClose called when the stream ends */
+  constructor(sources: ServerEventSources, onClose: (stream: ServerEventStream) => void) {
+    this.#sources = sources
+    this.#onClose = onClose
+  }
+
+  start(sink: BodySink): void {
+    this.#sink = sink
+    void this.#poll()
+  }
+
+  drain(): void {
+    this.#isFull = false
+  }
+
+  cancel(): void {
+    if (this.#isClosed) return
+    this.#isClosed = true
+    this.#sources.clock.clearTimeout(this.#timer)
+    this.#onClose(this)
+  }
+
+  /** Ends the stream cleanly. Called when the server closes. */
+  end(): void {
+    if (this.#isClosed) return
+    this.cancel()
+    this.#sink?.end()
+  }
+
+  async #poll(): Promise<void> {
+    try {
+      // Skip this poll while the reader's buffer is full. The next event covers the skipped changes, except for entries
+      // that the journal has dropped in the meantime.
+      const event = this.#isFull ? undefined : await this.#nextEvent()
+      if (this.#isClosed) return
+      if (event !== undefined) {
+        this.#isFull = !this.#sink!.write(encoder.encode(`${JSON.stringify(event)}\n`))
+      }
+      this.#timer = this.#sources.clock.setTimeout(() => void this.#poll(), PERIOD_MS)
+    } catch (error) {
+      if (this.#isClosed) return
+      this.cancel()
+      this.#sink!.fail(toError(error))
+    }
+  }
+
+  async #nextEvent(): Promise<ServerEvent | undefined> {
+    const { clock, control } = this.#sources
+    const state = await control.state()
+    const caches = control.caches()
+    const journal = this.#changedEntries()
+    const serialized = { state: JSON.stringify(state), caches: JSON.stringify(caches) }
+    if (serialized.state === this.#state && serialized.caches === this.#caches && journal.length === 0) return undefined
+    const event = {
+      time: clock.now(),
+      state,
+      ...(serialized.caches !== this.#caches && { caches }),
+      ...(journal.length > 0 && { journal }),
+    }
+    this.#state = serialized.state
+    this.#caches = serialized.caches
+    return event
+  }
+
+  #changedEntries(): readonly JournalEntry[] {
+    const added = this.#sources.journal.since(this.#lastId)
+    const completed = this.#pendingEntries.filter(({ status }) => status !== 0)
+    this.#lastId = added.at(-1)?.id ?? this.#lastId
+    this.#pendingEntries = [...this.#pendingEntries, ...added].filter(({ status }) => status === 0)
+    return [...completed, ...added]
+  }
+}
