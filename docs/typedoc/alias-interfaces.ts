@@ -11,7 +11,7 @@ import type * as pods from '../../packages/client/src/workloads/pod-request.ts'
 import type * as compat from '../../packages/client/src/compat/deprecated.ts'
 import type { CompatibleExchange, CompatibleView } from '../../packages/client/src/compat/legacy-exchange.ts'
 import type * as react from '../../packages/client/src/integrations/react/react.ts'
-import type * as world from '../../packages/mock-server/src/explore/world.ts'
+import type * as world from '../../packages/mock-server/src/explore/world/world.ts'
 
 /** One object type with the members that all alternatives of a union have. */
 type Common<Union> = Pick<Union, keyof Union>

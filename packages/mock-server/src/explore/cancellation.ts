@@ -1,5 +1,5 @@
 import { onAbort } from '@freshread/core/apiserver'
-import { onStopSignal } from './stop-signals.ts'
+import { onStopSignal } from './world/stop-signals.ts'
 
 type JestHandler = (event: { readonly name: string; readonly error?: unknown }) => void
 

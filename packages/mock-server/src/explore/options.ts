@@ -3,8 +3,8 @@ import { parseSchedule, type Schedule } from '../control/faults/schedule.ts'
 import type { KubeServer, KubeServerOptions } from '../server/kube-server.ts'
 import { withPreset } from '../server/preset.ts'
 import type { OtherActor, RunContext, Scenario } from './scenario.ts'
-import type { Check } from './trace.ts'
-import type { WorldOptions } from './world.ts'
+import type { Check } from './report/trace.ts'
+import type { WorldOptions } from './world/world.ts'
 
 /**
  * Selects the schedules that `explore` tries. A schedule lists the faults and other events to inject into one run of

@@ -2,8 +2,8 @@ import type { FaultPoint } from '../control/faults/fault-points.ts'
 import type { Schedule } from '../control/faults/schedule.ts'
 import type { KubeServer } from '../server/kube-server.ts'
 import type { KubeRequest } from '../apiserver/wire/message.ts'
-import type { Check, Trace } from './trace.ts'
-import type { Coverage } from './coverage.ts'
+import type { Check, Trace } from './report/trace.ts'
+import type { Coverage } from './report/coverage.ts'
 
 /** The argument of `run`. */
 export interface RunContext {

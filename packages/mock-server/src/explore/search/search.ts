@@ -1,4 +1,4 @@
-import type { Schedule } from '../control/faults/schedule.ts'
+import type { Schedule } from '../../control/faults/schedule.ts'
 import type { Site } from './request-history.ts'
 
 /** A node in the graph of visited states: either a {@link State} or a {@link Candidate}. */

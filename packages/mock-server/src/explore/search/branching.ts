@@ -1,7 +1,7 @@
-import type { SearchPoint } from '../control/faults/fault-points.ts'
-import type { RunCoverage } from './coverage.ts'
+import type { SearchPoint } from '../../control/faults/fault-points.ts'
+import type { RunCoverage } from '../report/coverage.ts'
 import { RequestHistory } from './request-history.ts'
-import type { Scenario } from './scenario.ts'
+import type { Scenario } from '../scenario.ts'
 import type { SearchCursor } from './search-cursor.ts'
 
 /** The parts of a run that {@link Branching} uses. */

@@ -1,9 +1,9 @@
 import { isError } from '@freshread/core/apiserver'
-import { printSchedule, withFormatVersion, type Schedule } from '../control/faults/schedule.ts'
+import { printSchedule, withFormatVersion, type Schedule } from '../../control/faults/schedule.ts'
 import { drawTrace } from './drawing.ts'
-import { HotLoopError } from './hot-loop.ts'
-import type { ExploreOptions } from './options.ts'
-import type { RunResult } from './scenario.ts'
+import { HotLoopError } from '../search/hot-loop.ts'
+import type { ExploreOptions } from '../options.ts'
+import type { RunResult } from '../scenario.ts'
 import type { Check } from './trace.ts'
 
 /** Calls `onFailure`, and returns the failed check's error with the schedule and the trace appended to its message. */

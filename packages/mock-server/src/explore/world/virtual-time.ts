@@ -5,7 +5,7 @@ import { isBackgroundWork } from './async-context.ts'
 import { CodeTimers } from './code-timers.ts'
 import { observeCryptoWork } from './crypto-work.ts'
 import { seedCrypto } from './seeded-crypto.ts'
-import { randomFrom } from '../lib/random.ts'
+import { randomFrom } from '../../lib/random.ts'
 
 /** The virtual time at which every run begins. */
 const start = Date.UTC(2026, 0, 1)

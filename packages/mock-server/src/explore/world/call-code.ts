@@ -1,9 +1,9 @@
-import { printSchedule, type Schedule } from '../control/faults/schedule.ts'
-import { fetchFrom } from '../hosts/fetch.ts'
-import { InProcessSocket } from '../hosts/in-process-socket.ts'
-import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
+import { printSchedule, type Schedule } from '../../control/faults/schedule.ts'
+import { fetchFrom } from '../../hosts/fetch.ts'
+import { InProcessSocket } from '../../hosts/in-process-socket.ts'
+import type { KubeRequest, KubeResponse } from '../../apiserver/wire/message.ts'
 import type { CodeCall, Process } from './process.ts'
-import type { Scenario, RunContext } from './scenario.ts'
+import type { Scenario, RunContext } from '../scenario.ts'
 import type { CachedWorld } from './cached-world.ts'
 
 /** The mock cluster, fault schedule and request queue that {@link callCode} connects the code under test to. */

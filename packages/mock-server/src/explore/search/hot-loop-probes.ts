@@ -1,11 +1,11 @@
-import type { KubeRequest } from '../apiserver/wire/message.ts'
-import type { Schedule } from '../control/faults/schedule.ts'
+import type { KubeRequest } from '../../apiserver/wire/message.ts'
+import type { Schedule } from '../../control/faults/schedule.ts'
 import { HEARTBEAT_MS, STEADY_AFTER } from './heartbeats.ts'
 import { HotLoopError, SHOWN_ROUNDS } from './hot-loop.ts'
-import { isLeasePath } from './request-labels.ts'
-import type { RunResult, Scenario } from './scenario.ts'
+import { isLeasePath } from '../report/request-labels.ts'
+import type { RunResult, Scenario } from '../scenario.ts'
 import type { FailingRun } from './shrink.ts'
-import type { Line } from './trace.ts'
+import type { Line } from '../report/trace.ts'
 
 /**
  * Replays a schedule to diagnose a suspected hot loop. A probe alters the clock or turns writes into dry runs, which

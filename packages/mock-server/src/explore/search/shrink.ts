@@ -1,5 +1,5 @@
-import { actorOf, splitEvent, type Schedule } from '../control/faults/schedule.ts'
-import { NondeterminismError, type RunResult } from './scenario.ts'
+import { actorOf, splitEvent, type Schedule } from '../../control/faults/schedule.ts'
+import { NondeterminismError, type RunResult } from '../scenario.ts'
 import { Search, unqueued, type Candidate } from './search.ts'
 
 /** The maximum number of runs in the search for a shorter schedule. */

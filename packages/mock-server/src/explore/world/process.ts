@@ -1,5 +1,5 @@
-import type { BodySink, BodyStream, KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
-import { Hash } from './hash.ts'
+import type { BodySink, BodyStream, KubeRequest, KubeResponse } from '../../apiserver/wire/message.ts'
+import { Hash } from '../hash.ts'
 
 /**
  * The status of one call of the user's `run` function: whether the call has finished, and the error if it threw.

@@ -1,7 +1,7 @@
-import type { KubeRequest } from '../apiserver/wire/message.ts'
-import { nameInBody } from '../control/faults/fault-points.ts'
-import type { Trace } from './trace.ts'
-import type { VirtualTime } from './virtual-time.ts'
+import type { KubeRequest } from '../../apiserver/wire/message.ts'
+import { nameInBody } from '../../control/faults/fault-points.ts'
+import type { Trace } from '../report/trace.ts'
+import type { VirtualTime } from '../world/virtual-time.ts'
 
 /**
  * Each object can change this many times before its changes count towards the hot loop limit. A program that writes

@@ -1,9 +1,9 @@
 import nodeCrypto, { generateKeyPairSync, randomBytes, randomFillSync, randomInt, randomUUID } from 'node:crypto'
 import { promisify } from 'node:util'
 import { describe, expect, test } from 'vitest'
-import { expectWarning } from '../../../../test/setup/warnings.ts'
-import { setup as setupWidget } from '../../test/explored-operator.ts'
-import { explore, type RunContext, type ScheduleOptions } from './explore.ts'
+import { expectWarning } from '../../../../../test/setup/warnings.ts'
+import { setup as setupWidget } from '../../../test/explored-operator.ts'
+import { explore, type RunContext, type ScheduleOptions } from '../explore.ts'
 
 /** Explores a program that stores a generated value, and returns the first value of each run. */
 async function generated(generate: () => string | Promise<string>, schedules: ScheduleOptions = {}) {

@@ -1,7 +1,7 @@
-import type { KubeRequest } from '../apiserver/wire/message.ts'
-import { nameInBody } from '../control/faults/fault-points.ts'
-import { escapeLines } from '../lib/terminal.ts'
-import { NondeterminismError, type RunResult } from './scenario.ts'
+import type { KubeRequest } from '../../apiserver/wire/message.ts'
+import { nameInBody } from '../../control/faults/fault-points.ts'
+import { escapeLines } from '../../lib/terminal.ts'
+import { NondeterminismError, type RunResult } from '../scenario.ts'
 
 const decoder = new TextDecoder()
 

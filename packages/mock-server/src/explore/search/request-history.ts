@@ -1,5 +1,5 @@
-import type { RequestInfo } from '../apiserver/wire/request-info.ts'
-import { isLeaseRequest, isWriteRequest, keyOf } from './request-labels.ts'
+import type { RequestInfo } from '../../apiserver/wire/request-info.ts'
+import { isLeaseRequest, isWriteRequest, keyOf } from '../report/request-labels.ts'
 
 /**
  * Describes where in a run a fault or other event is injected. It omits the request number, so that positions in

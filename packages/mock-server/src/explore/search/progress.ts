@@ -1,9 +1,9 @@
-import type { KubeRequest } from '../apiserver/wire/message.ts'
-import type { RequestInfo } from '../apiserver/wire/request-info.ts'
+import type { KubeRequest } from '../../apiserver/wire/message.ts'
+import type { RequestInfo } from '../../apiserver/wire/request-info.ts'
 import { kindOfWrite } from './heartbeats.ts'
-import { isLeasePath } from './request-labels.ts'
-import type { Heartbeats } from './scenario.ts'
-import type { VirtualTime } from './virtual-time.ts'
+import { isLeasePath } from '../report/request-labels.ts'
+import type { Heartbeats } from '../scenario.ts'
+import type { VirtualTime } from '../world/virtual-time.ts'
 
 /** Distinguishes code that makes progress from code that only polls or sends heartbeats. */
 export class Progress {

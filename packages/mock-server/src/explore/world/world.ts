@@ -1,11 +1,11 @@
 import { delay, MemoryKV, type Clock, type MemoryKVSnapshot } from '@freshread/core'
-import { COLD_MS } from '../control/faults/cold-caches.ts'
-import type { ObservableStage } from '../control/faults/fault-points.ts'
-import { kubeServerOver, type KubeServer } from '../server/kube-server.ts'
-import type { JournalEntry } from '../control/journal/journal.ts'
-import type { KubeServerOptions } from '../server/options.ts'
-import { Server } from '../server/server.ts'
-import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
+import { COLD_MS } from '../../control/faults/cold-caches.ts'
+import type { ObservableStage } from '../../control/faults/fault-points.ts'
+import { kubeServerOver, type KubeServer } from '../../server/kube-server.ts'
+import type { JournalEntry } from '../../control/journal/journal.ts'
+import type { KubeServerOptions } from '../../server/options.ts'
+import { Server } from '../../server/server.ts'
+import type { KubeRequest, KubeResponse } from '../../apiserver/wire/message.ts'
 
 /** Server options that `explore()` accepts. */
 export type WorldOptions = Omit<

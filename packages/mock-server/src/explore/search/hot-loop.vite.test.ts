@@ -1,8 +1,8 @@
 import { generationChanged } from '@freshread/client'
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { expectWarning } from '../../../../test/setup/warnings.ts'
-import { operator, setup, userDeletes, type OperatorOptions } from '../../test/explored-operator.ts'
-import { explore, type ExploreOptions } from './explore.ts'
+import { expectWarning } from '../../../../../test/setup/warnings.ts'
+import { operator, setup, userDeletes, type OperatorOptions } from '../../../test/explored-operator.ts'
+import { explore, type ExploreOptions } from '../explore.ts'
 import * as hotLoop from './hot-loop.ts'
 
 type Reconcile = OperatorOptions['reconcile']

@@ -1,8 +1,8 @@
-import type { Outcome, ObservableStage } from '../control/faults/fault-points.ts'
-import type { KubeServer } from '../server/kube-server.ts'
-import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
-import { RequestLabels } from './request-labels.ts'
-import { Hash } from './hash.ts'
+import type { Outcome, ObservableStage } from '../../control/faults/fault-points.ts'
+import type { KubeServer } from '../../server/kube-server.ts'
+import type { KubeRequest, KubeResponse } from '../../apiserver/wire/message.ts'
+import { RequestLabels } from '../report/request-labels.ts'
+import { Hash } from '../hash.ts'
 import type { VirtualTime } from './virtual-time.ts'
 import type { PendingResponse, World } from './world.ts'
 

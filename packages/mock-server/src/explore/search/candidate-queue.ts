@@ -1,4 +1,4 @@
-import { actorOf, splitEvent, type Event } from '../control/faults/schedule.ts'
+import { actorOf, splitEvent, type Event } from '../../control/faults/schedule.ts'
 import type { Candidate } from './search.ts'
 
 /** Faults that can make a program miss a change to the cluster. */

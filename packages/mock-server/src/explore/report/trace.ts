@@ -1,9 +1,9 @@
-import type { Fate } from '../control/faults/fate.ts'
-import type { JournalEntry } from '../control/journal/journal.ts'
-import { firstValue, parseQuery } from '../apiserver/wire/query.ts'
-import { escapeControls } from '../lib/terminal.ts'
-import type { KubeRequest } from '../apiserver/wire/message.ts'
-import type { RequestInfo } from '../apiserver/wire/request-info.ts'
+import type { Fate } from '../../control/faults/fate.ts'
+import type { JournalEntry } from '../../control/journal/journal.ts'
+import { firstValue, parseQuery } from '../../apiserver/wire/query.ts'
+import { escapeControls } from '../../lib/terminal.ts'
+import type { KubeRequest } from '../../apiserver/wire/message.ts'
+import type { RequestInfo } from '../../apiserver/wire/request-info.ts'
 
 /** The option of `explore` whose callback threw. A hot loop is reported as `run`. */
 export type Check = 'run' | 'always' | 'eventually'

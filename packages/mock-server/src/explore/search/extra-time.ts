@@ -1,7 +1,7 @@
-import { printSchedule, withFormatVersion, type Schedule } from '../control/faults/schedule.ts'
-import { printWarning } from '../lib/terminal.ts'
-import type { ExploreOptions } from './options.ts'
-import type { Replay, RunResult } from './scenario.ts'
+import { printSchedule, withFormatVersion, type Schedule } from '../../control/faults/schedule.ts'
+import { printWarning } from '../../lib/terminal.ts'
+import type { ExploreOptions } from '../options.ts'
+import type { Replay, RunResult } from '../scenario.ts'
 import { isIdleEvent } from './search-cursor.ts'
 
 /**

@@ -1,6 +1,6 @@
-import { splitEvent, type Event } from '../control/faults/schedule.ts'
+import { splitEvent, type Event } from '../../control/faults/schedule.ts'
 import type { Site } from './request-history.ts'
-import { NondeterminismError } from './scenario.ts'
+import { NondeterminismError } from '../scenario.ts'
 import type { Candidate, Point, Search, State } from './search.ts'
 
 /** Tracks one run's position in the graph of program and cluster states that `explore` has visited. */

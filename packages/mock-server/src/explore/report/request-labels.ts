@@ -1,6 +1,6 @@
-import type { KubeRequest } from '../apiserver/wire/message.ts'
-import { parseQuery } from '../apiserver/wire/query.ts'
-import { newRequestInfo, type RequestInfo } from '../apiserver/wire/request-info.ts'
+import type { KubeRequest } from '../../apiserver/wire/message.ts'
+import { parseQuery } from '../../apiserver/wire/query.ts'
+import { newRequestInfo, type RequestInfo } from '../../apiserver/wire/request-info.ts'
 import { describeRequest } from './trace.ts'
 
 const WRITE_VERBS: ReadonlySet<string> = new Set(['create', 'update', 'patch', 'delete', 'deletecollection'])

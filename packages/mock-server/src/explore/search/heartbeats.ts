@@ -1,6 +1,6 @@
-import type { RequestInfo } from '../apiserver/wire/request-info.ts'
-import { isLeasePath, type RequestLabels } from './request-labels.ts'
-import type { Heartbeats, RunResult } from './scenario.ts'
+import type { RequestInfo } from '../../apiserver/wire/request-info.ts'
+import { isLeasePath, type RequestLabels } from '../report/request-labels.ts'
+import type { Heartbeats, RunResult } from '../scenario.ts'
 
 /** After this many requests, a program that never stops sending is assumed to have finished its start-up work. */
 export const STEADY_AFTER: number = 500

@@ -1,5 +1,5 @@
-import type { RequestInfo } from '../apiserver/wire/request-info.ts'
-import { actorOf, type Schedule } from '../control/faults/schedule.ts'
+import type { RequestInfo } from '../../apiserver/wire/request-info.ts'
+import { actorOf, type Schedule } from '../../control/faults/schedule.ts'
 import { keyOf } from './request-labels.ts'
 
 /**

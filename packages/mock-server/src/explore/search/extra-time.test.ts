@@ -1,8 +1,8 @@
 import { setTimeout as wait } from 'node:timers/promises'
 import { expect, test } from 'vitest'
-import { expectWarning } from '../../../../test/setup/warnings.ts'
-import type { KubeServer } from '../server/kube-server.ts'
-import { explore, type ExploreOptions, type RunContext } from './explore.ts'
+import { expectWarning } from '../../../../../test/setup/warnings.ts'
+import type { KubeServer } from '../../server/kube-server.ts'
+import { explore, type ExploreOptions, type RunContext } from '../explore.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'
 const MINUTE = 60_000

@@ -1,11 +1,11 @@
-import { splitEvent, type Schedule } from '../control/faults/schedule.ts'
-import { printWarning } from '../lib/terminal.ts'
-import { Coverage } from './coverage.ts'
-import { report } from './failure.ts'
+import { splitEvent, type Schedule } from '../../control/faults/schedule.ts'
+import { printWarning } from '../../lib/terminal.ts'
+import { Coverage } from '../report/coverage.ts'
+import { report } from '../report/failure.ts'
 import { findPacedLoop, findTimestampLoop, isBurst, type Probe } from './hot-loop-probes.ts'
 import { defaultHotLoopLimit, type HotLoopError } from './hot-loop.ts'
-import type { ExploreOptions } from './options.ts'
-import type { Replay, RunResult } from './scenario.ts'
+import type { ExploreOptions } from '../options.ts'
+import type { Replay, RunResult } from '../scenario.ts'
 import { isIdleEvent } from './search-cursor.ts'
 
 /** Decides which suspected hot loops fail an exploration, and which only cause a warning. */
