@@ -5,7 +5,7 @@
 //
 // 1. An adapter or a `KubeClient` passes the request as an `Exchange` (`exchange.ts`).
 // 2. A `ReadCall` or a `WriteCall` (`request/`) runs its attempts in the loop of `retry/`. `pin/` chooses a read's pin.
-// 3. `request/observe-write.ts` and `request/observe-read.ts` record the response in the version tracker (`tracker/`).
+// 3. `observe-write.ts` and `observe-read.ts`, beside those calls, record the response in the tracker (`tracker/`).
 //
 // `token/` exports the recorded versions as a token for another process, and imports them. `options.ts` has the
 // settings, and `session-events.ts` has the events. docs/internals/pinned-read.md follows one write and one read.

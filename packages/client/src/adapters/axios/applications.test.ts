@@ -1,4 +1,4 @@
-// Whole application set-ups, with and without a session. `axios-transparency.test.ts` covers single options.
+// Whole application set-ups, with and without a session. `transparency.test.ts` covers single options.
 import { text } from 'node:stream/consumers'
 import newest, { type AxiosError, type AxiosInstance, type AxiosStatic } from 'axios'
 import axiosRetry from 'axios-retry'

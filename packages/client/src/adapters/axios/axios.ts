@@ -1,4 +1,4 @@
-// Decides which of an application's axios requests belong to a session. `axios-request.ts` then runs each of them.
+// Decides which of an application's axios requests belong to a session. `request.ts` then runs each of them.
 import { sharedState } from '../../lib/shared-state.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 import { CONSOLE, type WarningSession, warnOnce } from '../../lib/warnings.ts'

@@ -2,11 +2,11 @@
 // (`session/exchange.ts`), and passes it to `session.request`. The session chooses the pin and the retries, and calls
 // the exchange to send each attempt. The adapter then returns the final response in the library's own form.
 //
-// Start with `wrapFetch`, in this file. The other adapters are `axios.ts`, `undici.ts` and `client-node/`. Files such
-// as `fetch-request.ts` and `axios-response.ts` handle one library's requests or responses.
+// Start with `wrapFetch`, in this file. The other adapters are in `axios/`, `undici/` and `client-node/`. A
+// folder's `request.ts` and `response.ts` handle its library's requests or responses.
 //
 // A `KubeClient` builds its own exchanges, so it only needs a library to send single attempts. `http-transport.ts`
-// defines that interface and implements it for fetch. `axios-fetch.ts` implements it for axios.
+// defines that interface and implements it for fetch. `axios/as-fetch.ts` implements it for axios.
 import { withCallerStack } from '../../lib/caller-stack.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { type WarningSession, isNewWarning, logWarning } from '../../lib/warnings.ts'
