@@ -126,7 +126,8 @@ const SESSION_OPTIONS: readonly string[] = ['plainReads', 'retryBudget']
 export function suggest(unknown: string, names: readonly string[]): string {
   if (unknown === 'idempotent') return 'pass it to each write that is safe to repeat'
   if (SESSION_OPTIONS.includes(unknown)) return 'pass it to new FreshReadSession()'
-  if (unknown === 'waitForVersion') return 'pass it to new FreshReadSession() or a read; informers and views ignore it'
+  if (unknown === 'waitForVersion' || unknown === 'fallback')
+    return 'pass it to new FreshReadSession() or a read; informers and views ignore it'
   if (unknown === 'resilient') return 'pass it to connect(), new KubeClient() or new FreshReadSession()'
   const closest = closestName(unknown, names)
   if (closest && LOOKALIKES.has(closest) && LOOKALIKES.has(unknown)) return LOOKALIKES.get(unknown)!

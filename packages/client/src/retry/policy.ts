@@ -15,7 +15,7 @@ const UNAVAILABLE: LimitedSchedule = { retries: 3, initialMs: 250 }
 const QUOTA_CONFLICT: LimitedSchedule = { retries: 5, initialMs: 100 }
 /** The backoff while a call waits for the server. Even with jitter, the call notices a recovery within two seconds. */
 const OUTAGE: Schedule = { initialMs: 250, maxMs: 1000 }
-/** The least delay before the extra attempts of `waitForVersion`, so that `Retry-After: 0` causes no busy loop. */
+/** The least delay before the extra attempts of a waiting read, so that `Retry-After: 0` causes no busy loop. */
 const MIN_VERSION_DELAY_MS = 1000
 
 /**

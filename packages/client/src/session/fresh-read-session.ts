@@ -164,14 +164,16 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   checkTimeout(timeoutMs: number | undefined): void {
     if (!timeoutMs || timeoutMs < 0 || timeoutMs > SERVER_WAIT_MS || this.#hasWarnedOfTimeout) return
     // No warning is needed if reads drop their pin before the timeout.
-    if (this.options.pinTimeoutMs < timeoutMs) return
+    const waits = this.options.fallback === 'wait'
+    if (!waits && this.options.pinTimeoutMs < timeoutMs) return
     this.#hasWarnedOfTimeout = true
     skipWarning(this, 'pin', 'pinTimeoutMs')
     logWarning(
       this,
       'short timeout',
       `FreshRead: a timeout of ${timeoutMs} ms aborts reads before the server can report a lagging cache; ` +
-        `use more than ${SERVER_WAIT_MS} ms, or set the option "pinTimeoutMs" below the timeout`,
+        `use more than ${SERVER_WAIT_MS} ms` +
+        (waits ? '' : ', or set the option "pinTimeoutMs" below the timeout, which saves a get but not a list'),
     )
   }
 

@@ -13,13 +13,13 @@ export interface RequestOptions extends DeprecatedRequestOptions {
   readonly pin?: boolean
   /** Reads the server's current state: no pin is added, and `resourceVersion=0` is removed. Default false. */
   readonly consistent?: boolean
-  /** What to do if the watch cache does not reach the pin: `unpin` sends a consistent read, and `error` fails. */
-  readonly fallback?: 'unpin' | 'error'
+  /** If the watch cache lags behind the pin, `unpin` soon reads consistently, `wait` keeps waiting, and `error` fails. */
+  readonly fallback?: 'unpin' | 'wait' | 'error'
   /** The time limit for retries, in milliseconds from the start of the call. It does not interrupt an attempt. */
   readonly maxWaitMs?: number
   /** How long this read may wait for the watch cache to reach its pin, including retries. It can be 0 or `Infinity`. */
   readonly pinTimeoutMs?: number
-  /** Retries the 504 for your own `resourceVersion` or a later page until `maxWaitMs`. Default false. */
+  /** Retries the 504 for your own `resourceVersion` or a later page until `maxWaitMs`. `fallback: 'wait'` implies it. */
   readonly waitForVersion?: boolean
   /** How long this call keeps trying while the server is unreachable or unavailable. 0 turns the wait off. */
   readonly waitForServerMs?: number
@@ -171,10 +171,22 @@ export interface SessionOptions extends DeprecatedSessionOptions {
   /** `any` adds `resourceVersion=0` to reads of data that the session has not seen. Default `consistent`. */
   readonly unpinned?: 'consistent' | 'any'
   /**
-   * What to do if the watch cache does not reach a read's pin: `unpin` sends a consistent read, and `error` fails the
-   * read. Default `unpin`.
+   * What to do if the watch cache does not reach a read's pin.
+   * - `unpin` (default): send a consistent read after a few attempts, or after `pinTimeoutMs`. etcd may have to serve it.
+   * - `wait`: keep the pin from the start of the call, and retry until `maxWaitMs`. This implies `waitForVersion`.
+   * - `error`: fail the read after a few attempts.
+   *
+   * A waiting read ends with one consistent read in these cases:
+   * - The next delay does not fit `maxWaitMs`, or would leave less than eight seconds of a `timeoutMs`.
+   * - The resource's current pin has been missed for longer than both 30 seconds and `maxWaitMs`, even by earlier calls.
+   * - The server rejects the pin, a 504 has no `Retry-After`, or an initializing cache needs the list's `limit`.
+   *
+   * A watch, and a call with a `timeoutMs` below eight seconds, treat `wait` as `unpin`. Only a rewind or `clear()`
+   * replaces a waiting read's pin.
+   *
+   * @see `docs/client/retries.md#a-lagging-cache`
    */
-  readonly fallback?: 'unpin' | 'error'
+  readonly fallback?: 'unpin' | 'wait' | 'error'
   /**
    * The time limit for retries, in milliseconds from the start of a call. Every delay between attempts must end by
    * then. It can be 0 or `Infinity`. It does not interrupt an attempt; use a signal for that. Default 30,000.
@@ -201,6 +213,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * - The delay that a 429 asks for is never shortened.
    * - With axios, the time includes downloading the response body.
    * - The option has no effect with `fallback: 'error'`, or if you chose a `resourceVersion` other than 0.
+   * - With `fallback: 'wait'`, it applies only to calls with a `timeoutMs` below eight seconds.
    *
    * If a call's `timeoutMs` is below eight seconds, the pin gets at most 0.8 s. If the server is merely slower than
    * that, it receives both the pinned and the consistent read, and the first response wins.
@@ -218,7 +231,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
   readonly pinTimeoutMs?: number
   /**
    * Retries the 504 of a lagging cache until `maxWaitMs`, for a read at your own `resourceVersion` or a list's later page.
-   * Otherwise, such a get has two attempts, and a list has five. Default false, even with `resilient`.
+   * Otherwise, such a get has two attempts, and a list has five. Default false, or true with `fallback: 'wait'`.
    *
    * A waiting read holds a connection. The option does not affect pins, watches, or the lists of informers and views.
    *
@@ -372,7 +385,7 @@ const CALL_RULES: Rules<CallOverrides> = {
   pinWindowMs: duration,
   rv0: oneOf('pin', 'leave'),
   unpinned: oneOf('consistent', 'any'),
-  fallback: oneOf('unpin', 'error'),
+  fallback: oneOf('unpin', 'wait', 'error'),
   maxWaitMs: duration,
   pinTimeoutMs: duration,
   waitForServerMs: duration,

@@ -155,7 +155,7 @@ export async function listAll<T extends KubeObject>(
 ): Promise<KubeList<T>> {
   // A longer wait for a later page would only delay the fallback below. Override the option only if it is set, because
   // an older release's client rejects it.
-  const { waitForVersion } = resource.client.session.options
+  const { fallback, waitForVersion = fallback === 'wait' } = resource.client.session.options
   const call = { ...options, timeoutMs: REQUEST_TIMEOUT_MS, ...(waitForVersion && { waitForVersion: false }) }
   const list = (paging?: ListOptions): Promise<KubeList<T>> =>
     collectPages(resource.list({ ...call, ...paging }), convert)

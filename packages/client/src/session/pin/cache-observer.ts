@@ -99,6 +99,12 @@ export class CacheObserver {
     this.record(isLate && verb === 'get' && evidence === 'served-slowly' ? 'missed' : evidence, plan, this.#startedAt)
   }
 
+  /** Records that a consistent read replaces an overdue pin. The next read tries the cache, which may have recovered. */
+  recordOverdueRead(): void {
+    const resource = this.#resource
+    resource.missedPin &&= { ...resource.missedPin, abandonedAt: undefined }
+  }
+
   /** Records that the server rejected the pinned read, but accepted the same read without the pin. */
   recordRejection(): void {
     this.#resource.pinRejectedAt = this.#now

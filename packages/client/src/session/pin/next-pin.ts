@@ -1,5 +1,5 @@
-// The state machine of one read's pin. `nextPin` is pure, and is the only code that drops a pin.
-// docs/internals/pin-timing.md has a diagram.
+// The state machine of one read's pin. `nextPin` is pure, and is the only code that drops a pin, except that
+// `waiting-pin.ts` replaces it for `fallback: 'wait'`. docs/internals/pin-timing.md has a diagram.
 //
 // Dropping a pin cannot make a get or list stale, because a consistent read follows. These rules therefore only trade the
 // caller's time against load on etcd.
@@ -47,14 +47,13 @@ interface ActivePin {
    * if the cache is known to have stalled, and `hedged` if a stall is only suspected.
    */
   readonly name: 'pinned' | 'probing' | 'hedged'
-  readonly failures: number
   /** The failures in which the server reported that its cache is behind. */
   readonly misses: number
 }
 
 export type Pin = ActivePin | { readonly name: 'dropped'; readonly why: DropReason }
 
-export const INITIAL_PIN: Pin = { name: 'pinned', failures: 0, misses: 0 }
+export const INITIAL_PIN: Pin = { name: 'pinned', misses: 0 }
 
 export type Observation =
   /** An attempt is about to be sent. */
@@ -115,20 +114,18 @@ function afterFailure(pin: ActivePin, { kind, hintMs = 0 }: Outcome, retry: Step
   const { verb, mayBypass, hasHiddenTimeout, cache } = situation
   if (kind === 'rejected') return dropped('rejected')
   if (kind === 'storage-behind') return dropped('unreachable')
-  const failures = pin.failures + 1
-  if (kind !== 'behind') return { ...pin, failures }
+  if (kind !== 'behind') return pin
 
-  const haveOthersWaited = pin.failures === 0 && cache.isBehind
-  if (cache.isListVersion || haveOthersWaited) return dropped('unreachable')
+  if (cache.isListVersion) return dropped('unreachable')
   const misses = pin.misses + 1
   const delayMs = retry.action === 'wait' ? retry.ms : 0
   const isShortOfTime = pinMsLeft(verb, situation, delayMs) <= 0 || (hasHiddenTimeout && hintMs > USUAL_RETRY_AFTER_MS)
   if (misses >= attemptsUnderLag(verb) || (mayBypass && isShortOfTime)) return dropped('missed')
   const fits = situation.elapsedMs + hintMs <= situation.budget.maxWaitMs
-  return retry.action === 'wait' && fits ? { name: 'pinned', failures, misses } : dropped('cannot-wait')
+  return retry.action === 'wait' && fits ? { name: 'pinned', misses } : dropped('cannot-wait')
 }
 
-function dropped(why: DropReason): Pin {
+export function dropped(why: DropReason): Pin {
   return { name: 'dropped', why }
 }
 

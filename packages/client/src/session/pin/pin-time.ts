@@ -5,6 +5,8 @@ import { SLOW_MS, STALLED_ATTEMPT_MS, briefWaitMs } from '../../retry/time-left.
 
 /** Unpinned lists are spread over this period, so that many clients do not reach etcd at once. */
 const SPREAD_MS = 1000
+/** The tolerance for comparing deadlines. Calls with equal timeouts reach the session at slightly different times. */
+export const CLOCK_SLACK_MS = 50
 
 /** How long a pinned attempt may wait for its response, if it starts after `delayMs`. It may be zero or less. */
 export function pinMsLeft(verb: Verb, { budget, elapsedMs, random }: Timing, delayMs = 0): number {

@@ -25,7 +25,7 @@ it('warns once after five polls in a row from etcd', async () => {
   await poll(4)
   expect(warnings).toEqual([])
   await poll(1)
-  expect(warnings).toEqual([expect.stringMatching(/configmaps.*etcd.*view.*pinTimeoutMs: Infinity/)])
+  expect(warnings).toEqual([expect.stringMatching(/configmaps.*etcd.*"fallback": "wait".*view/)])
   await poll(5)
   expect(warnings).toHaveLength(1)
 })

@@ -8,7 +8,7 @@ import { type AttemptResponse, mayBeInitializing } from '../../retry/classify.ts
 import type { NextStep } from '../../retry/loop.ts'
 import { type Step, type Timing, waitFor } from '../../retry/policy.ts'
 import type { Address } from '../tracker/scope-tree.ts'
-import { CONSISTENT, type VersionTracker } from '../tracker/version-tracker.ts'
+import { CONSISTENT, type ReadRequirement, type VersionTracker } from '../tracker/version-tracker.ts'
 import { CacheObserver } from './cache-observer.ts'
 import {
   type AttemptLimits,
@@ -21,11 +21,9 @@ import {
   attemptLimits,
   nextPin,
 } from './next-pin.ts'
-import { fallbackDelayMs, pinMsLeft } from './pin-time.ts'
+import { CLOCK_SLACK_MS, fallbackDelayMs, pinMsLeft } from './pin-time.ts'
 import { type AttemptRequest, type Plan, type PlanInput, lacksLimit, pinOf, planRead } from './read-planner.ts'
-
-/** The tolerance for comparing deadlines. Calls with equal timeouts reach the session at slightly different times. */
-const CLOCK_SLACK_MS = 50
+import { hasTimeToWait, nextWaitingPin } from './waiting-pin.ts'
 
 interface PinningInput extends PlanInput {
   readonly address: Address
@@ -41,14 +39,21 @@ export class ReadPinning {
   readonly observer: CacheObserver
   /** Whether any caller that waits for this request may have a timeout of unknown length. */
   hasHiddenTimeout: boolean
+  /** Whether `fallback: 'wait'` applies. A watch, and a call with a short timeout, behave as with `unpin`. */
+  readonly waits: boolean
   readonly #input: PinningInput
   #pin: Pin = INITIAL_PIN
+  /** The freshness that a waiting read needed when it began. */
+  #kept: { readonly required: ReadRequirement; readonly epoch: number } | undefined
 
   constructor(input: PinningInput) {
-    const { signal, exchange, request, address, tracker } = input
+    const { signal, exchange, request, address, tracker, settings, time } = input
     this.observer = new CacheObserver(input, address, tracker)
     this.hasHiddenTimeout = exchange.hasTimeout || hasHiddenDeadline(signal) || request.query.has('timeout')
     this.#input = input
+    this.waits =
+      settings.fallback === 'wait' && request.verb !== 'watch' && hasTimeToWait({ budget: time.initial, elapsedMs: 0 })
+    if (this.waits) this.#kept = { required: tracker.requiredFreshness(address), epoch: tracker.epoch }
   }
 
   get dropReason(): DropReason | undefined {
@@ -64,7 +69,7 @@ export class ReadPinning {
   /** Whether `timeoutMs` or `pinTimeoutMs` limits how long this read waits for its pin. */
   get isTimed(): boolean {
     const { settings, time } = this.#input
-    return settings.fallback === 'unpin' && Math.min(time.initial.timeoutMs, time.initial.pinTimeoutMs) < Infinity
+    return settings.fallback !== 'error' && Math.min(time.initial.timeoutMs, time.initial.pinTimeoutMs) < Infinity
   }
 
   /** Returns the URL and resource version that an attempt would use now. */
@@ -76,7 +81,7 @@ export class ReadPinning {
       return { url: withResourceVersion(input.url, ANY_VERSION, 'NotOlderThan'), resourceVersion: ANY_VERSION }
     }
     if (why === 'needs-limit') return { url: withResourceVersion(input.url, undefined), resourceVersion: undefined }
-    return planRead(input, why ? CONSISTENT : input.tracker.requiredFreshness(input.address))
+    return planRead(input, why ? CONSISTENT : this.#requiredFreshness())
   }
 
   /** Returns the time limits for the planned attempt. If this drops the pin, the caller must call `plan()` again. */
@@ -84,7 +89,8 @@ export class ReadPinning {
     if (!pinOf(plan) || pinOf(plan) === ANY_VERSION) return NO_LIMITS
     const situation = this.observe({ kind: 'sending' }, plan)
     if (this.#pin.name === 'probing') this.observer.record('probe-sent', plan, this.#input.time.now)
-    return attemptLimits(this.#pin, situation)
+    if (this.dropReason === 'missed') this.observer.recordOverdueRead()
+    return this.waits ? NO_LIMITS : attemptLimits(this.#pin, situation)
   }
 
   /**
@@ -115,12 +121,14 @@ export class ReadPinning {
       hasHiddenTimeout: this.hasHiddenTimeout,
       cache: this.observer.report(pinOf(plan) ?? ANY_VERSION),
     }
-    this.#pin = nextPin(this.#pin, observation, situation)
+    const next = this.waits && !this.dropReason ? nextWaitingPin : nextPin
+    this.#pin = next(this.#pin, observation, situation)
     return situation
   }
 
   /** Whether this read drops its pin early enough that `other` can share its request and still meet its deadline. */
   isInTimeFor(other: ReadPinning): boolean {
+    if (this.waits || other.waits) return this.waits === other.waits && !this.outlasts(other)
     const leftMs = (each: ReadPinning): number => pinMsLeft(each.#input.request.verb, each.#timing(0))
     return !other.isTimed || (!this.outlasts(other) && leftMs(this) <= leftMs(other) + CLOCK_SLACK_MS)
   }
@@ -131,12 +139,24 @@ export class ReadPinning {
     return endOf(this.#input) > endOf(other.#input) + CLOCK_SLACK_MS
   }
 
+  /** A waiting read ignores later writes, or a steadily lagging cache would never reach a busy session's pin. */
+  #requiredFreshness(): ReadRequirement {
+    const { tracker, address } = this.#input
+    // After a rewind or `clear()`, storage may never reach the kept version.
+    if (this.#kept?.epoch === tracker.epoch) return this.#kept.required
+    const required = tracker.requiredFreshness(address)
+    if (this.waits) this.#kept = { required, epoch: tracker.epoch }
+    return required
+  }
+
   #observationOf(failed: Failure, retry: Step): Observation | undefined {
     const { plan, facts, outcome } = failed
     if (facts.isThrottled && mayBeInitializing(failed) && lacksLimit(plan, this.#input.request))
       return { kind: 'needs-limit' }
     if (plan.source !== 'pin') return undefined
-    if (this.#mayBypass(plan) && this.observer.isCutOff(failed)) return { kind: 'cut-off' }
+    // A waiting read keeps its pin through an outage. Only a 504 shows that something will not let it wait.
+    const mayBeCutOff = this.#mayBypass(plan) && (!this.waits || facts.isTimedOut)
+    if (mayBeCutOff && this.observer.isCutOff(failed)) return { kind: 'cut-off' }
     return { kind: 'failure', outcome, retry }
   }
 
@@ -165,7 +185,7 @@ export class ReadPinning {
   }
 
   #mayBypass(plan: Plan): boolean {
-    return this.#input.settings.fallback === 'unpin' && this.observer.waitsForCache(plan)
+    return this.#input.settings.fallback !== 'error' && this.observer.waitsForCache(plan)
   }
 
   #timing(random: number = this.isTimed ? this.#input.settings.random() : 0): Timing {

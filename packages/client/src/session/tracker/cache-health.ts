@@ -13,6 +13,7 @@ import {
   isOpen,
   nextLag,
 } from './cache-lag.ts'
+import { nextMissedPin } from './missed-pin.ts'
 import type { Address, ResourceScope, ScopeTree } from './scope-tree.ts'
 
 const MAX_ENTRIES = 1000
@@ -43,6 +44,12 @@ export interface CacheReport {
    * list's version, or the server rejected a pinned read of this resource.
    */
   readonly isSuspended: boolean
+  /** The second of those causes applies. */
+  readonly rejectsPins: boolean
+  /** The time since the cache first failed to reach the resource's current pin, or 0. */
+  readonly missedForMs: number
+  /** How long that pin had been missed when its latest attempt was abandoned, or 0. */
+  readonly abandonedAfterMs: number
   /** How long the read may take without any lag. */
   readonly usualMs: number
 }
@@ -87,6 +94,7 @@ export class CacheHealth {
     const idleAt = isList
       ? Math.max(this.#idleAt.get(cluster) ?? -Infinity, this.#unconfirmed.get(cluster)?.at ?? -Infinity)
       : -Infinity
+    const { since = now, abandonedAt = since } = resource.missedPin ?? {}
     return {
       admission: now - resource.conflictAt < CONFLICT_BYPASS_MS ? 'bypass' : admissionOf(lag, version, now),
       isBehind: isBehind(resource.lag, version),
@@ -95,6 +103,9 @@ export class CacheHealth {
       isListVersion: isList,
       mayBeIdle: idleAt > -Infinity,
       isSuspended: now - Math.max(idleAt, resource.pinRejectedAt) <= SUSPENSION_MS,
+      rejectsPins: now - resource.pinRejectedAt <= SUSPENSION_MS,
+      missedForMs: now - since,
+      abandonedAfterMs: abandonedAt - since,
       usualMs: Math.max(resource.latencyMs, list ? (this.#listMs.get(listKeyOf(address, list)) ?? SLOW_MS) : 0),
     }
   }
@@ -102,6 +113,7 @@ export class CacheHealth {
   record(address: Address, evidence: Evidence, now: number): void {
     const { resource } = this.#scopes.resolve(address)
     resource.lag = nextLag(resource.lag, evidence, now)
+    resource.missedPin = nextMissedPin(resource.missedPin, evidence, now)
     if (!this.#sharedLags || !isTrusted(resource, evidence.version)) return
     const key = keyOf(address)
     this.#sharedLags.set(key, nextLag(this.#sharedLags.get(key) ?? HEALTHY, evidence, now))

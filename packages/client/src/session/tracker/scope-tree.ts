@@ -5,6 +5,7 @@ import { type RequestInfo, gatewayOf } from '../../protocol/request-path.ts'
 import { HEALTHY, type Lag } from './cache-lag.ts'
 import { CHANGED, type Fact, createFact, foldFacts, mergeFact, slotOf, versionOf, withoutItems } from './facts.ts'
 import { SweepSchedule, overBudget } from './item-budget.ts'
+import type { MissedPin } from './missed-pin.ts'
 
 /** A resource in a cluster, optionally narrowed to a namespace or an object. */
 export interface Address {
@@ -33,13 +34,13 @@ export interface OwnWrite {
   readonly at: Instant
 }
 
-const NO_FACTS: readonly Fact[] = []
+const NONE: readonly never[] = []
 
 /** A node in the tree of cluster, API group, resource, namespace and object. Ticks are sequence numbers. */
 export class Scope {
   readonly children: Map<string, Scope> = new Map()
   /** The facts that cached reads must reflect. The other members determine the pins of reads from the server. */
-  facts: readonly Fact[] = NO_FACTS
+  facts: readonly Fact[] = NONE
   /** The newest version seen of this object, or of a list of this scope without a selector. */
   version: string | undefined
   /** The newest version of a list with a selector. The session does not know which objects that list included. */
@@ -50,6 +51,8 @@ export class Scope {
   currentAt: Instant | undefined
   /** The tick of the last change whose version is unknown, such as a delete. */
   changedTick = 0
+  /** The ticks of the lists whose bodies have not been read yet, oldest first. They count as such changes. */
+  unreadTicks: readonly number[] = NONE
   /** The tick at which the last consistent read was sent. That read's version covers all changes with earlier ticks. */
   confirmedTick = 0
   /**
@@ -74,6 +77,8 @@ export class ResourceScope extends Scope {
   /** The newest version from any token. */
   importedVersion: string | undefined
   lag: Lag = HEALTHY
+  /** Cleared whenever `pin` rises, which shows that storage has not lost the missed version. */
+  missedPin: MissedPin | undefined
   /** When the server last rejected a pinned read and accepted the same read without the pin. */
   pinRejectedAt: number = -Infinity
   /** When a write last got a 409. */
@@ -307,13 +312,17 @@ export function storageGroup(resource: string): string {
 /** Whether the target, or a scope above or below it, has a change that no consistent read has covered yet. */
 export function hasUnconfirmedChange({ all, target }: ScopePath): boolean {
   const confirmedTick = Math.max(...all.map((scope) => scope.confirmedTick))
-  return all.some((scope) => scope.changedTick > confirmedTick) || hasChangedDescendant(target, confirmedTick)
+  return all.some((scope) => lastChangeOf(scope) > confirmedTick) || hasChangedDescendant(target, confirmedTick)
+}
+
+function lastChangeOf({ changedTick, unreadTicks }: Scope): number {
+  return Math.max(changedTick, unreadTicks.at(-1) ?? 0)
 }
 
 function hasChangedDescendant(scope: Scope, inheritedTick: number): boolean {
   for (const child of scope.children.values()) {
     const confirmedTick = Math.max(inheritedTick, child.confirmedTick)
-    if (child.changedTick > confirmedTick || hasChangedDescendant(child, confirmedTick)) return true
+    if (lastChangeOf(child) > confirmedTick || hasChangedDescendant(child, confirmedTick)) return true
   }
   return false
 }

@@ -52,6 +52,7 @@ export interface Baseline {
 
 /** A listing with more items than this is stored without its items. The session's informers still receive them. */
 export const MAX_KEPT_ITEMS = 100
+const MAX_UNREAD_LISTS = 1000
 
 /** The response that a fact comes from. */
 export interface ResponseSource {
@@ -173,11 +174,12 @@ export class VersionTracker {
   /** Records a list whose body has not been read yet. Returns a function to call once its version is known. */
   recordPendingList(address: Address): () => void {
     const { target } = this.scopes.resolve(address)
-    const previousTick = target.changedTick
-    this.scopes.markChanged(target)
-    const pendingTick = target.changedTick
+    const tick = nextSequence()
+    // A body may never be read. To bound the memory, the oldest such list becomes a lasting change.
+    target.changedTick = Math.max(target.changedTick, target.unreadTicks.at(-MAX_UNREAD_LISTS) ?? 0)
+    target.unreadTicks = [...target.unreadTicks.slice(1 - MAX_UNREAD_LISTS), tick]
     return () => {
-      if (target.changedTick === pendingTick) target.changedTick = previousTick
+      target.unreadTicks = target.unreadTicks.filter((each) => each !== tick)
     }
   }
 
@@ -283,6 +285,7 @@ export class VersionTracker {
   #raisePin(address: Address, { resource }: ScopePath, version: string): void {
     if (!isNewer(version, resource.pin)) return
     resource.pin = version
+    resource.missedPin = undefined
     this.#events.emit('pin', { server: address.cluster, name: address.resource, resourceVersion: version })
   }
 }

@@ -6,6 +6,7 @@
 // the call began. Unlike a pin, the version belongs to one read, and the session never records it. See
 // docs/decisions/consistent-retry.md.
 import { type Instant, instantNow } from '../../../lib/instant.ts'
+import { headerValue } from '../../../protocol/headers.ts'
 import { isObjectRead, withResourceVersion } from '../../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable, isOlder } from '../../../protocol/resource-version.ts'
 import type { Answered } from '../../exchange.ts'
@@ -13,10 +14,12 @@ import type { Plan } from '../../pin/read-planner.ts'
 import type { Attempt, AttemptInput } from '../attempt.ts'
 
 /**
- * The version in a 429 is used only if the response took at least this long. A real server first waits three seconds,
- * so a faster 429 probably comes from a test stub with an invented version.
+ * The version in a 429 is used only if the server has waited for its cache. A real server waits three seconds, so a 429
+ * that is faster than this probably comes from a test stub with an invented version.
  */
 const MIN_WAIT_MS = 1000
+/** The mock server's wait can be shorter, but it appears in the `Server-Timing` header. */
+const REPORTED_WAIT = /(^|,)\s*wait;dur=/
 
 export interface NamedVersion<A> {
   readonly version: string
@@ -75,12 +78,14 @@ export class ConsistentRetry<A extends Answered> {
 
   #versionNamedBy(attempt: Attempt<A>): NamedVersion<A> | undefined {
     const { request, settings, exchange } = this.#read
-    const { facts, plan, sentAt } = attempt
+    const { facts, plan, sentAt, headers = new Map() } = attempt
     if (!facts.isThrottled || plan.resourceVersion !== undefined || !isObjectRead(request)) return undefined
     if (settings.pin === false || this.#wasRejected) return undefined
     const version = facts.cache?.awaited
     const receivedAt = instantNow(settings.clock)
-    if (!isComparable(version) || receivedAt.monotonic - sentAt < MIN_WAIT_MS) return undefined
+    const hasWaited =
+      receivedAt.monotonic - sentAt >= MIN_WAIT_MS || REPORTED_WAIT.test(headerValue(headers, 'server-timing'))
+    if (!isComparable(version) || !hasWaited) return undefined
     if (exchange.canChangeUrl?.() === false) return undefined
     return { version, attempt, receivedAt, epoch: this.#read.tracker.epoch }
   }

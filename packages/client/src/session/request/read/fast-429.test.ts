@@ -4,8 +4,7 @@ import { LIST, after, setup } from '../../../../test/support/stubs/scripted-sess
 import { LIST_NOT_YET, configMapList } from '../../../../test/support/stubs/scripted.ts'
 import { Informer, type KubeClient } from '../../../index.ts'
 
-/** The shortest wait after which the session trusts the version in a 429. */
-const FAST_GATE = { ...GATE, tuning: { blockTimeout: 1000 } }
+const FAST_GATE = { ...GATE, tuning: { blockTimeout: 20 } }
 
 it.each([{}, { resilient: true }])('a list outlasts a steady lag with a short blockTimeout and %j', async (session) => {
   const { maps, others, timed, keepWriting } = await startLagging(4000, { server: FAST_GATE, session })

@@ -137,12 +137,13 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   override describeFailure(failed: Attempt<A>, earlier: number): RequestState {
     const state = super.describeFailure(failed, earlier)
     if (failed.outcome.kind !== 'behind') return state
+    const { waits, dropReason } = this.pinning
     const unpinnedMisses = this.log.tries.filter((each) => each.outcome === 'behind' && each.resourceVersion === '')
     return {
       ...state,
       // After the pin is dropped, count only unpinned failures, so that the consistent read gets its own retries.
-      earlier: this.pinning.dropReason ? unpinnedMisses.length : earlier,
-      waitsForVersion: this.settings.waitForVersion && hasOwnVersion(this.request),
+      earlier: dropReason ? unpinnedMisses.length : earlier,
+      waitsForVersion: hasOwnVersion(this.request) ? (this.settings.waitForVersion ?? waits) : waits,
     }
   }
 

@@ -15,7 +15,13 @@ const MAX_POLLS_FROM_ETCD = 5
 
 const TIMED_OUT =
   'FreshRead: a read timed out or was aborted after it had waited for the watch cache to reach its pin. ' +
-  'If it has a timeout, set or lower the option "pinTimeoutMs", so that the read drops its pin in time'
+  'If it has a timeout, set or lower the option "pinTimeoutMs", so that the read drops its pin in time. ' +
+  'A list also needs a timeout well above three seconds'
+
+const WAIT_TIMED_OUT =
+  'FreshRead: a read with "fallback": "wait" timed out while it waited for the watch cache to reach its pin. ' +
+  'Give it a timeout that outlasts the lag, or read from etcd with "consistent": true, ' +
+  'for which a list needs a timeout well above three seconds'
 
 const IDLE_CACHE =
   'FreshRead: lists at resourceVersion=0 are sent as consistent reads, because the watch cache did not reach the ' +
@@ -38,7 +44,9 @@ export function reportTimeout(call: Read<Answered>, reason: unknown): void {
   // the session has already shortened the pin's wait to fit that deadline.
   const wasPlanned = (deadlineOf(signal)?.remainingMs() ?? Infinity) < TIMER_SLACK_MS
   if (!isDueToPin || settings.fallback === 'error' || wasPlanned) return
-  warnOnce(session, 'pin', TIMED_OUT, 'pinTimeoutMs')
+  if (!pinning.waits) warnOnce(session, 'pin', TIMED_OUT, 'pinTimeoutMs')
+  // Pages routinely abort a waiting read that a newer one has superseded.
+  else if (isTimeout(reason)) warnOnce(session, 'pin', WAIT_TIMED_OUT, 'pinTimeoutMs')
 }
 
 /**
@@ -62,10 +70,12 @@ export function reportPoll(call: Read<Answered>, attempt: Attempt<Answered>): vo
   const { resource } = tracker.scopes.resolve(address)
   resource.pollsFromEtcd = isFromEtcd && pinning.dropReason ? resource.pollsFromEtcd + 1 : 0
   if (resource.pollsFromEtcd < MAX_POLLS_FROM_ETCD) return
+  const remedy = pinning.waits
+    ? 'Raise "maxWaitMs" and any "timeoutMs" well above the lag'
+    : 'Let them wait for the cache with "fallback": "wait" and a timeout well above the lag'
   const message =
     `FreshRead: ${MAX_POLLS_FROM_ETCD} lists of ${request.resource} at resourceVersion=0 in a row have scanned etcd, ` +
-    'because the watch cache lags behind their pins. Read from a view of a KubeCache whose "waitMs" exceeds the lag. ' +
-    'If the session rarely writes, you can instead let the lists wait for the cache with "pinTimeoutMs: Infinity", ' +
-    'without a signal, your HTTP client\'s timeout or a short "timeoutMs"'
+    `because the watch cache lags behind their pins. ${remedy}, ` +
+    'or read from a view of a KubeCache whose "waitMs" exceeds the lag'
   warnOnce(session, 'pin', message, 'polls')
 }
