@@ -51,8 +51,10 @@ class Stage implements AsyncDisposable {
   constructor(script: Script, lacking: Guarantee | undefined) {
     this.#script = script
     this.log = new RunLog(this.#clock)
-    const { emulatedVersion = defaultEmulatedVersion, skipFallback, resilient } = script
-    this.log.append(`Kubernetes ${emulatedVersion}, 429 gate ${skipFallback ? 'on' : 'off'}, resilient: ${resilient}`)
+    const { emulatedVersion = defaultEmulatedVersion, skipFallback, resilient, fallback } = script
+    this.log.append(
+      `Kubernetes ${emulatedVersion}, 429 gate ${skipFallback ? 'on' : 'off'}, resilient: ${resilient}, fallback: ${fallback}`,
+    )
     this.#hasWatchList = new FeatureGates({ emulatedVersion }).enabled('WatchList')
     const featureGates = skipFallback ? { ConsistentListFromCacheSkipTimeoutFallback: true } : {}
     this.#servers = Array.from({ length: script.replicas }, () =>
@@ -76,6 +78,7 @@ class Stage implements AsyncDisposable {
       return new User('someone', undefined, clientOf(name, endpoint), this.#network, this.log)
     const session = new FreshReadSession({
       resilient: this.#script.resilient,
+      fallback: this.#script.fallback,
       plainReads,
       pinWindowMs: lacking === 'bounded staleness' ? Infinity : PIN_WINDOW_MS,
       share: true,

@@ -113,6 +113,8 @@ export interface Script {
   readonly emulatedVersion?: string | undefined
   /** The `resilient` option of every session. */
   readonly resilient: boolean
+  /** The `fallback` option of every session. */
+  readonly fallback: 'unpin' | 'wait'
   readonly actors: readonly Actor[]
   readonly steps: readonly Step[]
 }
@@ -248,6 +250,7 @@ const script = (length: number): Arbitrary<Omit<Script, 'skipFallback'>> =>
       all.flat().slice(0, length),
     ),
     resilient: boolean(),
+    fallback: constantFrom('unpin', 'unpin', 'wait'),
   })
 
 /** Generates the script for a seed. Consecutive seeds cycle through the server versions. */

@@ -3,11 +3,12 @@
 // `--resilient` gives the sessions `resilient: true`. `--steady-lag` adds long lags and another writer, to cause 429s.
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer, defaultPort } from '../../support/real-server/real-server.ts'
+import { playCrowd } from './crowd.ts'
 import { GATE_429 } from './gate.ts'
 import { describe, isLost, isSlow, violationsOf } from './judge.ts'
-import { type Pair, play, playOnMock } from './play.ts'
+import { type Pair, play } from './play.ts'
 import { type Program, programOf, resilientProgramOf, withSteadyLag } from './program.ts'
-import { realServer } from './servers.ts'
+import { mockServer, realServer } from './servers.ts'
 
 const REAL_NOISE_MS = 500
 
@@ -17,6 +18,7 @@ const { values } = readOptions({
     from: { type: 'string', default: '0' },
     resilient: { type: 'boolean', default: false },
     'steady-lag': { type: 'boolean', default: false },
+    wait: { type: 'boolean', default: false },
     real: { type: 'boolean', default: false },
   },
 })
@@ -41,8 +43,8 @@ const total = {
 try {
   for (const replica of replicas) await replica.start()
   for (let seed = from; seed < from + seeds; seed++) {
-    const pairs = real ? await playOnReal(seed) : await playOnMock(generate(seed))
-    const violations = violationsOf(pairs, noiseMs)
+    const { pairs, ofCrowd } = await playSeed(seed)
+    const violations = [...ofCrowd, ...violationsOf(pairs, noiseMs)]
     if (seeds === 1) console.log({ ...generate(seed), episodes: undefined })
     if (seeds === 1) for (const pair of pairs) console.log(describe(pair))
     for (const violation of violations) console.log(`seed ${seed}: ${violation}`)
@@ -63,14 +65,17 @@ console.log(total)
 process.exitCode = total.violations > 0 ? 1 : 0
 
 function generate(seed: number): Program {
-  const program = values.resilient ? resilientProgramOf(seed) : programOf(seed)
+  const seeded = values.resilient ? resilientProgramOf(seed) : programOf(seed)
+  const program: Program = values.wait ? { ...seeded, fallback: 'wait' } : seeded
   return isSteady ? withSteadyLag(program, seed) : program
 }
 
-async function playOnReal(seed: number): Promise<Pair[]> {
-  const server = await realServer(generate(seed), replicas)
+async function playSeed(seed: number): Promise<{ pairs: Pair[]; ofCrowd: string[] }> {
+  const program = generate(seed)
+  const server = real ? await realServer(program, replicas) : mockServer(program)
   try {
-    return await play(generate(seed), server, `seed-${seed}`)
+    const pairs = await server.run(play(program, server, `seed-${seed}`))
+    return { pairs, ofCrowd: await server.run(playCrowd(program, server, seed)) }
   } finally {
     await server.close()
   }

@@ -2,6 +2,7 @@
 // session adds a resourceVersion to it, which makes the server wait until its watch cache has reached that version.
 import { FeatureGates } from '@freshread/core'
 import { MAX_WAIT_MS } from './clients.ts'
+import { failedToWait } from './judge-waiting.ts'
 import { BLOCK_TIMEOUT_MS, type Exchange } from './network.ts'
 import type { Pair } from './play.ts'
 import type { ReadResult } from './user.ts'
@@ -36,10 +37,13 @@ const SLOW_MS = 1000
 export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
   const stalls = Map.groupBy(pairs, ({ client, episode }) => `${client} ${episode}`)
   return [...stalls.values()].flatMap((stall) => {
-    const lost = stall.filter((pair) => isLost(pair, noiseMs) && !isOutrunByWrites(pair, noiseMs))
+    // A read that waits for its pin has rules of its own, instead of the margins.
+    const waiting = stall.filter(waitsForPin)
+    const others = stall.filter((pair) => !waitsForPin(pair))
+    const lost = others.filter((pair) => isLost(pair, noiseMs) && !isOutrunByWrites(pair, noiseMs))
     // Once one read has met a stall, later reads should avoid it. Exempt reads whose version came only from a token: a
     // token can be forged, so their timeouts are not reported to other sessions as a stall.
-    const shared = stall.filter(({ program, step }) => !program.isPerRequest || step.writes.length > 0)
+    const shared = others.filter(({ program, step }) => !program.isPerRequest || step.writes.length > 0)
     const unexpected = shared.filter((pair) => lost.includes(pair) && isLost(pair, laterMarginMs(pair) + noiseMs))
     // Exempt lists with resourceVersion=0. A list may be slow just because it is large, so the session does not treat a
     // slow list as a stall.
@@ -63,11 +67,17 @@ export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
         delaysOf(pair, noiseMs).some((each) => !each.isRaced && isNeglected(pair, each, noiseMs)),
       ),
       'a timeout hid the attempts before it': stall.filter((pair) => lacksHistory(pair, noiseMs)),
-      ...failedUnderSteadyLag(stall, noiseMs),
-      ...(stall[0]!.program.isResilient && worseThanPlain(stall, noiseMs)),
+      ...failedToWait(waiting, noiseMs),
+      ...(others.length > 0 && failedUnderSteadyLag(others, noiseMs)),
+      ...(stall[0]!.program.isResilient && worseThanPlain(others, noiseMs)),
     }
     return Object.entries(broken).flatMap(([rule, some]) => some.map((pair) => `${rule}: ${describe(pair)}`))
   })
+}
+
+function waitsForPin(pair: Pair): boolean {
+  const hasShortTimeout = isKnownLimit(pair) && limitMsOf(pair) < 8000
+  return pair.program.fallback === 'wait' && pair.exchanges[0]?.version === 'pin' && !hasShortTimeout
 }
 
 /** Whether pinning made the read fail: the same read succeeded unpinned, at least `marginMs` before its timeout. */

@@ -20,6 +20,7 @@ export interface Exchange {
    * - `named`: the version with which a consistent read is retried, after a lagging cache caused a 429.
    */
   readonly version: 'none' | 'any' | 'pin' | 'named'
+  readonly resourceVersion: string | null
   readonly hasLimit: boolean
   response?: { readonly ms: number; readonly status: number; readonly retryAfterMs: number }
 }
@@ -60,6 +61,7 @@ export class Network {
     const exchange: Exchange = {
       sentMs: this.#elapsedMs,
       version: kindOf(searchParams.get('resourceVersion'), exchanges),
+      resourceVersion: searchParams.get('resourceVersion'),
       hasLimit: searchParams.has('limit'),
     }
     const step = this.#step!

@@ -1,3 +1,4 @@
+import type { SessionOptions } from '@freshread/client'
 import fc from 'fast-check'
 import { type ServerVersion, serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
 import { gatedVersionOf } from './gate.ts'
@@ -72,6 +73,7 @@ export interface Program {
   /** The sessions have `resilient: true`, which sets `pinTimeoutMs` for them. */
   readonly isResilient: boolean
   readonly pinTimeoutMs: number
+  readonly fallback: 'unpin' | 'wait'
   /** The time of a round trip. */
   readonly latencyMs: number
   /** The time from the headers of a successful list to its body. */
@@ -82,6 +84,10 @@ export interface Program {
   /** The fixed result of the sessions' `random` option, which sets their jitter. */
   readonly random: number
   readonly episodes: readonly Episode[]
+}
+
+export function sessionOptionsOf({ isResilient, pinTimeoutMs, fallback, random }: Program): SessionOptions {
+  return { ...(isResilient ? { resilient: true } : { pinTimeoutMs }), fallback, random: () => random }
 }
 
 const { array, constant, constantFrom, oneof, option, record } = fc
@@ -133,7 +139,7 @@ const episode: fc.Arbitrary<Episode> = limit.chain((usual) =>
   record({ condition, steps: array(step(usual), { minLength: 6, maxLength: 10 }), isRested: fc.boolean() }),
 )
 
-/** Consecutive seeds cycle through the server versions. Every fourth program sets `pinTimeoutMs`. */
+/** Consecutive seeds cycle through the server versions. Every fourth program sets `pinTimeoutMs`, and every fifth waits. */
 export function programOf(seed: number): Program {
   const generated = record({
     episodes: array(episode, { minLength: 3, maxLength: 3 }),
@@ -148,6 +154,7 @@ export function programOf(seed: number): Program {
     server: serverVersions[seed % serverVersions.length]!,
     isResilient: false,
     pinTimeoutMs: seed % 4 === 3 ? 250 : Infinity,
+    fallback: seed % 5 === 4 ? 'wait' : 'unpin',
   }
 }
 

@@ -49,7 +49,9 @@ it.each([
   using _ = breakClient()
   let found: string | undefined
   for (const seed of [firstSeed, ...SEEDS])
-    found ??= violationsOf(await playOnMock(programOf(seed))).find((each) => each.startsWith(rule))
+    found ??= violationsOf(await playOnMock({ ...programOf(seed), fallback: 'unpin' })).find((each) =>
+      each.startsWith(rule),
+    )
   expect(found).toBeDefined()
 })
 

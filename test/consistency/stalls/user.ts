@@ -11,7 +11,7 @@ import { delay } from '../../../packages/client/src/lib/clock.ts'
 import type { ClientName } from '../wiring/senders.ts'
 import { type ApiRequest, type Client, atVersion, createClient, readByHand } from './clients.ts'
 import type { Exchange } from './network.ts'
-import type { Condition, Program, Step } from './program.ts'
+import { type Condition, type Program, type Step, sessionOptionsOf } from './program.ts'
 import type { Server } from './servers.ts'
 
 export interface ReadResult {
@@ -44,7 +44,7 @@ export interface Results {
   readonly createMs: number
   /** The requests that the ordinary session sent for this read. */
   readonly exchanges: readonly Exchange[]
-  /** The session has logged a warning that suggests a finite `pinTimeoutMs`. */
+  /** The session has logged a warning that suggests `pinTimeoutMs`. */
   readonly hasWarned: boolean
   /**
    * Whether the session's token records a change without a version. That forces consistent reads, even from a healthy
@@ -90,19 +90,18 @@ export class User {
   #hasWarned = false
 
   constructor(name: ClientName, server: Server, program: Program, prefix: string) {
-    const { isResilient, pinTimeoutMs, random, isPerRequest } = program
-    const warn = (message: string): void => void (this.#hasWarned ||= /pinTimeoutMs(?!: Infinity)/.test(message))
+    const { isResilient, isPerRequest } = program
+    const warn = (message: string): void => void (this.#hasWarned ||= message.includes('pinTimeoutMs'))
     this.#name = name
     this.#server = server
     this.#isResilient = isResilient
     this.#namespace = `${prefix}-${name.toLowerCase()}`
-    const mode: SessionOptions = isResilient ? { resilient: true } : { pinTimeoutMs }
-    const options = { clock: server.clock, random: () => random, warn, ...mode }
+    const options = { clock: server.clock, warn, ...sessionOptionsOf(program) }
     // Set `share`, because concurrent reads through a custom transport are not shared by default.
     const unpinned = new FreshReadSession({ ...options, consistent: true, share: true, warn() {} } as SessionOptions)
     this.#plain = createClient(name, server, `${name} plain`)
     this.#unpinned = createClient(name, server, `${name} unpinned`, unpinned)
-    const waiting = new FreshReadSession({ ...options, waitForVersion: true })
+    const waiting = new FreshReadSession(program.fallback === 'wait' ? options : { ...options, waitForVersion: true })
     this.#ownVersion = createClient(name, server, `${name} own version`, waiting)
     this.#middleware = isPerRequest ? freshReadToken({ session: () => new FreshReadSession(options) }) : undefined
     this.#session = new FreshReadSession(options)

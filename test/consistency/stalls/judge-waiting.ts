@@ -1,0 +1,61 @@
+// The rules of `fallback: 'wait'`. That mode promises to spare etcd, instead of the time margins of the default mode.
+import { MAX_WAIT_MS } from './clients.ts'
+import { BLOCK_TIMEOUT_MS } from './network.ts'
+import type { Pair } from './play.ts'
+
+/** The time for one more pinned attempt, and for the consistent read after it. */
+const LAST_READS_MS = 8000
+/** The longest delay of one retry, and the interval of the cache's progress requests. */
+const RETRY_MS = 1500 + 100
+
+/** Returns the reads that break each rule. */
+export function failedToWait(pinned: readonly Pair[], noiseMs: number): Record<string, readonly Pair[]> {
+  return {
+    'a waiting read dropped its pin early': pinned.filter((pair) => dropsPinEarly(pair, noiseMs)),
+    'a waiting read changed its pin': pinned.filter(({ exchanges }) =>
+      exchanges.some((each) => each.version === 'pin' && each.resourceVersion !== exchanges[0]!.resourceVersion),
+    ),
+    'a waiting read took longer than the lag and one retry': pinned.filter((pair) => isLate(pair, noiseMs)),
+    'a waiting read failed although it could fall back': pinned.filter(
+      (pair) => pair.session.outcome !== 'fresh' && canFallBack(pair),
+    ),
+  }
+}
+
+/** The timeout that the session knows. */
+function timeoutOf({ client, step: { limit } }: Pair): number {
+  return client === 'KubeClient' && limit?.kind === 'client option' ? limit.ms : Infinity
+}
+
+function dropsPinEarly(pair: Pair, noiseMs: number): boolean {
+  const { exchanges, step, sinceWriteMs } = pair
+  const index = exchanges.findIndex(({ version }) => version !== 'pin')
+  if (index < 0) return false
+  const { response } = exchanges[index - 1]!
+  if (!response) return true
+  const { status, retryAfterMs } = response
+  const ms = response.ms + noiseMs
+  const isOutOfTime =
+    ms + retryAfterMs > MAX_WAIT_MS ||
+    Math.max(exchanges[index]!.sentMs + noiseMs, ms + 1.5 * retryAfterMs) + LAST_READS_MS > timeoutOf(pair)
+  // Each write raises the pin, so the current pin cannot have been missed for longer than this.
+  const mayBeOverdue = sinceWriteMs + ms > MAX_WAIT_MS
+  const cannotWait = status === 500 || (status === 504 && !retryAfterMs) || step.fault?.kind === 'initializing'
+  return !isOutOfTime && !mayBeOverdue && !cannotWait
+}
+
+function isLate({ condition, step, program, session, exchanges, hasIdleCaches }: Pair, noiseMs: number): boolean {
+  // An idle cache may never reach a list's version.
+  const mayBeIdle = hasIdleCaches && step.writes.length === 0
+  if (step.fault || mayBeIdle || !('ms' in condition) || exchanges.some(({ version }) => version !== 'pin'))
+    return false
+  const dueMs = condition.ms + RETRY_MS + 2 * program.latencyMs + program.bodyMs + noiseMs
+  return dueMs < (step.limit?.ms ?? Infinity) && (session.outcome !== 'fresh' || session.ms > dueMs)
+}
+
+/** Whether etcd serves a consistent read in the second that the session allows for it, and no signal aborts it. */
+function canFallBack(pair: Pair): boolean {
+  const { step, program } = pair
+  const fits = BLOCK_TIMEOUT_MS + program.latencyMs + program.bodyMs < LAST_READS_MS / 2
+  return !step.fault && !program.server.skipFallback && (!step.limit || (fits && timeoutOf(pair) < Infinity))
+}

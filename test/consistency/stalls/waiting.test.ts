@@ -1,0 +1,40 @@
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { CacheObserver } from '../../../packages/client/src/session/pin/cache-observer.ts'
+import { playCrowd } from './crowd.ts'
+import { violationsOf } from './judge.ts'
+import { playOnMock } from './play.ts'
+import { type Program, programOf, resilientProgramOf, withSteadyLag } from './program.ts'
+import { mockServer } from './servers.ts'
+
+vi.setConfig({ testTimeout: 120_000 })
+
+function crowdOnMock(program: Program, seed: number) {
+  const server = mockServer(program)
+  onTestFinished(() => server.close())
+  return server.run(playCrowd(program, server, seed))
+}
+
+it.each([0, 1, 2, 3, 4, 9, 14, 19, 24])('overlapping reads outlast a stall with seed %d', async (seed) => {
+  expect(await crowdOnMock(programOf(seed), seed)).toEqual([])
+  expect(await crowdOnMock(resilientProgramOf(seed), seed)).toEqual([])
+})
+
+it.each([4, 9])('the recommended session waits out a steady lag with seed %d', async (seed) => {
+  expect(violationsOf(await playOnMock(withSteadyLag(resilientProgramOf(seed), seed)))).toEqual([])
+})
+
+it("the checker finds that another read's 504 ends a wait", async () => {
+  const { report } = CacheObserver.prototype
+  using _ = vi.spyOn(CacheObserver.prototype, 'report').mockImplementation(function (this: CacheObserver, version) {
+    const cache = report.call(this, version)
+    return { ...cache, missedForMs: cache.isBehind ? Infinity : 0 }
+  })
+  expect(await crowdOnMock(programOf(4), 4)).toContainEqual(expect.stringContaining('left the cache'))
+})
+
+it('the checker finds that the default mode does not wait', async () => {
+  const program = withSteadyLag(programOf(4), 4)
+  const pairs = await playOnMock({ ...program, fallback: 'unpin' })
+  const rules = violationsOf(pairs.map((pair) => ({ ...pair, program }))).map((each) => each.split(':')[0])
+  expect(rules).toContain('a waiting read dropped its pin early')
+})
