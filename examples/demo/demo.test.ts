@@ -22,6 +22,8 @@ it('shows stale data to a plain client, a 504 to a pinned one, and its own write
   expect(text).toMatch(/FreshRead.*└─ cart-7d4b9c/)
   expect(text).toMatch(/429 Timeout: Too large resource version: (\d+),.*LIST pods\?resourceVersion=\1&/s)
   expect(text).toMatch(/consistent_read_total\{.*fallback="skipped".*\} 2/)
+  expect(text).toMatch(/axios.*20 fresh lists, 20 fallbacks to etcd/)
+  expect(text).toMatch(/FreshRead.*20 fresh lists, 0 fallbacks to etcd/)
   expect(text).toMatch(/axios.*\d+ of 20 lost.*429/)
   expect(text).toMatch(/FreshRead.*all 20 created/)
   expect(text).toMatch(/axios.*ECONNREFUSED/)

@@ -11,6 +11,7 @@ import { AppsV1Api, CoreV1Api, KubeConfig, type V1Deployment, type V1Pod } from 
 import axios, { AxiosError } from 'axios'
 import { showBurst } from './burst.ts'
 import { showCachedRead } from './cached-read.ts'
+import { showManyUsers } from './many-users.ts'
 import { showRestart } from './restart.ts'
 import type { Timeline } from './timeline.ts'
 
@@ -169,6 +170,7 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
       `  ${name.padEnd(7)} session: ${sent} requests, ${pinned} pinned, ${Math.round(waitedMs)} ms of backoff`,
     )
   }
+  await showManyUsers(server, CLUSTER, clock, timeline)
   await showBurst(server, CLUSTER, clock, timeline)
   await showRestart(server, CLUSTER, clock, timeline)
   await showCachedRead(server, CLUSTER, clock, timeline)

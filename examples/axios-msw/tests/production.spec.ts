@@ -5,13 +5,13 @@ import { createHttp } from '../src/http.ts'
 import { addSetting, listSettings } from '../src/settings.ts'
 import { backendURL } from './backend.ts'
 import { balancerURL, fastReplica, slowReplica } from './replicas.ts'
-import { baseURL, laggingServer, laggingURL, server } from './server.ts'
+import { baseURL, server } from './server.ts'
 
 const plainHttp = axios.create({ baseURL })
 
 vi.setConfig({ testTimeout: 60_000 })
 beforeEach(() => server.reset())
-afterAll(() => Promise.all([server, laggingServer, fastReplica, slowReplica].map((each) => each.close())))
+afterAll(() => Promise.all([server, fastReplica, slowReplica].map((each) => each.close())))
 
 test('a throttled burst loses no create', async () => {
   async function countStored(http: AxiosInstance, prefix: string): Promise<number> {
@@ -26,20 +26,18 @@ test('a throttled burst loses no create', async () => {
 })
 
 test('a consistent list succeeds under a steady lag', async () => {
-  const plain = axios.create({ baseURL: laggingURL })
-  await laggingServer.ready()
-  laggingServer.control.lag(2500)
-  await addSetting(plain, 'theme')
+  server.control.lag(2500)
+  await addSetting(plainHttp, 'theme')
   // Without another writer, the cache would catch up, and any retry would succeed.
   const secret = { apiVersion: 'v1', kind: 'Secret', metadata: { generateName: 'other-' } }
-  const writer = setInterval(() => void laggingServer.load(secret), 50)
+  const writer = setInterval(() => void server.load(secret), 50)
   onTestFinished(() => clearInterval(writer))
 
-  await expect(listSettings(plain)).rejects.toMatchObject({ response: { status: 429 } })
+  await expect(listSettings(plainHttp)).rejects.toMatchObject({ response: { status: 429 } })
   await new Promise((resolve) => setTimeout(resolve, 1000)) // as Retry-After asks
-  await expect(listSettings(plain)).rejects.toMatchObject({ response: { status: 429 } })
+  await expect(listSettings(plainHttp)).rejects.toMatchObject({ response: { status: 429 } })
 
-  expect(await listSettings(createHttp(laggingURL).http)).toEqual(['theme'])
+  expect(await listSettings(createHttp(baseURL).http)).toEqual(['theme'])
 })
 
 test('a list includes the write, whichever replica receives it', async () => {

@@ -10,15 +10,4 @@ export const server = createKubeServer({
   featureGates: { ConsistentListFromCacheSkipTimeoutFallback: true },
 })
 
-export const laggingURL = 'https://lagging.test'
-
-export const laggingServer = createKubeServer({
-  // A session retries at the version that a 429 names only if that response took a second.
-  tuning: { blockTimeout: 1100 },
-  featureGates: { ConsistentListFromCacheSkipTimeoutFallback: true },
-})
-
-export const handlers = [
-  ...kubeHandlers(server, { baseUrl: baseURL }),
-  ...kubeHandlers(laggingServer, { baseUrl: laggingURL }),
-]
+export const handlers = kubeHandlers(server, { baseUrl: baseURL })

@@ -1,7 +1,7 @@
-import { attachFreshRead, FreshReadSession } from '@freshread/client/axios'
 import { FakeClock } from '@freshread/mock-server'
 import axios from 'axios'
 import { afterAll, beforeEach, expect, test } from 'vitest'
+import { createHttp } from '../src/http.ts'
 import { addSetting, listSettings } from '../src/settings.ts'
 import { baseURL, server } from './server.ts'
 
@@ -11,9 +11,7 @@ const plainHttp = axios.create({ baseURL })
 function withFreshRead() {
   // Only the session gets the fake clock, because MSW delivers requests in real time. `random` removes the jitter.
   const clock = new FakeClock()
-  const session = new FreshReadSession({ clock, random: () => 0 })
-  const http = axios.create({ baseURL })
-  attachFreshRead(http, session)
+  const { http, session } = createHttp(baseURL, { clock, random: () => 0 })
 
   const statuses: number[] = []
   const waits: number[] = []
