@@ -1,9 +1,13 @@
-// Adjusts the released tests that expect an error to print a callback's result.
+// Adjusts the released tests that expect the earlier text of a message.
 import { type ExpectedDifference, since } from './difference.ts'
 
 const SECRET_RESULT = "The error printed a callback's result, which can be a Secret's data."
 
 export const changedMessages: readonly ExpectedDifference[] = [
+  ...since(['v0.7.0', 'v0.7.0'], 'src/session/pin/polls.test.ts', 'message wording', 'The warning has better advice.', [
+    'view.*pinTimeoutMs: Infinity',
+    'fallback.*view',
+  ]),
   ...since(['cf41204', 'v0.6.0'], 'src/controller/[sources/]source-failures.test.ts', 'security fix', SECRET_RESULT, [
     `'"a/b"'`,
     "'a string'",
