@@ -148,7 +148,7 @@ export class HandlerChain {
     await this.#classify(call)
     throwIfInterrupted(signal)
     entry.reason = 'Throttled'
-    return throttle.refusal(call.context)
+    return throttle.refusal(call.context, this.#parts.clock.now())
   }
 
   /** Holds a seat in each throttle during the service time and `respond`, unless the request is aborted first. */

@@ -40,6 +40,32 @@ it.each([0, 7])('sends a retryAfterSeconds of %i', async (retryAfterSeconds) => 
   expect((await server.fetch(PATH)).headers.get('retry-after')).toBe(String(retryAfterSeconds))
 })
 
+it.each([
+  ['stays below three refusals a second', { 0: 2, 1: 2, 2: 2 }, [1, 1, 1]],
+  ['doubles once in each period', { 0: 9, 1: 9, 2: 9, 3: 9, 4: 1 }, [1, 2, 2, 4, 4]],
+  ['falls by one for each rare refusal', { 0: 3, 1: 6, 3: 1, 100: 1, 200: 1, 300: 1, 400: 1 }, [1, 2, 4, 3, 2, 1, 1]],
+  ['stops at 32', { 0: 3, 1: 6, 3: 12, 7: 24, 15: 48, 31: 96, 63: 1 }, [1, 2, 4, 8, 16, 32, 32]],
+])('an adaptive Retry-After %s', async (_, refusalsBySecond, expected) => {
+  const { clock, server, control } = await setup()
+  control.throttle({ concurrency: 0, retryAfterSeconds: 'adaptive' })
+  const start = clock.now()
+  const values: number[] = []
+  for (const [second, length] of Object.entries(refusalsBySecond)) {
+    await clock.step(start + Number(second) * 1000 - clock.now())
+    const responses = await Promise.all(Array.from({ length }, () => server.fetch(PATH)))
+    values.push(...new Set(responses.map(({ headers }) => Number(headers.get('retry-after')))))
+  }
+  expect(values).toEqual(expected)
+})
+
+it('the route accepts an adaptive Retry-After', async () => {
+  const { clock, server, status } = await setup()
+  await status('/_freshread/throttle?concurrency=0&retryAfterSeconds=adaptive', { method: 'POST' })
+  await Promise.all([status(), status(), status()])
+  await clock.step(1000)
+  expect((await server.fetch(PATH)).headers.get('retry-after')).toBe('2')
+})
+
 it('serves as many requests as it has seats, after 50 ms', async () => {
   const { clock, server, control, status, statuses } = await setup()
   control.throttle({ concurrency: 2 })

@@ -5,6 +5,7 @@ import { isUnderHealthPath } from '../../apiserver/endpoints/discovery/health.ts
 import { isLongRunning } from '../../apiserver/filters/request-timeout.ts'
 import { respondText } from '../../apiserver/wire/status.ts'
 import { checkDelay, checkFields } from '../option-checks.ts'
+import { AdaptiveRetryAfter } from './adaptive-retry-after.ts'
 import type { FaultMatch } from './request-fault.ts'
 
 /** Options of `Control.throttle`. */
@@ -13,8 +14,13 @@ export interface ThrottleOptions {
   readonly concurrency: number
   /** How long a request holds its seat before it is served, in milliseconds on the server's clock. Default 50. */
   readonly serviceMs?: number | undefined
-  /** The `Retry-After` header of a refusal. Default 1. */
-  readonly retryAfterSeconds?: number | undefined
+  /**
+   * The `Retry-After` header of a refusal. Default 1.
+   *
+   * With `adaptive`, it starts at 1 and changes as on a real server. It doubles, up to 32, while three or more requests
+   * a second are refused. Below one refusal a second, each refusal lowers it by one. Time alone never lowers it.
+   */
+  readonly retryAfterSeconds?: number | 'adaptive' | undefined
   /** Selects the requests that need a seat. Default: all. */
   readonly match?: FaultMatch | undefined
 }
@@ -23,7 +29,7 @@ export interface ThrottleOptions {
 export class Throttle {
   readonly concurrency: number
   readonly serviceMs: number
-  readonly #retryAfterSeconds: number
+  readonly #retryAfter: number | AdaptiveRetryAfter
   readonly #seats = new Set<symbol>()
 
   /** @throws TypeError if an option is invalid */
@@ -31,11 +37,12 @@ export class Throttle {
     checkFields('throttle', options, ['concurrency', 'serviceMs', 'retryAfterSeconds', 'match'])
     const { concurrency, serviceMs = 50, retryAfterSeconds = 1 } = { ...options }
     checkWholeNumber('concurrency', concurrency)
-    checkWholeNumber('retryAfterSeconds', retryAfterSeconds)
+    if (retryAfterSeconds !== 'adaptive')
+      checkWholeNumber('retryAfterSeconds', retryAfterSeconds, '; it can also be "adaptive"')
     checkDelay('throttle', serviceMs, 'serviceMs')
     this.concurrency = concurrency
     this.serviceMs = serviceMs
-    this.#retryAfterSeconds = retryAfterSeconds
+    this.#retryAfter = retryAfterSeconds === 'adaptive' ? new AdaptiveRetryAfter() : retryAfterSeconds
   }
 
   get isFull(): boolean {
@@ -50,9 +57,11 @@ export class Throttle {
   }
 
   /** The response to a request without a seat (`pkg/server/filters/priority-and-fairness.go: tooManyRequests`). */
-  refusal(context: ResponseContext): KubeResponse {
+  refusal(context: ResponseContext, nowMs: number): KubeResponse {
+    const retryAfter = this.#retryAfter
+    const seconds = typeof retryAfter === 'number' ? retryAfter : retryAfter.recordRefusal(nowMs)
     const response = respondText(context, 429, 'Too many requests, please try again later.\n')
-    return { ...response, headers: { ...response.headers, 'retry-after': String(this.#retryAfterSeconds) } }
+    return { ...response, headers: { ...response.headers, 'retry-after': String(seconds) } }
   }
 }
 
@@ -61,8 +70,8 @@ export function needsSeat(info: RequestInfo): boolean {
   return !isUnderHealthPath(info.path) && (!isLongRunning(info) || info.verb === 'watch')
 }
 
-function checkWholeNumber(name: string, value: number): void {
+function checkWholeNumber(name: string, value: number, remedy = ''): void {
   if (Number.isSafeInteger(value) && value >= 0) return
   const given = typeof value === 'string' ? JSON.stringify(value) : String(value)
-  throw new TypeError(`throttle: ${name} must be a whole number from 0, got ${given}`)
+  throw new TypeError(`throttle: ${name} must be a whole number from 0, got ${given}${remedy}`)
 }

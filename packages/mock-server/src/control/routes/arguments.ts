@@ -72,7 +72,7 @@ export class Arguments {
       ...Object.fromEntries(Object.entries(this.#given).filter(([name]) => !MATCH_FIELDS.includes(name))),
       concurrency: this.needed('concurrency'),
       serviceMs: this.integer('serviceMs'),
-      retryAfterSeconds: this.integer('retryAfterSeconds'),
+      retryAfterSeconds: this.text('retryAfterSeconds') === 'adaptive' ? 'adaptive' : this.integer('retryAfterSeconds'),
       match: this.match(),
     }
   }
