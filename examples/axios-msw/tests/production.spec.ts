@@ -18,11 +18,14 @@ test('a throttled burst loses no create', async () => {
     await Promise.allSettled(Array.from({ length: 20 }, (_, i) => addSetting(http, `${prefix}-${i}`)))
     return (await listSettings(http)).filter((name) => name.startsWith(prefix)).length
   }
-  server.control.throttle({ concurrency: 4, serviceMs: 500, match: { verb: 'create' } })
+  server.control.throttle({ concurrency: 4, serviceMs: 500, retryAfterSeconds: 'adaptive', match: { verb: 'create' } })
 
   expect(await countStored(plainHttp, 'plain')).toBeLessThan(10)
 
-  expect(await countStored(createHttp(baseURL).http, 'fresh')).toBe(20)
+  // Retries alone would store them all too, but the server would first refuse most of them.
+  const { http, session } = createHttp(baseURL, { maxConcurrentWrites: 50 })
+  expect(await countStored(http, 'fresh')).toBe(20)
+  expect(session.stats().throttled).toBeLessThan(12)
 })
 
 test('a consistent list succeeds under a steady lag', async () => {

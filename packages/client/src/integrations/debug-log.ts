@@ -61,7 +61,9 @@ export function attachDebugLog(session: FreshReadSession, log: (line: string) =>
     wait(event) {
       const { request, reason, delayMs } = event
       const action = holds.has(event) ? 'holding the write' : `waiting ${Math.round(delayMs)} ms`
-      write(request, `${action}: ${details.get(request) ?? EXPLANATIONS[reason]}`)
+      const isLimited = holds.has(event) && reason === 'throttled'
+      const cause = isLimited ? 'too many writes are in flight' : (details.get(request) ?? EXPLANATIONS[reason])
+      write(request, `${action}: ${cause}`)
       if (holds.has(event)) heldSince.set(request, monotonicNow(session.options.clock))
     },
     unpin: ({ request, reason }) => write(request, `dropping the pin: ${EXPLANATIONS[reason]}`),

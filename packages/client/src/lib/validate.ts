@@ -120,7 +120,7 @@ const LOOKALIKES: ReadonlyMap<string, string> = /* @__PURE__ */ new Map([
   ['timeoutMs', 'pass it to a KubeClient, or use the timeout of your HTTP client'],
 ])
 
-const SESSION_OPTIONS: readonly string[] = ['plainReads', 'retryBudget']
+const SESSION_OPTIONS: readonly string[] = ['plainReads', 'retryBudget', 'maxConcurrentWrites']
 
 /** Returns advice for an unknown option: where it belongs, the closest valid name, or the list of valid names. */
 export function suggest(unknown: string, names: readonly string[]): string {

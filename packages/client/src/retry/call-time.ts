@@ -13,6 +13,8 @@ export const MAX_EXTRA_DELAY_MS = 60_000
  * Retry-After could keep extending the limit. kube-apiserver reaches its longest Retry-After within this period.
  */
 const EXTENSION_PERIOD_MS = 120_000
+/** The share of a timeout after which a call stops waiting, so that its caller gets the last response instead. */
+const USABLE_TIMEOUT = 0.9
 
 /** How much time one call has. All times are in milliseconds from its start, and may be infinite. */
 export interface CallBudget {
@@ -38,9 +40,9 @@ export type TimeLimit = 'timeoutMs' | 'maxWaitMs' | 'waitForServerMs'
 
 /** Tracks the elapsed time and the time limits of one call. Only this class changes those limits. */
 export class CallTime {
-  readonly start: Instant
+  start: Instant
   /** The budget before any failure. */
-  readonly initial: CallBudget
+  initial: CallBudget
   readonly #options: TimeOptions & { readonly clock: Clock }
   #budget: CallBudget
 
@@ -89,6 +91,23 @@ export class CallTime {
     return { budget: this.#budget, elapsedMs }
   }
 
+  /** Gives a throttled call the whole extension period. Returns whether that adds any time. */
+  extendFully(retryAfterMs: number): boolean {
+    const { budget, elapsedMs } = this
+    const maxWaitMs = Math.min(EXTENSION_PERIOD_MS, USABLE_TIMEOUT * budget.timeoutMs)
+    if (!mayExtend(retryAfterMs, budget, elapsedMs) || maxWaitMs <= Math.max(budget.maxWaitMs, elapsedMs)) return false
+    this.#budget = { ...budget, maxWaitMs }
+    return true
+  }
+
+  /** Excludes a wait before the first attempt from every limit but the caller's timeout. */
+  postponeStart(ms: number): void {
+    const timeoutMs = this.initial.timeoutMs - ms
+    this.start = { wall: this.start.wall + ms, monotonic: this.start.monotonic + ms }
+    this.initial = { ...this.initial, timeoutMs }
+    this.#budget = { ...this.#budget, timeoutMs }
+  }
+
   /**
    * Restarts the `maxWaitMs` countdown after an outage, because the server's caches may need time to initialize. An
    * explicitly set `maxWaitMs` is not restarted.
@@ -102,7 +121,7 @@ export class CallTime {
   /** Stops waiting for the server at 90% of the timeout, so the caller gets the last response, not a timeout error. */
   endBeforeTimeout(): void {
     const { waitForServerMs, timeoutMs } = this.#budget
-    this.#budget = { ...this.#budget, waitForServerMs: Math.min(waitForServerMs, 0.9 * timeoutMs) }
+    this.#budget = { ...this.#budget, waitForServerMs: Math.min(waitForServerMs, USABLE_TIMEOUT * timeoutMs) }
   }
 }
 
@@ -123,10 +142,15 @@ export function budgetOf(options: TimeOptions, signal: AbortSignal | undefined, 
   }
 }
 
+/** Whether a 429 may extend a call's `maxWaitMs`. It never extends one that the application has set. */
+function mayExtend(retryAfterMs: number, budget: CallBudget, elapsedMs: number): boolean {
+  return budget.extendsAboveMs < Infinity && retryAfterMs <= MAX_EXTRA_DELAY_MS && elapsedMs <= EXTENSION_PERIOD_MS
+}
+
 /** Extends a default `maxWaitMs` to allow one more retry whenever a 429 asks for a longer delay than before. */
 function extendForRetryAfter(retryAfterMs: number, budget: CallBudget, elapsedMs: number): CallBudget {
   const isLonger = retryAfterMs > budget.extendsAboveMs
-  if (!isLonger || retryAfterMs > MAX_EXTRA_DELAY_MS || elapsedMs > EXTENSION_PERIOD_MS) return budget
+  if (!isLonger || !mayExtend(retryAfterMs, budget, elapsedMs)) return budget
   const dueMs = elapsedMs + retryAfterMs
   // Add time for the jitter and the queue, but leave part of the caller's timeout for the attempt itself.
   const spareMs = Math.min(retryAfterMs * 0.75, (budget.timeoutMs - dueMs) / 2)

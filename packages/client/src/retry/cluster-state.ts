@@ -9,10 +9,12 @@ import type { RetryBudget } from './budget.ts'
 import { Doubt, ROUND_MS } from './doubt.ts'
 import { ProbeQueue } from './probe-queue.ts'
 import { START_UP_MS } from './start-up.ts'
+import { WriteLimit } from './write-limit.ts'
 import { WriteQueue } from './write-queue.ts'
 
 const MAX_CLUSTERS = 1000
 const MAX_GROUPS = 1000
+const MAX_IDENTITIES = 1000
 const REPORT_AFTER_MS = 5000
 /** The longest gap between two failures of the same outage. It allows for a 30-second connection timeout. */
 const MAX_GAP_MS = 45_000
@@ -32,6 +34,7 @@ export class ClusterState {
   /** Paces retries during an outage. It is created when the first call waits for the server. */
   queue: ProbeQueue | undefined
   readonly #groups = new LruMap<Doubt>(MAX_GROUPS)
+  readonly #writeLimits = new LruMap<WriteLimit>(MAX_IDENTITIES)
   #failures: Failures | undefined
   #unreachableAt = -Infinity
   /** When the server first responded again after being unreachable. */
@@ -43,6 +46,11 @@ export class ClusterState {
    */
   doubtOfGroup(group: string): Doubt {
     return this.#groups.get(group) ?? this.#groups.set(group, new Doubt())
+  }
+
+  /** Each identity has its own limit, because the server may throttle one user and not the others. */
+  writeLimitOf(identity: string, clock: Clock): WriteLimit {
+    return this.#writeLimits.get(identity) ?? this.#writeLimits.set(identity, new WriteLimit(clock))
   }
 
   queueOn(clock: Clock): ProbeQueue {

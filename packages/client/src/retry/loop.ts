@@ -6,6 +6,7 @@
 // - `refusals.ts` and `unsent.ts` prove that a write had no effect. Other writes are resent only if `idempotent`.
 // - `call-time.ts` tracks the time limits of one call.
 // - `traffic-control.ts` has the shared state: the retry budget, the queues that pace retries, and the cluster's state.
+// - `write-limit.ts` limits the writes in flight, for `maxConcurrentWrites`.
 //
 // A probe is a request that tests whether a server or its cache has recovered, while other requests wait or avoid it.
 //
@@ -118,6 +119,9 @@ export class RetryLoop<T extends AttemptResponse> {
       this.#isOutOfBudget = true
       step = waitFor(hiddenMs, timing, 'resource')
     }
+    // Extend the time only now, so that a read drops its pin as it would without the extension.
+    if (!override && step.action === 'give-up' && step.reason === 'deadline' && traffic.extendIfAdvancing(failed))
+      step = traffic.charge(nextDelay(rule, state, { ...timing, budget: time.budget }))
     request.onFailure(failed, step, override !== undefined)
     if (step.action === 'wait') this.#retries[failed.outcome.kind] = earlier + 1
     return step

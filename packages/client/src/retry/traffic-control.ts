@@ -144,7 +144,20 @@ export class TrafficControl {
     }
     // Every call gets at least one retry. A first retry that is still queued at `endMs` is sent anyway.
     const endMs = isFirstRetry ? Math.min(maxWaitMs, timeoutMs - SLOW_MS) : maxWaitMs
-    return pacing !== 'resource' || (await this.#enqueue(pacing, endMs, signal)) || isFirstRetry
+    if (pacing !== 'resource' || (await this.#enqueue(pacing, endMs, signal)) || isFirstRetry) return true
+    return this.extendIfAdvancing(failed) && this.#enqueue(pacing, this.#time.budget.maxWaitMs, signal)
+  }
+
+  /**
+   * Gives more time to a call that is about to give up on a 429, if a retry in its queue has succeeded since the call
+   * began. Returns whether it has done so.
+   */
+  extendIfAdvancing({ outcome, facts }: AttemptResponse): boolean {
+    const { retryBudget, cluster, resource, clock } = this.#destination
+    const retryAfterMs = outcome.hintMs ?? facts.hiddenRetryAfterMs
+    if (outcome.kind !== 'throttled' || retryAfterMs === undefined) return false
+    const { succeededAt = -Infinity } = retryBudget.queueFor(cluster, resource, clock)
+    return succeededAt > this.#time.start.monotonic && this.#time.extendFully(retryAfterMs)
   }
 
   async #enqueue(pacing: Pacing, endMs: number, signal: AbortSignal | undefined, status = 0): Promise<boolean> {

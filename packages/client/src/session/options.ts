@@ -193,7 +193,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    *
    * A call's own `timeoutMs` replaces this limit. If you set neither, throttling can extend the 30 seconds: whenever a
    * 429 asks for a longer delay than before, the call gets one more retry. This applies to delays of up to a minute,
-   * during the first two minutes of the call. A 429 without `Retry-After` is retried at most ten times.
+   * during the first two minutes of the call. If another retry for the same resource has succeeded meanwhile, a throttled
+   * call gets those whole two minutes, or 90% of its timeout. A 429 without `Retry-After` is retried at most ten times.
    *
    * `Retry-After` can give seconds or a date. If it has several values, the longest applies. An invalid value counts as
    * one second.
@@ -257,6 +258,23 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * @see `docs/client/restarts.md`
    */
   readonly waitForServerMs?: number
+  /**
+   * The most writes in flight for each cluster and identity. Set it for a bulk job, so that the server refuses few
+   * requests and stays usable for others. Default: no limit, even with `resilient`.
+   *
+   * The actual limit starts at four, and grows with each success while writes wait. A throttling 429 halves it, and it
+   * then grows by one a second. Other writes wait in call order, and retries go first.
+   *
+   * - A signal or a `timeoutMs` covers the wait. `maxWaitMs` and `waitForServerMs` start after it.
+   * - Sessions that set this option and share a retry budget share the limit.
+   * - The session recognizes an identity by its `Authorization` and impersonation headers, and remembers the last 1,000.
+   * - Writes of Leases, reviews, token requests, proxied requests and the opening of a stream never wait.
+   * - Neither does a write that a transport or a `headers` function makes for another request. A browser cannot always
+   *   recognize such a write, so send it through another session there.
+   *
+   * @see `docs/client/retries.md#bulk-jobs`
+   */
+  readonly maxConcurrentWrites?: number
   /** Limits the retries of failures without `Retry-After`. `false` removes the limit. Default: a budget per session. */
   readonly retryBudget?: RetryBudget | RetryBudgetOptions | false
   /**
@@ -318,7 +336,11 @@ export interface SessionOptions extends DeprecatedSessionOptions {
 }
 
 /** The type of `session.options`: every option with its default filled in. */
-export interface ResolvedOptions extends Required<Omit<SessionOptions, 'servers' | 'resilient' | 'waitForVersion'>> {
+export interface ResolvedOptions extends Required<
+  Omit<SessionOptions, 'servers' | 'resilient' | 'waitForVersion' | 'maxConcurrentWrites'>
+> {
+  /** Present only if the option was passed to the session. */
+  readonly maxConcurrentWrites?: number
   /** Present only if the option was passed to the session. */
   readonly resilient?: boolean
   /** Present only if the option was passed to the session. */
@@ -363,13 +385,19 @@ const DEFAULTS: Omit<Settings, 'servers' | 'retryBudget' | keyof ResilientDefaul
 const isObject = (value: unknown): value is object => typeof value === 'object' && value !== null
 
 /** The options that determine what a session tracks and where it reports. One request cannot change them. */
-export const SESSION_ONLY_RULES: Rules<Pick<SessionOptions, 'servers' | 'cluster' | 'maxObjects' | 'warn'>> = {
+export const SESSION_ONLY_RULES: Rules<
+  Pick<SessionOptions, 'servers' | 'cluster' | 'maxObjects' | 'maxConcurrentWrites' | 'warn'>
+> = {
   servers: {
     expected: 'an array or record of URLs',
     test: (value) => isObject(value) && Object.values(value).every((url: string) => URL.canParse(url, baseUrl())),
   },
   cluster: ofType('function'),
   maxObjects: atLeast(0),
+  maxConcurrentWrites: {
+    expected: 'a whole number, 1 or more',
+    test: (value) => typeof value === 'number' && value >= 1 && Math.floor(value) === value,
+  },
   warn: ofType('function'),
 }
 

@@ -6,7 +6,7 @@ import { knownServersOf } from './known-servers.ts'
 import { type RequestOptions, type Settings, overrideSettings } from './options.ts'
 import type { Call, Route } from './request/call.ts'
 import { DoubtfulWrites } from './request/write/doubtful-writes.ts'
-import { roleOf } from './request/nested-requests.ts'
+import { expectNestedRequests, roleOf } from './request/nested-requests.ts'
 import { ReadCall, type ReadContext } from './request/read/read-call.ts'
 import { SharedReads } from './request/read/shared-reads.ts'
 import { WriteCall, type WriteContext } from './request/write/write-call.ts'
@@ -27,6 +27,7 @@ export class SessionCore {
   /** @param session the public object, which emits the events and identifies the session */
   constructor(session: SessionEmitter & WarningSession, settings: Settings) {
     this.settings = settings
+    if (settings.maxConcurrentWrites) expectNestedRequests()
     this.context = {
       tracker: new VersionTracker(settings.maxObjects, session),
       events: session,

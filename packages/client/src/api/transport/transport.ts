@@ -148,9 +148,9 @@ export class Transport {
   }
 
   async request(request: KubeRequest, options: CallOptions, countsSilence = false): Promise<object> {
-    // `close()` aborts this request only if the client owns its connections, or if the request may wait for the server.
+    // `close()` aborts this request only if the client owns its connections, or if the request may wait to be sent.
     const call =
-      this.link.ownsConnections || this.#waitsForServer(options) ? this.lifetime.follow(options.signal) : undefined
+      this.link.ownsConnections || this.#mayBeHeld(options) ? this.lifetime.follow(options.signal) : undefined
     try {
       return await this.#send(this.#http, request, options, { call, isWhole: true, countsSilence, read: objectOf })
     } finally {
@@ -204,7 +204,7 @@ export class Transport {
     const url = link.baseURL + requestTarget(request)
     const freshRead = this.#checkCall(request, options)
     const reading = { request: { ...request, method }, isWhole, maxBytes: link.maxResponseBytes }
-    const passesSignal = mayPassSignal(link, http, options) || (isCustomized(session) && this.#waitsForServer(options))
+    const passesSignal = mayPassSignal(link, http, options) || (isCustomized(session) && this.#mayBeHeld(options))
 
     const send = async (signal: AbortSignal | undefined, onProgress?: () => void): Promise<T> => {
       const body = request.body === undefined ? undefined : await encodeBody(this, request, signal)
@@ -234,6 +234,10 @@ export class Transport {
       const couldWait = triesOf(error)?.at(-1)?.outcome === 'unavailable' && (options.idempotent || !doubtOf(error))
       throw isUnset && couldWait && !options.signal?.aborted && !isClientClosed(error) ? withOutageRemedy(error) : error
     })
+  }
+
+  #mayBeHeld(options: CallOptions): boolean {
+    return this.#waitsForServer(options) || !!this.settings.maxConcurrentWrites
   }
 
   #waitsForServer({ waitForServerMs }: CallOptions): boolean {

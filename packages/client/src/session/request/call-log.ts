@@ -80,9 +80,9 @@ export class CallLog {
     this.#outputs.events.emit('unpin', event)
   }
 
-  /** Emits `wait` for a write that is held until the server is up. `delayMs` is 0, because the delay is unknown. */
-  held(): void {
-    const event = { request: this.request, attempt: this.#attempt + 1, reason: 'unavailable', delayMs: 0 } as const
+  /** Emits `wait` for a write that waits for the server or for a place. `delayMs` is 0, because it is unknown. */
+  held(reason: 'unavailable' | 'throttled'): void {
+    const event = { request: this.request, attempt: this.#attempt + 1, reason, delayMs: 0 }
     holds.add(event)
     this.#outputs.events.emit('wait', event)
   }

@@ -47,6 +47,9 @@ class SynchronousStorage implements ContextStorage {
   }
 }
 
+/** Stands for a request that is still being prepared. No other request matches it. */
+const UNSENT: Outgoing = { session: {}, method: '', url: '' }
+
 const tracking = sharedState<{ storage?: ContextStorage }>('nestedRequests', () => ({}))
 
 /**
@@ -70,6 +73,16 @@ export async function trackOutgoing<T>(outgoing: Outgoing, send: () => Promise<T
   } finally {
     context.length = 0
   }
+}
+
+/** Calls an application's `headers` function, so that {@link isForAnotherRequest} recognizes its requests. */
+export function trackPreparation<T>(prepare: () => T | Promise<T>): Promise<T> {
+  return tracking.storage ? trackOutgoing(UNSENT, async () => prepare()) : Promise.resolve(prepare())
+}
+
+/** Whether the caller is a transport or a `headers` function that another request is waiting for. */
+export function isForAnotherRequest(): boolean {
+  return !!tracking.storage?.getStore()?.length
 }
 
 /**

@@ -1,5 +1,6 @@
 import { ownError } from '../../../lib/caller-stack.ts'
 import { abortable } from '../../../lib/deadline.ts'
+import { trackPreparation } from '../../../session/request/nested-requests.ts'
 import { addImpersonationHeader, isImpersonationHeader } from './identity-headers.ts'
 import { KubeError } from '../../kube-error.ts'
 
@@ -82,7 +83,12 @@ export class HeaderSource {
 
   async #load(provider: HeadersProvider, signal: AbortSignal | undefined): Promise<Record<string, string>> {
     signal?.throwIfAborted()
-    this.#latest = toRecord(await abortable(Promise.resolve(provider({ refresh: false, signal })), signal))
+    this.#latest = toRecord(
+      await abortable(
+        trackPreparation(() => provider({ refresh: false, signal })),
+        signal,
+      ),
+    )
     return this.#latest
   }
 
@@ -100,7 +106,7 @@ export class HeaderSource {
   }
 
   #refresh(provider: HeadersProvider, rejected: Record<string, string>): Promise<HeaderValues> {
-    const start = async (): Promise<HeaderValues> => provider({ refresh: true })
+    const start = async (): Promise<HeaderValues> => trackPreparation(() => provider({ refresh: true }))
     // A provider may serve several users, so only requests with the same token share a refresh.
     if (!rejected['authorization']) return start()
     const key = JSON.stringify(rejected)

@@ -1,5 +1,5 @@
 import { jsonOf } from '../../../lib/platform.ts'
-import { isUnstoredSubresource } from '../../../protocol/request-path.ts'
+import { type RequestInfo, isUnstoredSubresource } from '../../../protocol/request-path.ts'
 import type { Answered } from '../../exchange.ts'
 import type { AttemptInput } from '../attempt.ts'
 
@@ -7,10 +7,13 @@ type Write = Pick<AttemptInput<Answered>, 'request' | 'exchange'>
 
 /** Whether a write is a dry run or a review, such as a TokenReview, neither of which the server stores. */
 export function storesNothing(write: Write): boolean {
-  const { group, resource } = write.request
   // A proxied request is never a dry run, because the application behind the proxy need not honour `dryRun`.
   if (isUnstoredSubresource(write.request)) return false
-  return (/^auth(entication|orization)\./.test(group) && resource.endsWith('reviews')) || isDryRun(write)
+  return isReview(write.request) || isDryRun(write)
+}
+
+export function isReview({ group, resource }: RequestInfo): boolean {
+  return /^auth(entication|orization)\./.test(group) && resource.endsWith('reviews')
 }
 
 export function isDryRun({ request, exchange }: Write): boolean {

@@ -74,10 +74,14 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
    */
   static of<A extends Answered>(write: Write<A>, observer: AvailabilityObserver): HeldWrite<A> | undefined {
     const queue = write.traffic.state.heldWrites
-    const mayWait = write.time.initial.waitForServerMs > 0 && write.exchange.sendGet
-    const mustWait = mayWait && (observer.scopeInDoubt || (!queue.isEmpty && queue.nextOf(flowOf(write))))
+    const mustWait = mayWait(write) && (observer.scopeInDoubt || (!queue.isEmpty && queue.nextOf(flowOf(write))))
     const url = mustWait && probeUrl(write)
     return url ? new HeldWrite(write, observer, url) : undefined
+  }
+
+  /** Whether {@link of} would hold the write because of an outage, and not only to keep the order of writes. */
+  static isDue(write: Write<Answered>, observer: AvailabilityObserver): boolean {
+    return mayWait(write) && !!observer.scopeInDoubt && !!probeUrl(write)
   }
 
   private constructor(write: Write<A>, observer: AvailabilityObserver, url: string) {
@@ -276,9 +280,18 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   }
 }
 
-/** Identifies a write's API group and user. Credentials that the session cannot see count as one user. */
-function flowOf({ request, exchange: { headers } }: Write<Answered>): string {
-  return JSON.stringify([request.group, headers && IDENTITY_HEADERS.map((name) => headerValue(headers, name))])
+function mayWait({ time, exchange }: Write<Answered>): boolean {
+  return time.initial.waitForServerMs > 0 && !!exchange.sendGet
+}
+
+/** Identifies a write's API group and user. */
+function flowOf({ request, exchange }: Write<Answered>): string {
+  return `${request.group} ${identityOf(exchange)}`
+}
+
+/** Identifies a request's user. Credentials that the session cannot see count as one user. */
+export function identityOf({ headers }: Write<Answered>['exchange']): string {
+  return JSON.stringify(IDENTITY_HEADERS.map((name) => (headers ? headerValue(headers, name) : '')))
 }
 
 /** The result of a probe that got no response. It counts as a network error, not as the caller's own timeout. */

@@ -2,6 +2,7 @@
 //
 // 1. `execute` starts the loop.
 // 2. `attempt` sends the write. With `resilient`, it first holds the write back while the cluster may be down.
+//    With `maxConcurrentWrites`, it then waits for a place.
 // 3. After a failure, `describeFailure` says whether the write is known to have had no effect, so that the policy may repeat it.
 // 4. `execute` records the write's version, or that its effect is in doubt.
 import { nextSequence } from '../../../lib/sequence.ts'
@@ -19,6 +20,7 @@ import { Call, type CallContext, type CallResult, type Route } from '../call.ts'
 import type { DoubtfulWrites } from './doubtful-writes.ts'
 import { storesNothing } from './dry-run.ts'
 import { HeldWrite } from './held-write.ts'
+import { LimitedWrite } from './limited-write.ts'
 import { trackOutgoing } from '../nested-requests.ts'
 import { observeWrite } from './observe-write.ts'
 import { hadNoEffect, hidesEffect, refusalOf } from './write-effect.ts'
@@ -30,6 +32,7 @@ export interface WriteContext extends CallContext {
 export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   /** The order of this call. Writes that were held back during an outage are sent in this order. */
   readonly sequence: number = nextSequence()
+  readonly #limited = LimitedWrite.of(this)
   /** The latest finished attempt that may have taken effect. */
   #doubtfulAttempt: Attempt<A> | undefined
   #recordedStatus: number | undefined
@@ -65,17 +68,36 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   }
 
   async attempt(): Promise<Attempt<A>> {
-    const { exchange, log } = this
     const isStored = !!this.availability && !storesNothing(this)
     const held = isStored ? HeldWrite.of<A>(this, this.availability!) : undefined
     try {
       const failedProbe = held && (await this.#waitUntilReleased(held))
       if (failedProbe) return failedProbe
     } finally {
-      // Do not await between here and the send, or another write could overtake this one.
+      // Do not await between here and the send or the limit's queue, or another write could overtake this one.
       held?.leave()
     }
+    return this.#limited ? this.#sendWithinLimit(this.#limited, isStored) : this.#send(isStored)
+  }
 
+  async #sendWithinLimit(limited: LimitedWrite, isStored: boolean): Promise<Attempt<A>> {
+    const freePlace = limited.tryAcquire()
+    const place = freePlace ?? (await limited.acquire())
+    let result: Attempt<A> | undefined
+    try {
+      checkTerms(this.signal)
+      this.signal?.throwIfAborted()
+      // If an outage has begun during the wait, give up the place, and start over as a held write.
+      const mustHold = !freePlace && isStored && HeldWrite.isDue(this, this.availability!)
+      if (!mustHold) result = await this.#send(isStored)
+    } finally {
+      place.release(result)
+    }
+    return result ?? this.attempt()
+  }
+
+  async #send(isStored: boolean): Promise<Attempt<A>> {
+    const { exchange, log } = this
     const stopWatching = watchForRepeats(exchange.method, this.url)
     let repeat: Repeat | undefined
     try {
@@ -108,7 +130,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   /** Holds the write until it may be sent. If its time runs out first, resolves to its probe's failure. */
   async #waitUntilReleased(held: HeldWrite<A>): Promise<Attempt<A> | undefined> {
     this.warnOfApplicationRoute('holding back')
-    this.log.held()
+    this.log.held('unavailable')
     const startMs = this.time.elapsedMs
     const released = held.wait((probe) => {
       this.traffic.recordResult(probe)
