@@ -34,7 +34,7 @@ export const CONTENDERS: Readonly<Record<string, (target: Target) => Contender>>
   'client-node': (target) => counting(overClientNode(target)),
 }
 
-function freshRead(target: Target, options: SessionOptions): Contender {
+export function freshRead(target: Target, options: SessionOptions): Contender {
   const session = new FreshReadSession(options)
   const kube = connectTo(target, session)
   return {

@@ -17,12 +17,21 @@ import (
 )
 
 var requests, failures atomic.Int64
+var highestRetryAfter int
+var lock sync.Mutex
 
 type counting struct{ inner http.RoundTripper }
 
 func (c counting) RoundTrip(request *http.Request) (*http.Response, error) {
 	requests.Add(1)
-	return c.inner.RoundTrip(request)
+	response, err := c.inner.RoundTrip(request)
+	if err == nil {
+		seconds, _ := strconv.Atoi(response.Header.Get("Retry-After"))
+		lock.Lock()
+		highestRetryAfter = max(highestRetryAfter, seconds)
+		lock.Unlock()
+	}
+	return response, err
 }
 
 func main() {
@@ -47,5 +56,5 @@ func main() {
 		})
 	}
 	group.Wait()
-	fmt.Printf(`{"failures":%d,"requests":%d}`, failures.Load(), requests.Load())
+	fmt.Printf(`{"failures":%d,"requests":%d,"highestRetryAfter":%d}`, failures.Load(), requests.Load(), highestRetryAfter)
 }
