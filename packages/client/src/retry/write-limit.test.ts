@@ -238,7 +238,7 @@ it('keeps its maximum, the order and its places under any failures and aborts', 
         peak = Math.max(peak, ++inFlight)
         await delay(clock, all[index]!.latencyMs, signal).finally(() => inFlight--)
         if (result === 'throw') throw new Error('Broken transport')
-        return result === 429 ? refusal(1) : Response.json({}, { status: result })
+        return result === 429 ? refusal(1) : Response.json({}, { status: Number(result) })
       }
       const kube = new KubeClient({ ...link, fetch })
       const calls = all.map(async ({ startMs, timeoutMs }, index) => {
