@@ -183,6 +183,14 @@ describe('a waiting write', () => {
     expect(clock.pendingTimers).toBe(0)
   })
 
+  it.each([false, true])('times out unsent with the rest of its burst, with resilient: %s', async (resilient) => {
+    const { clock, names, write } = setup(1, { resilient })
+    const failures = [0, 1, 2].map((ms) => delay(clock, ms).then(() => write(ms, { timeoutMs: 500 })))
+    await clock.step(502)
+    expect(names()).toEqual(['0'])
+    expect((await failures[2]).message).toContain('still waiting for "maxConcurrentWrites"')
+  })
+
   it('is reported, and has its whole maxWaitMs afterwards', async () => {
     const { clock, burst, session, respond, write } = setup(1, { maxWaitMs: 6000 })
     const waits: object[] = []

@@ -266,6 +266,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * then grows by one a second. Other writes wait in call order, and retries go first.
    *
    * - A signal or a `timeoutMs` covers the wait. `maxWaitMs` and `waitForServerMs` start after it.
+   * - A write that has waited is not sent in the last 50 ms of its `timeoutMs`.
    * - Sessions that set this option and share a retry budget share the limit.
    * - The session recognizes an identity by its `Authorization` and impersonation headers, and remembers the last 1,000.
    * - Writes of Leases, reviews, token requests, proxied requests and the opening of a stream never wait.

@@ -13,7 +13,7 @@ import type { FaultMatch, RequestFault, StatusFault } from './faults/request-fau
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { FaultResponse } from './faults/fault-response.ts'
 import { checkDelay, checkFields } from './option-checks.ts'
-import type { ThrottleOptions } from './faults/throttle.ts'
+import type { ThrottleArgument } from './faults/throttle.ts'
 import type { Outages } from './faults/outages.ts'
 import type { Stage } from './faults/fault-points.ts'
 import { applySchedule, type ScheduleActors, type Replica } from './faults/schedule-control.ts'
@@ -247,7 +247,7 @@ export interface Control {
    * @throws TypeError if an option is invalid
    * @throws Error if the server belongs to `explore()`
    */
-  throttle(options: ThrottleOptions): () => void
+  throttle(options: ThrottleArgument): () => void
   /** Removes all injected failures, latency and throttles, and ends any outage. */
   clearFaults(): void
   /**

@@ -12,7 +12,7 @@ import { isOptionalRead, isProbe } from './optional-reads.ts'
 import { filterProblems, suggestion, VERBS, type FieldTypes } from '../filter-check.ts'
 import { checkFate, isRead, type FaultMatch, type RequestFault } from './request-fault.ts'
 import { checkDelay } from '../option-checks.ts'
-import { needsSeat, Throttle, type ThrottleOptions } from './throttle.ts'
+import { needsSeat, Throttle, type ThrottleArgument } from './throttle.ts'
 
 /**
  * Returns a response in place of the server's, or `undefined` to let the request through. `failNext` accepts a
@@ -260,7 +260,7 @@ export class Faults {
    *
    * @throws TypeError if an option is invalid
    */
-  throttle(options: ThrottleOptions): () => void {
+  throttle(options: ThrottleArgument): () => void {
     const throttle = new Throttle(options)
     const { match } = options
     this.#checkMatch('throttle', match)

@@ -14,6 +14,14 @@ export interface ThrottleOptions {
   readonly concurrency: number
   /** How long a request holds its seat before it is served, in milliseconds on the server's clock. Default 50. */
   readonly serviceMs?: number | undefined
+  /** The `Retry-After` header of a refusal. Default 1. `Control.throttle` also accepts `'adaptive'`. */
+  readonly retryAfterSeconds?: number | undefined
+  /** Selects the requests that need a seat. Default: all. */
+  readonly match?: FaultMatch | undefined
+}
+
+/** The argument of `Control.throttle`. It is a separate type, because programs compute with the numbers in `ThrottleOptions`. */
+export interface ThrottleArgument extends Omit<ThrottleOptions, 'retryAfterSeconds'> {
   /**
    * The `Retry-After` header of a refusal. Default 1.
    *
@@ -21,8 +29,6 @@ export interface ThrottleOptions {
    * a second are refused. Below one refusal a second, each refusal lowers it by one. Time alone never lowers it.
    */
   readonly retryAfterSeconds?: number | 'adaptive' | undefined
-  /** Selects the requests that need a seat. Default: all. */
-  readonly match?: FaultMatch | undefined
 }
 
 /** A limit on concurrent requests, like a priority level of API Priority and Fairness that has no queue. */
@@ -33,7 +39,7 @@ export class Throttle {
   readonly #seats = new Set<symbol>()
 
   /** @throws TypeError if an option is invalid */
-  constructor(options: ThrottleOptions) {
+  constructor(options: ThrottleArgument) {
     checkFields('throttle', options, ['concurrency', 'serviceMs', 'retryAfterSeconds', 'match'])
     const { concurrency, serviceMs = 50, retryAfterSeconds = 1 } = { ...options }
     checkWholeNumber('concurrency', concurrency)

@@ -3,7 +3,7 @@ import type { KubeRequest } from '../../apiserver/wire/message.ts'
 import { firstValue, parseQuery } from '../../apiserver/wire/query.ts'
 import { MATCH_FIELDS } from '../faults/faults.ts'
 import type { FaultMatch, StatusFault } from '../faults/request-fault.ts'
-import type { ThrottleOptions } from '../faults/throttle.ts'
+import type { ThrottleArgument } from '../faults/throttle.ts'
 
 /** The arguments of a control request, from its query or its JSON body. */
 export class Arguments {
@@ -67,7 +67,7 @@ export class Arguments {
   }
 
   /** Returns the options of a throttle. They include any unknown arguments, so that the method can reject them. */
-  throttle(): ThrottleOptions {
+  throttle(): ThrottleArgument {
     return {
       ...Object.fromEntries(Object.entries(this.#given).filter(([name]) => !MATCH_FIELDS.includes(name))),
       concurrency: this.needed('concurrency'),

@@ -1,4 +1,6 @@
 // Applies `maxConcurrentWrites` to one write. `retry/write-limit.ts` has the limit itself.
+import { delay } from '../../../lib/clock.ts'
+import { deadlineOf } from '../../../lib/deadline.ts'
 import { digest } from '../../../lib/digest.ts'
 import { type RequestInfo, isUnstoredSubresource } from '../../../protocol/request-path.ts'
 import type { Place, WriteLimit } from '../../../retry/write-limit.ts'
@@ -8,10 +10,14 @@ import { isForAnotherRequest } from '../nested-requests.ts'
 import { isReview } from './dry-run.ts'
 import { identityOf } from './held-write.ts'
 
+/** A write that has waited is not sent this close to its timeout. */
+const MIN_TIME_LEFT_MS = 50
+
 export class LimitedWrite {
   readonly #write: Call<Answered>
   readonly #limit: WriteLimit
   readonly #max: number
+  #isWaiting = false
 
   /** Returns `undefined` if no limit applies. Call it as the write starts, while its async context is the caller's. */
   static of(write: Call<Answered>): LimitedWrite | undefined {
@@ -33,17 +39,39 @@ export class LimitedWrite {
 
   /** Waits for a place, and reports that wait. */
   async acquire(): Promise<Place> {
-    const { log, time, context, signal } = this.#write
+    const { log, time, context } = this.#write
     const isRetry = log.tries.length > 0
     const startedAt = time.now
     log.held('throttled')
+    this.#isWaiting = true
     try {
-      return await this.#limit.acquire(this.#max, isRetry, signal)
+      return await this.#acquireInTime(isRetry)
     } finally {
+      this.#isWaiting = false
       const waitedMs = time.now - startedAt
       context.counters.waitedMs += Math.round(waitedMs)
       if (!isRetry) time.postponeStart(waitedMs)
     }
+  }
+
+  /** Explains a timeout during the wait. */
+  get waitError(): Error | undefined {
+    if (!this.#isWaiting) return undefined
+    return new Error('The write was still waiting for "maxConcurrentWrites"; raise "timeoutMs" for a long job')
+  }
+
+  /**
+   * The writes of a burst time out together, and each timeout frees a place. Without a margin, the whole queue would be
+   * sent and aborted in that instant, and every write would be in doubt.
+   */
+  async #acquireInTime(isRetry: boolean): Promise<Place> {
+    const { settings, signal } = this.#write
+    const place = await this.#limit.acquire(this.#max, isRetry, signal)
+    if ((deadlineOf(signal)?.remainingMs() ?? Infinity) >= MIN_TIME_LEFT_MS) return place
+    place.release()
+    await delay(settings.clock, 2 * MIN_TIME_LEFT_MS, signal)
+    // The timeout no longer applies, as with the signal of a finished reconcile.
+    return this.#limit.acquire(this.#max, isRetry, signal)
   }
 }
 

@@ -151,6 +151,10 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
     return { ...super.describeFailure(failed, earlier), replayable, idempotent, refusal: refusalOf(this, failed) }
   }
 
+  override get lastError(): unknown {
+    return (!this.lastFailure && this.#limited?.waitError) || super.lastError
+  }
+
   onFailure(failed: Attempt<A>, step: NextStep): void {
     this.lastFailure = failed
     this.logFailure(failed, step)
