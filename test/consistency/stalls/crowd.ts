@@ -22,7 +22,7 @@ export async function playCrowd(program: Program, server: Server, seed: number):
   // By default, a read waits only if it has no signal, and starts before the first 504 opens the breaker.
   const user = fc.record({
     client: fc.constantFrom(...CLIENTS),
-    startMs: fc.nat(waits ? 6000 : 2000),
+    startMs: fc.nat(waits ? STALL_MS + 3000 : 2000),
     limit: waits ? fc.constantFrom(undefined, undefined, ABORT, LONG_SIGNAL) : fc.constant(undefined),
   })
   const mustWait = waits || program.pinTimeoutMs === Infinity

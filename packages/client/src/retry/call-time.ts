@@ -43,6 +43,8 @@ export class CallTime {
   start: Instant
   /** The budget before any failure. */
   initial: CallBudget
+  /** The budget as it was restarted after the latest outage, before any 429 extended it. */
+  restarted: CallBudget | undefined
   readonly #options: TimeOptions & { readonly clock: Clock }
   #budget: CallBudget
 
@@ -114,7 +116,7 @@ export class CallTime {
    */
   restartAfterOutage(): void {
     const { initial } = this
-    this.#budget =
+    this.restarted = this.#budget =
       initial.extendsAboveMs === Infinity ? initial : { ...initial, maxWaitMs: this.elapsedMs + initial.maxWaitMs }
   }
 

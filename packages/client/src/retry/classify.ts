@@ -98,6 +98,8 @@ export interface AttemptResponse<A = unknown> extends Failure {
   readonly outcome: Outcome
   /** The adapter's own response. */
   readonly reply?: A
+  /** The unparsed body of a list that the session has buffered. */
+  readonly listContent?: unknown
   readonly error?: unknown
   /** The write was held back and never sent. This is the result of its probe request, which is already recorded. */
   readonly isUnsent?: boolean

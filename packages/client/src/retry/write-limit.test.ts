@@ -39,9 +39,13 @@ function setup(max: number | undefined, options: SessionOptions = {}) {
       for (let index = 0; index < count; index++) void write(index)
       await clock.step(0)
     },
-    async respond(create: () => Response | Promise<Response> = ok, count = 1) {
+    async respond(create: () => Response | Promise<Response> = ok, count = 1, from = '') {
       await clock.step(0)
-      for (const { resolve } of open.splice(0, count)) resolve(create())
+      for (const { resolve } of open.splice(
+        open.findIndex(({ name }) => name.startsWith(from)),
+        count,
+      ))
+        resolve(create())
       await clock.step(0)
     },
   }
@@ -205,6 +209,17 @@ describe('a waiting write', () => {
     await clock.step(5000)
     await respond(refusal)
     expect(triesOf(await failed)).toHaveLength(2)
+  })
+
+  it('keeps its position if another write takes its place during a hold', async () => {
+    const { burst, kube, names, respond, write } = setup(1, { resilient: true })
+    await burst(2)
+    void kube.request({ method: 'PUT', path: `${MAPS}/dry`, query: { dryRun: 'All' }, body: {} })
+    void write('later')
+    await respond(() => new Response('', { status: 502 }))
+    await respond(() => Response.json({ kind: 'Status', code: 404 }, { status: 404 }), 1, 'freshread-probe')
+    await respond()
+    expect(names()).toEqual(['1'])
   })
 
   it('is held without a place if an outage begins', async () => {

@@ -44,10 +44,10 @@ export class WriteLimit {
   }
 
   /** Waits for a place. Rejects when `signal` aborts. */
-  acquire(max: number, isRetry: boolean, signal: AbortSignal | undefined): Promise<Place> {
+  acquire(max: number, goesFirst: boolean, signal: AbortSignal | undefined): Promise<Place> {
     return new Promise((resolve, reject) => {
       signal?.throwIfAborted()
-      const queue = isRetry ? this.#retries : this.#firstAttempts
+      const queue = goesFirst ? this.#retries : this.#firstAttempts
       const waiter: Waiter = {
         max,
         admit(place) {

@@ -265,9 +265,11 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * The actual limit starts at four, and grows with each success while writes wait. A throttling 429 halves it, and it
    * then grows by one a second. Other writes wait in call order, and retries go first.
    *
-   * - A signal or a `timeoutMs` covers the wait. `maxWaitMs` and `waitForServerMs` start after it.
+   * - A signal or a `timeoutMs` covers the wait. `maxWaitMs` and `waitForServerMs` start at the first attempt, and
+   *   do not end a retry's wait for a place.
    * - A write that has waited is not sent in the last 50 ms of its `timeoutMs`.
    * - Sessions that set this option and share a retry budget share the limit.
+   * - If adapters are stacked, only the outermost session's value applies.
    * - The session recognizes an identity by its `Authorization` and impersonation headers, and remembers the last 1,000.
    * - Writes of Leases, reviews, token requests, proxied requests and the opening of a stream never wait.
    * - Neither does a write that a transport or a `headers` function makes for another request. A browser cannot always

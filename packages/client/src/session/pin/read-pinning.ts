@@ -101,7 +101,8 @@ export class ReadPinning {
     const before = this.dropReason
     const observation = this.#observationOf(failed, retry)
     // Use the initial time limits. If a 429 has extended them, the extra time must not be spent waiting for the pin.
-    if (observation) this.observe(observation, failed.plan, { ...timing, budget: this.#input.time.initial })
+    const { initial, restarted = initial } = this.#input.time
+    if (observation) this.observe(observation, failed.plan, { ...timing, budget: this.waits ? restarted : initial })
     if (observation?.kind === 'cut-off') this.observer.record('lost', failed.plan, failed.sentAt)
     this.observer.recordFailure(failed)
     return this.dropReason === before ? undefined : this.#stepAfterDrop(failed, retry, timing)

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { GATE, GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
 import { listAll } from '../../cache/watch/list-watch.ts'
-import { FreshReadSession, KubeClient } from '../../index.ts'
+import { FreshReadSession, KubeClient, wrapFetch } from '../../index.ts'
 import { delay } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 
@@ -143,6 +143,24 @@ describe('a waiting read', () => {
     clock.setTimeout(() => void delay(clock, 1000).then(server.control.outage()), 2000)
     expect((await timed(list())).value).toMatchObject({ items: [A] })
     expect(pins).not.toContain(undefined)
+  })
+
+  it('has its whole time after a long outage', async () => {
+    const { clock, maps, list, pins, server, timed } = await start(50_000, WAITING)
+    await maps.create(A)
+    clock.setTimeout(server.control.fail({ status: 502 }), 40_000)
+    expect((await timed(list())).value).toMatchObject({ items: [A] })
+    expect(pins).not.toContain(undefined)
+  })
+
+  it("is pinned although another list's body is unread", async () => {
+    const { maps, list, pins, server, session, timed } = await start(5000, WAITING)
+    await maps.create(A)
+    const url = `${maps.client.server}/api/v1/namespaces/default/configmaps?resourceVersion=0`
+    const unread = await timed(wrapFetch(server.fetch, session)(url))
+    await timed(list())
+    expect(pins).not.toContain(undefined)
+    expect(await unread.value!.json()).toMatchObject({ items: [A] })
   })
 
   it("falls back after a gateway's timeout", async () => {

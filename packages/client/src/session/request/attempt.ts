@@ -23,6 +23,8 @@ export interface AttemptInput<A extends Answered> extends Omit<PlanInput, 'calle
   readonly tracker: VersionTracker
   readonly exchange: OwnExchange<A>
   readonly signal: AbortSignal | undefined
+  /** The request is a list, whose body is read as part of the attempt. */
+  readonly buffersList?: boolean
 }
 
 const PENDING = /* @__PURE__ */ noResponse()
@@ -45,7 +47,7 @@ export function sendCheck<A extends Answered>(read: AttemptInput<A>, plan: Plan)
 
 /** Reads and classifies the result of an attempt. Never rejects. */
 export async function receive<A extends Answered>(
-  { exchange, request, settings: { clock } }: AttemptInput<A>,
+  { exchange, request, buffersList, settings: { clock } }: AttemptInput<A>,
   plan: Plan,
   pending: Promise<A>,
   idempotent = false,
@@ -64,6 +66,8 @@ export async function receive<A extends Answered>(
     const reply = await pending
     const { status, headers } = reply.response
     const isSuccess = status < 400
+    if (isSuccess && buffersList && hasFiniteBody(reply.response))
+      return classified({ status, headers, reply, listContent: await exchange.read(reply) }, 0)
     if ((isSuccess && isStreamed(request)) || !hasFiniteBody(reply.response)) {
       // Read the body as part of the attempt, so that a truncated body is retried.
       if (isSuccess && exchange.needsWholeBody) await exchange.read(reply)

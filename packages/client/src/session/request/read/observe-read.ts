@@ -1,3 +1,4 @@
+import { isBytes } from '../../../lib/platform.ts'
 import { hasFiniteBody } from '../../../protocol/headers.ts'
 import { isUnstoredSubresource, isTrue } from '../../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable } from '../../../protocol/resource-version.ts'
@@ -15,17 +16,22 @@ import type { AttemptRequest } from '../../pin/read-planner.ts'
 
 /**
  * Records a read's result in the tracker, and returns the response for the caller. A list or watch is recorded later,
- * as the caller reads its body.
+ * as the caller reads its body, unless that body is already buffered.
  */
 export function observeRead<A extends Answered>(call: Read<A>, attempt: Attempt<A>, reply: A): A {
   const { request, exchange } = call
-  const { status, body, baseline } = attempt
+  const { status, body, baseline, listContent } = attempt
   if (status >= 300 || isUnstoredSubresource(request)) return reply
   const observer = new ReadObserver(call, baseline)
   if (request.verb === 'watch') return exchange.heard(reply, observer.watchListener())
-  if (request.verb === 'list' && hasFiniteBody(reply.response))
-    return exchange.heard(reply, observer.listListener(attempt))
-  observer.recordObject(body)
+  if (request.verb === 'list' && hasFiniteBody(reply.response)) {
+    const listener = observer.listListener(attempt)
+    if (typeof listContent !== 'string' && !isBytes(listContent)) return exchange.heard(reply, listener)
+    listener.transform(listContent)
+    listener.flush()
+  } else {
+    observer.recordObject(body)
+  }
   return reply
 }
 

@@ -39,6 +39,12 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
     retriedRequestOf(this.settings)?.namedFor<A>(this.log),
   )
   readonly overlap: Race<A> = new Race<A>(this)
+  /**
+   * While a caller streams a list, its version is unknown, so other lists must be consistent. A waiting read avoids
+   * that. A `KubeClient` chooses for itself which bodies to buffer.
+   */
+  readonly buffersList: boolean =
+    this.pinning.waits && this.request.verb === 'list' && !this.exchange.isOutermost && !this.isApplicationRoute
   inFlight: AttemptRequest | undefined
   leader: Read<A> | undefined
   sharedSignal: AbortSignal | undefined

@@ -79,9 +79,11 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     return url ? new HeldWrite(write, observer, url) : undefined
   }
 
-  /** Whether {@link of} would hold the write because of an outage, and not only to keep the order of writes. */
+  /** Whether {@link of} would hold the write for an outage or for an earlier write. Later held writes do not count. */
   static isDue(write: Write<Answered>, observer: AvailabilityObserver): boolean {
-    return mayWait(write) && !!observer.scopeInDoubt && !!probeUrl(write)
+    const followsHeldWrite = (): boolean =>
+      (write.traffic.state.heldWrites.nextOf(flowOf(write))?.sequence ?? Infinity) < write.sequence
+    return mayWait(write) && (!!observer.scopeInDoubt || followsHeldWrite()) && !!probeUrl(write)
   }
 
   private constructor(write: Write<A>, observer: AvailabilityObserver, url: string) {

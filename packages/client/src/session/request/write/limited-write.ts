@@ -18,6 +18,8 @@ export class LimitedWrite {
   readonly #limit: WriteLimit
   readonly #max: number
   #isWaiting = false
+  /** A write that has left the head of the queue for a hold returns to that position. */
+  #hasWaited = false
 
   /** Returns `undefined` if no limit applies. Call it as the write starts, while its async context is the caller's. */
   static of(write: Call<Answered>): LimitedWrite | undefined {
@@ -45,9 +47,10 @@ export class LimitedWrite {
     log.held('throttled')
     this.#isWaiting = true
     try {
-      return await this.#acquireInTime(isRetry)
+      return await this.#acquireInTime(isRetry || this.#hasWaited)
     } finally {
       this.#isWaiting = false
+      this.#hasWaited = true
       const waitedMs = time.now - startedAt
       context.counters.waitedMs += Math.round(waitedMs)
       if (!isRetry) time.postponeStart(waitedMs)
@@ -64,14 +67,14 @@ export class LimitedWrite {
    * The writes of a burst time out together, and each timeout frees a place. Without a margin, the whole queue would be
    * sent and aborted in that instant, and every write would be in doubt.
    */
-  async #acquireInTime(isRetry: boolean): Promise<Place> {
+  async #acquireInTime(goesFirst: boolean): Promise<Place> {
     const { settings, signal } = this.#write
-    const place = await this.#limit.acquire(this.#max, isRetry, signal)
+    const place = await this.#limit.acquire(this.#max, goesFirst, signal)
     if ((deadlineOf(signal)?.remainingMs() ?? Infinity) >= MIN_TIME_LEFT_MS) return place
     place.release()
     await delay(settings.clock, 2 * MIN_TIME_LEFT_MS, signal)
     // The timeout no longer applies, as with the signal of a finished reconcile.
-    return this.#limit.acquire(this.#max, isRetry, signal)
+    return this.#limit.acquire(this.#max, goesFirst, signal)
   }
 }
 
