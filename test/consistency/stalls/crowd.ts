@@ -25,7 +25,9 @@ export async function playCrowd(program: Program, server: Server, seed: number):
     startMs: fc.nat(waits ? STALL_MS + 3000 : 2000),
     limit: waits ? fc.constantFrom(undefined, undefined, ABORT, LONG_SIGNAL) : fc.constant(undefined),
   })
-  const mustWait = waits || program.pinTimeoutMs === Infinity
+  // By default, a list is consistent while another list's body downloads, which happens only after the stall.
+  const defaultMs = program.pinTimeoutMs === Infinity ? STALL_MS : 0
+  const pinnedUntilMs = waits ? Infinity : defaultMs
 
   network.begin({ writes: [], pauseMs: 0, read: 'cached list', limit: undefined, fault: undefined, replica: 0 })
   await server.control('freeze')
@@ -41,8 +43,9 @@ export async function playCrowd(program: Program, server: Server, seed: number):
     const broken = {
       'an overlapping read failed': !list && limit !== ABORT,
       'an overlapping read was stale': list?.items.every(({ metadata }) => metadata?.name !== name),
-      'an overlapping read left the cache':
-        mustWait && network.exchangesOf(name).some(({ version }) => version !== 'pin'),
+      'an overlapping read left the cache': network
+        .exchangesOf(name)
+        .some(({ version, sentMs }) => version !== 'pin' && sentMs < pinnedUntilMs),
     }
     return Object.entries(broken).flatMap(([rule, isBroken]) => (isBroken ? `${rule}: ${client} at ${startMs} ms` : []))
   })

@@ -10,6 +10,7 @@ import { WriteLimit } from './write-limit.ts'
 
 const MAPS = '/api/v1/namespaces/default/configmaps'
 const ok = () => Response.json({ metadata: { resourceVersion: '1' } })
+const notFound = () => Response.json({ kind: 'Status', details: { name: 'freshread-probe' } }, { status: 404 })
 const refusal = (seconds = 5) => new Response('', { status: 429, headers: { 'retry-after': String(seconds) } })
 
 /** A client whose requests stay open until the test responds. */
@@ -217,7 +218,7 @@ describe('a waiting write', () => {
     void kube.request({ method: 'PUT', path: `${MAPS}/dry`, query: { dryRun: 'All' }, body: {} })
     void write('later')
     await respond(() => new Response('', { status: 502 }))
-    await respond(() => Response.json({ kind: 'Status', code: 404 }, { status: 404 }), 1, 'freshread-probe')
+    await respond(notFound, 1, 'freshread-probe')
     await respond()
     expect(names()).toEqual(['1'])
   })
@@ -254,7 +255,7 @@ it('keeps its maximum, the order and its places under any failures and aborts', 
       const sent = new Set<number>()
       let [inFlight, peak] = [0, 0]
       const fetch = async (url: string, { method, signal }: RequestInit) => {
-        if (method === 'GET') return Response.json({ kind: 'Status', code: 404 }, { status: 404 })
+        if (method === 'GET') return notFound()
         const index = Number(url.split('/').at(-1))
         const result = sent.has(index) ? 200 : all[index]!.firstResult
         sent.add(index)
