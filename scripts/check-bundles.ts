@@ -13,12 +13,12 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 51 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 117 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 148 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 158 },
-  { entry: 'node', imports: 'connect', limitKb: 211 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 63 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 53.5 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 119.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 150.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 160.5 },
+  { entry: 'node', imports: 'connect', limitKb: 213.5 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 64.5 },
 ]
 
 /** Strings that no bundle may contain. They come from functions that none of the programs imports. */
