@@ -27,6 +27,10 @@ export async function main(entry: URL): Promise<void> {
         const { manifestsCommand } = await import('./manifests-command.ts')
         await manifestsCommand(file)
       },
+      async doctor(resources, flags) {
+        const { doctorCommand } = await import('./doctor-command.ts')
+        process.exitCode = await doctorCommand(resources, flags)
+      },
     }).parseAsync()
   } catch (error) {
     const isReported = error instanceof CommanderError

@@ -19,6 +19,7 @@ async function read(...args: string[]): Promise<ServerFlags | ExploreFlags | str
     run: async (command, given) => void (flags = Object.assign({ command }, given)),
     types: async () => {},
     manifests: async () => {},
+    doctor: async () => {},
     explore: async (command, given) => void (flags = Object.assign({ command }, given)),
   })
   await program.parseAsync(args, { from: 'user' }).catch(() => undefined)

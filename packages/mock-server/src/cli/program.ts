@@ -2,8 +2,9 @@ import { Command, Option } from 'commander'
 import packageJson from '../../package.json' with { type: 'json' }
 import { escapeLines } from '../lib/terminal.ts'
 import { addDeprecatedFlags } from './deprecated-flags.ts'
+import type { DoctorFlags } from './doctor-command.ts'
 import type { ExploreFlags } from './explore-command.ts'
-import { objectKey, several, wholeNumber } from './flag-values.ts'
+import { objectKey, oneEach, several, wholeNumber } from './flag-values.ts'
 import { groupServerFlags } from './help.ts'
 import { addLoadFlags } from './load-flags.ts'
 import type { RunFlags } from './run-command.ts'
@@ -18,6 +19,7 @@ export interface Commands {
   explore(command: readonly string[], flags: ExploreFlags): Promise<void>
   types(paths: readonly string[], flags: TypesFlags): Promise<void>
   manifests(file: string): Promise<void>
+  doctor(resources: readonly string[], flags: DoctorFlags): Promise<void>
 }
 
 const SERVE_HELP = `
@@ -63,6 +65,10 @@ KUBECONFIG and FRESHREAD_URL point at the command's cluster, and
 FRESHREAD_SCHEDULE holds the schedule. The checks use a separate address without
 faults. On Ctrl-C, SIGTERM or SIGHUP, FreshRead kills the command and exits with
 128 plus the signal's number.`
+
+const DOCTOR_HELP = `
+It needs the verbs list and watch in one namespace, and ends within 20 seconds.
+It exits with 1 if a check failed, and with 2 if no cache could be measured.`
 
 /**
  * Builds the command-line parser. On invalid arguments, `parseAsync` prints an error and rejects with a
@@ -141,6 +147,18 @@ export function createProgram(commands: Commands): Command {
     .description("Print a module's default export, such as the result of operatorManifests(), as YAML")
     .argument('<file>', 'TypeScript or JavaScript module; before Node 22.18, TypeScript needs tsx in your project')
     .action((file: string) => commands.manifests(file))
+  program
+    .command('doctor')
+    .description("Check whether your cluster's watch cache lags, without writing anything")
+    .argument('[resource...]', 'Resources to check, spelled as for kubectl (default: pods configmaps)')
+    .option('--kubeconfig <file>', 'Kubeconfig to use (default: KUBECONFIG, then ~/.kube/config)')
+    .option('--context <name>', 'Context to use (default: the current one)')
+    .option('-n, --namespace <name>', "Namespace to read in (default: the context's)")
+    .option('--as <user>', 'User to impersonate, such as system:serviceaccount:team:app')
+    .option('--as-group <group>', 'Group to impersonate; can be repeated', oneEach)
+    .option('--json', 'Print the report as one line of JSON')
+    .addHelpText('after', DOCTOR_HELP)
+    .action((resources: readonly string[], flags: DoctorFlags) => commands.doctor(resources, flags))
   addLoadFlags(explore)
   addServerFlags(serve, 8001).version(version)
   addServerFlags(run, 0).version(version)

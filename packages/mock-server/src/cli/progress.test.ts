@@ -1,5 +1,6 @@
+import { FakeClock } from '@freshread/core/testing'
 import { expect, test } from 'vitest'
-import { progressOn } from './progress.ts'
+import { progressOn, showElapsed } from './progress.ts'
 
 function load(isTTY: boolean, msEach: number): string {
   let written = ''
@@ -20,4 +21,17 @@ test('shows the progress of a slow load on one terminal line', () => {
 
 test('prints no progress if the output is not a terminal', () => {
   expect(load(false, 300)).toBe('')
+})
+
+test.each([
+  [true, '|Checking: 0 s |Checking: 1 s |'],
+  [false, ''],
+])('shows the elapsed time only on a terminal: %s', async (isTTY, expected) => {
+  const clock = new FakeClock()
+  let written = ''
+  const hide = showElapsed({ isTTY, write: (text: string) => (written += text) !== '' }, clock, 'Checking')
+  await clock.step(1500)
+  hide()
+  await clock.step(1500)
+  expect(written.replaceAll('\r\u001b[K', '|')).toBe(expected)
 })

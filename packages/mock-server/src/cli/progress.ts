@@ -1,3 +1,5 @@
+import type { Clock } from '@freshread/core'
+
 /** The interval between progress updates. A load that finishes within the first interval prints nothing. */
 const INTERVAL_MS = 500
 
@@ -21,5 +23,24 @@ export function progressOn(
     next = now() + INTERVAL_MS
     shown = `Loaded ${stored} of ${all} objects`
     output.write(`\r\u001b[K${shown}`)
+  }
+}
+
+/** Shows `label` and the elapsed seconds on one terminal line. Returns a function that erases the line. */
+export function showElapsed(
+  output: Pick<NodeJS.WriteStream, 'isTTY' | 'write'>,
+  clock: Clock,
+  label: string,
+): () => void {
+  if (!output.isTTY) return () => undefined
+  let timer: unknown
+  const show = (seconds: number): void => {
+    output.write(`\r\u001b[K${label}: ${seconds} s `)
+    timer = clock.setTimeout(() => show(seconds + 1), 1000)
+  }
+  show(0)
+  return () => {
+    clock.clearTimeout(timer)
+    output.write('\r\u001b[K')
   }
 }

@@ -1,0 +1,226 @@
+import { FreshReadSession, KubeClient } from '@freshread/client'
+import { delay } from '@freshread/core'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { crd } from '../../../../../test/support/objects.ts'
+import { settle, startCluster } from '../../../../client/test/support/clusters/cluster.ts'
+import { judge } from './judge.ts'
+import { measure } from './measure.ts'
+import { formatText } from './report.ts'
+
+const GATE = { featureGates: { ConsistentListFromCacheSkipTimeoutFallback: true } }
+
+type Proxy = (query: URLSearchParams, forward: (url?: string) => Promise<Response>) => Promise<Response>
+
+async function setup(options: Parameters<typeof startCluster>[0] = {}) {
+  const { clock, kube: server, servers, close } = await startCluster(options)
+  onTestFinished(close)
+  const write = (kind = 'Secret') => server.load({ apiVersion: 'v1', kind, metadata: { generateName: 'a-' } })
+  let connections = 0
+
+  /** Every run also checks the command's limits. `busy` is the kind that another client keeps writing. */
+  async function diagnose({
+    resources = ['configmaps'],
+    busy = 'Secret',
+    proxy = ((_, next) => next()) as Proxy,
+  } = {}) {
+    const methods: unknown[] = []
+    const withConnection = <T>(use: (kube: KubeClient) => Promise<T>) => {
+      const replica = servers[connections++ % servers.length]!
+      const fetch = (url: string, init: RequestInit) => {
+        methods.push(init.method)
+        return proxy(new URL(url).searchParams, (other = url) => replica.fetch(other, init))
+      }
+      return use(new KubeClient({ baseURL: 'https://cluster.test', fetch, session: new FreshReadSession({ clock }) }))
+    }
+    const measuring = measure({ clock, withConnection, resources })
+    const keepWriting = async () => {
+      do if (busy) await write(busy)
+      while (!(await Promise.race([measuring, delay(clock, 100)])))
+      return measuring
+    }
+    const measurements = await settle(clock, keepWriting())
+    expect(new Set(methods)).toEqual(new Set(['GET']))
+    expect(methods.length).toBeLessThanOrEqual(50 * measurements.caches.length)
+    expect(measurements.ms).toBeLessThan(20_000)
+    const diagnosis = judge(measurements, undefined)
+    const [cache, pins, watch, throttling] = diagnosis.checks.slice(-4)
+    return {
+      ...diagnosis,
+      ms: measurements.ms,
+      cache: cache!,
+      pins,
+      watch,
+      throttling,
+      text: formatText(measurements, diagnosis),
+    }
+  }
+  return { clock, server, control: server.control, write, diagnose }
+}
+
+it('reports a frozen cache beside a healthy one', async () => {
+  const { control, diagnose } = await setup()
+  control.freeze({ resource: 'pods' })
+  const { text, exitCode } = await diagnose({ resources: [] })
+  expect(text.replaceAll(/\d{2,}/g, 'N')).toMatchInlineSnapshot(`
+    "https://cluster.test, Kubernetes v1.N.2, namespace default
+
+    fail  pods        behind in 7 of 7 probes, and stuck for 9 s (cache 1, etcd N)
+                      Pinned reads get N. Plain lists wait 3 s, and then go to etcd.
+                      Ask the cluster's operator to check the API server and etcd. In FreshRead, use fallback: 'wait'.
+    ok    configmaps  under 1 s behind (9 probes)
+    ok    pins        versions are integers, and are honoured
+    ok    watch       events and bookmarks arrive at once
+    info  throttling  no N for you; to check your application, pass --as
+
+    1 failed. N reads in N s; nothing was written."
+  `)
+  expect(exitCode).toBe(1)
+})
+
+describe('a healthy server', () => {
+  it.each([{}, GATE, { emulatedVersion: '1.31' }, { emulatedVersion: '1.38' }, { replicas: 2 }])(
+    'passes with %j',
+    async (options) => {
+      const { checks, exitCode } = await (await setup(options)).diagnose()
+      expect(checks.map(({ status }) => status)).toEqual(['ok', 'ok', 'ok', 'info'])
+      expect(exitCode).toBe(0)
+    },
+  )
+
+  it('passes if only the probed resource is written', async () => {
+    expect((await (await setup()).diagnose({ busy: 'ConfigMap' })).cache.status).toBe('ok')
+  })
+
+  it('passes if etcd has compacted the version of the exact read', async () => {
+    const proxy: Proxy = async (query, next) =>
+      query.get('resourceVersionMatch') === 'Exact' ? Response.json({ kind: 'Status' }, { status: 410 }) : next()
+    expect((await (await setup()).diagnose({ proxy })).cache.status).toBe('ok')
+  })
+
+  it.each([400, 1500, 3500])('does not fail at a latency of %d ms', async (ms) => {
+    const { control, diagnose } = await setup()
+    control.latency(ms)
+    const { cache, exitCode } = await diagnose()
+    expect(cache.message).toMatch(ms < 1000 ? 'under 1 s' : 'avoids the cache')
+    expect(exitCode).toBe(0)
+  })
+
+  it.each([1, 5, 9])('passes although plain list %d is slow', async (index) => {
+    const { clock, diagnose } = await setup()
+    let count = 0
+    const proxy: Proxy = (query, next) =>
+      query.size === 1 && ++count === index ? delay(clock, 4000).then(() => next()) : next()
+    expect((await diagnose({ proxy })).cache.status).toBe('ok')
+  })
+
+  it("passes while a custom resource's cache starts", async () => {
+    const { clock, server, diagnose } = await setup({ coldCaches: true })
+    await settle(clock, server.load(crd('Widget')))
+    const result = await diagnose({ resources: ['widget'] })
+    expect(result).toMatchObject({ cache: { status: 'ok' }, throttling: { status: 'info' } })
+  })
+})
+
+describe.each([{}, GATE])('on %j', (options) => {
+  it.each([
+    [1500, 'warn'],
+    [2600, 'warn'],
+    [5000, 'fail'],
+    [8000, 'fail'],
+  ])('a lag of %d ms is measured', async (ms, status) => {
+    const { control, diagnose } = await setup(options)
+    control.lag(ms)
+    const { cache, throttling } = await diagnose()
+    expect(cache.status).toBe(status)
+    expect(Math.abs(cache.lagMs! - ms)).toBeLessThanOrEqual(200)
+    expect(throttling?.status).toBe('info')
+  })
+
+  it('one frozen replica of two fails', async () => {
+    const { control, diagnose } = await setup({ ...options, replicas: 2 })
+    control.freeze()
+    const { cache } = await diagnose()
+    expect(cache.status).toBe('fail')
+    expect(cache.advice.join()).toMatch(options === GATE ? /One replica.*get 429/ : /One replica.*go to etcd/)
+  })
+})
+
+describe('an idle cluster', () => {
+  it('is unknown after 12 s', async () => {
+    const { control, write, diagnose } = await setup()
+    await write('ConfigMap')
+    control.freeze()
+    const { cache, ms, exitCode } = await diagnose({ busy: '' })
+    expect(cache.message).toContain('nothing was written')
+    expect(ms).toBeGreaterThanOrEqual(12_000)
+    expect(exitCode).toBe(2)
+  })
+
+  it.each([
+    [0, 'ok'],
+    [2500, 'warn'],
+    [60_000, 'fail'],
+  ])('with a lag of %d ms is measured after one late write', async (ms, status) => {
+    const { clock, control, write, diagnose } = await setup()
+    await write('ConfigMap')
+    control.lag(ms)
+    clock.setTimeout(() => void write(), 7000)
+    expect((await diagnose({ busy: '' })).cache.status).toBe(status)
+  })
+})
+
+it('the lag is unknown before 1.31', async () => {
+  const result = await (await setup({ emulatedVersion: '1.30' })).diagnose()
+  expect(result).toMatchObject({ cache: { status: 'unknown' }, pins: { status: 'ok' }, exitCode: 2 })
+})
+
+it('throttling is no lag', async () => {
+  const { control, diagnose } = await setup()
+  control.throttle({ concurrency: 0 })
+  expect(await diagnose()).toMatchObject({ cache: { status: 'unknown' }, throttling: { status: 'warn' }, exitCode: 2 })
+})
+
+it('checks the other resources if one is forbidden', async () => {
+  const { control, diagnose } = await setup()
+  control.fail({ status: 403, match: { resource: 'pods' } })
+  const { checks } = await diagnose({ resources: [] })
+  expect(checks.map(({ status }) => status)).toEqual(['unknown', 'ok', 'ok', 'ok', 'info'])
+  expect(checks[0]!.advice[0]).toContain('Role')
+})
+
+it('ends if the server never responds', async () => {
+  const { diagnose } = await setup()
+  await expect(diagnose({ proxy: () => new Promise(() => {}) })).rejects.toThrow(/cluster.test.*did not respond/)
+})
+
+describe('behind a proxy', () => {
+  it('buffering fails the watch', async () => {
+    const proxy: Proxy = (_, next) => next().then(async (response) => new Response(await response.text(), response))
+    expect((await (await setup()).diagnose({ proxy })).watch?.status).toBe('fail')
+  })
+
+  it('an ignored version fails the pins', async () => {
+    const proxy: Proxy = (query, next) => next(query.has('resourceVersionMatch') ? '/api/v1/configmaps' : undefined)
+    expect((await (await setup()).diagnose({ proxy })).pins?.status).toBe('fail')
+  })
+
+  it('an error page is not quoted', async () => {
+    const proxy: Proxy = async (query, next) => (query.size > 0 ? new Response('Bearer a', { status: 502 }) : next())
+    const { cache } = await (await setup()).diagnose({ proxy })
+    expect(cache.message).toBe('the response has the status 502')
+  })
+})
+
+it("accepts kubectl's spellings", async () => {
+  const resources = ['po,Pod', 'deploy', 'deployments.v1.apps', 'ing.networking', 'Node', 'ev']
+  const { checks } = await (await setup()).diagnose({ resources })
+  const names = checks.slice(0, -3).map(({ name }) => name)
+  expect(names).toEqual(['pods', 'deployments.apps', 'ingresses.networking.k8s.io', 'nodes', 'events'])
+})
+
+it.each([
+  ['podz', 'no resource "podz"'],
+  ['tokenreviews', 'cannot be listed'],
+])('rejects the resource %s', async (name, message) => {
+  await expect((await setup()).diagnose({ resources: [name] })).rejects.toThrow(message)
+})

@@ -1,0 +1,124 @@
+// `doctor/` checks a cluster in three steps: this file measures it, `judge.ts` turns the measurements into checks, and
+// `report.ts` formats those.
+import { type KubeClient, type ServerVersion, isKubeError } from '@freshread/client'
+import type { Clock } from '@freshread/core'
+import { LagProbes, type Probe, type WithConnection } from './lag-probes.ts'
+import { type Problem, type Read, Reader } from './reader.ts'
+import { type Resource, findResources } from './resources.ts'
+import { type WatchTimes, probeWatch } from './watch-probe.ts'
+
+/** The command ends within 20 s, including its start-up. */
+const DEADLINE_MS = 18_000
+/** How long the version and discovery may be retried. */
+const SET_UP_MS = 3000
+/** From this minor version, a plain list waits for the cache. */
+const FIRST_MEASURABLE_MINOR = 31
+/** A waiting read keeps refreshing a quiet cache, so the check of pins starts after the first probes. */
+const PIN_DELAY_MS = 500
+const FAR_FUTURE = 10n ** 12n
+
+export interface MeasureOptions {
+  readonly clock: Clock
+  readonly withConnection: WithConnection
+  readonly resources: readonly string[]
+}
+
+export interface CacheMeasurement {
+  readonly name: string
+  /** The probes, or why there are none. */
+  readonly probes: readonly Probe[] | 'old server' | 'no cache'
+}
+
+export interface Measurements {
+  readonly server: string
+  readonly version: string | undefined
+  readonly namespace: string
+  readonly caches: readonly CacheMeasurement[]
+  /** The read of a version that cannot exist. It and `watch` are absent if no resource could be listed. */
+  readonly futureRead: Read | undefined
+  readonly watch: WatchTimes | Problem | undefined
+  readonly requests: number
+  readonly throttled: number
+  readonly ms: number
+}
+
+/** A resource with its first list at version 0, which also starts the cache of a custom resource. */
+interface Subject extends Resource {
+  readonly first: Read
+}
+
+/** @throws Error if the server is unreachable, rejects the credentials or lacks a resource */
+export async function measure(options: MeasureOptions): Promise<Measurements> {
+  const { clock, withConnection } = options
+  const deadline = new AbortController()
+  const timer = clock.setTimeout(() => deadline.abort(), DEADLINE_MS)
+  const reader = new Reader(clock, deadline.signal)
+  try {
+    return await withConnection((kube) =>
+      measureWith(reader, kube, options).catch((error: unknown) => {
+        throw explain(error, reader, kube)
+      }),
+    )
+  } finally {
+    clock.clearTimeout(timer)
+    deadline.abort()
+  }
+}
+
+async function measureWith(reader: Reader, kube: KubeClient, options: MeasureOptions): Promise<Measurements> {
+  const start = reader.now
+  const namespace = kube.namespace || 'default'
+  const setUp = { ...reader.options, maxWaitMs: SET_UP_MS }
+  const version = await kube.version(setUp).catch((error: unknown) => {
+    // The lists can work without the version, and report their own refusals.
+    if (isKubeError(error) && [403, 404, 429].includes(error.code)) return undefined
+    throw error
+  })
+  const resources = await findResources(kube, options.resources, namespace, setUp)
+  const subjects = await Promise.all(
+    resources.map(async (resource) => ({ ...resource, first: await reader.list(kube, resource.path, 0n) })),
+  )
+
+  const probesOf = async ({ name, path, first }: Subject): Promise<CacheMeasurement['probes']> => {
+    if ('message' in first) return [first]
+    if (!hasCache(name)) return 'no cache'
+    return isTooOld(version) ? 'old server' : new LagProbes(reader, options.withConnection, path).run()
+  }
+  const listable = subjects.filter(({ first }) => first.kind === 'ok')
+  const subject = listable.find(({ name }) => hasCache(name)) ?? listable[0]
+  const [caches, futureRead, watch] = await Promise.all([
+    Promise.all(subjects.map(async (each) => ({ name: each.name, probes: await probesOf(each) }))),
+    subject && readFuture(reader, kube, subject),
+    subject && probeWatch(reader, kube, subject.path),
+  ])
+  const { requests, throttled } = reader
+  const cluster = { server: addressOf(kube), version: version?.gitVersion, namespace }
+  return { ...cluster, caches, futureRead, watch, requests, throttled, ms: reader.now - start }
+}
+
+async function readFuture(reader: Reader, kube: KubeClient, { path, first }: Subject): Promise<Read> {
+  await reader.sleep(PIN_DELAY_MS)
+  return first.kind === 'ok' ? reader.list(kube, path, first.version + FAR_FUTURE, 'NotOlderThan') : first
+}
+
+function hasCache(name: string): boolean {
+  return name !== 'events' && name !== 'events.events.k8s.io'
+}
+
+function isTooOld(version: ServerVersion | undefined): boolean {
+  // A provider may add a suffix, as in `30+`.
+  return Number.parseInt(version?.emulationMinor || version?.minor || '', 10) < FIRST_MEASURABLE_MINOR
+}
+
+/** Returns the server's URL without any user name, password or query. */
+function addressOf({ server }: KubeClient): string {
+  const { origin, pathname } = new URL(server)
+  return origin + pathname.replace(/\/$/, '')
+}
+
+function explain(error: unknown, reader: Reader, kube: KubeClient): unknown {
+  const { kind, code, message } = reader.problemOf(error)
+  if (kind !== 'timeout' && code === undefined) return error
+  const remedy = code === 401 ? 'log in again, or choose another --context' : 'check that "kubectl get pods" works'
+  return new Error(`cannot read from ${addressOf(kube)}: ${message}; ${remedy}`, { cause: error })
+}
