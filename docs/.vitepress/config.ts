@@ -109,6 +109,7 @@ const manualSidebar = [
     items: [
       { text: 'Command line', link: '/reference/command-line' },
       { text: 'Troubleshooting', link: '/reference/troubleshooting' },
+      { text: "A cluster's health", link: '/guides/cluster-health' },
       { text: 'Limits', link: '/reference/limits' },
       { text: 'Retry rules', link: '/reference/retry-rules' },
       { text: 'The watch cache', link: '/reference/watch-cache' },

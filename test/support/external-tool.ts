@@ -11,6 +11,7 @@ type Tool =
   | 'kubectl'
   | 'mkfifo'
   | 'nginx'
+  | 'promtool'
   | 'tar'
   | 'webkit'
   | 'xvfb'

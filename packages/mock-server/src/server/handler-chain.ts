@@ -144,11 +144,13 @@ export class HandlerChain {
     entry: JournalEntry,
     signal: AbortSignal,
   ): Promise<KubeResponse> {
-    await this.#parts.backend.ready()
-    await this.#classify(call)
+    const { backend, clock, flowControl } = this.#parts
+    await backend.ready()
+    const user = await this.#classify(call)
     throwIfInterrupted(signal)
     entry.reason = 'Throttled'
-    return throttle.refusal(call.context, this.#parts.clock.now())
+    flowControl.countRejection(backend.metrics, user, call.info)
+    return throttle.refusal(call.context, clock.now())
   }
 
   /** Holds a seat in each throttle during the service time and `respond`, unless the request is aborted first. */

@@ -66,6 +66,16 @@ it('the route accepts an adaptive Retry-After', async () => {
   expect((await server.fetch(PATH)).headers.get('retry-after')).toBe('2')
 })
 
+it('counts its refusals in the metric of flow control', async () => {
+  const { server, control, status } = await setup()
+  control.throttle({ concurrency: 0, match: { verb: 'list' } })
+  const asJane = { headers: { 'impersonate-user': 'jane' } }
+  await Promise.all([status(PATH, asJane), status(PATH, asJane)])
+  expect(await (await server.fetch('/metrics')).text()).toContain(
+    'apiserver_flowcontrol_rejected_requests_total{flow_schema="global-default",priority_level="global-default",reason="concurrency-limit"} 2',
+  )
+})
+
 it('serves as many requests as it has seats, after 50 ms', async () => {
   const { clock, server, control, status, statuses } = await setup()
   control.throttle({ concurrency: 2 })

@@ -59,13 +59,33 @@ export class FlowControl {
 
   /** The response headers that identify the request's FlowSchema and priority level. */
   headersOf(user: UserInfo, info: RequestInfo): ResponseHeaders {
-    const schemas = (this.#schemas ??= this.#sortedSchemas())
-    const schema = schemas.find((one) => matches(one, user, info)) ?? this.#objects.of('flowschemas').get(CATCH_ALL)
+    const schema = this.#schemaOf(user, info)
     const level = schema && this.#levelOf(schema)
     return {
       'x-kubernetes-pf-flowschema-uid': schema?.metadata.uid ?? '',
       'x-kubernetes-pf-prioritylevel-uid': level?.metadata.uid ?? '',
     }
+  }
+
+  /** Counts a request that `control.throttle` has refused. The reason is that of a priority level without queues. */
+  countRejection(metrics: MetricsRegistry, user: UserInfo, info: RequestInfo): void {
+    const schema = this.#schemaOf(user, info)
+    const rejections = metrics.counter({
+      name: 'apiserver_flowcontrol_rejected_requests_total',
+      help: 'Requests that flow control has refused.',
+      labelNames: ['flow_schema', 'priority_level', 'reason'],
+      stability: 'BETA',
+    })
+    const flow = {
+      flow_schema: schema?.metadata.name ?? CATCH_ALL,
+      priority_level: schema ? levelName(schema) : CATCH_ALL,
+    }
+    rejections.labels({ ...flow, reason: 'concurrency-limit' }).inc()
+  }
+
+  #schemaOf(user: UserInfo, info: RequestInfo): KubeObject | undefined {
+    const schemas = (this.#schemas ??= this.#sortedSchemas())
+    return schemas.find((one) => matches(one, user, info)) ?? this.#objects.of('flowschemas').get(CATCH_ALL)
   }
 
   #levelOf(schema: KubeObject): KubeObject | undefined {
