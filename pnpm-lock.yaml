@@ -652,9 +652,6 @@ importers:
 
   test/support/browser:
     devDependencies:
-      '@sparticuz/chromium':
-        specifier: 153.0.0
-        version: 153.0.0(bare-buffer@3.7.3)
       '@types/selenium-webdriver':
         specifier: 4.35.7
         version: 4.35.7
@@ -2051,10 +2048,6 @@ packages:
     engines: {node: ^22.19.0 || ^24.5.0 || >=26.0.0}
     peerDependencies:
       size-limit: 14.1.0
-
-  '@sparticuz/chromium@153.0.0':
-    resolution: {integrity: sha512-jiGWqSvPMdu4+P9TilYqAR7yEGPEHINx+lCvE/NqNO/EHYzF/x1hUiI5T6ioVIt7dEy7n88byyT0vk+dnsgQwA==}
-    engines: {node: ^22.17.0 || >=24.0.0}
 
   '@tanstack/query-core@5.0.0':
     resolution: {integrity: sha512-Y1BpiA6BblJd/UlVqxEVeAG7IACn568YJuTTItAiecBI7En+33g780kg+/8lhgl+BzcUPN7o+NjBrSRGJoemyQ==}
@@ -5905,14 +5898,6 @@ snapshots:
     dependencies:
       rolldown: 1.3.3
       size-limit: 14.1.0
-
-  '@sparticuz/chromium@153.0.0(bare-buffer@3.7.3)':
-    dependencies:
-      tar-fs: 3.1.3(bare-buffer@3.7.3)
-    transitivePeerDependencies:
-      - bare-abort-controller
-      - bare-buffer
-      - react-native-b4a
 
   '@tanstack/query-core@5.0.0': {}
 

@@ -37,10 +37,10 @@ it('warns about a setting that is not a program, and searches PATH', async () =>
   expect(warn).toHaveBeenCalledWith(expect.stringContaining('Ignoring FRESHREAD_CHROMIUM'))
 })
 
-it('logs why tests are skipped on a platform without a browser', async () => {
+it('logs why tests are skipped without a browser', async () => {
   const log = vi.spyOn(console, 'log').mockReturnValue()
   expect(await findBrowser()).toBeUndefined()
-  expect(log).toHaveBeenCalledWith(expect.stringMatching(/no build for freebsd.*set FRESHREAD_CHROMIUM/))
+  expect(log).toHaveBeenCalledWith(expect.stringMatching(/not found.*set FRESHREAD_CHROMIUM/))
 })
 
 it('fails without a browser when CI requires one', async () => {

@@ -1,6 +1,4 @@
-// Finds a browser for Playwright. When run as a program, this file prints the browser's path or fails.
-import { execFileSync } from 'node:child_process'
-import pRetry from 'p-retry'
+// Finds a browser for Playwright. When run as a program, this file exits with 1 if there is none.
 import { findTool, reportMissingTool } from '../external-tool.ts'
 
 /** Options for Playwright's `chromium.launch`. */
@@ -17,34 +15,23 @@ const DEFAULT_LOCATIONS: Partial<Record<NodeJS.Platform, readonly string[]>> = {
 }
 const ARGS = ['--disable-gpu', '--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE localhost, EXCLUDE 127.0.0.1']
 
-/** Returns `$FRESHREAD_CHROMIUM`, an installed browser, or the Linux build from npm. Throws if there is none. */
+/** Returns `$FRESHREAD_CHROMIUM` or an installed browser. Throws if there is none. */
 export async function requireBrowser(): Promise<LaunchOptions> {
-  const executablePath = findTool('chromium', [...COMMANDS, ...(DEFAULT_LOCATIONS[process.platform] ?? [])])
-  return executablePath === undefined ? bundledBrowser() : { executablePath, args: ARGS }
+  const executablePath = findChromium()
+  if (executablePath === undefined) throw new Error('Chromium not found (set FRESHREAD_CHROMIUM or put it on PATH)')
+  return { executablePath, args: ARGS }
 }
 
 /** Like {@link requireBrowser}, but reports a missing browser and returns undefined, so that tests can be skipped. */
 export async function findBrowser(): Promise<LaunchOptions | undefined> {
-  try {
-    return await requireBrowser()
-  } catch (error) {
-    reportMissingTool('chromium', (error as Error).message)
-    return undefined
-  }
+  const executablePath = findChromium()
+  if (executablePath !== undefined) return { executablePath, args: ARGS }
+  reportMissingTool('chromium')
+  return undefined
 }
 
-async function bundledBrowser(): Promise<LaunchOptions> {
-  const platform = `${process.platform}-${process.arch}`
-  if (platform !== 'linux-x64') throw new Error(`Chromium is not installed, and npm has no build for ${platform}`)
-  const { default: chromium } = await import('@sparticuz/chromium')
-  chromium.setGraphicsMode = false
-  const executablePath = await chromium.executablePath()
-  // Check that the browser starts, because the system may lack its shared libraries. Retry on ETXTBSY, which means that
-  // another test file is still unpacking the browser.
-  await pRetry(() => execFileSync(executablePath, ['--version'], { stdio: 'pipe' }), {
-    shouldRetry: ({ error }) => (error as NodeJS.ErrnoException).code === 'ETXTBSY',
-  })
-  return { executablePath, args: chromium.args }
+function findChromium(): string | undefined {
+  return findTool('chromium', [...COMMANDS, ...(DEFAULT_LOCATIONS[process.platform] ?? [])])
 }
 
-if (import.meta.main) console.log((await requireBrowser()).executablePath)
+if (import.meta.main) process.exitCode = findChromium() === undefined ? 1 : 0
