@@ -7,14 +7,13 @@ packages:
   - test/support/browser
 
 # The two commands of the README work on any Node >= 20.19: pnpm installs what is
-# missing before it runs a script, and the `node` package brings Node 24.
+# missing before it runs a script, and scripts/node/setup.js provides a Node for the tools.
 verifyDepsBeforeRun: install
-# Packages run in that one, whatever pnpm runs in; else each that wants a later Node warns.
-nodeVersion: 24.21.0
+# Check the packages' `engines` against the oldest Node that scripts/node/link.js accepts, instead of the host's.
+nodeVersion: 24.15.0
 # The client's tests use the server, which may use the client. No build needs another package's output.
 ignoreWorkspaceCycles: true
 allowBuilds:
-  node: true
   esbuild: true
   msw: false
   # Its script only compares version numbers.

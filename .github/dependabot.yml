@@ -17,8 +17,7 @@ updates:
       - dependency-name: query-core-5.0
       - dependency-name: undici-7
       - dependency-name: zod-4.2
-      # Update Node by hand, together with `nodeVersion` in pnpm-workspace.yaml.
-      - dependency-name: node
+      # These types follow the major version of `nodeVersion` in pnpm-workspace.yaml.
       - dependency-name: '@types/node'
         update-types: ['version-update:semver-major']
   - package-ecosystem: github-actions

@@ -1,4 +1,5 @@
-// npm builds a git dependency through `prepare`. This is JavaScript because it runs in the user's Node, which may be 20.
+// Under npm, builds the git dependency. Under pnpm, sets up the workspace's Node.
+// This is JavaScript because it runs in the user's Node, which may be 20.
 import { execSync } from 'node:child_process'
 
 const { npm_execpath: packageManager = '', INIT_CWD, _PACOTE_NO_PREPARE_ } = process.env
@@ -8,7 +9,9 @@ const isNpm = /\bnp[mx]-cli\.js$/.test(packageManager)
 // npm runs `prepare` twice: when it installs the clone's dependencies, and again when it packs the clone.
 const isFirstPass = _PACOTE_NO_PREPARE_ !== undefined && INIT_CWD === process.cwd()
 
-if (isNpm && !isFirstPass) {
+if (!isNpm) {
+  await import('./node/setup.js')
+} else if (!isFirstPass) {
   // Drop the settings of the user's npm command, because they are meant for the user's project and not for this build.
   const projectSetting = /^(NODE_ENV|npm_config_(call|dry_run|global|location|omit|package|production|workspaces?))$/i
   const env = {

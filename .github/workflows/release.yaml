@@ -6,11 +6,21 @@ permissions: { contents: read }
 jobs:
   ci:
     uses: ./.github/workflows/ci.yaml
+  # Checks every earlier release. Those install programs that are not in our lockfile, so the publish job must not run them.
+  compatibility:
+    runs-on: ubuntu-latest
+    timeout-minutes: 120
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with: { fetch-depth: 0 }
+      - run: npx -y pnpm@12.21.0 check compatibility
   publish:
-    needs: ci
+    needs: [ci, compatibility]
     runs-on: ubuntu-latest
     timeout-minutes: 120
     environment: npm
+    # Build only on the Node from setup-node.
+    env: { FRESHREAD_NO_NODE_FALLBACK: '1' }
     permissions:
       contents: read
       id-token: write # signs the provenance
@@ -20,6 +30,7 @@ jobs:
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
           node-version: 24
+          check-latest: true
           registry-url: https://registry.npmjs.org
           package-manager-cache: false
       - name: Check the tag, which the package pages link to
@@ -30,10 +41,7 @@ jobs:
             exit 1
           fi
       # It builds and packs them, too.
-      - run: npx -y pnpm@12.21.0 check
-      # The tests of every release. The ci workflow runs only those of the newest.
-      - run: npx -y pnpm@12.21.0 check --no-build released-tests
-      - run: npx -y pnpm@12.21.0 check --no-build behaviour
+      - run: npx -y pnpm@12.21.0 check built
       - name: Set the repository, which npm checks against the provenance
         run: |
           for package in packages/*/; do
