@@ -9,6 +9,7 @@ import {
   type SessionOptions,
 } from '../../../src/index.ts'
 import { BASE, settle, startCluster } from './cluster.ts'
+import { stopTimersWithTest } from './stop-timers.ts'
 import { type ConfigMap, clientOf } from '../kube.ts'
 
 export const GATE = { featureGates: { ConsistentListFromCacheSkipTimeoutFallback: true } }
@@ -29,7 +30,7 @@ interface LaggingCluster {
   readonly warnings: string[]
   /** Lets time pass until `promise` settles. Returns its value or error, and the time that it took. */
   readonly timed: <T>(promise: Promise<T>) => Promise<{ value?: T; error?: unknown; ms: number }>
-  /** Creates an object now, and another every second. */
+  /** Creates an object now, and another every second until the test ends. */
   readonly keepWriting: (writer: ResourceClient<ConfigMap>) => Promise<ConfigMap>
 }
 
@@ -38,6 +39,7 @@ export async function startLagging(lagMs: number, options: Options = {}): Promis
   const cluster = await startCluster(options.server)
   const { clock, kube: server } = cluster
   onTestFinished(cluster.close)
+  stopTimersWithTest(clock)
   const warnings: string[] = []
   const warn = (message: string) => void warnings.push(message)
   const session = new FreshReadSession({ clock, random: () => 0, share: true, warn, ...options.session })
