@@ -4,6 +4,7 @@ import { configDefaults, defineConfig } from 'vitest/config'
 import { node20Plugin } from './test/setup/node-20-plugin.ts'
 import { SlowestFirstSequencer } from './test/setup/sequencer.ts'
 import { SLOW_CASES, filesWithSlowCases } from './test/support/slow-cases.ts'
+import { TEST_TIMEOUT_MS, WAIT_TIMEOUT_MS } from './test/support/time-limits.ts'
 
 const conditions = ['@freshread/source']
 
@@ -61,8 +62,7 @@ function projectsOfRun(): typeof projects {
     const divided = { ...project, setupFiles: ['./test/setup/skip-other-tier.ts'] }
     if (isQuickTier) return divided
     const include = filesWithSlowCases(import.meta.dirname, project.include)
-    // These tests need much CPU time, and compete for it with the slow tier's browsers and servers.
-    return { ...divided, name: SLOW_CASES, include, testTimeout: 60_000 }
+    return { ...divided, name: SLOW_CASES, include }
   })
 }
 
@@ -70,7 +70,7 @@ function projectsOfRun(): typeof projects {
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, 'node_modules/.cache/node')
 
 export default defineConfig({
-  plugins: 'groupBy' in Map ? [] : [node20Plugin],
+  plugins: 'withResolvers' in Promise ? [] : [node20Plugin],
   resolve: { conditions: [...conditions, 'module', 'import', 'default'] },
   ssr: {
     resolve: { conditions: [...conditions, 'module', 'node', 'import', 'default'], externalConditions: conditions },
@@ -80,8 +80,9 @@ export default defineConfig({
     sequence: { sequencer: SlowestFirstSequencer },
     setupFiles: ['./test/setup/properties.ts', './test/setup/fail-on-warnings.ts'],
     reporters: ['minimal', './scripts/progress-reporter.ts', './scripts/summary-reporter.ts'],
-    // Enough for a busy machine, because most tests step a FakeClock. A test that needs longer sets its own timeout.
-    testTimeout: 20_000,
+    testTimeout: TEST_TIMEOUT_MS,
+    hookTimeout: TEST_TIMEOUT_MS,
+    expect: { poll: { timeout: WAIT_TIMEOUT_MS } },
     // The workers already fill the cores, so the garbage collector's helper threads only add CPU time.
     execArgv: ['--expose-gc', '--single-threaded-gc'],
     maxConcurrency: 4,

@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest'
+import { WAIT_TIMEOUT_MS } from '../../../../test/support/time-limits.ts'
 import { BASE, type Cluster, settle, startCluster } from '../../test/support/clusters/cluster.ts'
 import { clientOf } from '../../test/support/kube.ts'
 import { delay } from '../lib/clock.ts'
@@ -106,7 +107,7 @@ it("lets a request through the application's fetch finish, and adds no signal to
   const fetch = vi.fn((_url: string, _init: RequestInit) => promise)
   const kube = new KubeClient({ baseURL: BASE, fetch })
   const read = mapsOf(kube).get('a')
-  await vi.waitUntil(() => fetch.mock.calls.length)
+  await vi.waitUntil(() => fetch.mock.calls.length, WAIT_TIMEOUT_MS)
   await kube.close()
   resolve(Response.json({ kind: 'ConfigMap' }))
   expect(await read).toEqual({ kind: 'ConfigMap' })

@@ -2,6 +2,7 @@
 import { inspect } from 'node:util'
 import { create } from 'axios'
 import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { WAIT_TIMEOUT_MS } from '../../../../test/support/time-limits.ts'
 import { settle } from '../../test/support/clusters/cluster.ts'
 import { listen } from '../../test/support/http-front.ts'
 import { statusResponse, stubClient } from '../../test/support/stubs/stub-client.ts'
@@ -135,7 +136,7 @@ describe('an admission policy that quotes values', () => {
     return { metadata: { labels: { policy: metadata.name }, annotations: { decoded } }, data: { f: btoa(decoded) } }
   }
   // A real server takes a moment to load a policy.
-  const LOADED = { timeout: 4000 }
+  const LOADED = { timeout: WAIT_TIMEOUT_MS }
 
   it('denies without them', async () => {
     const [name, patch] = [await createSecret(), await quoteValues('Deny')]

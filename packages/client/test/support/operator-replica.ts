@@ -1,4 +1,5 @@
 import { onTestFinished, vi } from 'vitest'
+import { WAIT_TIMEOUT_MS } from '../../../../test/support/time-limits.ts'
 import { Controller, type KubeObject, type ObjectControllerOptions } from '../../src/index.ts'
 import { type OperatorOptions, runOperator } from '../../src/node.ts'
 import { type OperatorCluster, type Process, mapsOf } from './clusters/operator-cluster.ts'
@@ -54,7 +55,7 @@ export async function serveReplica(
     const response = await fetch(`http://127.0.0.1:${port}${path}`)
     return `${response.status} ${await response.text()}`
   }
-  await vi.waitFor(() => get('/healthz'), { timeout: 10_000 })
+  await vi.waitFor(() => get('/healthz'), WAIT_TIMEOUT_MS)
   await cluster.clock.step(1000)
   return { replica, get }
 }

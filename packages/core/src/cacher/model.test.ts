@@ -50,7 +50,7 @@ describe('A cache under random operations', () => {
   it.each([
     ['with the default tuning', {}],
     ['with a history of ten events', { history: { capacity: 10, lowerBoundCapacity: 10, upperBoundCapacity: 10 } }],
-  ])('returns only results that match the model, %s [slow]', { timeout: 60_000 }, async (_name, tuning) => {
+  ])('returns only results that match the model, %s [slow]', async (_name, tuning) => {
     await fc.assert(
       fc.asyncProperty(fc.array(fc.oneof(...steps), { maxLength: 60, size: 'max' }), async (sequence) => {
         let run: CacheRun | undefined

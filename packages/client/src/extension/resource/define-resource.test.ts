@@ -1,6 +1,7 @@
 import { createKubeServer } from '@freshread/mock-server'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { z } from 'zod'
+import { WAIT_TIMEOUT_MS } from '../../../../../test/support/time-limits.ts'
 import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { KubeClient } from '../../index.ts'
 import { builtIn } from './built-in.ts'
@@ -20,7 +21,7 @@ async function install(resource: DefinedResource): Promise<KubeClient> {
   onTestFinished(() => server.close())
   const kube = new KubeClient({ baseURL: 'http://kube.test', fetch: server.fetch })
   await kube.apply(resource.crd)
-  await vi.waitFor(() => resource.client(kube).list().all())
+  await vi.waitFor(() => resource.client(kube).list().all(), WAIT_TIMEOUT_MS)
   return kube
 }
 

@@ -1,5 +1,6 @@
 import { type LookupFunction, Socket } from 'node:net'
 import { expect, it, vi } from 'vitest'
+import { WAIT_TIMEOUT_MS } from '../../../../../test/support/time-limits.ts'
 import { raceAddresses } from './address-race.ts'
 
 /** Races sockets that connect or fail only when the test says so. */
@@ -14,7 +15,8 @@ function race(addresses: string[]) {
   const found = addresses.map((address) => ({ address, family: address.includes(':') ? 6 : 4 }))
   const resolveName: LookupFunction = (_host, _options, callback) => callback(null, found)
   const winner = raceAddresses(open, async (socket) => socket, controller.signal, resolveName)
-  const attemptTo = (address: string) => vi.waitUntil(() => sockets.get(address), { interval: 5, timeout: 10_000 })
+  const attemptTo = (address: string) =>
+    vi.waitUntil(() => sockets.get(address), { interval: 5, timeout: WAIT_TIMEOUT_MS })
   const fail = async (address: string, code: string) =>
     (await attemptTo(address)).destroy(Object.assign(new Error(address), { code }))
   return { winner, sockets, controller, attemptTo, fail }

@@ -11,6 +11,7 @@ import { text } from 'node:stream/consumers'
 import { setImmediate } from 'node:timers/promises'
 import fc from 'fast-check'
 import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { WAIT_TIMEOUT_MS } from '../../../../../test/support/time-limits.ts'
 import { makeCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { systemClock } from '../../lib/clock.ts'
@@ -152,7 +153,7 @@ it("finishes a write that waits for the server's settings before it closes the c
     startSession!.call(server, socket)
   })
   expect(await (await send({ body: 'a' })).text()).toBe('created')
-  await vi.waitFor(() => expect(sessions.map(({ destroyed }) => destroyed)).toEqual([true]))
+  await vi.waitFor(() => expect(sessions.map(({ destroyed }) => destroyed)).toEqual([true]), WAIT_TIMEOUT_MS)
 })
 
 it('resends a write whose new connection starts with a GOAWAY', async () => {

@@ -4,6 +4,7 @@ import { createServer } from 'node:https'
 import { text } from 'node:stream/consumers'
 import { createKubeServer } from '@freshread/mock-server'
 import { vi } from 'vitest'
+import { WAIT_TIMEOUT_MS } from '../../../../../test/support/time-limits.ts'
 import { makeCertificate } from '../../../../mock-server/src/hosts/node/certificate.ts'
 import { type DefinedResource, type Webhook, admissionWebhook } from '../../../src/extension.ts'
 import { KubeClient, type KubeObject } from '../../../src/index.ts'
@@ -115,7 +116,7 @@ export async function startWebhookCluster(): Promise<WebhookCluster> {
 }
 
 async function until(isDone: () => Promise<boolean>): Promise<void> {
-  await vi.waitUntil(isDone, { timeout: 30_000 })
+  await vi.waitUntil(isDone, WAIT_TIMEOUT_MS)
 }
 
 async function listen(

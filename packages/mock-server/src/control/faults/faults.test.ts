@@ -123,7 +123,7 @@ describe('a responder', () => {
 it.each<[string, (control: Control) => void]>([
   ['latency', (control) => control.latency(20_000)],
   ['a slow schedule', (control) => control.schedule('1 slow 20000 ms')],
-])('close() ends a request that %s holds', { timeout: 2000 }, async (_, hold) => {
+])('close() ends a request that %s holds', async (_, hold) => {
   const clock = new FakeClock()
   const server = createKubeServer({ clock })
   await server.ready()
