@@ -41,8 +41,9 @@ jobs:
         with: { node-version: 20 }
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with: { go-version: stable }
-      - run: FRESHREAD_ETCD=$(.ci/install-etcd) npx -y pnpm@12.21.0 suite stress --seconds 120
-      - run: npx -y pnpm@12.21.0 demo
+      - uses: ./.github/actions/pnpm
+      - run: FRESHREAD_ETCD=$(.ci/install-etcd) pnpm suite stress --seconds 120
+      - run: pnpm demo
   older-node:
     runs-on: ubuntu-latest
     timeout-minutes: 60
@@ -53,9 +54,10 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with: { node-version: '${{ matrix.node }}' }
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
       - run: .ci/test-on-node ${{ matrix.node }}
-      - run: npx -y pnpm@12.21.0 check recipes 'Node ${{ matrix.node }}'
+      - run: pnpm check recipes 'Node ${{ matrix.node }}'
   container:
     runs-on: ubuntu-latest
     timeout-minutes: 30
@@ -70,7 +72,8 @@ jobs:
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
       - run: python3 -m venv /tmp/python && /tmp/python/bin/pip install kubernetes
       # Go and Maven are there.
       - run: PYTHON=/tmp/python/bin/python examples/other-languages/run
@@ -79,6 +82,7 @@ jobs:
     timeout-minutes: 15
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
-      - run: npx -y pnpm@12.21.0 check audit
-      - run: npx -y pnpm@12.21.0 licenses list --recursive --prod
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
+      - run: pnpm check audit
+      - run: pnpm licenses list --recursive --prod

@@ -36,8 +36,9 @@ jobs:
           else
             echo '::notice::The site is not deployed. In Settings > Pages, set the source to GitHub Actions.'
           fi
+      - uses: ./.github/actions/pnpm
       # Fails on dead links.
-      - run: npx -y pnpm@12.21.0 site build
+      - run: pnpm site build
         env:
           DOCS_BASE: ${{ steps.pages.outputs.base || '/' }}
       - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0

@@ -23,8 +23,9 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         # Some tests read earlier releases from the history.
         with: { fetch-depth: 0 }
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
-      - run: npx -y pnpm@12.21.0 update --recursive --latest ${{ matrix.packages }}
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
+      - run: pnpm update --recursive --latest ${{ matrix.packages }}
       - run: git diff -- '*package.json'
-      - run: npx -y pnpm@12.21.0 check types
-      - run: FRESHREAD_REQUIRE=chromium,firefox npx -y pnpm@12.21.0 test:all
+      - run: pnpm check types
+      - run: FRESHREAD_REQUIRE=chromium,firefox pnpm test:all

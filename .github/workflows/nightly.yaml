@@ -11,7 +11,8 @@ jobs:
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
       # To see a failure again, run the tests with the FRESHREAD_SEED that is printed above it.
       - run: |
           export PATH="$PWD/node_modules/.bin:$PATH"
@@ -35,20 +36,22 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with: { go-version: stable }
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
-      - run: FRESHREAD_ETCD=$(.ci/install-etcd) npx -y pnpm@12.21.0 check compatibility
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
+      - run: FRESHREAD_ETCD=$(.ci/install-etcd) pnpm check compatibility
         env: { FRESHREAD_REQUIRE: 'chromium,etcd,kubectl' }
   correct-programs:
     runs-on: ubuntu-latest
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
-      - run: npx -y pnpm@12.21.0 suite correct-programs --seeds 4 --from $((GITHUB_RUN_NUMBER * 4))
-      - run: npx -y pnpm@12.21.0 suite stalls --seeds 300 --from $((GITHUB_RUN_NUMBER * 300))
-      - run: npx -y pnpm@12.21.0 suite stalls --steady-lag --seeds 30 --from $((GITHUB_RUN_NUMBER * 30))
-      - run: npx -y pnpm@12.21.0 suite restarts --seeds 10 --from $((GITHUB_RUN_NUMBER * 10))
-      - run: npx -y pnpm@12.21.0 suite stalls --resilient --seeds 300 --from $((GITHUB_RUN_NUMBER * 300))
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
+      - run: pnpm suite correct-programs --seeds 4 --from $((GITHUB_RUN_NUMBER * 4))
+      - run: pnpm suite stalls --seeds 300 --from $((GITHUB_RUN_NUMBER * 300))
+      - run: pnpm suite stalls --steady-lag --seeds 30 --from $((GITHUB_RUN_NUMBER * 30))
+      - run: pnpm suite restarts --seeds 10 --from $((GITHUB_RUN_NUMBER * 10))
+      - run: pnpm suite stalls --resilient --seeds 300 --from $((GITHUB_RUN_NUMBER * 300))
   checkers:
     runs-on: ubuntu-latest
     timeout-minutes: 30
@@ -57,9 +60,10 @@ jobs:
       matrix: { suite: [cached-reads, sessions] }
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
       # The first seed comes from the time. A violation prints its seed, which --seed replays.
-      - run: npx -y pnpm@12.21.0 suite ${{ matrix.suite }} --seconds 900
+      - run: pnpm suite ${{ matrix.suite }} --seconds 900
   # A sample of mutants in the files that have changed. The extra hour allows for a late start of this workflow.
   mutation:
     runs-on: ubuntu-latest
@@ -67,11 +71,12 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { fetch-depth: 0 }
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
       - run: |
           base=$(git rev-list -1 --first-parent --before='25 hours ago' HEAD)
           echo "Changes since $base"
-          npx -y pnpm@12.21.0 suite mutation --changed "$base" --seed "$GITHUB_RUN_NUMBER" --concurrency 2
+          pnpm suite mutation --changed "$base" --seed "$GITHUB_RUN_NUMBER" --concurrency 2
   leaks:
     runs-on: ubuntu-latest
     timeout-minutes: 60
@@ -82,8 +87,9 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with: { node-version: '${{ matrix.node }}' }
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
-      - run: npx -y pnpm@12.21.0 suite leaks --node "$(command -v node)"
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
+      - run: pnpm suite leaks --node "$(command -v node)"
   operator:
     runs-on: ubuntu-latest
     timeout-minutes: 120
@@ -91,9 +97,10 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with: { go-version: stable }
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
-      - run: npx -y pnpm@12.21.0 oracle build --controllers
-      - run: npx -y pnpm@12.21.0 suite operator --seed ${{ github.run_number }}
-      - run: npx -y pnpm@12.21.0 suite --no-build operator --seed ${{ github.run_number }} --shards 16
-      - run: npx -y pnpm@12.21.0 suite cronjob
-      - run: npx -y pnpm@12.21.0 suite upgrades
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
+      - run: pnpm oracle build --controllers
+      - run: pnpm suite operator --seed ${{ github.run_number }}
+      - run: pnpm suite --no-build operator --seed ${{ github.run_number }} --shards 16
+      - run: pnpm suite cronjob
+      - run: pnpm suite upgrades

@@ -24,10 +24,12 @@ jobs:
       # Continue after a failure, so that one run shows every broken command.
       - run: npx -y pnpm@12.21.0 test
         if: ${{ !cancelled() }}
+      - uses: ./.github/actions/pnpm
+        if: ${{ !cancelled() }}
       # The slow cases of these files depend on the system too.
-      - run: npx -y pnpm@12.21.0 test port-forward.test socket-pool.test transport/streams.test exec-plugin.test
+      - run: pnpm test port-forward.test socket-pool.test transport/streams.test exec-plugin.test
         if: ${{ !cancelled() }}
-      - run: npx -y pnpm@12.21.0 tarballs
+      - run: pnpm tarballs
         if: ${{ !cancelled() }}
-      - run: npx -y pnpm@12.21.0 check quick
+      - run: pnpm check quick
         if: ${{ !cancelled() }}

@@ -33,7 +33,8 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with: { node-version: 24 }
-      - run: npx -y pnpm@12.21.0 check recipes '${{ matrix.environment }}'
+      - uses: ./.github/actions/pnpm
+      - run: pnpm check recipes '${{ matrix.environment }}'
       - run: git diff --exit-code test/environments/recipes/README.md
   # .ci/run has only the most common install routes, and the oldest React and Playwright.
   installs:
@@ -48,10 +49,12 @@ jobs:
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with: { node-version: 24 }
-      - run: npx -y pnpm@12.21.0 check ${{ matrix.task }}
+      - uses: ./.github/actions/pnpm
+      - run: pnpm check ${{ matrix.task }}
   next:
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-      - run: npx -y pnpm@12.21.0 check next
+      - uses: ./.github/actions/pnpm
+      - run: pnpm check next

@@ -13,7 +13,8 @@ jobs:
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
         with: { fetch-depth: 0 }
-      - run: npx -y pnpm@12.21.0 check compatibility
+      - uses: ./.github/actions/pnpm
+      - run: pnpm check compatibility
   publish:
     needs: [ci, compatibility]
     runs-on: ubuntu-latest
@@ -40,13 +41,14 @@ jobs:
             echo "::error::Expected the tag $expected for this commit; got $GITHUB_REF_NAME"
             exit 1
           fi
+      - uses: ./.github/actions/pnpm
       # It builds and packs them, too.
-      - run: npx -y pnpm@12.21.0 check built
+      - run: pnpm check built
       - name: Set the repository, which npm checks against the provenance
         run: |
           for package in packages/*/; do
             (cd "$package" && npm pkg set repository.url="git+$GITHUB_SERVER_URL/$GITHUB_REPOSITORY.git")
           done
       # Each package's prepack script stages it for a registry.
-      - run: npx -y pnpm@12.21.0 --recursive --filter './packages/*' publish --access public --provenance --no-git-checks
+      - run: pnpm --recursive --filter './packages/*' publish --access public --provenance --no-git-checks
         env: { NODE_AUTH_TOKEN: '${{ secrets.NPM_TOKEN }}' }

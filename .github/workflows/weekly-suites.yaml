@@ -19,11 +19,12 @@ jobs:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with: { go-version: stable }
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
-      - run: npx -y pnpm@12.21.0 oracle build
-      - run: npx -y pnpm@12.21.0 oracle start
-      - run: npx -y pnpm@12.21.0 suite differential ${{ matrix.options }}
-      - run: npx -y pnpm@12.21.0 oracle stop
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
+      - run: pnpm oracle build
+      - run: pnpm oracle start
+      - run: pnpm suite differential ${{ matrix.options }}
+      - run: pnpm oracle stop
         if: always()
   deploy:
     runs-on: ubuntu-latest
@@ -33,15 +34,16 @@ jobs:
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with: { go-version: stable }
       - run: go install "$HELM_MODULE"
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
-      - run: npx -y pnpm@12.21.0 oracle build
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
+      - run: pnpm oracle build
       # Each version has an object that the other lacks, so both the upgrade and the downgrade prune.
       - working-directory: ${{ runner.temp }}
         run: |
           helm create web
           helm template app web --skip-tests --set image.tag=1,autoscaling.enabled=true > web/old.yaml
           helm template app web --skip-tests --set image.tag=2,ingress.enabled=true > web/new.yaml
-      - run: npx -y pnpm@12.21.0 suite deploy "$RUNNER_TEMP/web"
+      - run: pnpm suite deploy "$RUNNER_TEMP/web"
   helm:
     runs-on: ubuntu-latest
     timeout-minutes: 30
@@ -50,5 +52,6 @@ jobs:
       - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
         with: { go-version: stable }
       - run: go install "$HELM_MODULE"
-      - run: npx -y pnpm@12.21.0 install --frozen-lockfile
-      - run: npx -y pnpm@12.21.0 suite helm
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
+      - run: pnpm suite helm
