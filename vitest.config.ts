@@ -1,6 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { join } from 'node:path'
 import { configDefaults, defineConfig } from 'vitest/config'
+import { groupBy } from './scripts/packaging/node-20.ts'
 import { node20Plugin } from './test/setup/node-20-plugin.ts'
 import { SlowestFirstSequencer } from './test/setup/sequencer.ts'
 import { SLOW_CASES, filesWithSlowCases } from './test/support/slow-cases.ts'
@@ -68,6 +69,9 @@ function projectsOfRun(): typeof projects {
 
 // Workers, and the programs that tests start, then compile each file once.
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, 'node_modules/.cache/node')
+
+// vitest's reporter needs Map.groupBy to print a failure. Tests run in other processes, which do not get this polyfill.
+Map.groupBy ??= groupBy
 
 export default defineConfig({
   plugins: 'withResolvers' in Promise ? [] : [node20Plugin],

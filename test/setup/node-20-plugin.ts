@@ -1,6 +1,5 @@
 import { join } from 'node:path'
 import type { Plugin } from 'vitest/config'
-import { groupBy } from '../../scripts/packaging/node-20.ts'
 
 const SUBSTITUTES = join(import.meta.dirname, '../../scripts/packaging/node-20.ts')
 
@@ -11,10 +10,6 @@ const SUBSTITUTES = join(import.meta.dirname, '../../scripts/packaging/node-20.t
 export const node20Plugin: Plugin = {
   name: 'node-20',
   enforce: 'pre',
-  // vitest's reporter needs Map.groupBy to print a failure. Tests run in other processes, which do not get this polyfill.
-  config() {
-    Object.assign(Map, { groupBy })
-  },
   transform(code, id) {
     if (!id.includes('/mock-server/src/')) return undefined
     const replaced = code.replaceAll(/\b(Map(?=\.groupBy\b)|Promise(?=\.withResolvers\b))/g, 'node20')
