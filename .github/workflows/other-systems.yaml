@@ -27,7 +27,7 @@ jobs:
       - uses: ./.github/actions/pnpm
         if: ${{ !cancelled() }}
       # The slow cases of these files depend on the system too.
-      - run: pnpm test port-forward.test socket-pool.test transport/streams.test exec-plugin.test
+      - run: pnpm test port-forward.test socket-pool.test websocket/streams.test exec-plugin.test
         if: ${{ !cancelled() }}
       - run: pnpm tarballs
         if: ${{ !cancelled() }}
