@@ -10,6 +10,7 @@ import {
   type ResourceClient,
 } from '../../../src/index.ts'
 import { BASE, type Cluster, settle, startCluster } from './cluster.ts'
+import { stopTimersWithTest } from './stop-timers.ts'
 import { type ConfigMap, clientOf } from '../kube.ts'
 
 export const WEB = { labelSelector: 'app=web' }
@@ -48,6 +49,7 @@ export async function setUpCache(server: KubeServerOptions = {}, options?: KubeC
     await cache.close()
     await cluster.close()
   })
+  stopTimersWithTest(cluster.clock)
   const reads: string[] = []
   const overrides: CacheSetup['overrides'] = new Map()
   const fetch = async (url: string, init: RequestInit): Promise<Response> => {
