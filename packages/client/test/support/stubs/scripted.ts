@@ -34,11 +34,15 @@ export function scriptedFetch(
       signal?.throwIfAborted()
       if (after) {
         await new Promise<void>((resolve, reject) => {
-          const timer = clock.setTimeout(resolve, after)
-          signal?.addEventListener('abort', () => {
+          const timer = clock.setTimeout(() => {
+            signal?.removeEventListener('abort', abort)
+            resolve()
+          }, after)
+          const abort = (): void => {
             clock.clearTimeout(timer)
-            reject(signal.reason as Error)
-          })
+            reject(signal?.reason as Error)
+          }
+          signal?.addEventListener('abort', abort)
         })
       }
       if (broken) throw new TypeError('fetch failed', { cause: new Error('ECONNRESET') })
