@@ -5,7 +5,7 @@ WORKDIR /source
 COPY . .
 # Build only on the image's own Node.
 ENV FRESHREAD_NO_NODE_FALLBACK=1
-RUN npx -y "$(node -p "require('./package.json').packageManager")" tarballs /packed
+RUN npx -y pnpm@12.21.0 tarballs /packed
 WORKDIR /packed
 RUN npm install --omit=dev --ignore-scripts ./*.tgz
 

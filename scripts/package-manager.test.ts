@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process'
 import { expect, it } from 'vitest'
-import { ROOT, readManifest } from './packaging/workspace.ts'
+import { ROOT } from './packaging/workspace.ts'
 
-it('every command that names a version of pnpm names the one in `packageManager`', () => {
+it('every command that names a version of pnpm names the one in the README', () => {
   const args = ['grep', '-IoE', 'pnpm@[0-9]+(\\.[0-9]+)*', '--', ':!*CHANGELOG.md']
   const mentions = execFileSync('git', args, { cwd: ROOT, encoding: 'utf8' }).trim().split('\n')
-  const { packageManager } = readManifest(ROOT)
-  expect(mentions.filter((mention) => !mention.endsWith(`:${packageManager}`))).toEqual([])
+  const expected = mentions.find((mention) => mention.startsWith('README.md:'))!.split(':')[1]
+  expect(mentions.filter((mention) => !mention.endsWith(`:${expected}`))).toEqual([])
 })

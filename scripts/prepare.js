@@ -1,7 +1,6 @@
 // Under npm, builds the git dependency. Under pnpm, sets up the workspace's Node.
 // This is JavaScript because it runs in the user's Node, which may be 20.
 import { execSync } from 'node:child_process'
-import { readFileSync } from 'node:fs'
 
 const { npm_execpath: packageManager = '', INIT_CWD, _PACOTE_NO_PREPARE_ } = process.env
 
@@ -22,9 +21,8 @@ if (!isNpm) {
     // Keeps `pnpm run` from installing the rest of the workspace.
     pnpm_config_verify_deps_before_run: 'false',
   }
-  const pnpm = JSON.parse(readFileSync('package.json', 'utf8')).packageManager
   for (const command of ['install --frozen-lockfile --filter freshread --filter "./packages/*"', 'run prepack']) {
     // Send the build's output to stderr, so that it does not corrupt npm's stdout, as in `npm pack --json`.
-    execSync(`npx -y ${pnpm} ${command}`, { env, stdio: ['ignore', process.stderr, process.stderr] })
+    execSync(`npx -y pnpm@12.21.0 ${command}`, { env, stdio: ['ignore', process.stderr, process.stderr] })
   }
 }

@@ -22,7 +22,6 @@ export interface Manifest {
   readonly files?: readonly string[]
   readonly scripts?: Readonly<Record<string, string>>
   readonly publishConfig?: Readonly<Record<string, unknown>>
-  readonly packageManager?: string
   readonly type?: string
   readonly exports: Readonly<Record<string, ExportTarget>>
   readonly bin?: Readonly<Record<string, string>>

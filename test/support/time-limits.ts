@@ -1,4 +1,4 @@
-// A time limit only ends a hang. Each is at least twenty times what the slowest quick test needs on an idle machine.
+// A time limit only ends a hang. Keep each at least twenty times the longest quick test or wait on an idle machine.
 
 /** The limit of a test or a hook. */
 export const TEST_TIMEOUT_MS: number = 180_000

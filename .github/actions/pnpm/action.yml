@@ -1,7 +1,7 @@
 name: Install pnpm
-description: Puts the pnpm that package.json declares on PATH. Use it after setup-node.
+description: Puts the workspace's version of pnpm on PATH. Use it after setup-node.
 runs:
   using: composite
   steps:
     - shell: bash
-      run: npm install --global "$(node -p "require('./package.json').packageManager")"
+      run: npm install --global pnpm@12.21.0

@@ -6,7 +6,7 @@ import { runEtcd } from '../../support/real-server/run-etcd.ts'
 import { requireBrowser } from '../../support/browser/index.ts'
 import { externalTool } from '../../support/external-tool.ts'
 import { followGuide } from '../../../scripts/follow-guide.ts'
-import { ROOT, readManifest } from '../../../scripts/packaging/workspace.ts'
+import { ROOT } from '../../../scripts/packaging/workspace.ts'
 import { samplesOf } from '../../../scripts/samples.ts'
 import { verifyLibraries } from './libraries.ts'
 import type { Project } from './project.ts'
@@ -23,7 +23,7 @@ interface Route {
   readonly verify: (project: Project, sources: Sources) => void | Promise<void>
 }
 
-const PNPM_ADD = ['-y', readManifest(ROOT).packageManager!, 'add', '--allow-build=protobufjs']
+const PNPM_ADD = ['-y', 'pnpm@12.21.0', 'add', '--allow-build=protobufjs']
 const TSC = join(ROOT, 'node_modules/typescript/bin/tsc')
 const TSC_FLAGS = ['--noEmit', '--strict', '--skipLibCheck', '--module', 'nodenext']
 
