@@ -44,7 +44,7 @@ describe('an attempt', () => {
     handler.onResponseData(connection, Buffer.alloc(1))
     handler.onResponseData(connection, Buffer.alloc(2 ** 20))
     expect(calls).toEqual(['pause'])
-    body.read()
+    body.read(body.readableLength)
     expect(calls).toEqual(['pause', 'resume'])
   })
 
