@@ -1,9 +1,7 @@
-import { CoreV1Api, KubeConfig } from '@kubernetes/client-node'
 import { create } from 'axios'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { BASE, CONFIG_MAPS, settle, startCluster } from '../../test/support/clusters/cluster.ts'
 import { attachFreshRead } from '../adapters/axios/axios.ts'
-import { makeApi } from '../adapters/client-node/api-client.ts'
 import { wrapFetch } from '../adapters/fetch/fetch.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { KubeCache } from '../cache/views/kube-cache.ts'
@@ -68,7 +66,10 @@ it("axios behind a Service's proxy may reach any application, so its requests pa
   expect(cluster.sent.at(-1)).toBe(`${CONFIG_MAPS}/theme`)
 })
 
-it("client-node's server is known to the session", async () => {
+// client-node 2 imports undici 8, which does not load on Node 20.
+it.skipIf(process.version.startsWith('v20.'))("client-node's server is known to the session", async () => {
+  const { CoreV1Api, KubeConfig } = await import('@kubernetes/client-node')
+  const { makeApi } = await import('../adapters/client-node/api-client.ts')
   const { session, baseURL, fetch, run } = await start(KARMADA)
   const kubeConfig = new KubeConfig()
   kubeConfig.loadFromClusterAndUser({ name: 'm1', server: baseURL, skipTLSVerify: true }, { name: 'jane' })
