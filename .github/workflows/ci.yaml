@@ -27,11 +27,11 @@ jobs:
         with: { go-version: stable }
       # The runner already has Chromium and Firefox.
       - if: matrix.stage == 'source'
-        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb
+        run: sudo apt-get update && sudo apt-get install --yes --no-install-recommends webkit2gtk-driver xvfb prometheus
       # The tests that need these tools must not be skipped here.
       - run: .ci/run ${{ matrix.stage }}
         env:
-          FRESHREAD_REQUIRE: etcd,kubectl${{ matrix.stage == 'source' && ',firefox,webkit' || '' }}
+          FRESHREAD_REQUIRE: etcd,kubectl${{ matrix.stage == 'source' && ',firefox,webkit,promtool' || '' }}
   stress:
     runs-on: ubuntu-latest
     timeout-minutes: 30

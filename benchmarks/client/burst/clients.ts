@@ -41,8 +41,9 @@ subscribe('http2.client.stream.finish', (message) =>
   recordRetryAfter((message as Pick<IncomingMessage, 'headers'>).headers['retry-after']),
 )
 subscribe('undici:request:headers', (message) => {
-  const { headers } = (message as { response: { headers: Buffer[] } }).response
-  recordRetryAfter(/retry-after,(\d+)/i.exec(headers.join())?.[1])
+  const { headers } = (message as { response: { headers: Buffer[] | object } }).response
+  // The channel above covers undici's HTTP/2 responses, whose headers are an object.
+  if (Array.isArray(headers)) recordRetryAfter(/retry-after,(\d+)/i.exec(headers.join())?.[1])
 })
 
 function inNode({ client, requests }: Contender, workers: number = CALLS): Burst {

@@ -61,18 +61,18 @@ it('reports a frozen cache beside a healthy one', async () => {
   const { control, diagnose } = await setup()
   control.freeze({ resource: 'pods' })
   const { text, exitCode } = await diagnose({ resources: [] })
-  expect(text.replaceAll(/\d{2,}/g, 'N')).toMatchInlineSnapshot(`
-    "https://cluster.test, Kubernetes v1.N.2, namespace default
+  expect(text.replaceAll(/(?<=cache |etcd )\d+/g, 'N')).toMatchInlineSnapshot(`
+    "https://cluster.test, Kubernetes v1.37.2, namespace default
 
-    fail  pods        behind in 7 of 7 probes, and stuck for 9 s (cache 1, etcd N)
-                      Pinned reads get N. Plain lists wait 3 s, and then go to etcd.
+    fail  pods        behind in 7 of 7 probes, and stuck for 9 s (cache N, etcd N)
+                      Pinned reads get 504. Plain lists wait 3 s, and then go to etcd.
                       Ask the cluster's operator to check the API server and etcd. In FreshRead, use fallback: 'wait'.
     ok    configmaps  under 1 s behind (9 probes)
     ok    pins        versions are integers, and are honoured
     ok    watch       events and bookmarks arrive at once
-    info  throttling  no N for you; to check your application, pass --as
+    info  throttling  no 429 for you; to check your application, pass --as
 
-    1 failed. N reads in N s; nothing was written."
+    1 failed. 55 reads in 12 s; nothing was written."
   `)
   expect(exitCode).toBe(1)
 })

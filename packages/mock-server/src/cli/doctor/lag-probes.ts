@@ -90,6 +90,8 @@ export class LagProbes {
         const probe = await this.#withConnection((kube) => this.#probe(kube))
         this.#probes.push(probe)
         if (probe.kind === 'throttled' || this.#elapsedMs > LAST_ROUND_MS) return
+        // In an idle cluster, save the last round for the next write.
+        if (round > 0 && this.#isIdle) return
       }
     }
     await Promise.all(Array.from({ length: LANES }, (_, lane) => runLane(lane)))
@@ -103,10 +105,10 @@ export class LagProbes {
       const pause = reader.sleep(IDLE_POLL_MS)
       const poll = this.#listPlain(kube)
       const read = await Promise.race([poll, reader.sleep(usualMs + 2 * NOISE_MS)])
-      // Probe while the poll still waits, because afterwards the cache has nothing to catch up with again.
-      if (!read) await this.#runLanes(1)
-      else if (read.kind !== 'ok') return
-      else if (this.#hasRecentWrite(read)) this.#probes.push({ kind: 'lag', ms: 0 })
+      if (read && 'message' in read) return void this.#probes.push(read)
+      if (read?.kind === 'ok' && this.#hasRecentWrite(read)) this.#probes.push({ kind: 'lag', ms: 0 })
+      // Probe while a slow poll still waits, because afterwards the cache has nothing to catch up with again.
+      if (read?.kind !== 'ok' || !this.#isIdle) await this.#runLanes(1)
       await Promise.all([poll, pause])
     }
   }
