@@ -9,7 +9,7 @@ import { doctorCommand } from './doctor-command.ts'
 
 it('reads as the given user in the given namespace, and prints JSON', async () => {
   const server = createKubeServer({ authorize: 'rbac' })
-  const host = await serve(server, { port: 0 })
+  const host = await serve({ server, port: 0 })
   const folder = mkdtempSync(join(tmpdir(), 'freshread-'))
   onTestFinished(async () => {
     await host.close()
