@@ -29,7 +29,7 @@ export async function main(entry: URL): Promise<void> {
       },
       async doctor(resources, flags) {
         const { doctorCommand } = await import('./doctor-command.ts')
-        process.exitCode = await doctorCommand(resources, flags)
+        process.exitCode = await doctorCommand(resources, flags, process.uptime() * 1000)
       },
     }).parseAsync()
   } catch (error) {

@@ -8,6 +8,9 @@ import { measure } from './doctor/measure.ts'
 import { formatJson, formatText } from './doctor/report.ts'
 import { showElapsed } from './progress.ts'
 
+/** The command ends within 20 s, including its start-up and its exit. */
+const DEADLINE_MS = 18_500
+
 export interface DoctorFlags {
   readonly kubeconfig?: string
   readonly context?: string
@@ -17,11 +20,16 @@ export interface DoctorFlags {
   readonly json?: boolean
 }
 
-/** Checks the cluster, prints the report, and returns the exit code. */
-export async function doctorCommand(resources: readonly string[], flags: DoctorFlags): Promise<number> {
+/** Checks the cluster, prints the report, and returns the exit code. `startUpMs` counts towards its time. */
+export async function doctorCommand(resources: readonly string[], flags: DoctorFlags, startUpMs = 0): Promise<number> {
   if (flags.asGroup && !flags.as) throw new Error('--as-group needs a user; also pass --as')
   const hideProgress = showElapsed(process.stderr, systemClock, 'Checking the cluster for up to 20 s')
-  const options = { clock: systemClock, withConnection: connectionsFor(flags), resources }
+  const options = {
+    clock: systemClock,
+    withConnection: connectionsFor(flags),
+    resources,
+    timeoutMs: DEADLINE_MS - startUpMs,
+  }
   const measurements = await measure(options).finally(hideProgress)
   const diagnosis = judge(measurements, flags.as)
   printOutput((flags.json ? formatJson : formatText)(measurements, diagnosis))

@@ -13,7 +13,7 @@ import type { FaultMatch, RequestFault, StatusFault } from './faults/request-fau
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import type { FaultResponse } from './faults/fault-response.ts'
 import { checkDelay, checkFields } from './option-checks.ts'
-import type { ThrottleArgument } from './faults/throttle.ts'
+import type { ThrottleOptions } from './faults/throttle.ts'
 import type { Outages } from './faults/outages.ts'
 import type { Stage } from './faults/fault-points.ts'
 import { applySchedule, type ScheduleActors, type Replica } from './faults/schedule-control.ts'
@@ -228,6 +228,14 @@ export interface Control {
    */
   latency(ms: number, match?: FaultMatch): void
   /**
+   * Limits the number of concurrent requests, with a `Retry-After` of some seconds or `'adaptive'`.
+   *
+   * An adaptive value starts at 1, and changes as on a real server. It doubles, up to 32, while three or more requests a
+   * second are refused. Below one refusal a second, each refusal lowers it by one. Time alone never lowers it.
+   */
+  // oxlint-disable-next-line typescript/no-explicit-any -- a union would break wrappers that expect ThrottleOptions
+  throttle(options: Omit<ThrottleOptions, 'retryAfterSeconds'> & { readonly retryAfterSeconds?: any }): () => void
+  /**
    * Limits the number of concurrent requests, until you call the returned function, `clearFaults()` or `reset()`.
    *
    * A request takes a seat, waits `serviceMs`, and is served. It frees the seat when its response headers are ready, or
@@ -247,7 +255,7 @@ export interface Control {
    * @throws TypeError if an option is invalid
    * @throws Error if the server belongs to `explore()`
    */
-  throttle(options: ThrottleArgument): () => void
+  throttle(options: ThrottleOptions): () => void
   /** Removes all injected failures, latency and throttles, and ends any outage. */
   clearFaults(): void
   /**

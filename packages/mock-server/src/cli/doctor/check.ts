@@ -34,6 +34,8 @@ export function verdictOfProblem({ kind, message }: Problem, verb: 'list' | 'wat
       return verdict('unknown', message, 'Reads of this resource cannot be pinned. Avoid resourceVersion=0.')
     case 'unversioned':
       return verdict('unknown', message, 'Choose another resource.')
+    case 'timeout':
+      return verdict('unknown', message, 'If logging in was slow, try again. Otherwise check the API server and etcd.')
     default:
       return verdict('unknown', message, 'Check the API server, etcd and any gateway, and try again.')
   }

@@ -3,6 +3,7 @@ import { delay } from '@freshread/core'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { crd } from '../../../../../test/support/objects.ts'
 import { settle, startCluster } from '../../../../client/test/support/clusters/cluster.ts'
+import { judgeCache } from './judge-cache.ts'
 import { judge } from './judge.ts'
 import { measure } from './measure.ts'
 import { formatText } from './report.ts'
@@ -32,7 +33,7 @@ async function setup(options: Parameters<typeof startCluster>[0] = {}) {
       }
       return use(new KubeClient({ baseURL: 'https://cluster.test', fetch, session: new FreshReadSession({ clock }) }))
     }
-    const measuring = measure({ clock, withConnection, resources })
+    const measuring = measure({ clock, withConnection, resources, timeoutMs: 18_000 })
     const keepWriting = async () => {
       do if (busy) await write(busy)
       while (!(await Promise.race([measuring, delay(clock, 100)])))
@@ -66,7 +67,8 @@ it('reports a frozen cache beside a healthy one', async () => {
 
     fail  pods        behind in 7 of 7 probes, and stuck for 9 s (cache N, etcd N)
                       Pinned reads get 504. Plain lists wait 3 s, and then go to etcd.
-                      Ask the cluster's operator to check the API server and etcd. In FreshRead, use fallback: 'wait'.
+                      Ask the cluster's operator to check the API server and etcd.
+                      To outlast the lag, give your session fallback: 'wait'.
     ok    configmaps  under 1 s behind (9 probes)
     ok    pins        versions are integers, and are honoured
     ok    watch       events and bookmarks arrive at once
@@ -172,6 +174,7 @@ describe('an idle cluster', () => {
 it('the lag is unknown before 1.31', async () => {
   const result = await (await setup({ emulatedVersion: '1.30' })).diagnose()
   expect(result).toMatchObject({ cache: { status: 'unknown' }, pins: { status: 'ok' }, exitCode: 2 })
+  expect(result.text).toContain('emulating 1.30')
 })
 
 it('throttling is no lag', async () => {
@@ -190,7 +193,28 @@ it('checks the other resources if one is forbidden', async () => {
 
 it('ends if the server never responds', async () => {
   const { diagnose } = await setup()
-  await expect(diagnose({ proxy: () => new Promise(() => {}) })).rejects.toThrow(/cluster.test.*did not respond/)
+  await expect(diagnose({ proxy: () => new Promise(() => {}) })).rejects.toThrow(/cluster.test.*credential plugin/)
+})
+
+it('the error for an unreachable server suggests no option of the client', async () => {
+  const { control, diagnose } = await setup()
+  control.outage()
+  await expect(diagnose({ busy: '' })).rejects.not.toThrow('resilient')
+})
+
+it('warns if the server stops responding during the check', async () => {
+  const { clock, control, diagnose } = await setup()
+  clock.setTimeout(() => control.latency(60_000), 400)
+  const { cache, text } = await diagnose()
+  expect(cache).toMatchObject({ status: 'warn', message: expect.stringContaining('3 of 6 probes') })
+  expect(text).toContain('None failed, 1 warned, 1 unknown.')
+})
+
+it('one refused list is no lag if etcd has paused', () => {
+  const current = { kind: 'lag', ms: 0 } as const
+  const probes = [{ kind: 'lag', ms: 3500, wasRefused: true }, current, current] as const
+  expect(judgeCache({ name: 'pods', probes }).status).toBe('fail')
+  expect(judgeCache({ name: 'pods', probes: [...probes, { kind: 'slow', ms: 3400 }] }).status).toBe('ok')
 })
 
 describe('behind a proxy', () => {

@@ -3,7 +3,10 @@ import { type Lag, type Probe, SERVER_WAIT_MS, SLOW_MS } from './lag-probes.ts'
 import type { CacheMeasurement } from './measure.ts'
 
 const USE_METRICS = 'Use the metric apiserver_watch_cache_read_wait_seconds instead.'
-const REMEDY = "Ask the cluster's operator to check the API server and etcd. In FreshRead, use fallback: 'wait'."
+const REMEDY = [
+  "Ask the cluster's operator to check the API server and etcd.",
+  "To outlast the lag, give your session fallback: 'wait'.",
+]
 
 export function judgeCache({ probes }: CacheMeasurement): Verdict {
   if (probes === 'no cache') return verdict('unknown', 'Events have no watch cache', 'Choose another resource.')
@@ -17,16 +20,22 @@ export function judgeCache({ probes }: CacheMeasurement): Verdict {
     )
   const measured = probes.filter((probe) => probe.kind === 'lag')
   const behind = measured.filter(({ ms }) => ms >= SLOW_MS).toSorted((a, b) => b.ms - a.ms)
-  // One slow response can be an accident, unless the server has confirmed it.
-  if (behind.length > 1 || behind.some(isConfirmed)) return judgeLag(behind, measured.length)
+  const slow = probes.filter((probe) => probe.kind === 'slow')
+  const lost = probes.filter(({ kind }) => kind === 'timeout' || kind === 'error')
+  // One slow response can be an accident. Even the server's confirmation can be, because a paused etcd stalls its cache.
+  const wasResponsive = slow.length === 0 && lost.length === 0
+  if (behind.length > 1 || (wasResponsive && behind.some(isConfirmed))) return judgeLag(behind, measured.length)
 
   const currentCount = measured.length - behind.length
-  const slow = probes.filter((probe) => probe.kind === 'slow')
   if (slow.length > Math.max(1, currentCount)) {
     const message = `a read that avoids the cache took ${seconds(Math.max(...slow.map(({ ms }) => ms)))}`
     return verdict('warn', message, "This is not lag. Check etcd, the server's load and the network.")
   }
   if (currentCount === 0) return explainUnknown(probes)
+  if (lost.length > 1) {
+    const message = `${lost.length} of ${probes.length} probes failed or timed out, and the others found no lag`
+    return verdict('warn', message, 'Check the API server, etcd and any gateway.')
+  }
   const outlier = behind.length > 0 ? ', of which one was slow' : ''
   return verdict('ok', `under 1 s behind (${probes.length} probes${outlier})`)
 }
@@ -46,7 +55,7 @@ function judgeLag(behind: readonly Lag[], total: number): Verdict {
     ? `Pinned reads get 504. Plain lists wait 3 s, and then ${wasRefused ? 'get 429' : 'go to etcd'}.`
     : 'Pinned reads and plain lists wait that long. Other cached reads are stale.'
   const message = `behind in ${behind.length} of ${total} probes, ${extent}${versions}`
-  return { ...verdict(hasFailed ? 'fail' : 'warn', message, ...cause, effect, REMEDY), lagMs: Math.round(ms) }
+  return { ...verdict(hasFailed ? 'fail' : 'warn', message, ...cause, effect, ...REMEDY), lagMs: Math.round(ms) }
 }
 
 function explainUnknown(probes: readonly Probe[]): Verdict {

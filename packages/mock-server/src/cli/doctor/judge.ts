@@ -6,7 +6,7 @@ import { WATCH_MS } from './watch-probe.ts'
 
 /** Data that arrives this close to the end of a watch was held until that end. */
 const END_MARGIN_MS = 500
-const NOT_CHECKED = verdict('unknown', 'not checked, because no list returned an integer version')
+const NOT_CHECKED = verdict('unknown', 'not checked, because no resource above could be probed')
 const STOP_BUFFERING = 'Turn off its buffering. In nginx, set "proxy_buffering off".'
 
 export interface Diagnosis {
@@ -61,6 +61,6 @@ function judgeWatch({ watch }: Measurements): Verdict {
 function judgeThrottling({ throttled, requests }: Measurements, user: string | undefined): Verdict {
   if (throttled === 0)
     return verdict('info', user ? `no 429 for ${user}` : 'no 429 for you; to check your application, pass --as')
-  const advice = "Give bulk jobs maxConcurrentWrites, or ask for more seats in this user's priority level."
+  const advice = "Reduce the load on this user's priority level, or ask for more seats."
   return verdict('warn', `${throttled} of ${requests} reads got 429`, advice)
 }

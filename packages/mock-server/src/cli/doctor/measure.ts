@@ -7,8 +7,6 @@ import { type Problem, type Read, Reader } from './reader.ts'
 import { type Resource, findResources } from './resources.ts'
 import { type WatchTimes, probeWatch } from './watch-probe.ts'
 
-/** The command ends within 20 s, including its start-up. */
-const DEADLINE_MS = 18_000
 /** How long the version and discovery may be retried. */
 const SET_UP_MS = 3000
 /** From this minor version, a plain list waits for the cache. */
@@ -21,6 +19,7 @@ export interface MeasureOptions {
   readonly clock: Clock
   readonly withConnection: WithConnection
   readonly resources: readonly string[]
+  readonly timeoutMs: number
 }
 
 export interface CacheMeasurement {
@@ -51,7 +50,7 @@ interface Subject extends Resource {
 export async function measure(options: MeasureOptions): Promise<Measurements> {
   const { clock, withConnection } = options
   const deadline = new AbortController()
-  const timer = clock.setTimeout(() => deadline.abort(), DEADLINE_MS)
+  const timer = clock.setTimeout(() => deadline.abort(), options.timeoutMs)
   const reader = new Reader(clock, deadline.signal)
   try {
     return await withConnection((kube) =>
@@ -68,7 +67,7 @@ export async function measure(options: MeasureOptions): Promise<Measurements> {
 async function measureWith(reader: Reader, kube: KubeClient, options: MeasureOptions): Promise<Measurements> {
   const start = reader.now
   const namespace = kube.namespace || 'default'
-  const setUp = { ...reader.options, maxWaitMs: SET_UP_MS }
+  const setUp = { ...reader.options, maxWaitMs: SET_UP_MS, waitForServerMs: SET_UP_MS }
   const version = await kube.version(setUp).catch((error: unknown) => {
     // The lists can work without the version, and report their own refusals.
     if (isKubeError(error) && [403, 404, 429].includes(error.code)) return undefined
@@ -92,7 +91,7 @@ async function measureWith(reader: Reader, kube: KubeClient, options: MeasureOpt
     subject && probeWatch(reader, kube, subject.path),
   ])
   const { requests, throttled } = reader
-  const cluster = { server: addressOf(kube), version: version?.gitVersion, namespace }
+  const cluster = { server: addressOf(kube), version: version && describeVersion(version), namespace }
   return { ...cluster, caches, futureRead, watch, requests, throttled, ms: reader.now - start }
 }
 
@@ -103,6 +102,11 @@ async function readFuture(reader: Reader, kube: KubeClient, { path, first }: Sub
 
 function hasCache(name: string): boolean {
   return name !== 'events' && name !== 'events.events.k8s.io'
+}
+
+function describeVersion({ gitVersion, minor, emulationMinor }: ServerVersion): string {
+  const isEmulated = emulationMinor && Number.parseInt(emulationMinor, 10) !== Number.parseInt(minor, 10)
+  return isEmulated ? `${gitVersion} emulating 1.${emulationMinor}` : gitVersion
 }
 
 function isTooOld(version: ServerVersion | undefined): boolean {

@@ -44,7 +44,7 @@ export class Reader {
   constructor(clock: Clock, deadline: AbortSignal) {
     this.#clock = clock
     this.#deadline = deadline
-    this.options = { pin: false, share: false, maxWaitMs: 0, signal: deadline }
+    this.options = { pin: false, share: false, maxWaitMs: 0, waitForServerMs: 0, signal: deadline }
   }
 
   get now(): number {
@@ -75,7 +75,8 @@ export class Reader {
 
   /** Classifies a request's error, and counts it if it is throttling. */
   problemOf(error: unknown): Problem {
-    if (this.#deadline.aborted) return { kind: 'timeout', message: 'the server did not respond in time' }
+    if (this.#deadline.aborted)
+      return { kind: 'timeout', message: 'timed out waiting for the server or a credential plugin' }
     if (!isKubeError(error)) return { kind: 'error', message: messageOf(error) }
     const { code, status } = error
     // Do not quote a gateway's error page, which may echo the request's credentials.

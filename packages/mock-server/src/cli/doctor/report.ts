@@ -23,5 +23,9 @@ export function formatJson({ server, version, namespace, requests, ms }: Measure
 
 function summaryOf({ checks, exitCode }: Diagnosis): string {
   if (exitCode === 2) return 'No cache could be measured.'
-  return `${checks.filter(({ status }) => status === 'fail').length || 'None'} failed.`
+  const count = (wanted: string): number => checks.filter(({ status }) => status === wanted).length
+  const parts = [`${count('fail') || 'None'} failed`]
+  if (count('warn') > 0) parts.push(`${count('warn')} warned`)
+  if (count('unknown') > 0) parts.push(`${count('unknown')} unknown`)
+  return `${parts.join(', ')}.`
 }

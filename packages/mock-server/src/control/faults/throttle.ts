@@ -20,14 +20,8 @@ export interface ThrottleOptions {
   readonly match?: FaultMatch | undefined
 }
 
-/** The argument of `Control.throttle`. It is a separate type, because programs compute with the numbers in `ThrottleOptions`. */
+/** The options of either overload of `Control.throttle`. */
 export interface ThrottleArgument extends Omit<ThrottleOptions, 'retryAfterSeconds'> {
-  /**
-   * The `Retry-After` header of a refusal. Default 1.
-   *
-   * With `adaptive`, it starts at 1 and changes as on a real server. It doubles, up to 32, while three or more requests
-   * a second are refused. Below one refusal a second, each refusal lowers it by one. Time alone never lowers it.
-   */
   readonly retryAfterSeconds?: number | 'adaptive' | undefined
 }
 
