@@ -247,59 +247,55 @@ it('keeps out a plain LeaderElector', async () => {
   expect(elector.isLeader).toBe(true)
 })
 
-it(
-  'no key runs in two places, gets two children or is left behind, whatever happens to the replicas [slow]',
-  { timeout: 120_000 },
-  async () => {
-    const actions = constantFrom(
-      'create',
-      'create',
-      'join',
-      'join',
-      'join unlike',
-      'leave',
-      'kill',
-      'outage',
-      'lag',
-      'slow',
-    )
-    const scripts = array(tuple(actions, nat(5), constantFrom(0, 200, 1500, 5000)), { minLength: 8, maxLength: 14 })
-    await assert(
-      asyncProperty(scripts, async (script) => {
-        const { clock, server, start, kill, create, owners, violations, close } = setUp()
-        const replicas = [start(3)]
-        const names: string[] = []
-        const after = (ms: number) => new Promise<void>((resolve) => clock.setTimeout(resolve, ms))
-        for (const [action, number, pauseMs] of script) {
-          const running = replicas.filter(({ outcome }) => outcome === 'running')
-          const replica = running[number % running.length]
-          if (action === 'join' && running.length < 3) replicas.push(start(3))
-          if (action === 'join unlike' && running.length < 3) replicas.push(start(number % 2 ? 2 : undefined))
-          if (action === 'leave') replica?.stop()
-          if (action === 'lag') server.control.lag(number * 400)
-          if (replica && !replica.process.intercept) {
-            if (action === 'kill' || action === 'outage') kill(replica)
-            if (action === 'outage') void after(number * 2500).then(() => (replica.process.intercept = undefined))
-            // Late responses arrive out of order.
-            if (action === 'slow') {
-              let count = 0
-              replica.process.intercept = (request) =>
-                server.fetch(request).then((response) => after((++count % 3) * 300).then(() => response))
-            }
+it('no key runs in two places, gets two children or is left behind, whatever happens to the replicas [slow]', async () => {
+  const actions = constantFrom(
+    'create',
+    'create',
+    'join',
+    'join',
+    'join unlike',
+    'leave',
+    'kill',
+    'outage',
+    'lag',
+    'slow',
+  )
+  const scripts = array(tuple(actions, nat(5), constantFrom(0, 200, 1500, 5000)), { minLength: 8, maxLength: 14 })
+  await assert(
+    asyncProperty(scripts, async (script) => {
+      const { clock, server, start, kill, create, owners, violations, close } = setUp()
+      const replicas = [start(3)]
+      const names: string[] = []
+      const after = (ms: number) => new Promise<void>((resolve) => clock.setTimeout(resolve, ms))
+      for (const [action, number, pauseMs] of script) {
+        const running = replicas.filter(({ outcome }) => outcome === 'running')
+        const replica = running[number % running.length]
+        if (action === 'join' && running.length < 3) replicas.push(start(3))
+        if (action === 'join unlike' && running.length < 3) replicas.push(start(number % 2 ? 2 : undefined))
+        if (action === 'leave') replica?.stop()
+        if (action === 'lag') server.control.lag(number * 400)
+        if (replica && !replica.process.intercept) {
+          if (action === 'kill' || action === 'outage') kill(replica)
+          if (action === 'outage') void after(number * 2500).then(() => (replica.process.intercept = undefined))
+          // Late responses arrive out of order.
+          if (action === 'slow') {
+            let count = 0
+            replica.process.intercept = (request) =>
+              server.fetch(request).then((response) => after((++count % 3) * 300).then(() => response))
           }
-          names.push(`o${names.length}`)
-          await create(names.at(-1)!)
-          await clock.step(pauseMs)
         }
-        replicas.push(start(3))
-        await clock.step(45_000)
-        expect([violations, await owners()]).toEqual([[], names.sort()])
-        for (const replica of replicas) replica.stop()
-        await clock.step(15_000)
-        expect(replicas.filter(({ outcome }) => outcome === 'running')).toEqual([])
-        await close()
-      }),
-      { seed: Number(process.env['SEED'] ?? 1), numRuns: Number(process.env['RUNS'] ?? 8), endOnFailure: true },
-    )
-  },
-)
+        names.push(`o${names.length}`)
+        await create(names.at(-1)!)
+        await clock.step(pauseMs)
+      }
+      replicas.push(start(3))
+      await clock.step(45_000)
+      expect([violations, await owners()]).toEqual([[], names.sort()])
+      for (const replica of replicas) replica.stop()
+      await clock.step(15_000)
+      expect(replicas.filter(({ outcome }) => outcome === 'running')).toEqual([])
+      await close()
+    }),
+    { seed: Number(process.env['SEED'] ?? 1), numRuns: Number(process.env['RUNS'] ?? 8), endOnFailure: true },
+  )
+})

@@ -80,9 +80,9 @@ const run = (rule: string): void => {
     return
   }
   const validator = newCelValidator({ ...schema, 'x-kubernetes-validations': [{ rule }] }, false)!
-  const started = performance.now()
+  const started = process.cpuUsage()
   validator.validate(nilPath, object, object, runtimeCelCostBudget)
-  expect(performance.now() - started).toBeLessThan(5000)
+  expect(process.cpuUsage(started).user / 1000).toBeLessThan(5000)
 }
 
 it('never crashes on a syntactically valid expression', () => {
