@@ -24,8 +24,6 @@ export interface Turn {
  * Rate-limits retries after their delay. It admits a few per second while the server fails, and more as they succeed.
  */
 export class ProbeQueue {
-  /** The monotonic time of the latest success. It is absent before that, and in the queue of an older release. */
-  succeededAt?: number
   readonly #clock: Clock
   readonly #roundMs: number
   /** Callbacks that admit the waiting retries, oldest first. Flows take turns, so one cannot starve the others. */
@@ -80,7 +78,6 @@ export class ProbeQueue {
   /** Records that the server accepted an admitted retry. */
   recordSuccess(turn?: Turn): void {
     const followsFailure = turn?.kind === 'probe' && turn.order > this.#firstFailure
-    this.succeededAt = monotonicNow(this.#clock)
     this.#admitWaiting(RELEASES_PER_SUCCESS)
     if (followsFailure) this.#earnedProbes += PROBES_PER_SUCCESS
   }

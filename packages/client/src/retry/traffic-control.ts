@@ -95,6 +95,7 @@ export class TrafficControl {
     if (!this.#admission) return
     const { queue, turn } = this.#admission
     this.#admission = undefined
+    if (isProcessed) state.advancedAt.set(queue, this.#time.now)
     if (queue === state.queue ? isAvailable : isProcessed) queue.recordSuccess(turn)
     else if (turn) queue.recordFailure(turn)
   }
@@ -156,8 +157,8 @@ export class TrafficControl {
     const { retryBudget, cluster, resource, clock } = this.#destination
     const retryAfterMs = outcome.hintMs ?? facts.hiddenRetryAfterMs
     if (outcome.kind !== 'throttled' || retryAfterMs === undefined) return false
-    const { succeededAt = -Infinity } = retryBudget.queueFor(cluster, resource, clock)
-    return succeededAt > this.#time.start.monotonic && this.#time.extendFully(retryAfterMs)
+    const advancedAt = this.state.advancedAt.get(retryBudget.queueFor(cluster, resource, clock)) ?? -Infinity
+    return advancedAt > this.#time.start.monotonic && this.#time.extendFully(retryAfterMs)
   }
 
   async #enqueue(pacing: Pacing, endMs: number, signal: AbortSignal | undefined, status = 0): Promise<boolean> {

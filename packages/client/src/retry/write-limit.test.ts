@@ -193,7 +193,7 @@ describe('a waiting write', () => {
     const failures = [0, 1, 2].map((ms) => delay(clock, ms).then(() => write(ms, { timeoutMs: 500 })))
     await clock.step(502)
     expect(names()).toEqual(['0'])
-    expect((await failures[2]).message).toContain('still waiting for "maxConcurrentWrites"')
+    expect(String(await failures[2])).toContain('still waiting for "maxConcurrentWrites"')
   })
 
   it('is reported, and has its whole maxWaitMs afterwards', async () => {

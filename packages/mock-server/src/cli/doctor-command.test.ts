@@ -17,7 +17,7 @@ it('reads as the given user in the given namespace, and prints JSON', async () =
     rmSync(folder, { recursive: true })
   })
   const kubeconfig = join(folder, 'config')
-  writeFileSync(kubeconfig, kubeconfigFor({ url: host.url }))
+  writeFileSync(kubeconfig, kubeconfigFor({ url: host.url, token: '' }))
   using log = vi.spyOn(console, 'log').mockReturnValue()
 
   expect(await doctorCommand(['pods'], { kubeconfig, namespace: 'team', as: 'jane', json: true })).toBe(2)

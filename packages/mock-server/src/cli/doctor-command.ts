@@ -44,7 +44,12 @@ function connectionsFor({ kubeconfig, context, namespace, as: user, asGroup: gro
     printed.add(message)
   }
   return async (use) => {
-    const kube = connect({ kubeconfig, context, namespace, session: new FreshReadSession({ warn }) })
+    const kube = connect({
+      kubeconfig,
+      context,
+      ...(namespace && { namespace }),
+      session: new FreshReadSession({ warn }),
+    })
     try {
       return await use(user === undefined ? kube : kube.with({ impersonate: { user, groups } }))
     } finally {
