@@ -8,6 +8,13 @@ const NAMED_VERSION = 'A consistent read is retried at the version that its 429 
 const AT_VERSION = "'?resourceVersion=7&resourceVersionMatch=NotOlderThan'"
 
 export const changedRetries: readonly ExpectedDifference[] = [
+  ...since(
+    ['v0.7.0', 'v0.7.0'],
+    'src/session/options.ts',
+    'new option value',
+    "The release's internal axios types are compiled beside today's, whose `fallback` has one more value.",
+    ["fallback?: 'unpin' | 'error'", "fallback?: 'unpin' | 'wait' | 'error'"],
+  ),
   ...(
     [
       ['51fb0dd', 'cf41204', 'connect'],

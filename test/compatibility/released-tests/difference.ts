@@ -4,7 +4,13 @@ export interface ExpectedDifference {
   /** The test file's path in the release. */
   readonly file: string
   /** The kind of change. A change that fits none of these breaks the promise in docs/reference/compatibility.md. */
-  readonly kind: 'corrected result' | 'security fix' | 'message wording' | 'request cost' | 'new warning'
+  readonly kind:
+    | 'corrected result'
+    | 'security fix'
+    | 'message wording'
+    | 'request cost'
+    | 'new warning'
+    | 'new option value'
   readonly reason: string
   readonly before: string
   readonly after: string
