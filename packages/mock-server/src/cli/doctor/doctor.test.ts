@@ -148,6 +148,14 @@ describe.each([{}, GATE])('on %j', (options) => {
 })
 
 describe('an idle cluster', () => {
+  it('is measured after one late write, although the server is distant', async () => {
+    const { clock, control, write, diagnose } = await setup()
+    await write('ConfigMap')
+    control.latency(300)
+    clock.setTimeout(() => void write(), 7000)
+    expect((await diagnose({ busy: '' })).cache.status).toBe('ok')
+  })
+
   it('is unknown after 12 s', async () => {
     const { control, write, diagnose } = await setup()
     await write('ConfigMap')

@@ -106,7 +106,8 @@ export class LagProbes {
       const poll = this.#listPlain(kube)
       const read = await Promise.race([poll, reader.sleep(usualMs + 2 * NOISE_MS)])
       if (read && 'message' in read) return void this.#probes.push(read)
-      if (read?.kind === 'ok' && this.#hasRecentWrite(read)) this.#probes.push({ kind: 'lag', ms: 0 })
+      const isNew = read?.kind === 'ok' && this.#plainReads.at(-2)!.version < read.version
+      if (isNew) this.#probes.push({ kind: 'lag', ms: 0 })
       // Probe while a slow poll still waits, because afterwards the cache has nothing to catch up with again.
       if (read?.kind !== 'ok' || !this.#isIdle) await this.#runLanes(1)
       await Promise.all([poll, pause])
