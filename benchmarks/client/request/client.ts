@@ -8,7 +8,7 @@ import type * as AxiosEntry from '@freshread/client/axios'
 import type * as FetchEntry from '@freshread/client/fetch'
 import type * as NodeEntry from '@freshread/client/node'
 
-export type Operation = 'get' | 'patch' | 'watch' | 'list'
+export type Operation = 'get' | 'patch' | 'update' | 'watch' | 'list'
 
 export interface Setup {
   readonly url: string
@@ -40,6 +40,7 @@ export interface Cost {
 interface Client {
   get(): Promise<unknown>
   patch(): Promise<unknown>
+  update(): Promise<unknown>
   list?(): Promise<unknown>
   watch?(events: number): Promise<void>
 }
@@ -49,6 +50,12 @@ const TOKEN = 'benchmark'
 const HEADERS = { accept: 'application/json', authorization: `Bearer ${TOKEN}` }
 const PATCH_HEADERS = { ...HEADERS, 'content-type': 'application/merge-patch+json' }
 const PATCH = { data: { 'key-0': 'changed' } }
+const PUT_HEADERS = { ...HEADERS, 'content-type': 'application/json' }
+/** A ConfigMap of 100 kB. */
+const LARGE = {
+  metadata: { name: 'settings', resourceVersion: '1' },
+  data: Object.fromEntries(Array.from({ length: 2000 }, (_, index) => [`key-${index}`, crypto.randomUUID()])),
+}
 
 const setup = JSON.parse(process.argv[2]!) as Setup
 const client = await { http2: http2Client, fetch: fetchClient, ky: kyClient, axios: axiosClient }[setup.library]()
@@ -88,6 +95,7 @@ async function fetchClient(): Promise<Client> {
     get: async () => (await send(url, { headers: HEADERS })).json(),
     patch: async () =>
       (await send(url, { method: 'PATCH', headers: PATCH_HEADERS, body: JSON.stringify(PATCH) })).json(),
+    update: async () => (await send(url, { method: 'PUT', headers: PUT_HEADERS, body: JSON.stringify(LARGE) })).json(),
   }
 }
 
@@ -97,6 +105,7 @@ async function kyClient(): Promise<Client> {
   return {
     get: () => ky.get(url, { headers: HEADERS }).json(),
     patch: () => ky.patch(url, { headers: PATCH_HEADERS, json: PATCH }).json(),
+    update: () => ky.put(url, { headers: PUT_HEADERS, json: LARGE }).json(),
   }
 }
 
@@ -108,6 +117,7 @@ async function axiosClient(): Promise<Client> {
   return {
     get: () => http.get(`${COLLECTION}/settings`),
     patch: () => http.patch(`${COLLECTION}/settings`, PATCH, { headers: PATCH_HEADERS }),
+    update: () => http.put(`${COLLECTION}/settings`, LARGE),
   }
 }
 
@@ -126,6 +136,7 @@ async function http2Client(): Promise<Client> {
   return {
     get: () => configMaps.get('settings'),
     patch: () => configMaps.patch('settings', PATCH),
+    update: () => configMaps.update(LARGE),
     list: () => kube.resource('v1', 'pods').list().all(),
     async watch(events) {
       for await (const _ of configMaps.watch()) if (--events === 0) break
@@ -149,6 +160,7 @@ function plainHttp2(): Client {
     })
   return {
     get: () => send({}),
+    update: () => send({ ':method': 'PUT', ...PUT_HEADERS }, JSON.stringify(LARGE)),
     list: () => send({ ':path': '/api/v1/pods' }, undefined, gunzipSync),
     patch: () => send({ ':method': 'PATCH', 'content-type': 'application/merge-patch+json' }, JSON.stringify(PATCH)),
     async watch(events) {

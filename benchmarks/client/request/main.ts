@@ -1,5 +1,6 @@
-// Client CPU, allocated bytes and promises for a GET of a 1 kB ConfigMap, a merge patch, a watch event and a compressed
-// list of 2,000 pods over TLS: connect() against node:http2 with JSON.parse. `--library fetch` or `--library axios`
+// Client CPU, allocated bytes and promises for a GET of a 1 kB ConfigMap, a merge patch, an update of 100 kB, a watch event
+// and a compressed list of 2,000 pods over TLS:
+// connect() against node:http2 with JSON.parse. `--library fetch` or `--library axios`
 // compares that library with and without a session instead, and fetch also with ky. Unlike CPU time, the two counts
 // repeat on a busy machine. `--ca-file` gives connect() its CA in a file, as in a pod.
 // `--against` adds another checkout, and `--profile` writes the clients' CPU profiles.
@@ -20,13 +21,13 @@ interface Contender {
 }
 
 const OPERATIONS: Readonly<Record<string, readonly Operation[]>> = {
-  http2: ['get', 'patch', 'watch', 'list'],
-  fetch: ['get', 'patch'],
-  axios: ['get', 'patch'],
+  http2: ['get', 'patch', 'update', 'watch', 'list'],
+  fetch: ['get', 'patch', 'update'],
+  axios: ['get', 'patch', 'update'],
 }
 const WARM_UP_ROUNDS = 10
 /** Multiplies `--requests` for each operation. A watch event costs much less than a GET, and a list much more. */
-const COUNT_PER_REQUEST: Readonly<Record<Operation, number>> = { get: 1, patch: 1, watch: 5, list: 0.005 }
+const COUNT_PER_REQUEST: Readonly<Record<Operation, number>> = { get: 1, patch: 1, update: 0.05, watch: 5, list: 0.005 }
 
 const { values } = readOptions({
   options: {

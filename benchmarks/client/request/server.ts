@@ -11,13 +11,16 @@ import { makeCertificate } from '../../../packages/mock-server/src/hosts/node/ce
 
 const uid = crypto.randomUUID()
 const data = Object.fromEntries(Array.from({ length: 17 }, (_, i) => [`key-${i}`, crypto.randomUUID()]))
+const largeData = Object.fromEntries(Array.from({ length: 2000 }, (_, i) => [`key-${i}`, crypto.randomUUID()]))
 let version = 1000
 const items = Array.from({ length: 2000 }, (_, index) => pod(index, version, false))
 const podList = gzipSync(JSON.stringify({ kind: 'PodList', apiVersion: 'v1', metadata: {}, items }), { level: 1 })
 
 const plainServer = createServer((request, response) => {
-  if (request.method === 'PATCH') version++
-  request.resume().once('end', () => response.writeHead(200, responseHeaders()).end(JSON.stringify(configMap())))
+  if (request.method !== 'GET') version++
+  request
+    .resume()
+    .once('end', () => response.writeHead(200, responseHeaders()).end(JSON.stringify(configMap(request.method))))
 })
 await once(plainServer.listen(0, '127.0.0.1'), 'listening')
 const plainUrl = `http://127.0.0.1:${(plainServer.address() as AddressInfo).port}`
@@ -32,8 +35,8 @@ server.on('stream', (stream: ServerHttp2Stream, { ':method': method, ':path': pa
     stream.respond({ ...responseHeaders(), ...(isList && { 'content-encoding': 'gzip' }) })
     if (isList) return void stream.end(podList)
     if (path.includes('watch=')) return void sendEvents(stream)
-    if (method === 'PATCH') version++
-    stream.end(`${JSON.stringify(configMap())}\n`)
+    if (method !== 'GET') version++
+    stream.end(`${JSON.stringify(configMap(method))}\n`)
   })
 })
 server.listen(0, '127.0.0.1', () => {
@@ -41,9 +44,15 @@ server.listen(0, '127.0.0.1', () => {
 })
 process.on('disconnect', () => process.exit())
 
-function configMap(): object {
+/** An update returns 100 kB. */
+function configMap(method?: string): object {
   const metadata = { name: 'settings', namespace: 'default', uid, resourceVersion: String(version) }
-  return { kind: 'ConfigMap', apiVersion: 'v1', metadata: { ...metadata, labels: { app: 'benchmark' } }, data }
+  return {
+    kind: 'ConfigMap',
+    apiVersion: 'v1',
+    metadata: { ...metadata, labels: { app: 'benchmark' } },
+    data: method === 'PUT' ? largeData : data,
+  }
 }
 
 /** The response headers that kube-apiserver sends. */

@@ -21,14 +21,16 @@ export async function bytesOf(
   limit: number = MAX_BODY_SIZE,
 ): Promise<Uint8Array<ArrayBuffer>> {
   const declaredSize = declaredSizeOf(headers)
-  const chunks: Uint8Array[] = []
+  const chunks: Uint8Array<ArrayBuffer>[] = []
   let size = 0
   for await (const received of body) {
-    const chunk = typeof received === 'string' ? new TextEncoder().encode(received) : received
+    // Copy the chunk, because the source may reuse its buffer.
+    const chunk = typeof received === 'string' ? new TextEncoder().encode(received) : new Uint8Array(received)
     size += chunk.length
     if (size > limit || declaredSize > limit) throw bodyTooLarge(limit)
     chunks.push(chunk)
   }
+  if (chunks.length === 1) return chunks[0]!
   const bytes = new Uint8Array(size)
   let offset = 0
   for (const chunk of chunks) {

@@ -1,5 +1,6 @@
 import { ownError } from '../lib/caller-stack.ts'
-import { MAX_BODY_SIZE, bodyTooLarge } from './body.ts'
+import { textOfBytes } from '../lib/platform.ts'
+import { MAX_BODY_SIZE, bytesOf } from './body.ts'
 import { parseJson } from './json.ts'
 import { Utf8Decoder } from './utf8.ts'
 
@@ -18,9 +19,6 @@ export interface ChunkReader {
 
 /** The longest accepted line, in characters. For comparison, etcd stores objects of up to 1.5 MiB by default. */
 const MAX_LINE_LENGTH = 64 * 2 ** 20
-
-/** `textOf` decodes this many bytes as they arrive, and buffers the rest. A small body is therefore never copied. */
-const SMALL_BODY_SIZE = 64 * 2 ** 10
 
 /** Iterates over a stream and cancels it when the iteration ends. Safari's streams are not async iterable. */
 export async function* chunksOf(stream: ByteStream | ChunkSource): AsyncGenerator<Uint8Array | string> {
@@ -134,21 +132,7 @@ function parseLine(line: string): unknown {
 
 /** The whole stream as text. Throws a RangeError beyond the limit, in bytes. */
 export async function textOf(stream: ByteStream, limit: number = MAX_BODY_SIZE): Promise<string> {
-  // Buffer a large body as bytes, which lie outside the JavaScript heap, so that it cannot exhaust the heap.
-  const chunks: (Uint8Array | string)[] = []
-  const decoder = new Utf8Decoder()
-  let whole = ''
-  let size = 0
-  for await (const chunk of chunksOf(stream)) {
-    if ((size += chunk.length) > limit) throw bodyTooLarge(limit)
-    if (size <= SMALL_BODY_SIZE) whole += decoder.write(chunk)
-    // Copy the chunk, because the source may reuse its buffer.
-    else chunks.push(typeof chunk === 'string' ? chunk : new Uint8Array(chunk))
-  }
-  for (const [index, chunk] of chunks.entries()) {
-    whole += decoder.write(chunk)
-    // Release each decoded chunk, so that it can be garbage-collected while the text grows.
-    chunks[index] = ''
-  }
-  return whole + decoder.end()
+  // Bytes lie outside the JavaScript heap, so an oversized body cannot exhaust it. Decode them in one step, because V8
+  // copies a concatenated string again before parsing it.
+  return textOfBytes(await bytesOf(chunksOf(stream), new Map(), limit))
 }

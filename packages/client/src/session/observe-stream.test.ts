@@ -1,6 +1,6 @@
 import { array, assert, nat, property } from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { type Metadata, observeList, observeWatch } from './observe-stream.ts'
+import { type Metadata, observeList, observeWatch, preconditionOf } from './observe-stream.ts'
 
 const item = { metadata: { name: 'a', resourceVersion: '5', labels: { x: '"metadata":{"resourceVersion":"6"}' } } }
 const items = Array.from({ length: 60 }, () => item)
@@ -106,4 +106,16 @@ it.each(['string', 'bytes'])('keeps only the ends of a list of %s', (kind) => {
     listener.transform(kind === 'string' ? chunk : new TextEncoder().encode(chunk))
   listener.flush()
   expect(results).toEqual(['unreadable'])
+})
+
+it.each([
+  [{ metadata: { resourceVersion: '7' }, data: { resourceVersion: '1' } }, '7'],
+  [{ involvedObject: { resourceVersion: '1' }, metadata: { resourceVersion: '7' } }, '7'],
+  [{ metadata: { labels: { resourceVersion: '1' }, resourceVersion: '7' } }, '7'],
+  [{ metadata: {}, involvedObject: { resourceVersion: '1' } }, undefined],
+  [{ spec: { metadata: { resourceVersion: '1' } } }, undefined],
+  [{ data: {} }, undefined],
+])('the precondition of %j is %s', (body, expected) => {
+  const forms = [body, JSON.stringify(body), JSON.stringify(body, null, 1), Buffer.from(JSON.stringify(body))]
+  expect(forms.map(preconditionOf)).toEqual(forms.map(() => expected))
 })

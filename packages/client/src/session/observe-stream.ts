@@ -115,6 +115,13 @@ export function observeWatch(
   }
 }
 
+/** Returns the `metadata.resourceVersion` of a request's body. If possible, it leaves the rest of the body unparsed. */
+export function preconditionOf(body: unknown): unknown {
+  const isText = typeof body === 'string'
+  if (isText && !body.includes('"resourceVersion"')) return undefined
+  return (metadataOf(isText && parseUpToVersion(body, 2)) ?? metadataOf(jsonOf(body)))?.resourceVersion
+}
+
 /**
  * Parses JSON only up to its first `resourceVersion`, which must be nested `depth` objects deep. The result includes
  * the name and namespace, because the server writes them earlier.

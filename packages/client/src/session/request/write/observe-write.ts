@@ -9,7 +9,7 @@ import type { Call, CallContext } from '../call.ts'
 import { isDryRun } from './dry-run.ts'
 import type { Answered } from '../../exchange.ts'
 import { CHANGED, type State } from '../../tracker/facts.ts'
-import { type Metadata, metadataOf } from '../../observe-stream.ts'
+import { type Metadata, metadataOf, preconditionOf } from '../../observe-stream.ts'
 import { stateOfNotFound, stateOfObject } from '../response-state.ts'
 import type { Address } from '../../tracker/scope-tree.ts'
 import { addressIn } from '../../tracker/version-tracker.ts'
@@ -72,8 +72,7 @@ function isEffective({ request, exchange }: Call<Answered>, status: number, retu
   if (status === 201 || (request.verb === 'create' && !request.subresource)) return true
   // Deleting an object that is already terminating changes nothing.
   if (request.verb === 'delete') return !returned.deletionTimestamp
-  const precondition = metadataOf(jsonOf(exchange.body))?.resourceVersion
-  return isOlder(precondition, returned.resourceVersion)
+  return isOlder(preconditionOf(exchange.body), returned.resourceVersion)
 }
 
 /** Whether a terminating object has no finalizers or grace period left, which means that the server has removed it. */
