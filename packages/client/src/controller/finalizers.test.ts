@@ -77,7 +77,22 @@ it('names bad input and the remedy', async () => {
     expect(() => withFinalizer(maps, name as never, handlers)).toThrow('expected a name')
   expect(() => withFinalizer(maps, OURS, { apply } as never)).toThrow('are both required')
   expect(() => withFinalizer(maps, OURS, { clean: cleanup } as never)).toThrow('withFinalizer: unknown option')
-  await expect(removeFinalizer(maps, { metadata: { name: 'a', ...ours } }, OURS)).rejects.toThrow(
-    '"a" has no resourceVersion',
-  )
+})
+
+it.each([
+  [{ namespace: 'default', name: 'a' }, ['get', 'write']],
+  [{ name: 'a', ...ours }, ['get', 'write']],
+  [{ name: 'a', uid: 'earlier' }, ['get']],
+  [{ name: 'absent' }, ['get']],
+  [item('a', 4).metadata!, []],
+])('removeFinalizer with the metadata %j sends %j', async (metadata, requests) => {
+  const { maps, takeRequests } = setUp([item('a', 5, ours)])
+  await removeFinalizer(maps, { metadata }, OURS)
+  expect(takeRequests()).toEqual(requests)
+})
+
+it('removeFinalizer warns of a key in place of an object', async () => {
+  const { maps, warnings } = setUp([])
+  await removeFinalizer(maps, { name: 'a' } as never, OURS)
+  expect(warnings).toEqual([expect.stringContaining('pass { metadata: { namespace, name } }')])
 })

@@ -23,6 +23,8 @@ export interface FinalizerHandlers<T> {
  */
 const MAX_ATTEMPTS = 5
 
+const UNNAMED_OBJECT = 'removeFinalizer: the object has no metadata.name; pass { metadata: { namespace, name } }'
+
 /**
  * Creates a reconciler that stores a finalizer before `apply` runs, and removes it only after `cleanup` has succeeded.
  * Other finalizers are kept, even if they change concurrently.
@@ -91,6 +93,9 @@ export function hasFinalizer({ metadata }: KubeObject, finalizer: string): boole
 /**
  * Removes a finalizer on the server and keeps the others. Does nothing if the object is gone or has been recreated.
  *
+ * You can pass only `{ metadata: { namespace, name } }`. Without a `resourceVersion`, the object is read first, and without
+ * a `uid`, any object of that name matches. With a `resourceVersion`, no request is sent unless `object` has the finalizer.
+ *
  * @example
  * ```ts
  * await removeFinalizer(websites, website, 'example.com/retired')
@@ -102,7 +107,13 @@ export async function removeFinalizer(
   finalizer: string,
   limits: CallLimits = {},
 ): Promise<void> {
-  await updateFinalizers(resource, object, limits, (current) =>
+  const { name, namespace = resource.namespace, resourceVersion } = object?.metadata ?? {}
+  const isReference = name && !resourceVersion
+  const known = isReference
+    ? await readAgain(resource, { metadata: { ...object.metadata, namespace } }, limits)
+    : object
+  if (object && !name) warnOnce(resource.client.session, 'finalizer', UNNAMED_OBJECT)
+  await updateFinalizers(resource, known, limits, (current) =>
     hasFinalizer(current, finalizer) ? current.metadata?.finalizers?.filter((other) => other !== finalizer) : undefined,
   )
 }
@@ -169,7 +180,7 @@ async function readAgain<T extends KubeObject>(
 ): Promise<T | undefined> {
   try {
     const stored = await resource.in(namespace).get(name, { ...limits, consistent: true })
-    return stored.metadata?.uid === uid ? stored : undefined
+    return !uid || stored.metadata?.uid === uid ? stored : undefined
   } catch (error) {
     if (isNotFound(error)) return undefined
     throw error
