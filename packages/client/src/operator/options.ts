@@ -63,8 +63,8 @@ export interface OperatorOptions {
    */
   readonly name: string
   /**
-   * Creates the controllers. `runOperator` runs them, and closes the cache when it ends. With `webhooks`, the array may
-   * be empty.
+   * Creates the controllers. `runOperator` runs them, and closes the cache when it ends. With `webhooks`, you can omit
+   * this option or return an empty array.
    */
   readonly controllers: (context: {
     readonly kube: KubeClient

@@ -19,6 +19,13 @@ import { type OperatorOptions, resolveOperatorSettings } from './options.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 
+/** Runs an operator that only serves webhooks, until SIGINT, SIGTERM or `signal`. */
+export function runOperator(
+  options: Omit<OperatorOptions, 'controllers'> & {
+    readonly controllers?: undefined
+    readonly webhooks: NonNullable<OperatorOptions['webhooks']>
+  },
+): Promise<void>
 /**
  * Runs controllers in production: it connects, elects a leader, serves webhooks, probes and metrics, and shuts down
  * gracefully.
@@ -38,8 +45,9 @@ const SIGNALS = ['SIGINT', 'SIGTERM'] as const
  * @throws if it cannot start or continue, such as when it loses the Lease. Let the process exit then
  * @see {@link OperatorOptions} for the start-up, failovers and each error
  */
-export async function runOperator(options: OperatorOptions): Promise<void> {
-  const settings = resolveOperatorSettings(options)
+export function runOperator(options: OperatorOptions): Promise<void>
+export async function runOperator(options: Omit<OperatorOptions, 'controllers'>): Promise<void> {
+  const settings = resolveOperatorSettings(options as OperatorOptions)
   const session = settings.client?.session ?? new FreshReadSession()
   const logger = settings.logger && guardLogger(settings.logger, session)
   const restoreWarnings = logger && redirectWarnings(session, logger)

@@ -124,7 +124,7 @@ describe('serving', () => {
     expect(server.journal.entries()).toEqual([])
   })
 
-  it('accepts a JavaScript caller that leaves out "controllers"', async () => {
+  it('accepts a caller that leaves out "controllers"', async () => {
     const { call } = await serve({ controllers: undefined as never })
     expect((await call()).status).toBe(200)
   })

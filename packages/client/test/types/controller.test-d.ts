@@ -42,3 +42,9 @@ test('a controller inside runOperator keeps its object type', () => {
     ],
   })
 })
+
+test('an operator needs controllers or webhooks', () => {
+  void runOperator({ name: 'a', webhooks: [{ path: '/a', fetch: async () => new Response() }] })
+  // @ts-expect-error -- it would have nothing to run
+  void runOperator({ name: 'a' })
+})
