@@ -27,8 +27,8 @@ import type { ServerOptions } from './server-credentials.ts'
  *
  * **Credential plugins**
  *
- * A plugin receives the variable `KUBERNETES_EXEC_INFO`, and writes directly to your process's stderr. It can read
- * standard input if that is a terminal. Its output is limited to 16 MiB of JSON or 128 KiB of YAML.
+ * A plugin receives the variable `KUBERNETES_EXEC_INFO`. It can read standard input if that is a terminal.
+ * Its output is limited to 16 MiB of JSON or 128 KiB of YAML.
  *
  * If `command` has no directory, the client searches the process's `PATH`, and then a `PATH` in the plugin's `env`. It
  * skips relative entries such as `.`, because kubectl refuses to run a program from them.
@@ -120,7 +120,7 @@ export interface KubeconfigOptions {
  * - If a request has no response and its HTTP/2 connection receives nothing for 1 to 2 s, the client sends a ping. After
  *   another second of silence, new requests use another connection until this one responds.
  * - A reused HTTP/1.1 connection is dropped after 25 s without response headers (40 s for a write, 65 s for a
- *   collection delete), and TCP keep-alive covers idle watches.
+ *   collection delete). A watch or a followed log gets a new connection instead, which TCP keep-alive covers.
  * - After a request times out or is aborted, the client pings each HTTP/2 connection before using it again. New
  *   requests wait up to 500 ms for the reply, and then open a new connection. If no reply comes within 12 s, the
  *   watches on the old connection fail.
@@ -149,7 +149,17 @@ export interface KubeconfigOptions {
  * Errors, their `cause`, warnings and the debug log never quote tokens, passwords or keys. Nor do they quote a plugin's
  * arguments, variables or output. They do quote the error response of an API server or gateway.
  */
-export interface ConnectOptions extends ClientOptions, KubeconfigOptions, ServerOptions {}
+export interface ConnectOptions extends ClientOptions, KubeconfigOptions, ServerOptions {
+  /**
+   * Receives what a credential plugin writes to stderr, such as a login code or the reason for a failure. The text arrives
+   * in chunks, which need not be whole lines. It may contain credentials, so show it to the user instead of logging it.
+   * Default: the text goes to this process's stderr.
+   *
+   * If clients share a login, only the client that has started the plugin receives the text. An exception from this
+   * function is reported as an uncaught error.
+   */
+  readonly onPluginStderr?: ((text: string) => void) | undefined
+}
 
 export const KUBECONFIG_RULES: Rules<KubeconfigOptions> = {
   kubeconfig: ofType('string'),
@@ -179,7 +189,12 @@ export function checkConnectOptions(options: ConnectOptions): void {
   const transport = ['baseURL', 'fetch', 'axios'].find((name) => name in options)
   if (transport) throw new TypeError(`connect: unknown option "${transport}"; use new KubeClient() to set it`)
   const { baseURL: _url, fetch: _fetch, axios: _axios, ...rules } = CLIENT_RULES
-  validateOptions('connect', options, { ...KUBECONFIG_RULES, ...SERVER_RULES, ...rules })
+  validateOptions('connect', options, {
+    ...KUBECONFIG_RULES,
+    ...SERVER_RULES,
+    ...rules,
+    onPluginStderr: ofType('function'),
+  })
   checkSource('connect', options)
 }
 

@@ -45,7 +45,8 @@ export function connect(options: ConnectOptions = {}): KubeClient {
 
 export function connectWithProfile(options: ConnectOptions, profile: ConnectionProfile): KubeClient {
   checkConnectOptions(options)
-  const { kubeconfig, config, trusted, context, server, ca, token, cert, key, ...clientOptions } = options
+  const { kubeconfig, config, trusted, context, server, ca, token, cert, key, onPluginStderr, ...clientOptions } =
+    options
   const { session = defaultSession(options) } = options
   const credentials =
     server === undefined
@@ -53,6 +54,7 @@ export function connectWithProfile(options: ConnectOptions, profile: ConnectionP
           contextSource({ kubeconfig, config, trusted, context }, profile),
           // Look up the session's `warn` for each message, because runOperator() may replace it with its logger.
           (message) => logWarning(session, 'credentials', message),
+          onPluginStderr,
         )
       : new ServerCredentials({ server, ca, token, cert, key }, isolatedProfile(profile, { isTrusted: true }))
   const namespace = options.namespace ?? credentials.namespace

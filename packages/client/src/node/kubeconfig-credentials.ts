@@ -3,6 +3,7 @@ import { tryRead } from '../lib/thrown.ts'
 import type { Credential, CredentialCache, Warn } from './auth/credential-cache.ts'
 import { kubeconfigImpersonation } from './auth/impersonation.ts'
 import { credentialCacheFor } from './auth/providers.ts'
+import type { StderrListener } from './auth/run-plugin.ts'
 import type { CredentialSource, Credentials } from './authenticated-client.ts'
 import { baseUrlOf, isLoopback } from './http/address.ts'
 import { basicAuth, basicAuthOf } from './http/basic-auth.ts'
@@ -42,6 +43,7 @@ export class KubeconfigCredentials implements CredentialSource {
   readonly isShared = true
   readonly #source: ContextSource
   readonly #warn: Warn
+  readonly #prepare: (context: ResolvedContext) => LoadedContext
   readonly #network: KubeconfigNetwork
   #loaded: LoadedContext
   /** The kubeconfig's `filesVersion` at the last check for a new login. */
@@ -51,14 +53,15 @@ export class KubeconfigCredentials implements CredentialSource {
   #wasRejected = false
   #reportedProblem: string | undefined
 
-  constructor(source: ContextSource, warn: Warn) {
+  constructor(source: ContextSource, warn: Warn, onStderr?: StderrListener) {
     const { context } = source
     this.server = baseUrlOf(context.url)
     this.namespace = context.namespace
     this.#source = source
     this.#warn = warn
     this.#network = new KubeconfigNetwork(source.profile, warn)
-    this.#loaded = prepareContext(context, warn)
+    this.#prepare = (current) => prepareContext(current, warn, onStderr)
+    this.#loaded = this.#prepare(context)
   }
 
   async load(signal?: AbortSignal): Promise<Credentials> {
@@ -139,7 +142,7 @@ export class KubeconfigCredentials implements CredentialSource {
         `The context "${previous.name}" no longer refers to ${this.server}; create a new client`,
       )
     }
-    if (JSON.stringify(context) !== JSON.stringify(previous)) this.#loaded = prepareContext(context, this.#warn)
+    if (JSON.stringify(context) !== JSON.stringify(previous)) this.#loaded = this.#prepare(context)
   }
 
   /**
@@ -152,7 +155,7 @@ export class KubeconfigCredentials implements CredentialSource {
     this.#filesVersion = version
     const context = this.#readContext()
     if (!context || baseUrlOf(context.url) !== this.server || isAnonymous(context.user.value)) return
-    this.#loaded = prepareContext(context, this.#warn)
+    this.#loaded = this.#prepare(context)
   }
 
   #readContext(): ResolvedContext | undefined {
@@ -166,7 +169,7 @@ export class KubeconfigCredentials implements CredentialSource {
   }
 }
 
-function prepareContext(context: ResolvedContext, warn: Warn): LoadedContext {
+function prepareContext(context: ResolvedContext, warn: Warn, onStderr: StderrListener | undefined): LoadedContext {
   const { url, user } = context
   if (context.isUserMissing) {
     warn(
@@ -184,7 +187,7 @@ function prepareContext(context: ResolvedContext, warn: Warn): LoadedContext {
     context,
     anonymousContext,
     impersonation,
-    cache: credentialCacheFor(authenticated, warn),
+    cache: credentialCacheFor(authenticated, warn, onStderr),
     headers: {
       ...impersonation,
       ...(authorization && { authorization }),

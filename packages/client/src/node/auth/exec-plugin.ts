@@ -8,7 +8,7 @@ import type { Cluster, ExecConfig, ResolvedContext } from '../kubeconfig/types.t
 import { parseYaml } from '../kubeconfig/yaml.ts'
 import type { Credential, Warn } from './credential-cache.ts'
 import { findCommand } from './find-command.ts'
-import { runPlugin } from './run-plugin.ts'
+import { type StderrListener, runPlugin } from './run-plugin.ts'
 import { tildeRemedy } from '../kubeconfig/tilde.ts'
 
 interface ExecStatus {
@@ -31,6 +31,7 @@ export async function execCredential(
   exec: ExecConfig,
   { cluster, user }: ResolvedContext,
   warn: Warn,
+  onStderr?: StderrListener,
 ): Promise<Credential> {
   const { command, args = [], env: variables = [] } = exec
   if (!command || !Array.isArray(args) || !Array.isArray(variables)) {
@@ -46,7 +47,7 @@ export async function execCredential(
   if (!path)
     throw codedError('ENOENT', `${plugin} was not found; ${tildeRemedy(program) ?? installRemedy(exec, hasArguments)}`)
   try {
-    const status = parseStatus(await runPlugin(path, args.map(String), { env, interactive }))
+    const status = parseStatus(await runPlugin(path, args.map(String), { env, interactive, onStderr }))
     return credentialOf(status, (problem) => warn(`FreshRead: ${plugin} returned ${problem}`))
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException

@@ -13,9 +13,10 @@ import {
 } from './credential-cache.ts'
 import { execCredential } from './exec-plugin.ts'
 import { oidcProvider } from './oidc.ts'
+import type { StderrListener } from './run-plugin.ts'
 
 /** Creates a context's credential cache. As in client-go, clients with the same plugin share one login. */
-export function credentialCacheFor(context: ResolvedContext, warn: Warn): CredentialCache {
+export function credentialCacheFor(context: ResolvedContext, warn: Warn, onStderr?: StderrListener): CredentialCache {
   const { cluster, user } = context
   const { exec, 'auth-provider': provider, token, tokenFile, 'token-file': legacyFile } = user.value
   const plugin = exec ?? provider?.config?.exec
@@ -23,15 +24,15 @@ export function credentialCacheFor(context: ResolvedContext, warn: Warn): Creden
   // The cache key includes the environment, because variables such as AWS_PROFILE select the user.
   const findSharedState = (): CacheState =>
     sharedLogin<CacheState>([user.value, plugin?.provideClusterInfo && cluster, process.env])
-  return new CredentialCache(providerFor(context, warn), runsPlugin ? findSharedState : undefined)
+  return new CredentialCache(providerFor(context, warn, onStderr), runsPlugin ? findSharedState : undefined)
 }
 
 /** Selects the source of a user's token. As in kubectl, `tokenFile` comes first, then `token`, then a plugin. */
-function providerFor(context: ResolvedContext, warn: Warn): CredentialProvider {
+function providerFor(context: ResolvedContext, warn: Warn, onStderr?: StderrListener): CredentialProvider {
   const { token, tokenFile, 'token-file': legacyFile } = context.user.value
   let provider: CredentialProvider | undefined = token
     ? async () => ({ token, tokenSource: '"token"' })
-    : pluginFor(context, warn)
+    : pluginFor(context, warn, onStderr)
   const path = tokenFile || (!token && legacyFile)
   if (path) provider = tokenFileProvider(resolve(path), warn, provider)
   return provider ?? (async () => ({}))
@@ -54,12 +55,12 @@ function tokenFileProvider(path: string, warn: Warn, fallback?: CredentialProvid
   }
 }
 
-function pluginFor(context: ResolvedContext, warn: Warn): CredentialProvider | undefined {
+function pluginFor(context: ResolvedContext, warn: Warn, onStderr?: StderrListener): CredentialProvider | undefined {
   const { user } = context
   const { name, config } = user.value['auth-provider'] ?? {}
-  if (name === 'gcp' || name === 'azure') return () => cloudCredential(user.name, config ?? {})
+  if (name === 'gcp' || name === 'azure') return () => cloudCredential(user.name, config ?? {}, onStderr)
   const exec = user.value.exec ?? config?.exec
-  if (exec) return optionalBesideStaticCredential(() => execCredential(exec, context, warn), context, warn)
+  if (exec) return optionalBesideStaticCredential(() => execCredential(exec, context, warn, onStderr), context, warn)
   if (config?.['tokenFile']) return tokenFileProvider(config['tokenFile'], warn)
   if (name === 'oidc') return oidcProvider(user, warn)
   if (name) warn(`FreshRead: ignoring the unknown auth-provider "${name}" of user "${user.name}"; use an exec plugin`)

@@ -3,27 +3,37 @@ import { once } from 'node:events'
 import type { Socket } from 'node:net'
 import type { Readable } from 'node:stream'
 import { codedError } from '../../lib/coded-error.ts'
+import { pollNetwork } from '../http/event-loop.ts'
 import { decodeText } from '../kubeconfig/yaml.ts'
 
 const MAX_OUTPUT_BYTES = 16 * 2 ** 20
 
-type PluginOptions = Pick<SpawnOptions, 'env' | 'shell'> & { readonly interactive?: boolean }
+export type StderrListener = (text: string) => void
+
+interface PluginOptions extends Pick<SpawnOptions, 'env' | 'shell'> {
+  readonly interactive?: boolean
+  readonly onStderr?: StderrListener | undefined
+}
 
 const running = new Set<ChildProcess>()
 
 /**
  * Returns a command's output. The command does not keep the process alive.
  *
- * As in client-go, the command writes directly to this process's stderr. Errors never quote its stderr, output,
+ * Without `onStderr`, the command writes directly to this process's stderr. Errors never quote its stderr, output,
  * arguments or environment, because each can hold a credential.
  */
 export async function runPlugin(command: string, args: readonly string[], options: PluginOptions): Promise<string> {
   const child = await start(command, args, options)
-  for (const handle of [child, child.stdout]) (handle as Partial<Socket>).unref?.()
+  for (const handle of [child, child.stdout, child.stderr]) (handle as Partial<Socket> | null)?.unref?.()
+  // In a microtask, a listener's exception cannot stop the stream, which would block the command.
+  child.stderr?.setEncoding('utf8').on('data', (text: string) => queueMicrotask(() => options.onStderr!(text)))
   if (running.size === 0) process.on('exit', killAll)
   running.add(child)
   try {
     const [[code, signal], output] = await Promise.all([once(child, 'exit'), readOutput(child.stdout!)])
+    // Deliver the last text, but do not wait for stderr to close. A browser that the command has started may keep it open.
+    if (child.stderr) await pollNetwork()
     if (code === 0) return output
     throw new Error(signal ? `signal ${signal}` : `exit code ${code}`)
   } finally {
@@ -36,12 +46,15 @@ export async function runPlugin(command: string, args: readonly string[], option
 async function start(
   command: string,
   args: readonly string[],
-  { interactive, ...options }: PluginOptions,
+  { interactive, onStderr, ...options }: PluginOptions,
 ): Promise<ChildProcess> {
   // On Windows, many plugins are .cmd files, which Node's own spawn() cannot start.
   const { default: spawn } = await import('cross-spawn')
   try {
-    const child = spawn(command, args, { ...options, stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'] })
+    const child = spawn(command, args, {
+      ...options,
+      stdio: [interactive ? 'inherit' : 'ignore', 'pipe', onStderr ? 'pipe' : 'inherit'],
+    })
     // A child without a pid failed to start. `once` then rejects with the spawn error.
     if (!child.pid) await once(child, 'spawn')
     return child
