@@ -1,4 +1,4 @@
-// Runs the manual's listener for slow successes.
+// Runs the manual's listeners.
 import { readFileSync } from 'node:fs'
 import { stripTypeScriptTypes } from 'node:module'
 import { runInNewContext } from 'node:vm'
@@ -10,8 +10,8 @@ import { expectWarning } from '../setup/warnings.ts'
 
 const page = readFileSync(new URL('../../docs/client/observability.md', import.meta.url), 'utf8')
 const blocks = nodesOf(parseMarkdown(page), 'code').map(({ value }) => value)
-const index = blocks.findIndex((code) => code.includes('new WeakMap'))
-const listener = stripTypeScriptTypes(blocks[index]!)
+const index = blocks.findIndex((code) => code.includes('durationMs'))
+const listener = stripTypeScriptTypes(`${blocks[index]}\n${blocks[index + 2]!.replace(/^.*FreshReadSession.*/gm, '')}`)
 
 async function setup() {
   const clock = new FakeClock()
@@ -22,9 +22,10 @@ async function setup() {
   const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
   const create = () => configMaps.create({ metadata: { generateName: 'a-' } })
   const lines: string[] = []
-  runInNewContext(listener, { session, performance: clock, console: { warn: (line: string) => lines.push(line) } })
+  const banner = { hidden: true }
+  runInNewContext(listener, { session, banner, console: { warn: (line: string) => lines.push(line) } })
   await create()
-  return { clock, control: server.control, configMaps, create, lines }
+  return { clock, control: server.control, configMaps, create, lines, banner }
 }
 
 it("logs the manual's line for a throttled create, and nothing for a fast one", async () => {
@@ -34,11 +35,11 @@ it("logs the manual's line for a throttled create, and nothing for a fast one", 
   expect(lines).toEqual([blocks[index + 1]])
 })
 
-it('logs nothing for a slow failure', async () => {
+it('logs a slow failure', async () => {
   const { clock, control, configMaps, lines } = await setup()
   control.latency(2000)
   await Promise.all([expect(configMaps.get('missing')).rejects.toThrow('not found'), clock.step(20_000)])
-  expect(lines).toEqual([])
+  expect(lines).toEqual([expect.stringContaining('get configmaps failed after 2000 ms')])
 })
 
 it('includes the time for which a write was held before its first attempt', async () => {
@@ -51,7 +52,7 @@ it('includes the time for which a write was held before its first attempt', asyn
   await clock.step(5000)
   await end()
   await Promise.all([read, write, clock.step(30_000)])
-  const [, ms] = /^create configmaps took (\d+) ms: wait \(unavailable\), 201 in 0 ms$/m.exec(lines.join('\n')) ?? []
+  const [, ms] = /^create configmaps succeeded after (\d+) ms \(attempts: 1,/m.exec(lines.join('\n')) ?? []
   expect(Number(ms)).toBeGreaterThanOrEqual(5000)
 })
 
@@ -60,5 +61,18 @@ it('shows that a slow list has dropped its pin', async () => {
   control.lag(1500)
   await create()
   await Promise.all([configMaps.list({ resourceVersion: '0' }).all(), clock.step(2000)])
-  expect(lines).toEqual([expect.stringContaining('0 in 250 ms, unpin (behind), 200')])
+  expect(lines).toEqual([expect.stringContaining('attempts: 2, failures: 0 behind')])
+})
+
+it('shows the banner until the last waiting call is aborted', async () => {
+  const { clock, control, configMaps, create, banner } = await setup()
+  const stop = new AbortController()
+  control.failNext({ status: 429, retryAfterSeconds: 1, match: { verb: 'create' } })
+  control.failNext({ status: 429, retryAfterSeconds: 9, match: { verb: 'get' } })
+  const read = configMaps.get('a', { signal: stop.signal }).catch(() => {})
+  await Promise.all([create(), clock.step(3000)])
+  expect(banner.hidden).toBe(false)
+  stop.abort()
+  await Promise.all([read, clock.step(0)])
+  expect(banner.hidden).toBe(true)
 })

@@ -12,7 +12,7 @@ import {
   resolved,
 } from './interruptions.ts'
 import { BULK_OPERATIONS, OPERATIONS, OVERLAPPING_READS } from './operations.ts'
-import { RULES, failsAtOnce } from './rules.ts'
+import { ENDS_ONCE, RULES, failsAtOnce } from './rules.ts'
 import { type Operation, type Run, prepare, startsOf } from './run.ts'
 import { TABLE } from './table.ts'
 
@@ -78,6 +78,11 @@ describe('follows the rules', () => {
           for (const run of runs) report(rule, run, judge(run, operation, runs))
         }
       }
+      // Abort the operation and close its client in the middle of an interruption.
+      for (const interruption of operation.realIo ? [] : [LONG_THROTTLING, LONG_OUTAGE]) {
+        const run = await play({ settings: { resilient: true }, interruption, start, horizonMs: 1000 })
+        report(ENDS_ONCE, run, run.wrongEnds?.[0])
+      }
     }
     for (const settings of operation.kind === 'Stream' || operation.outlastsDenial ? [] : SETTINGS) {
       const run = await play({ settings, interruption: DENIAL, start: starts[0]! })
@@ -95,7 +100,9 @@ it.for(SETTINGS)('A, a shared read loses no result with %j', async (settings) =>
   // A read's last retry comes after 2.2 s, so only the reads that start late outlast this outage.
   const interrupted = { interruption: outage(2.5), start: { request: '', atMs: 0 } }
   const alone = (await play({ ...interrupted, settings: { ...settings, share: false } })).value as boolean[]
-  const shared = (await play({ ...interrupted, settings })).value as boolean[]
+  const { value, wrongEnds } = await play({ ...interrupted, settings })
+  const shared = value as boolean[]
+  expect(wrongEnds).toEqual([])
   if (!resolved(settings).waitForServerMs) expect(new Set(alone)).toEqual(new Set([false, true]))
   const lost = alone.flatMap((hasSucceeded, index) => (hasSucceeded && !shared[index] ? [index] : []))
   expect(lost, 'the gets that only succeed with share: false').toEqual([])

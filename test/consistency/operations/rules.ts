@@ -119,6 +119,8 @@ const explainsTimeout: Rule = ({ error, attempts }) => {
 const emitsNoFalseGiveUp: Rule = ({ result, giveUps }) =>
   result !== 'failed' && giveUps > 0 ? `${result} after ${giveUps} give-up events` : undefined
 
+export const ENDS_ONCE = 'E, each request has one end event'
+
 export const RULES: Readonly<Record<string, Rule>> = {
   'A, neither waitForServerMs nor resilient loses a result': losesNoResult,
   'B, nothing is resent before its Retry-After': honoursRetryAfter,
@@ -127,6 +129,7 @@ export const RULES: Readonly<Record<string, Rule>> = {
   'C, it retries no longer than its kind': givesUp,
   'D, a timeout has the last failure': explainsTimeout,
   'D, give-up means that it failed': emitsNoFalseGiveUp,
+  [ENDS_ONCE]: ({ wrongEnds }) => wrongEnds?.[0],
 }
 
 export function failsAtOnce(run: Run): string | undefined {

@@ -7,6 +7,7 @@ import type { KubeServer } from '@freshread/mock-server'
 import { type Lag, NAMESPACE, startCluster } from './cluster.ts'
 import type { Interruption, Settings } from './interruptions.ts'
 import { type Attempt, Network, type Start } from './network.ts'
+import { checkEnds } from './request-ends.ts'
 
 export const BASE = 'http://kube.test'
 /** The time after an operation's start at which another client makes the change in `meanwhile`. */
@@ -81,6 +82,8 @@ export interface Run extends Case {
   readonly elapsedMs: number
   readonly wasInterrupted: boolean
   readonly giveUps: number
+  /** The requests without exactly one `end` event, after the client has closed. */
+  readonly wrongEnds?: readonly string[]
 }
 
 export interface Player {
@@ -134,6 +137,7 @@ async function runOnce(operation: Operation, server: KubeServer, clock: FakeCloc
   const stop = new AbortController()
   let giveUps = 0
   session.on('give-up', () => giveUps++)
+  const wrongEnds = checkEnds(session)
 
   let change: Promise<unknown> | undefined
   const admin = (): KubeClient =>
@@ -174,11 +178,11 @@ async function runOnce(operation: Operation, server: KubeServer, clock: FakeCloc
   }
   await finishIo()
   while (!state.run && clock.now() < horizonMs) {
-    await clock.step(operation.realIo === 'each' ? IO_STEP_MS : 5000)
+    await clock.step(operation.realIo === 'each' ? IO_STEP_MS : Math.min(5000, horizonMs))
     await finishIo()
   }
   const run = state.run ?? end({ result: 'kept running' })
   await Promise.all([change, cache.close(), kube.close(), clock.step(0)])
   for (const cleanUp of cleanUps) await cleanUp()
-  return run
+  return { ...run, wrongEnds: wrongEnds() }
 }

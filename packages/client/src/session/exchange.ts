@@ -65,6 +65,8 @@ export interface Exchange<A extends Answered> extends ExchangeRequest<A>, Respon
  * other installed copies of this package use them too.
  */
 export interface OwnExchange<A extends Answered> extends Exchange<A> {
+  /** The caller's axios config or fetch init, which may hold a request option by mistake. */
+  readonly libraryOptions?: object | undefined
   /** The caller buffers the whole body, even for a list, so the session need not stream it. */
   readonly needsWholeBody?: boolean
   /** The transport has its own timeout for each attempt, which `signal` does not reflect. */

@@ -432,6 +432,29 @@ export function isRequestOption(name: string): boolean {
   return Object.hasOwn(CALL_RULES, name)
 }
 
+/** This omits names such as `background`, which an application may use for its own interceptors. */
+const DISTINCTIVE_OPTIONS = [
+  'consistent',
+  'pin',
+  'fallback',
+  'idempotent',
+  'resilient',
+  'maxWaitMs',
+  'pinTimeoutMs',
+  'waitForServerMs',
+  'waitForVersion',
+  'retryBudget',
+] as const
+
+/** Returns a warning if an axios config or a fetch init has a request option outside `freshRead`. */
+export function misplacedOptionWarning(config: object): string | undefined {
+  const given = config as CallOverrides & { readonly freshRead?: CallOverrides }
+  const name = DISTINCTIVE_OPTIONS.find(
+    (each) => CALL_RULES[each].test(given[each]) && given.freshRead?.[each] === undefined,
+  )
+  return name && `FreshRead: ignoring the request option "${name}"; pass it as { freshRead: { ${name}: … } }`
+}
+
 /** Validates a request's options and omits undefined values. Throws a TypeError for an unknown or invalid option. */
 export function checkRequestOptions(options: RequestOptions): CallOverrides {
   const checked = validateOptions<CallOverrides>('FreshRead', options, CALL_RULES)

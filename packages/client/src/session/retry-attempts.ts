@@ -12,7 +12,7 @@ import type { RequestState } from '../retry/policy.ts'
 import { type Destination, TrafficControl } from '../retry/traffic-control.ts'
 import { rememberAbort, rememberTries, triesAtAbort } from './history.ts'
 import type { RequestOptions, Settings } from './options.ts'
-import { CallLog } from './request/call-log.ts'
+import { CallLog, resultOf } from './request/call-log.ts'
 import { RetriedRequest } from './request/retried-request.ts'
 import { type SessionEmitter, createCounters } from './session-events.ts'
 
@@ -68,7 +68,7 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
   const { tries } = retried
   // The session keeps no log of requests that it passes through, such as discovery, so create one here.
   const events: SessionEmitter = { emit: (...args) => session.emit?.(...args) ?? false }
-  const passedThrough = new CallLog({ events, counters: createCounters() }, request, tries)
+  const passedThrough = new CallLog({ events, counters: createCounters() }, request, tries, time)
   let log: CallLog | undefined
   let last: T | undefined
   let isInFlight = false
@@ -108,5 +108,13 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
   const removeAbortListener = onAbort(signal, () => {
     rememberAbort(withLastFailure(signal?.reason, last?.error), triesAtAbort(tries, isInFlight))
   })
-  return new RetryLoop(retryable).run().finally(removeAbortListener)
+  let final: T | undefined
+  try {
+    return (final = await new RetryLoop(retryable).run())
+  } finally {
+    removeAbortListener()
+    const result = resultOf(final, signal)
+    retried.reset(result)
+    passedThrough.settle(result)
+  }
 }

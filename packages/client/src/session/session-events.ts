@@ -106,6 +106,23 @@ export interface SessionEvents {
     event: RequestEvent & { readonly outcome: Outcome; readonly tries: readonly Try[]; readonly reason: GiveUpReason },
   ) => void
   /**
+   * A request is over, however it has ended. Emitted exactly once for each `request` that has had a `try` or a `wait`.
+   *
+   * A watch or another streamed response ends when its headers arrive. Reads that share a request have one event, which
+   * describes that request. An operation such as `apply` or a paged list has one event for each of its requests.
+   */
+  end: (event: {
+    readonly request: RequestInfo
+    /** An error status such as 404 is `failed`, and so is a timeout. Any other abort is `aborted`. */
+    readonly result: 'succeeded' | 'failed' | 'aborted'
+    /** The time since the start of the call, including all waits. */
+    readonly durationMs: number
+    /** The number of attempts. It is 0 for a write that was never sent. */
+    readonly attempts: number
+    /** The attempts that failed. */
+    readonly tries: readonly Try[]
+  }) => void
+  /**
    * The server sent a `Warning` header, such as a deprecation notice. Emitted once per cluster and message. Without a
    * listener, the message goes to the session's `warn`.
    *
@@ -151,6 +168,7 @@ export function createCounters(): Counters {
     throttled: 0,
     gone: 0,
     'give-up': 0,
+    end: 0,
     warning: 0,
   }
 }

@@ -175,6 +175,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       if (!signal?.aborted) await this.#lead(work, signal)
     } finally {
       this.#sinceRenewal = undefined
+      this.#lock.retried.reset('aborted')
       if (this.#options.releaseOnCancel && (this.#hooks?.mayRelease() ?? true)) await this.#release()
       this.#isRunning = false
     }
@@ -312,6 +313,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
     const limits = { timeoutMs: renewDeadlineMs, lastFailure: () => lastError }
     const describe = (): string => `the release of Lease ${name} (${messageOf(lastError ?? 'no response')})`
     await withDeadline(clock, limits, release, describe).catch((error) => this.#report(error))
+    this.#lock.retried.reset()
   }
 
   #remainingTermMs(): number {

@@ -3,14 +3,14 @@ import { sharedState } from '../../lib/shared-state.ts'
 import { withoutCredentials } from '../../lib/without-credentials.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import { isComparable } from '../../protocol/resource-version.ts'
-import type { TimeLimit } from '../../retry/call-time.ts'
-import { type AttemptResponse, type Outcome, isVersionTooLarge, noResponse } from '../../retry/classify.ts'
+import type { CallTime, TimeLimit } from '../../retry/call-time.ts'
+import { type AttemptResponse, type Outcome, isTimeout, isVersionTooLarge, noResponse } from '../../retry/classify.ts'
 import type { NextStep } from '../../retry/loop.ts'
 import type { GiveUpReason } from '../../retry/policy.ts'
 import type { Try } from '../history.ts'
 import type { DropReason } from '../pin/next-pin.ts'
 import { type Plan, pinOf } from '../pin/read-planner.ts'
-import type { AttemptEvent, Counters, SessionEmitter } from '../session-events.ts'
+import type { AttemptEvent, Counters, SessionEmitter, SessionEvents } from '../session-events.ts'
 
 const ABANDONED = 'The pinned read ran out of time; a consistent read follows'
 
@@ -34,6 +34,14 @@ function reasonOf(why: DropReason): Outcome['kind'] {
   return why === 'unreachable' || why === 'cut-off' ? 'storage-behind' : 'behind'
 }
 
+export type EndResult = Parameters<SessionEvents['end']>[0]['result']
+
+/** @param last the final attempt, or `undefined` if the retry loop has rejected */
+export function resultOf(last: AttemptResponse | undefined, signal: AbortSignal | undefined): EndResult {
+  if (last?.outcome.kind === 'ok') return 'succeeded'
+  return signal?.aborted && !isTimeout(signal.reason) ? 'aborted' : 'failed'
+}
+
 export class CallLog {
   readonly request: RequestInfo
   /** The failed attempts so far. */
@@ -41,13 +49,25 @@ export class CallLog {
   giveUpReason: GiveUpReason | undefined
   /** Whether the latest attempt has started, but has not been added to `tries`. */
   hasOpenAttempt = false
+  /** An outer retry loop may continue this request with another call, so the `end` event must wait for `release`. */
+  isRetained = false
   readonly #outputs: Outputs
+  readonly #time: CallTime
+  readonly #startedAt: number
+  /** Unlike `tries`, this omits the other requests of an outer retry loop. */
+  readonly #ownTries: Try[] = []
+  /** Whether a `try` or a `wait` still lacks its `end`. */
+  #owesEnd = false
+  /** The latest call's result. It is undefined while that call runs. */
+  #result: EndResult | undefined
   #attempt = 0
   /** The latest failure, as it was reported. */
   #outcome: Outcome | undefined
 
-  constructor(outputs: Outputs, request: RequestInfo, tries: Try[]) {
+  constructor(outputs: Outputs, request: RequestInfo, tries: Try[], time: CallTime) {
     this.#outputs = outputs
+    this.#time = time
+    this.#startedAt = time.start.monotonic
     this.request = request
     this.tries = tries
   }
@@ -59,7 +79,7 @@ export class CallLog {
 
   /** Returns a copy of this log that appends failed attempts to another caller's `tries`. */
   withHistory(tries: Try[]): CallLog {
-    const log = new CallLog(this.#outputs, this.request, tries)
+    const log = new CallLog(this.#outputs, this.request, tries, this.#time)
     log.#attempt = this.#attempt
     return log
   }
@@ -84,6 +104,7 @@ export class CallLog {
   held(reason: 'unavailable' | 'throttled'): void {
     const event = { request: this.request, attempt: this.#attempt + 1, reason, delayMs: 0 }
     holds.add(event)
+    this.#owesEnd = true
     this.#outputs.events.emit('wait', event)
   }
 
@@ -91,6 +112,7 @@ export class CallLog {
     const pin = pinOf(plan)
     const { events, counters } = this.#outputs
     const event = { request: this.request, attempt: this.started(), method: method.toUpperCase(), url: plan.url, pin }
+    this.#owesEnd = true
     counters.sent++
     if (isComparable(pin)) counters.pinned++
     events.emit(event.attempt === 1 ? 'try' : 'retry', event)
@@ -134,6 +156,10 @@ export class CallLog {
     this.#outcome = reason === outcome.kind ? outcome : { ...(facts.isThrottled && outcome), kind: reason }
     this.hasOpenAttempt = false
     this.tries.push({ resourceVersion: plan?.resourceVersion ?? '', status, outcome: reason, waitedMs })
+    this.#ownTries.push(this.tries.at(-1)!)
+    // An outer loop can find a failure after the call has succeeded, such as a truncated body.
+    this.#result &&= 'failed'
+    this.#owesEnd ||= step.action === 'wait'
     counters.waitedMs += waitedMs
     if ('ms' in step) events.emit(step.action === 'wait' ? 'wait' : 'unpin', { ...event, reason, delayMs: waitedMs })
   }
@@ -147,5 +173,27 @@ export class CallLog {
     const isOutage = event.outcome.kind === 'unavailable' || event.outcome.kind === 'failed'
     exhaustedLimits.set(event, isOutage ? limits.outage : limits.other)
     this.#outputs.events.emit('give-up', event)
+  }
+
+  /** Records the result of a call, and emits `end` unless the log is retained. */
+  settle(result: EndResult): void {
+    this.#result = result
+    if (this.isRetained || !this.#owesEnd) return
+    this.#owesEnd = false
+    const durationMs = this.#time.now - this.#startedAt
+    const event = { request: this.request, result, durationMs, attempts: this.#attempt, tries: this.#ownTries }
+    this.#outputs.events.emit('end', event)
+  }
+
+  /** Called when a call of an outer retry loop starts to use this log. */
+  retain(): void {
+    this.isRetained = true
+    this.#result = undefined
+  }
+
+  /** Ends the request now, or when its running call settles. If the outer loop was aborted, so was a pending retry. */
+  release(ofLoop?: EndResult): void {
+    this.isRetained = false
+    if (this.#result) this.settle(this.#result === 'failed' && ofLoop === 'aborted' ? ofLoop : this.#result)
   }
 }

@@ -8,7 +8,7 @@ import type { Answered } from '../exchange.ts'
 import type { Try } from '../history.ts'
 import { RETRIED_REQUEST, type RequestOptions, SINGLE_ATTEMPT, type Settings } from '../options.ts'
 import type { Attempt, AttemptInput } from './attempt.ts'
-import type { CallLog } from './call-log.ts'
+import type { CallLog, EndResult } from './call-log.ts'
 import type { NamedVersion } from './read/consistent-retry.ts'
 
 /** The session's `Call` for one attempt of the outer loop. */
@@ -44,11 +44,15 @@ export class RetriedRequest {
     return named && elapsedMs(named.receivedAt, instantNow(clock)) <= maxWaitMs ? named : undefined
   }
 
-  /** Registers a call. If it repeats the failed request, returns the existing log for the call to continue. */
-  resume(call: SingleAttempt, request: RequestInfo): CallLog | undefined {
+  /** Registers a call, and returns its log. That is the existing log if the call repeats the failed request. */
+  register(call: SingleAttempt, own: CallLog): CallLog {
     const failed = this.#failed
+    const isRepeat = failed?.log.isRetained && requestKey(failed, failed.request) === requestKey(call, own.request)
+    const log = isRepeat ? failed.log : own
+    if (this.#latest?.log !== log) this.#latest?.log.release()
     this.#latest = call
-    return failed && requestKey(failed, failed.request) === requestKey(call, request) ? failed.log : undefined
+    log.retain()
+    return log
   }
 
   /** Returns the version from the earlier 429, if `log` belongs to the read that received it. */
@@ -75,8 +79,9 @@ export class RetriedRequest {
   failed(failure: AttemptResponse, step: NextStep, fallback?: CallLog): CallLog | undefined {
     const call = this.#latest
     const attempt = (call?.leader ?? call)?.lastAttempt
-    // If the read joined another call's request, report the failure under that call's request.
-    const log = call?.leader?.log.withHistory(this.tries) ?? call?.log ?? fallback
+    // If the read joined another call's request, report the failure under that request, unless it has ended.
+    const log = call?.leader?.log.isRetained ? call.leader.log.withHistory(this.tries) : (call?.log ?? fallback)
+    if (this.#failed?.log !== call?.log) this.#failed?.log.release()
     log?.failed({ ...(attempt ?? failure), outcome: failure.outcome }, step)
     this.#latest = undefined
     this.#failed = call
@@ -89,8 +94,10 @@ export class RetriedRequest {
     if (!ms) this.reset()
   }
 
-  /** Clears the history, once the request has succeeded or its error has been reported. */
-  reset(): void {
+  /** Ends the request and clears its history, once it has succeeded, failed for good or been aborted. */
+  reset(result?: EndResult): void {
+    this.#failed?.log.release(result)
+    this.#latest?.log.release(result)
     this.tries = []
     this.#latest = this.#failed = undefined
   }

@@ -16,6 +16,7 @@ import { ReadPinning } from '../../pin/read-pinning.ts'
 import type { AttemptRequest, Plan } from '../../pin/read-planner.ts'
 import { type Attempt, outgoingOf, receive, withoutResponse } from '../attempt.ts'
 import { Call, type CallContext, type CallResult } from '../call.ts'
+import { resultOf } from '../call-log.ts'
 import { ConsistentRetry } from './consistent-retry.ts'
 import { type InFlight, type PlannedAttempt, Race } from './hedging.ts'
 import { trackOutgoing } from '../nested-requests.ts'
@@ -48,29 +49,37 @@ export class ReadCall<A extends Answered> extends Call<A, ReadContext> implement
   inFlight: AttemptRequest | undefined
   leader: Read<A> | undefined
   sharedSignal: AbortSignal | undefined
+  #hasOwnAttempts = false
 
   async execute(): Promise<CallResult<A>> {
     // Record an abort immediately, because the caller may read again before the transport reports it.
     const removeAbortListener = this.onAbort((reason) => reportTimeout(this, reason))
+    let result: CallResult<A> | undefined
     try {
       const version = versionToCheck(this)
       if (version) await checkCacheForWatch(this, version)
-      const result = await (isShareable(this) ? this.context.sharedReads.share<A>(this) : this.runAttempts())
+      result = await (isShareable(this) ? this.context.sharedReads.share<A>(this) : this.runAttempts())
       if (result.status === 0 && !this.signal?.aborted && isTimeout(result.error)) reportTimeout(this, result.error)
       if (suggestsRewind(this, result)) void checkForRewind(this)
       return result
     } finally {
       removeAbortListener()
+      // A read's own attempts settle the log themselves, because they can continue for other callers after its abort.
+      if (!this.#hasOwnAttempts) this.log.settle(resultOf(result, this.signal))
     }
   }
 
   async runAttempts(): Promise<CallResult<A>> {
+    this.#hasOwnAttempts = true
     // Yield once, so that identical reads that start in the same tick can join this one before it is sent.
     if (!this.exchange.sendImmediately || isShareable(this)) await undefined
+    let last: Attempt<A> | undefined
     try {
-      return this.withHistory(this.consistentRetry.forCaller(await this.createLoop().run()))
+      last = await this.createLoop().run()
+      return this.withHistory(this.consistentRetry.forCaller(last))
     } finally {
       this.overlap.cancel()
+      this.log.settle(resultOf(last, this.retrySignal))
     }
   }
 

@@ -17,6 +17,7 @@ import { rememberDoubt } from '../../write-outcome.ts'
 import { type Attempt, outgoingOf, receive, withoutResponse } from '../attempt.ts'
 import { isInterruption } from '../availability-observer.ts'
 import { Call, type CallContext, type CallResult, type Route } from '../call.ts'
+import { resultOf } from '../call-log.ts'
 import type { DoubtfulWrites } from './doubtful-writes.ts'
 import { storesNothing } from './dry-run.ts'
 import { HeldWrite } from './held-write.ts'
@@ -64,6 +65,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       removeAbortListener()
       // Record the write even after an exception: a custom clock, budget or adapter may throw after it was applied.
       this.#recordEffect()
+      this.log.settle(resultOf(this.lastAttempt, this.signal))
     }
   }
 
