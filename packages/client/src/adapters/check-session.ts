@@ -1,8 +1,16 @@
 import { describeValue } from '../lib/validate.ts'
 import type { Requester } from '../session/exchange.ts'
 
-/** Rejects a missing session when the adapter is set up, rather than on its first request. */
-export function checkSession(owner: string, session: Requester): void {
+/**
+ * Rejects a missing or misplaced session when the adapter is set up, rather than on its first request.
+ *
+ * @param earlier the arguments that precede the session
+ */
+export function checkSession(owner: string, session: Requester, ...earlier: unknown[]): void {
+  if (earlier.some((argument) => 'checkTimeout' in Object(argument) && 'toToken' in Object(argument))) {
+    const position = earlier.length === 1 ? 'second' : 'third'
+    throw new TypeError(`${owner}: the arguments are in the wrong order; pass the session as the ${position} argument`)
+  }
   if (typeof session?.request === 'function') return
   throw new TypeError(`${owner}: ${describeValue(session)} is not a session; pass a FreshReadSession`)
 }

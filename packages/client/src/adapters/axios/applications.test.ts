@@ -215,6 +215,48 @@ describe.each([oldest, newest].map((axios) => [axios.VERSION, axios] as const))(
     expect(server.requests.slice(1).map(({ url }) => url)).toEqual([pinned, pinned])
   })
 
+  describe("an interceptor that runs after the session's", () => {
+    const stub = async (config: any) => ({ config, status: 200, statusText: '', headers: {}, data: '{}' })
+    function start(replace: (adapter: any) => any) {
+      const warnings: string[] = []
+      const [http, session] = [create(), instantSession({ warn: (message) => void warnings.push(message) })]
+      const attach = () => attachFreshRead(http, session)
+      const runsInOrder = axios === newest
+      if (runsInOrder) http.defaults.transitional = { legacyInterceptorReqResOrdering: false }
+      if (runsInOrder) attach()
+      http.interceptors.request.use((config) => ({ ...config, adapter: replace(config.adapter) }))
+      if (!runsInOrder) attach()
+      return { http, session, warnings }
+    }
+
+    it.runIf(axios === newest).each([['fetch'], [['xhr', 'http']]])('can choose the adapter %j', async (name) => {
+      const { http, warnings } = start(() => name)
+      await http.patch(`${PODS}/a`, {})
+      await getPod(http)
+      expect(server.requests.at(-1)!.url).toBe(`${PODS}/a?resourceVersion=7`)
+      expect(warnings).toEqual([])
+    })
+
+    it('causes one warning if its own adapter sends Kubernetes requests', async () => {
+      const { http, warnings } = start(() => stub)
+      await http.get('/login')
+      await http.get(PODS, { freshRead: false })
+      expect(warnings).toEqual([])
+      await Promise.all([http.get(PODS), http.get(PODS)])
+      expect(warnings).toEqual([expect.stringContaining('replaced config.adapter')])
+    })
+
+    it("can wrap the session's adapter in a cache", async () => {
+      let calls = 0
+      const { http, session, warnings } = start((inner) => (config: unknown) => (calls++ ? stub : inner)(config))
+      server.replies.push(throttled)
+      await http.get(PODS)
+      await http.get(PODS)
+      expect(session.stats().sent).toBe(2)
+      expect(warnings).toEqual([])
+    })
+  })
+
   describe('a resent config', () => {
     async function refusedPatch() {
       const [http, session] = [create(), instantSession()]

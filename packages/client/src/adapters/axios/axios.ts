@@ -5,6 +5,7 @@ import { CONSOLE, type WarningSession, warnOnce } from '../../lib/warnings.ts'
 import type { Requester } from '../../session/exchange.ts'
 import { type Config, createBareInstance } from './attempt.ts'
 import { withRejoin, withoutRejoin } from './rejoin.ts'
+import { guardAdapter } from './replaced-adapter.ts'
 import { adaptRequest } from './request.ts'
 import { checkSession } from '../check-session.ts'
 
@@ -41,19 +42,25 @@ const registrations = sharedState('axiosRegistrations', () => new WeakMap<object
  * ```
  * @remarks
  * - `response.config` and `error.config` do not contain the pin, so an interceptor can resend them with any instance.
- * - If one of your interceptors replaces `config.adapter`, add it after you call this function.
+ * - An interceptor that sets `config.adapter` to a function must run before FreshRead's, or call the previous adapter.
+ *   Otherwise the request bypasses the session, with a warning.
+ * - A resent config stays in its session, unless you replace its `adapter` or `transformRequest`. If the instance that
+ *   resends it is attached, that instance's session applies. Otherwise that instance's axios-retry can repeat any write.
+ * - `interceptors.request.clear()` detaches the session. You can then attach it again.
+ * - A watch that is read through XHR's `onDownloadProgress` is not retried once the page has received some text.
  * - axios buffers the response, so its size limit applies instead of FreshRead's.
  *
  * @returns an idempotent function that detaches the session
  * @throws TypeError if the instance is not from axios 1 or already has a session
  */
 export function attachFreshRead(instance: AxiosAttachable, session: Requester): () => void {
-  checkSession('attachFreshRead', session)
+  checkSession('attachFreshRead', session, instance)
   const bare = createBareInstance(instance)
   if (registrations.get(instance)?.isActive()) {
     throw new TypeError('attachFreshRead: this instance is already attached to a session; detach that one first')
   }
-  if (arguments[2] !== undefined) warnOnce(canWarn(session) ? session : CONSOLE, 'option', IGNORED_OPTIONS)
+  const logger = canWarn(session) ? session : CONSOLE
+  if (arguments[2] !== undefined) warnOnce(logger, 'option', IGNORED_OPTIONS)
 
   // Wrap the adapter, because it runs after every request interceptor and so sees the final config.
   function join(config: Config, isResent = false): Config {
@@ -78,7 +85,7 @@ export function attachFreshRead(instance: AxiosAttachable, session: Requester): 
     const hasNewAdapter = typeof config.adapter === 'function' && config.adapter !== firstAdapter
     if (registration.isActive() && !hasNewAdapter) join(config, true)
   }
-  const registration = register(instance, (config) => join(config))
+  const registration = register(instance, guardAdapter(join, bare, logger))
   registrations.set(instance, registration)
   return registration.eject
 }

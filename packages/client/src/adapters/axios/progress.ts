@@ -1,13 +1,9 @@
 // A page can read a watch or a followed log through XHR's progress events, which expose the text so far. It keeps an
 // offset into that text, so one call must show it only one response. Other adapters report only byte counts.
 import type { AxiosProgressEvent } from 'axios'
-import { asksForStream, parseRequest } from '../../protocol/request-path.ts'
+import { isStreamUrl } from '../../protocol/request-path.ts'
 
 type ProgressListener = (progress: AxiosProgressEvent) => void
-
-export function isStreamUrl(url: string): boolean {
-  return asksForStream(url) || parseRequest('GET', url)?.verb === 'watch'
-}
 
 /** Filters the `onDownloadProgress` events of one call for a stream. */
 export class StreamProgress {

@@ -3,13 +3,14 @@ import type { AxiosError, AxiosResponse } from 'axios'
 import { anySignal, releaseWith } from '../../lib/any-signal.ts'
 import { withCallerStack } from '../../lib/caller-stack.ts'
 import { copyError } from '../../lib/copy-error.ts'
+import { isStreamUrl } from '../../protocol/request-path.ts'
 import { type OwnExchange, type Requester, acceptingSignal } from '../../session/exchange.ts'
 import { triesOf } from '../../session/history.ts'
 import { inheritHistory } from '../../session/write-outcome.ts'
 import { rememberServer } from '../../session/known-servers.ts'
 import { trackOutgoing } from '../../session/request/nested-requests.ts'
 import { type BareInstance, type Config, UNSUPPORTED, asGet, callAxios, urlOf, withUrl } from './attempt.ts'
-import { StreamProgress, isStreamUrl } from './progress.ts'
+import { StreamProgress } from './progress.ts'
 import { type AxiosResult, copyResult, observeBody, readBody } from './response.ts'
 import { withSessionRetries } from './retry.ts'
 import { isNetworkFailure, ownIfFromNetwork } from '../network-error.ts'
@@ -99,6 +100,7 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
         if (!isResent) config['axios-retry'] = { ...retry, retries: 0 }
       },
       options: config.freshRead || undefined,
+      libraryOptions: config,
       identity: config.responseType !== 'stream' && [bare, identity],
       hasFixedIdentity: true,
       customTransport: hasCustomTransport(config),

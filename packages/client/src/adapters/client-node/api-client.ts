@@ -31,8 +31,8 @@ const attached = sharedState('attachedKubeConfigs', () => new WeakMap<KubeConfig
  * ```
  */
 export function attachKubeConfig(kubeConfig: KubeConfig, session: Requester): () => void {
+  checkSession('attachKubeConfig', session, kubeConfig)
   checkKubeConfig('attachKubeConfig', kubeConfig)
-  checkSession('attachKubeConfig', session)
   if (attached.has(kubeConfig)) {
     throw new TypeError('attachKubeConfig: this KubeConfig is already attached to a session; detach that one first')
   }
@@ -62,8 +62,8 @@ export function makeApi<T>(
   api: new (configuration: Configuration) => T,
   session: Requester,
 ): T {
+  checkSession('makeApi', session, kubeConfig, api)
   checkKubeConfig('makeApi', kubeConfig)
-  checkSession('makeApi', session)
   const client = createClient(kubeConfig, api, session)
   // Let `KubernetesObjectApi.makeApiClient` set our client's default namespace. That method gets its client from a
   // KubeConfig, so pass it a KubeConfig that returns our client.

@@ -88,7 +88,8 @@ export function wrapFetch<Input, Init, Result extends { readonly status: number 
   session: Requester,
 ): (input: Input, init?: Init & Pick<FreshRequestInit, 'freshRead'>) => Promise<Result>
 export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
-  if (typeof fetch !== 'function') throw new TypeError('wrapFetch: the first argument must be a fetch function')
+  if (typeof fetch !== 'function')
+    throw new TypeError('wrapFetch: the first argument must be a fetch function, as in wrapFetch(fetch, session)')
   checkSession('wrapFetch', session)
   const { shareable = false, defaultHeader } = traitsOf(fetch)
   return async (input, given) => {
@@ -109,6 +110,7 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
       replayable: request.replayable,
       signal: request.signal,
       options: request.mayHideDispatcher ? { ...options, ...keepDispatcher(request, session) } : options,
+      libraryOptions: given,
       identity: identity && [fetch, identity],
       hasFixedIdentity: shareable && !options,
       customTransport: !shareable || !!(init.dispatcher ?? init.agent),

@@ -1,0 +1,48 @@
+// An interceptor that runs after ours can replace the session's adapter. Transforms run after all interceptors, so a
+// transform notices that.
+import type { AxiosAdapter } from 'axios'
+import { type WarningSession, warnOnce } from '../../lib/warnings.ts'
+import { parseRequest } from '../../protocol/request-path.ts'
+import { type BareInstance, type Config, urlOf } from './attempt.ts'
+import { withRejoin, withoutRejoin } from './rejoin.ts'
+
+type Interceptor = (config: Config) => Config
+
+const BYPASSED =
+  'FreshRead: a request bypassed the session, because an interceptor replaced config.adapter. ' +
+  'Add that interceptor after attachFreshRead(), or before it if legacyInterceptorReqResOrdering is false'
+
+/**
+ * Extends `join`, which installs the session's adapter. If a built-in adapter's name replaces it, the request joins
+ * again. A function may be a wrapper that must run once for each call, so it is only observed.
+ */
+export function guardAdapter(join: Interceptor, bare: BareInstance, logger: WarningSession): Interceptor {
+  /** A wrapper such as a cache need not call the session for every request. */
+  let hasWrapper = false
+  const observed =
+    (replacement: AxiosAdapter): AxiosAdapter =>
+    (config: Config) => {
+      config.adapter = replacement
+      return Promise.resolve(replacement(config)).finally(() => {
+        const isBypass = !hasWrapper && config.freshRead !== false && parseRequest(config.method!, urlOf(config, bare))
+        if (isBypass) warnOnce(logger, 'replaced adapter', BYPASSED)
+      })
+    }
+  return (config) => {
+    const joined = join(config).adapter as AxiosAdapter
+    let isReplaced = false
+    const ours: AxiosAdapter = (config.adapter = (own) => {
+      hasWrapper ||= isReplaced
+      return joined(own)
+    })
+    config.transformRequest = withRejoin(config.transformRequest, (final) => {
+      final.transformRequest = withoutRejoin(final.transformRequest!)
+      const [adapter] = [final.adapter].flat()
+      if (adapter === ours) return
+      isReplaced = true
+      if (typeof adapter === 'function') final.adapter = observed(adapter)
+      else join(final)
+    })
+    return config
+  }
+}
