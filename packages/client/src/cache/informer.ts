@@ -20,7 +20,7 @@ import { isPermanent } from '../retry/classify.ts'
 import { Freshness } from './freshness/freshness.ts'
 import { INFORMER_RULES, IS_VIEW, type InformerOptions, checkResource, selectionOf } from './informer-options.ts'
 import { ListWatch } from './watch/list-watch.ts'
-import { Reflector } from './watch/reflector.ts'
+import { type PendingWatch, Reflector } from './watch/reflector.ts'
 import { type ReadonlyStore, Store } from './store/store.ts'
 import { Waiters } from './watch/waiters.ts'
 import { WatchRepair } from './watch/watch-repair.ts'
@@ -65,8 +65,8 @@ export interface InformerInternals<T extends KubeObject> {
   servesWait?: boolean
   /** Set if the program cannot configure or read the informer, so warnings must not advise that. */
   isInternal?: boolean
-  /** Lets a wait poll while a WatchList is loading. */
-  onWatchList?(settled: AbortSignal, lacksBookmark: () => boolean): void
+  /** Lets a wait poll while its watch is pending. */
+  onWatch?(watch: PendingWatch): void
 }
 
 function internals(): WeakMap<object, unknown> {
@@ -396,7 +396,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       isAwaited: () => this.#freshness.isAwaited,
       onConnect: () => this.emit('connect'),
       onLoading: (isMostRecent) => progress.onLoading(isMostRecent),
-      onWatchList: (settled, lacksBookmark) => internalsOf(this).onWatchList?.(settled, lacksBookmark),
+      onWatch: (watch) => internalsOf(this).onWatch?.(watch),
       onWatchListTimeout: () => this.#warnOfWatchListTimeout(),
       onList: (list) => progress.onList(list),
       currentVersion: (signal) => progress.currentVersion(signal),

@@ -112,38 +112,14 @@ describe("a list without a version, like OpenShift's Projects", () => {
     expect(names(await view.list())).toEqual(['a', 'b'])
   })
 
-  it.each([
-    ['has always been empty', [], ['a']],
-    ['has become empty', [item('a', 5)], []],
-  ])('that %s, from %j, leaves %j', async (_, initial, expected) => {
+  it.each([[[]], [[item('a', 5)]]])('removes an object whose deletion no event reported, from %j', async (initial) => {
     const { follow, send, endWatch, clock, storage } = startServer()
     storage.items = initial
-    const { informer } = await follow()
-    await send('ADDED', item('a', 11))
-    storage.items = []
-    await endWatch()
-    await clock.step(5000)
-    expect(names(informer.store.list())).toEqual(expected)
-  })
-
-  it('that has never changed, like that of a stub, does not undo events', async () => {
-    const { follow, send, endWatch, clock } = startServer()
-    const { informer } = await follow()
+    const { informer } = await follow({ labelSelector: 'app=web' })
     await send('ADDED', item('b', 11))
     await endWatch()
     await clock.step(5000)
-    expect(names(informer.store.list())).toEqual(['a', 'b'])
-  })
-
-  it('whose order alone has changed does not undo events', async () => {
-    const { follow, send, endWatch, clock, storage } = startServer()
-    storage.items = [item('a', 5), item('b', 6)]
-    const { informer } = await follow()
-    await send('ADDED', item('c', 11))
-    storage.items = storage.items.toReversed()
-    await endWatch()
-    await clock.step(5000)
-    expect(names(informer.store.list())).toEqual(['a', 'b', 'c'])
+    expect(informer.store.list()).toEqual(initial)
   })
 
   describe('that fails before a later watch', () => {

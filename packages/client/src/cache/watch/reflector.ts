@@ -74,6 +74,16 @@ class WatchListIgnored extends Error {}
 /** The server's storage is older than the store. */
 export class RewindError extends Error {}
 
+/** A watch that has no response yet, or a WatchList that is still loading. */
+export interface PendingWatch {
+  /** Aborts when the watch is live or has ended. Behind a buffering proxy, it aborts only when the reflector stops. */
+  readonly settled: AbortSignal
+  /** Whether a WatchList has received an object, and has not finished. */
+  readonly lacksBookmark: () => boolean
+  /** Reports that a later list has succeeded, so the server has not merely queued the watch. */
+  readonly onOvertaken: () => void
+}
+
 interface ReflectorOptions<T extends KubeObject> {
   readonly listWatch: ListWatch<T>
   readonly store: Store<T>
@@ -87,12 +97,8 @@ interface ReflectorOptions<T extends KubeObject> {
   onConnect(): void
   /** Called before a full load. If `isMostRecent` is false, the loaded state may be as old as the store's. */
   onLoading(isMostRecent: boolean): void
-  /**
-   * Called before each WatchList request. `settled` aborts when its load finishes or fails. After a timeout, it aborts
-   * only when the reflector stops, because a proxy that buffered this watch will also buffer the next.
-   * `lacksBookmark` returns true while the load has received an object, and has not ended.
-   */
-  onWatchList(settled: AbortSignal, lacksBookmark: () => boolean): void
+  /** Called before each watch, unless an earlier one has not settled. */
+  onWatch(watch: PendingWatch): void
   onWatchListTimeout(): void
   /** The list is about to replace the store's contents. */
   onList(list: KubeList<T>): void
@@ -133,7 +139,9 @@ export class Reflector<T extends KubeObject> {
   readonly #request: RetriedRequest
   #state!: State<T>
   #useWatchList: boolean
-  #watchListSettled: AbortController | undefined
+  #pendingWatch: AbortController | undefined
+  /** A proxy seems to buffer watches: a WatchList has timed out, or a list has overtaken a watch's headers. */
+  #isBuffered = false
   #isSynced = false
   /** Set if the last list had no version. */
   #unversioned: UnversionedLists<T> | undefined
@@ -177,11 +185,12 @@ export class Reflector<T extends KubeObject> {
       await backoff.catch(() => {})
       this.#backoff = undefined
     }
+    this.#request.reset('aborted')
   }
 
   stop(): void {
     this.#stopped.abort()
-    this.#watchListSettled?.abort()
+    this.#pendingWatch?.abort()
     this.#connection?.abort()
     this.skipBackoff()
   }
@@ -427,7 +436,11 @@ export class Reflector<T extends KubeObject> {
     const cancelResumeCheck = isResumed ? startTimer(clock, checkResumed, RESUME_CHECK_MS) : undefined
     const idle = new IdleTimer(clock, IDLE_MS, () => void this.#onIdle(connection))
     const initialIdle = sendInitialEvents ? this.#startWatchListTimeout(connection) : undefined
+    let isOpen = false
+    this.#announceWatch(() => isOpen)
     const onOpen = (): void => {
+      isOpen = true
+      if (!sendInitialEvents) this.#settleWatch()
       this.#briefFailures.reset()
       this.#request.reset()
       if (!sendInitialEvents && !signal.aborted) this.#options.onOpen()
@@ -466,27 +479,33 @@ export class Reflector<T extends KubeObject> {
       cancelResumeCheck?.()
       idle.stop()
       initialIdle?.stop()
+      this.#settleWatch()
       // Report progress here too, because a batch may have advanced the store before it failed.
       this.#options.onProgress()
     }
   }
 
-  #startWatchListTimeout(connection: AbortController): Pick<IdleTimer, 'touch' | 'stop'> {
-    const settled = (this.#watchListSettled = new AbortController())
-    const timer = new IdleTimer(this.#options.settings.clock, WATCH_LIST_IDLE_MS, () => {
+  #announceWatch(isOpen: () => boolean): void {
+    if (this.#isBuffered) return
+    this.#pendingWatch = new AbortController()
+    this.#options.onWatch({
+      settled: this.#pendingWatch.signal,
+      lacksBookmark: () => this.#state.name === 'watch-list' && this.#state.previous !== undefined,
+      onOvertaken: () => void (this.#isBuffered ||= !isOpen()),
+    })
+  }
+
+  #settleWatch(): void {
+    if (!this.#isBuffered) this.#pendingWatch?.abort()
+  }
+
+  #startWatchListTimeout(connection: AbortController): IdleTimer {
+    return new IdleTimer(this.#options.settings.clock, WATCH_LIST_IDLE_MS, () => {
       if (connection.signal.aborted) return
+      this.#isBuffered = true
       connection.abort(new WatchListIgnored())
       this.#options.onWatchListTimeout()
     })
-    const lacksBookmark = (): boolean => this.#state.name === 'watch-list' && this.#state.previous !== undefined
-    this.#options.onWatchList(settled.signal, lacksBookmark)
-    return {
-      touch: () => timer.touch(),
-      stop() {
-        timer.stop()
-        if (!(connection.signal.reason instanceof WatchListIgnored)) settled.abort()
-      },
-    }
   }
 
   #onEvent(event: StoreEvent<T>, signal: AbortSignal): void {
@@ -501,6 +520,7 @@ export class Reflector<T extends KubeObject> {
       if (metadata?.annotations?.[INITIAL_EVENTS_END] !== 'true') throw new WatchListIgnored()
       this.#replace({ metadata, items: [...state.objects.values()] }, signal)
       discardObjects(state)
+      this.#settleWatch()
       if (!signal.aborted) this.#options.onOpen()
     } else if (event.type === 'DELETED') {
       state.objects.delete(storeKey(event.object))
@@ -514,7 +534,6 @@ export class Reflector<T extends KubeObject> {
     this.#options.onList(list)
     if (list.metadata.resourceVersion) this.#unversioned = undefined
     else this.#unversioned ??= new UnversionedLists(this.#store, this.#options.settings.clock)
-    this.#unversioned?.onList(list)
     this.#store.replace(isResuming && this.#unversioned ? this.#unversioned.toResume(list) : list, signal)
     this.#state = { name: 'watch' }
     this.#options.onLoaded()

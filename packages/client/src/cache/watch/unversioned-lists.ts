@@ -1,32 +1,29 @@
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
-import { digest } from '../../lib/digest.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { isComparable, isNewer, newerOf } from '../../protocol/resource-version.ts'
-import { storeKey } from '../store/object-key.ts'
 import type { ReadonlyStore, StoreEvent } from '../store/store.ts'
 
 /** OpenShift's list of Projects can be a second old. The rest is a margin. */
 const MAX_LIST_AGE_MS = 1200
 
-/** Compares lists that have no version with a store that has its version from watch events. */
+/**
+ * Compares lists that have no version with a store that has its version from watch events. If a list may lack the last
+ * event, the reflector repeats it after `lagMs`. These limits remain:
+ *
+ * - A change that neither the list nor the new watch includes is missing until the next list.
+ * - If the server replays events after the list, a deleted object can reappear briefly.
+ * - After a load or a resync, the store has no version until the next event. Meanwhile, a view reads from the server,
+ *   and `waitForSession()` cannot wait for a write.
+ */
 export class UnversionedLists<T extends KubeObject> {
   readonly #store: ReadonlyStore<T>
   readonly #clock: Clock
   #lastEventAt = -Infinity
   #wasDeletion = false
-  #firstDigest: string | undefined
-  #hasChanged = false
 
   constructor(store: ReadonlyStore<T>, clock: Clock) {
     this.#store = store
     this.#clock = clock
-  }
-
-  onList({ items }: KubeList<T>): void {
-    const versions = items.map((item) => `${storeKey(item)} ${item.metadata?.resourceVersion}`)
-    const listed = digest(versions.sort().join())
-    this.#firstDigest ??= listed
-    this.#hasChanged ||= listed !== this.#firstDigest
   }
 
   onEvent({ type }: StoreEvent<T>): void {
@@ -50,11 +47,7 @@ export class UnversionedLists<T extends KubeObject> {
   /** Returns the state from which a watch resumes. It has a version, which `waitForSession()` compares with writes. */
   toResume({ items }: KubeList<T>): KubeList<T> {
     const kept = this.#store.resourceVersion
-    return {
-      metadata: { resourceVersion: newerOf(kept, newestVersion(items)) ?? kept },
-      // A test stub may always return the same list, and deliver its changes only as events.
-      items: this.#hasChanged ? items : this.#store.list(),
-    }
+    return { metadata: { resourceVersion: newerOf(kept, newestVersion(items)) ?? kept }, items }
   }
 }
 

@@ -355,3 +355,19 @@ describe.each(PAUSES)('after a %s of the process', (kind) => {
     expect((await send()).status).toBe(200)
   })
 })
+
+it.each(['pods?watch=true', 'watch/pods', 'namespaces/a/pods/b/log?follow=true'])(
+  'over HTTP/1.1, %s gets a new connection each time, and leaves the idle one',
+  async (path) => {
+    const sockets: Socket[] = []
+    const { send, url } = await start('HTTP/1.1', (request, response) => {
+      sockets.push(request.socket)
+      response.end()
+    })
+    for (const each of ['pods', path, path, 'pods']) {
+      await (await send({ method: 'GET', url: new URL(`/api/v1/${each}`, url) })).text()
+      await deliver()
+    }
+    expect(sockets.map((socket) => sockets.indexOf(socket))).toEqual([0, 1, 2, 0])
+  },
+)

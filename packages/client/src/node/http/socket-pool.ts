@@ -9,6 +9,7 @@ import { copyError } from '../../lib/copy-error.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
 import { onAbort } from '../../lib/signal.ts'
+import { isStreamUrl } from '../../protocol/request-path.ts'
 import { markUnsent } from '../../retry/unsent.ts'
 import { BodyReader } from './body-reader.ts'
 import { expectResponse } from './dead-connection.ts'
@@ -57,6 +58,11 @@ export class SocketPool implements Pool {
   /** The HTTP proxy for an `http://` origin. It forwards requests directly, without a CONNECT tunnel. */
   readonly #forwardProxy: URL | undefined
   readonly #agent: Agent
+  /**
+   * Gives each watch or followed log a new HTTP/1.1 connection. A buffering proxy withholds even a stream's headers, so
+   * on a reused connection it could not be told from a dead peer.
+   */
+  readonly #streamAgent: Agent
   readonly #http2 = new Set<Http2Connection>()
   readonly #idleSince = new WeakMap<object, Instant>()
   /** The pending connection attempt. Other requests wait for it, because they can share an HTTP/2 connection. */
@@ -72,6 +78,7 @@ export class SocketPool implements Pool {
     this.#expectsHttp2 = isSecure
     this.#forwardProxy = !isSecure && route.proxy && !isSocks(route.proxy) ? route.proxy : undefined
     this.#agent = this.#createAgent()
+    this.#streamAgent = Object.assign(this.#createAgent(), { keepSocketAlive: () => false })
   }
 
   async send(request: HttpRequest): Promise<HttpResponse> {
@@ -142,7 +149,7 @@ export class SocketPool implements Pool {
     const proxy = this.#forwardProxy
     const forwarding = proxy && { path: url.href, headers: { ...headers, ...proxyHeaders(proxy) } }
     const options: DialOptions = {
-      agent: this.#agent,
+      agent: isStreamUrl(url.href) ? this.#streamAgent : this.#agent,
       method,
       headers,
       maxHeaderSize: MAX_RESPONSE_HEADER_BYTES,
@@ -153,7 +160,7 @@ export class SocketPool implements Pool {
       const request = this.#module.request(url.href, options)
       // By default, Node silently drops the headers after the first thousand.
       request.maxHeadersCount = 0
-      this.#isAgentWrapped = Reflect.get(request, 'agent') !== this.#agent
+      this.#isAgentWrapped = Reflect.get(request, 'agent') !== options.agent
       const onDead = (error: Error): void => {
         this.#closeIdleSockets()
         // Reject before the reset, or the caller would get "socket hang up" instead of the timeout.

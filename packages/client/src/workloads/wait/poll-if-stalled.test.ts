@@ -180,3 +180,33 @@ describe('behind a proxy that buffers watches', () => {
     await expect(run(waitForManifests(kube, applied, limits))).rejects.toMatchObject({ code: 'ERR_JOB_FAILED' })
   })
 })
+
+describe('with a watch whose headers are withheld', () => {
+  async function start(kind: string) {
+    const server = setUp()
+    let open!: () => void
+    server.overrides.set('watch-list', () => statusResponse(422))
+    server.overrides.set(kind, (request) => new Promise((resolve) => (open = () => resolve(openResponse(request)))))
+    return { ...(await startWait(server)), open: () => open() }
+  }
+
+  it.each(['watch-list', 'watch'])('a wait keeps polling after the %s has opened', async (kind) => {
+    const { clock, storage, wait, open } = await start(kind)
+    await clock.step(6000)
+    open()
+    await clock.step(20_000)
+    storage.items = []
+    await clock.step(5000)
+    expect(wait.state).toBe('resolved')
+  })
+
+  it('a wait stops polling if its list was queued too', async () => {
+    const { clock, overrides, takeRequests, open } = await start('watch')
+    overrides.set('list', (request) => openResponse(request))
+    await clock.step(6000)
+    overrides.clear()
+    open()
+    await clock.step(100_000)
+    expect(takeRequests()).toEqual(['list'])
+  })
+})

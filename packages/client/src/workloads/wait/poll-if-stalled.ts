@@ -9,9 +9,13 @@ import { isOlder } from '../../protocol/resource-version.ts'
 const POLL_INTERVAL_MS = 5000
 
 /**
- * Lists an informer's selection while its WatchList is pending, and from its timeout until the informer stops. Behind a
- * proxy that drops bookmarks or buffers responses, a WatchList never finishes. It stays open nevertheless, because the
- * server may only have queued it.
+ * Lists an informer's selection while its watch is pending. Behind a proxy that buffers responses, a watch gets no
+ * response, and behind one that drops bookmarks, a WatchList never finishes. The watch stays open nevertheless, because
+ * the server may only have queued it. A watch that is open but quiet causes no list, because healthy watches are quiet.
+ *
+ * - Polling does not help a wait of five seconds or less, and can miss a state that lasts less than that.
+ * - Callers leave the deletion of a Job or a rollout's workload to the watch, which may still deliver a success.
+ * - Polling ends if a list fails with an error that is not retried, such as a 403 or a 500.
  *
  * @param onError receives the error that `onList` throws
  * @param needsOrder lists only while the WatchList lacks its bookmark. A silent watch may yet deliver older states
@@ -24,7 +28,7 @@ export function pollIfStalled<T extends KubeObject>(
 ): void {
   const { resource, selection, store } = informer
   const { client, namespace } = resource
-  internalsOf(informer).onWatchList = (signal, lacksBookmark) => {
+  internalsOf(informer).onWatch = ({ settled: signal, lacksBookmark, onOvertaken }) => {
     const mayPoll = (): boolean => !needsOrder || lacksBookmark()
     const schedule = (): (() => void) =>
       startWatchdog(client.session.options.clock, () => void poll().catch(onError), POLL_INTERVAL_MS)
@@ -36,6 +40,7 @@ export function pollIfStalled<T extends KubeObject>(
       ).catch(() => undefined)
       // A failure ends only the polling, because a role without `list` can still finish the WatchList.
       if (!list || signal.aborted) return
+      onOvertaken()
       cancel = schedule()
       if (mayPoll() && !isOlder(list.metadata.resourceVersion, store.resourceVersion)) onList(list)
     }
