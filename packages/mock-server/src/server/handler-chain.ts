@@ -31,7 +31,7 @@ import { RequestReader } from '../apiserver/filters/request-reader.ts'
 import type { RequestContext } from '../apiserver/request/request-context.ts'
 import { RequestDeadline } from '../apiserver/filters/request-deadline.ts'
 import { dryRunLabel, recordRequest, requestMetricLabels } from '../apiserver/filters/request-metrics.ts'
-import { isLongRunning, requestTimeout } from '../apiserver/filters/request-timeout.ts'
+import { isLongRunning } from '../apiserver/filters/request-timeout.ts'
 import { selectRoute } from '../apiserver/endpoints/routing.ts'
 import { ResourceHandler } from '../apiserver/endpoints/resource-handler.ts'
 import { authenticate, impersonate } from '../apiserver/filters/authentication/filter.ts'
@@ -248,7 +248,7 @@ export class HandlerChain {
     if (isLongRunning(info) || (backend.ownsStorage && !context.query.has('timeout'))) {
       return await run(cancelled)
     }
-    const deadline = new RequestDeadline(clock, context, info.verb, requestTimeout(context.query), cancelled)
+    const deadline = new RequestDeadline(clock, call, cancelled)
     return deadline.enforce(run(deadline.signal))
   }
 

@@ -1,8 +1,9 @@
 import type { Clock, TimerHandle } from '@freshread/core'
 import { newTimeoutError } from '@freshread/core/apiserver'
 import type { KubeResponse } from '../wire/message.ts'
-import type { ResponseContext } from '../wire/response-context.ts'
+import type { RequestContext } from '../request/request-context.ts'
 import { respondError, respondTimeout } from '../wire/status.ts'
+import { refusedByTimeoutFilter, requestTimeout } from './request-timeout.ts'
 
 /** The maximum duration of a write, in milliseconds (`pkg/endpoints/handlers/rest.go: requestTimeoutUpperBound`). */
 export const WRITE_TIMEOUT_MS = 34_000
@@ -23,15 +24,18 @@ export class RequestDeadline {
    * Starts the timer. The caller must then call {@link RequestDeadline.enforce}, which clears the timer when it is
    * done.
    *
-   * @param ms the request's timeout
    * @param signal aborts when the client cancels the request
+   * @throws a 400 if the request's `timeout` is invalid
    */
-  constructor(clock: Clock, context: ResponseContext, verb: string, ms: number, signal: AbortSignal) {
+  constructor(clock: Clock, call: RequestContext, signal: AbortSignal) {
+    const { request, info, context } = call
+    const ms = timeoutOf(call)
     this.#clock = clock
-    const isWrite = WRITES.has(verb) && WRITE_TIMEOUT_MS < ms
+    const isWrite = WRITES.has(info.verb) && WRITE_TIMEOUT_MS < ms
     this.#late = new Promise((resolve) => {
       this.#timer = clock.setTimeout(
         () => {
+          if (!isWrite) refusedByTimeoutFilter.add(request.signal)
           resolve(isWrite ? respondError(context, writeTimeout()) : respondTimeout(context))
           this.#abort.abort(new Error('context deadline exceeded'))
         },
@@ -53,6 +57,15 @@ export class RequestDeadline {
     } finally {
       this.#clock.clearTimeout(this.#timer)
     }
+  }
+}
+
+function timeoutOf({ request, context }: RequestContext): number {
+  try {
+    return requestTimeout(context.query)
+  } catch (error) {
+    refusedByTimeoutFilter.add(request.signal)
+    throw error
   }
 }
 

@@ -11,6 +11,9 @@ export function isLongRunning({ verb, isResourceRequest, subresource }: RequestI
   return LONG_RUNNING_VERBS.has(verb) || (isResourceRequest && LONG_RUNNING_SUBRESOURCES.has(subresource))
 }
 
+/** The signals of the requests whose response came from the timeout filter, instead of from a handler inside it. */
+export const refusedByTimeoutFilter: WeakSet<AbortSignal> = new WeakSet()
+
 /** Default of `--request-timeout`, in milliseconds. */
 export const DEFAULT_REQUEST_TIMEOUT_MS = 60_000
 

@@ -51,3 +51,17 @@ it.each<[string, ServeOptions, RegExp]>([
 it.each(['', '.*', '//app', 'app$', '^(app$', '^(?=app)$'])('rejects the pattern %j', async (pattern) => {
   await expect(serve({ corsAllowedOrigins: [pattern] })).rejects.toThrow('option corsAllowedOrigins must be')
 })
+
+it.each([
+  ['timeout=soon', 400, null],
+  ['timeout=1ms&resourceVersion=99999', 504, null],
+  ['timeout=60s&limit=x', 400, 'http://localhost:1'],
+])('a list with %s gets a %i that allows the origin %s', async (query, status, allowed) => {
+  const { url, close } = await serve({ corsAllowedOrigins: ['//localhost:1$'], cors: ['http://localhost:2'] })
+  onTestFinished(close)
+  const from = (origin: string) => fetch(`${url}/api/v1/configmaps?${query}`, { headers: { origin } })
+  const response = await from('http://localhost:1')
+  expect(response.status).toBe(status)
+  expect(response.headers.get('access-control-allow-origin')).toBe(allowed)
+  expect(corsOf(await from('http://localhost:2'))).not.toEqual({})
+})

@@ -4,6 +4,7 @@ import type { Duplex } from 'node:stream'
 import type { TLSSocket } from 'node:tls'
 import { errorToStatus } from '@freshread/core'
 import { newForbidden, toError } from '@freshread/core/apiserver'
+import { refusedByTimeoutFilter } from '../../apiserver/filters/request-timeout.ts'
 import { dropOnHalfClose } from '../../control/faults/half-close.ts'
 import { CONTROL_PREFIX } from '../../control/routes/http.ts'
 import { isConnectionLost, LOST_RESPONSE } from '../../control/faults/lost-response.ts'
@@ -125,14 +126,16 @@ async function respond(
   const reason = rejectionReason(origins, head.headers)
   if (reason !== undefined) return forbidden(reason)
   const cors = corsHeadersFor(origins, head.headers)
+  const isUpstreamCors = matchesOrigin(origins.corsAllowedOrigins, head.headers['origin'])
   // kube-apiserver treats every OPTIONS request from an allowed origin as a preflight.
-  const isUpstreamPreflight =
-    head.method === 'OPTIONS' && matchesOrigin(origins.corsAllowedOrigins, head.headers['origin'])
+  const isUpstreamPreflight = head.method === 'OPTIONS' && isUpstreamCors
   if (isUpstreamPreflight || isPreflight(head.method, head.headers)) return { status: 204, headers: cors }
   const result =
     pathPrefix === '' || `${head.path}/`.startsWith(`${pathPrefix}/`)
       ? await route(options, request, { ...head, path: head.path.slice(pathPrefix.length) || '/' }, signal)
       : text(404, `404 page not found: the API is served under ${pathPrefix}`)
+  // kube-apiserver's timeout filter is outside its CORS filter.
+  if (isUpstreamCors && refusedByTimeoutFilter.has(signal)) return result
   const headers = { ...result.headers, ...cors }
   const { vary, location } = result.headers
   if (vary !== undefined && 'vary' in cors) headers['vary'] = `${String(vary)}, ${cors['vary']}`
