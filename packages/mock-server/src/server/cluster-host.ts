@@ -10,6 +10,7 @@ import { printWarning } from '../lib/terminal.ts'
 import { loopbackConnection } from './cluster-connection.ts'
 import type { Components } from './components.ts'
 import type { KubeServerOptions } from './options.ts'
+import { checkForOtherClusters } from './other-clusters.ts'
 import { settleWithControllers } from './settle-with-controllers.ts'
 
 const DISABLED = 'The server has no simulated cluster; pass the option cluster: true, or the flag --cluster'
@@ -36,7 +37,7 @@ export class ClusterHost {
    * later does not create them again.
    */
   #bootstrappedAt = Infinity
-  #isClosed = false
+  readonly #closed = new AbortController()
 
   constructor(parts: Components, { cluster = false, controllers = [], preset, seed }: KubeServerOptions) {
     this.#parts = parts
@@ -139,8 +140,12 @@ export class ClusterHost {
   }
 
   close(): void {
-    this.#isClosed = true
+    this.#closed.abort()
     this.#manager?.stop()
+  }
+
+  get #isClosed(): boolean {
+    return this.#closed.signal.aborted
   }
 
   #withoutDelays(work: () => Promise<void>): Promise<void> {
@@ -183,6 +188,9 @@ export class ClusterHost {
     // A run with a `seed` must be repeatable, so import the containers' shell interpreter now instead of on first use.
     // An import takes a varying amount of real time, so a later import would change the order of writes between runs.
     if (this.#isSeeded && this.enabled) await cluster.loadShell()
+    const isFirstStart = !this.#manager && !this.#isClosed
+    if (isFirstStart && this.enabled && !backend.ownsStorage)
+      await checkForOtherClusters(backend.kv, this.#closed.signal)
     if (this.#isClosed) return
     const isVisible = (): boolean => this.#options.visibleTraffic === true && !this.#starting
     const preset = this.#preset
