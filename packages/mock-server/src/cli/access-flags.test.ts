@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from 'node:crypto'
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
@@ -68,4 +69,12 @@ describe('authentication, authorization and audit flags', () => {
     await end()
     expect(await readFile(join(folder, 'audit.log'), 'utf8')).toBe('{"verb":"get"}\n{"verb":"create"}\n')
   })
+})
+
+it('reads a signing key with a BOM and CRLF, and rejects its public half', async () => {
+  const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' })
+  const read = async (text: string) => accessOptions({ serviceAccountSigningKeyFile: await file('sa.key', text) })
+  const pem = String(privateKey.export({ type: 'sec1', format: 'pem' })).replaceAll('\n', '\r\n')
+  expect(await read(`\ufeff${pem}`)).toEqual({ serviceAccountSigningKey: pem })
+  await expect(read(String(publicKey.export({ type: 'spki', format: 'pem' })))).rejects.toThrow('sa.key must contain')
 })

@@ -2,6 +2,7 @@ import { createWriteStream } from 'node:fs'
 import { messageOf, stringifyJSON, parseYAML } from '@freshread/core/apiserver'
 import type { AuditLog } from '../apiserver/audit/audit-log.ts'
 import type { AuditPolicy } from '../apiserver/audit/policy.ts'
+import { EXPECTED_SIGNING_KEY, parseSigningKey } from '../apiserver/authentication/signed-tokens.ts'
 import type { KubeServerOptions } from '../server/options.ts'
 import type { UserInfo } from '../lib/auth/users.ts'
 import { escapeControls, printError, printWarning } from '../lib/terminal.ts'
@@ -14,6 +15,7 @@ export interface AccessFlags {
   readonly tokenAuthFile?: string
   readonly clientCaFile?: string
   readonly clientCertificate?: boolean
+  readonly serviceAccountSigningKeyFile?: string
   readonly anonymousAuth?: boolean
   readonly auditLogPath?: string
   readonly auditPolicyFile?: string
@@ -24,11 +26,18 @@ export const ACCESS_FLAGS: readonly (readonly [flag: string, help: string])[] = 
   ['--token-auth-file <file>', 'CSV file of bearer tokens: token,user,uid,"group1,group2"'],
   ['--client-ca-file <file>', 'CA bundle for verifying client certificates (PEM); requires TLS'],
   ['--client-certificate', 'Put an admin client certificate in the kubeconfig instead of a token; requires TLS'],
+  [
+    '--service-account-signing-key-file <file>',
+    'Private key (PEM) that keeps service account tokens valid across processes',
+  ],
   ['--audit-log-path <file>', 'Append the audit log to this file; - for stdout'],
   ['--audit-policy-file <file>', 'Audit policy (default: log all requests at level Metadata)'],
 ]
 
-type AccessOptions = Pick<KubeServerOptions, 'tokens' | 'anonymousAuth' | 'audit' | 'authorize'>
+type AccessOptions = Pick<
+  KubeServerOptions,
+  'tokens' | 'anonymousAuth' | 'audit' | 'authorize' | 'serviceAccountSigningKey'
+>
 
 /** Converts the flags to server options. */
 export async function accessOptions(flags: AccessFlags): Promise<AccessOptions> {
@@ -36,12 +45,14 @@ export async function accessOptions(flags: AccessFlags): Promise<AccessOptions> 
   if (auditPolicyFile !== undefined && auditLogPath === undefined) {
     throw new Error('--audit-policy-file needs --audit-log-path')
   }
+  const keyFile = flags.serviceAccountSigningKeyFile
   const checksCredentials = tokenAuthFile !== undefined || clientCaFile !== undefined || anonymousAuth === false
   return {
     ...(authorizationMode === 'RBAC' && { authorize: 'rbac' }),
     // The preset defaults to RBAC, so `AlwaysAllow` needs an explicit `authorize` function that allows everything.
     ...(authorizationMode === 'AlwaysAllow' && flags.preset && { authorize: () => true }),
     ...(checksCredentials && { tokens: tokenAuthFile === undefined ? {} : await readTokens(tokenAuthFile) }),
+    ...(keyFile !== undefined && { serviceAccountSigningKey: await readSigningKey(keyFile) }),
     ...(anonymousAuth !== undefined && { anonymousAuth }),
     ...(auditLogPath !== undefined && {
       audit: auditPolicyFile === undefined ? 'Metadata' : await readPolicy(auditPolicyFile),
@@ -67,6 +78,13 @@ export function writeAuditLog(log: AuditLog, path: string): () => Promise<void> 
     unsubscribe()
     if (out !== process.stdout) await new Promise<void>((resolve) => out.end(resolve))
   }
+}
+
+async function readSigningKey(file: string): Promise<string> {
+  const flag = '--service-account-signing-key-file'
+  const pem = new TextDecoder().decode(await readFlagFile(flag, file))
+  if (parseSigningKey(pem)) return pem
+  throw new Error(`${flag}: ${file} must contain ${EXPECTED_SIGNING_KEY}; create one with "openssl genrsa -out sa.key"`)
 }
 
 async function readPolicy(file: string): Promise<AuditPolicy> {

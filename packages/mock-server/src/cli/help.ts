@@ -10,7 +10,7 @@ const GROUPS: Readonly<Record<string, string>> = {
   'Start-up:': '--custom-kind --seed --strict --json --no-in-cluster',
   'Authentication, authorization and audit:':
     '--authorization-mode --token-auth-file --client-ca-file --client-certificate --anonymous-auth --audit-log-path ' +
-    '--audit-policy-file',
+    '--audit-policy-file --service-account-signing-key-file',
   'Network and TLS:':
     '--tls --no-tls --tls-cert-file --tls-private-key-file --bind --host-name --cors --cors-allowed-origins ' +
     '--path-prefix --no-control --control-from',

@@ -251,6 +251,7 @@ export class Components {
         tokens,
         anonymousAuth,
         authorizes: options.authorize !== undefined,
+        signingKey: options.serviceAccountSigningKey,
       }),
       authorizer,
       escalation,
@@ -296,6 +297,7 @@ export class Components {
     const discovery: DiscoverySources = {
       registry,
       openApi: new OpenApi(registry),
+      signer: verbs.authenticator.signer,
       version: versionInfo(this.#gates.emulatedVersion),
       serverAddress: 'kubernetes.default.svc:443',
       metrics: () => this.metricsText(),

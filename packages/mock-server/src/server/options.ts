@@ -1,6 +1,7 @@
 import { emulatedVersions, type CacherTuning, type Clock, type KV } from '@freshread/core'
 import { LEVELS, type AuditLevel } from '../apiserver/audit/event.ts'
 import { validatePolicy, type AuditPolicy } from '../apiserver/audit/policy.ts'
+import { EXPECTED_SIGNING_KEY, parseSigningKey } from '../apiserver/authentication/signed-tokens.ts'
 import type { Authorize } from '../apiserver/authorization/authorizer.ts'
 import type { KubeRequest } from '../apiserver/wire/message.ts'
 import { ADMISSION_PLUGINS, type AdmissionPluginName } from '../apiserver/resources/admission-plugins.ts'
@@ -66,7 +67,10 @@ export interface KubeServerOptions {
    * ControllerRevision's `data` as parsed JSON, so numeric keys come first and a duplicate key keeps its last value.
    */
   readonly storage?: KV
-  /** Simulates nodes, a scheduler and controllers, so that pods run and rollouts finish. Default false. */
+  /**
+   * Simulates nodes, a scheduler and controllers, so that pods run and rollouts finish. Default false. If servers share
+   * a `storage`, give this option to only one of them.
+   */
   readonly cluster?: boolean | ClusterOptions
   /**
    * The resourceVersion of the empty storage, at the start and after every reset. By default, `createKubeServer` starts
@@ -133,6 +137,12 @@ export interface KubeServerOptions {
    * A certificate's common name is the user, and its organizations are the groups.
    */
   readonly clientCA?: string
+  /**
+   * The RSA or ECDSA private key (PEM) that signs and verifies service account tokens. Give the same key to replicas in
+   * other processes, and after a restart, so that tokens stay valid. It is never stored, and does not work in browsers.
+   * Default: a random key, which all servers in this process share.
+   */
+  readonly serviceAccountSigningKey?: string
   /**
    * The source of time, such as a `FakeClock`. Default: the system clock.
    *
@@ -485,6 +495,13 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
   coldCaches: isBoolean,
   allowPrivileged: isBoolean,
   clientCA: isPem,
+  // Throw here, because the usual message could quote the key.
+  serviceAccountSigningKey: (value, path) => {
+    if (typeof value === 'string' && parseSigningKey(value)) return undefined
+    throw new TypeError(
+      `createKubeServer: option ${path} must be a string with ${EXPECTED_SIGNING_KEY}, and needs Node`,
+    )
+  },
   debug: isBoolean,
   initialResourceVersion: (value) =>
     Number.isInteger(value) && (value as number) > 0 && (value as number) <= 2 ** 52
@@ -511,6 +528,15 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
   authorize: (value) => (value === 'rbac' || typeof value === 'function' ? undefined : "'rbac' or a function"),
 }
 
+/** Says where an unknown option belongs, if that is known. */
+function adviceFor(name: string): string {
+  // The mock's option is `baseUrl`, but axios and `KubeClient` spell theirs `baseURL`.
+  if (name === 'baseURL') return '; did you mean baseUrl?'
+  const nested = Object.entries({ tuning: tuningChecks, cluster: clusterChecks, admissionPlugins: pluginChecks })
+  const parent = nested.find(([, fields]) => Object.hasOwn(fields, name))?.[0]
+  return parent ? `; pass it as { ${parent}: { ${name}: … } }` : ''
+}
+
 /** Throws a TypeError that names the first option that is wrong or unknown. */
 export function checkOptions(options: unknown): asserts options is KubeServerOptions {
   if (!isObject(options)) throw new TypeError(`createKubeServer: options must be an object, got ${String(options)}`)
@@ -520,11 +546,7 @@ export function checkOptions(options: unknown): asserts options is KubeServerOpt
     )
   }
   for (const [name, value] of Object.entries(options)) {
-    if (!Object.hasOwn(checks, name)) {
-      // Catch a likely misspelling. The mock's option is `baseUrl`, but axios and `KubeClient` spell theirs `baseURL`.
-      const meant = name === 'baseURL' ? '; did you mean baseUrl?' : ''
-      throw new TypeError(`createKubeServer: unknown option ${name}${meant}`)
-    }
+    if (!Object.hasOwn(checks, name)) throw new TypeError(`createKubeServer: unknown option ${name}${adviceFor(name)}`)
     if (value !== undefined) checkOption(value, name, checks[name as keyof KubeServerOptions])
   }
   const { webhooks = {}, webhookHandlers = {} } = options as KubeServerOptions

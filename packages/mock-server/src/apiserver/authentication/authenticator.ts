@@ -5,6 +5,7 @@ import { encodeHex } from '../../lib/go/hex.ts'
 import type { WarningRecorder } from '../wire/headers.ts'
 import type { KubeRequest } from '../wire/message.ts'
 import { ISSUER, readToken, UnknownToken, validateClaims, type Lookup } from './service-account-tokens.ts'
+import { TokenSigner } from './signed-tokens.ts'
 
 /** Returns the user that sent a request. */
 export type UserOf = (request: KubeRequest) => UserInfo
@@ -23,6 +24,8 @@ export interface AuthenticatorOptions {
   readonly anonymousAuth: boolean
   /** Whether the server enforces authorization. If so, an unknown JWT is normally rejected (see `#ignoresUnknown`). */
   readonly authorizes: boolean
+  /** The key for service account tokens, in PEM. */
+  readonly signingKey?: string | undefined
 }
 
 /** The user that a token belongs to, and the audiences for which the token was accepted. */
@@ -40,6 +43,7 @@ const SPACE_WARNING = 'the provided Authorization header contains extra space be
 export class Authenticator {
   /** The admin's bearer token. It is random if the `tokens` option is set, and otherwise a fixed placeholder. */
   readonly adminToken: string
+  readonly signer: TokenSigner
   readonly #options: AuthenticatorOptions
   readonly #tokens: ReadonlyMap<string, UserInfo> | undefined
   /** The user for requests without credentials. If it is undefined, such requests get a 401. */
@@ -47,6 +51,7 @@ export class Authenticator {
 
   constructor(options: AuthenticatorOptions) {
     this.#options = options
+    this.signer = new TokenSigner(options.signingKey)
     const { user, tokens, anonymousAuth } = options
     this.adminToken = tokens === undefined ? 'freshread' : encodeHex(crypto.getRandomValues(new Uint8Array(16)))
     const owners = tokens && Object.entries({ ...tokens, [this.adminToken]: ADMIN })
@@ -101,7 +106,7 @@ export class Authenticator {
   async authenticateToken(token: string, audiences: readonly string[] = [ISSUER]): Promise<TokenOwner> {
     const owner = this.#staticOwner(token)
     if (owner !== undefined && audiences.includes(ISSUER)) return { user: owner, audiences: [ISSUER] }
-    const claims = readToken(token)
+    const claims = readToken(this.signer, token)
     const accepted = claims.aud.filter((audience) => audiences.includes(audience))
     if (accepted.length === 0) {
       throw new Error(

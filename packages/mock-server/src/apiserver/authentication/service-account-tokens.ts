@@ -3,7 +3,7 @@ import { newNotFound } from '@freshread/core/apiserver'
 import type { StrategyContext } from '../resources/strategy.ts'
 import { serviceAccount, type UserInfo } from '../../lib/auth/users.ts'
 import { newUid } from '../resources/system-fields.ts'
-import { claimsOf, signatureError, signToken } from './signed-tokens.ts'
+import { claimsOf, type TokenSigner } from './signed-tokens.ts'
 
 /** The issuer of service account tokens. The same URL is the default audience of a token. */
 export const ISSUER = 'https://kubernetes.default.svc'
@@ -52,6 +52,7 @@ export type Lookup = StrategyContext['lookup']
  * @returns the token and its ID
  */
 export function issueToken(
+  signer: TokenSigner,
   clock: Clock,
   account: AccountClaims,
   audiences: readonly string[],
@@ -69,30 +70,22 @@ export function issueToken(
     nbf: now,
     sub: serviceAccount(account.namespace, account.serviceaccount.name).username,
   }
-  return { token: signToken(claims), id }
+  return { token: signer.sign(claims), id }
 }
 
-/** Caches the claims of tokens whose signature has been verified. */
-const verified = new Map<string, Claims>()
-const MAX_VERIFIED_TOKENS = 1000
-
-/** Thrown for a token that this process did not issue. */
+/** Thrown for a token that was not signed with this server's key. */
 export class UnknownToken extends Error {}
 
 /**
  * Verifies a token's signature and returns its claims.
  *
- * @throws UnknownToken if this process did not issue the token
+ * @throws UnknownToken if the token was not signed with this server's key
  */
-export function readToken(token: string): Claims {
-  const known = verified.get(token)
-  if (known !== undefined) return known
+export function readToken(signer: TokenSigner, token: string): Claims {
   const claims = claimsOf(token) as Partial<Claims> | undefined
   if (claims?.iss !== ISSUER) throw new UnknownToken('invalid bearer token')
-  const error = signatureError(token)
+  const error = signer.signatureError(token)
   if (error !== '') throw new UnknownToken(`[invalid bearer token, ${error}]`)
-  if (verified.size >= MAX_VERIFIED_TOKENS) verified.clear()
-  verified.set(token, claims as Claims)
   return claims as Claims
 }
 

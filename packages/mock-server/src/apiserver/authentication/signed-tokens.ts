@@ -14,9 +14,24 @@ const decoder = new TextDecoder()
 interface SigningKey {
   /** The key ID, which is `kid` in tokens and key sets. */
   readonly id: string
+  readonly algorithm: string
+  readonly hash: string
   readonly privateKey: KeyObject
   readonly publicKey: KeyObject
 }
+
+/** The JWT algorithm for each supported key type or curve. */
+const ALGORITHMS: Readonly<Record<string, string>> = {
+  rsa: 'RS256',
+  prime256v1: 'ES256',
+  secp384r1: 'ES384',
+  secp521r1: 'ES512',
+}
+/** The signature format of JWTs: the two ECDSA integers, concatenated. */
+const dsaEncoding = 'ieee-p1363'
+const MAX_VERIFIED_TOKENS = 1000
+
+export const EXPECTED_SIGNING_KEY = 'an unencrypted RSA or ECDSA (P-256, P-384 or P-521) private key in PEM'
 
 /** Loads `node:crypto` lazily, because it is slow to load. Returns `undefined` in a browser. */
 const nodeCrypto = (): typeof Crypto | undefined => globalThis.process?.getBuiltinModule?.('node:crypto')
@@ -24,46 +39,88 @@ const nodeCrypto = (): typeof Crypto | undefined => globalThis.process?.getBuilt
 let cachedKey: SigningKey | undefined
 
 /**
- * Returns the signing key, which is generated on first use, or `undefined` in a browser. All servers in a process share
+ * Returns the default key, which is generated on first use, or `undefined` in a browser. All servers in a process share
  * the key, so they accept each other's tokens, as replicas of kube-apiserver do.
  */
-function signingKey(): SigningKey | undefined {
+function processKey(): SigningKey | undefined {
   const crypto = nodeCrypto()
-  if (crypto === undefined) return undefined
-  if (cachedKey === undefined) {
-    const { privateKey, publicKey } = crypto.generateKeyPairSync('ec', { namedCurve: 'P-256' })
-    const der = publicKey.export({ type: 'spki', format: 'der' })
-    cachedKey = { id: crypto.createHash('sha256').update(der).digest('base64url'), privateKey, publicKey }
+  return crypto && (cachedKey ??= signingKeyOf(crypto.generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey))
+}
+
+/** Returns `undefined` if the text is not a supported private key, and in a browser. */
+export function parseSigningKey(pem: string): SigningKey | undefined {
+  try {
+    return signingKeyOf(nodeCrypto()!.createPrivateKey(pem))
+  } catch {
+    return undefined
   }
-  return cachedKey
 }
 
-/** The signature format of JWTs: the two ECDSA integers, concatenated. */
-const dsaEncoding = 'ieee-p1363'
-
-/** Returns a JWT with these claims. */
-export function signToken(claims: object): string {
-  const key = signingKey()
-  const header = key === undefined ? { alg: 'none' } : { alg: 'ES256', kid: key.id }
-  const text = `${toBase64url(header)}.${toBase64url(claims)}`
-  if (key === undefined) return `${text}.`
-  const signature = nodeCrypto()!.sign('sha256', encoder.encode(text), { key: key.privateKey, dsaEncoding })
-  return `${text}.${signature.toString('base64url')}`
+function signingKeyOf(privateKey: KeyObject): SigningKey | undefined {
+  const crypto = nodeCrypto()!
+  const algorithm = ALGORITHMS[privateKey.asymmetricKeyDetails?.namedCurve ?? privateKey.asymmetricKeyType!]
+  if (algorithm === undefined) return undefined
+  const publicKey = crypto.createPublicKey(privateKey)
+  const der = publicKey.export({ type: 'spki', format: 'der' })
+  const id = crypto.createHash('sha256').update(der).digest('base64url')
+  return { id, algorithm, hash: `sha${algorithm.slice(2)}`, privateKey, publicKey }
 }
 
-/** Verifies a token's signature. Returns an error message, or `''` if this process signed the token. */
-export function signatureError(token: string): string {
-  const key = signingKey()
-  const end = token.lastIndexOf('.')
-  const signature = bytesOf(token.slice(end + 1))
-  const { kid = '' } = Object(partOf(token, 0)) as { readonly kid?: string }
-  if (kid !== '' && kid !== key?.id) return 'invalid signature, no keys found'
-  const text = encoder.encode(token.slice(0, end))
-  const isValid =
-    key === undefined || signature === undefined
-      ? signature?.length === 0
-      : nodeCrypto()!.verify('sha256', text, { key: key.publicKey, dsaEncoding }, signature)
-  return isValid ? '' : 'go-jose/go-jose: error in cryptographic primitive'
+/** Signs and verifies the tokens of one server. */
+export class TokenSigner {
+  readonly #ownKey: SigningKey | undefined
+  readonly #verified = new Set<string>()
+
+  /** @param pem a key that `parseSigningKey` accepts. Default: the key of this process */
+  constructor(pem?: string) {
+    this.#ownKey = pem === undefined ? undefined : parseSigningKey(pem)
+  }
+
+  get algorithm(): string {
+    return this.#ownKey?.algorithm ?? 'ES256'
+  }
+
+  /** Returns a JWT with these claims. */
+  sign(claims: object): string {
+    const key = this.#key
+    const header = key === undefined ? { alg: 'none' } : { alg: key.algorithm, kid: key.id }
+    const text = `${toBase64url(header)}.${toBase64url(claims)}`
+    if (key === undefined) return `${text}.`
+    const signature = nodeCrypto()!.sign(key.hash, encoder.encode(text), { key: key.privateKey, dsaEncoding })
+    return `${text}.${signature.toString('base64url')}`
+  }
+
+  /** Verifies a token's signature. Returns an error message, or `''` if it was signed with this key. */
+  signatureError(token: string): string {
+    if (this.#verified.has(token)) return ''
+    const key = this.#key
+    const end = token.lastIndexOf('.')
+    const signature = bytesOf(token.slice(end + 1))
+    const { kid = '' } = Object(partOf(token, 0)) as { readonly kid?: string }
+    if (kid !== '' && kid !== key?.id) return 'invalid signature, no keys found'
+    const text = encoder.encode(token.slice(0, end))
+    const isValid =
+      key === undefined || signature === undefined
+        ? signature?.length === 0
+        : nodeCrypto()!.verify(key.hash, text, { key: key.publicKey, dsaEncoding }, signature)
+    if (!isValid) return 'go-jose/go-jose: error in cryptographic primitive'
+    if (this.#verified.size >= MAX_VERIFIED_TOKENS) this.#verified.clear()
+    this.#verified.add(token)
+    return ''
+  }
+
+  /** The public keys that verify the tokens, as entries of a JSON Web Key Set. */
+  publicKeys(): readonly object[] {
+    const key = this.#key
+    if (key === undefined) return []
+    const { kty, crv, n, e, x, y } = key.publicKey.export({ format: 'jwk' })
+    const { id: kid, algorithm: alg } = key
+    return [kty === 'RSA' ? { use: 'sig', kty, kid, alg, n, e } : { use: 'sig', kty, kid, crv, alg, x, y }]
+  }
+
+  get #key(): SigningKey | undefined {
+    return this.#ownKey ?? processKey()
+  }
 }
 
 /** Decodes a token's claims without verifying them; `undefined` if the string is not a JWT. */
@@ -80,14 +137,6 @@ function partOf(token: string, index: 0 | 1): unknown {
   } catch {
     return undefined
   }
-}
-
-/** The public keys that verify this process's tokens, as entries of a JSON Web Key Set. */
-export function publicKeys(): readonly object[] {
-  const key = signingKey()
-  if (key === undefined) return []
-  const { kty, crv, x, y } = key.publicKey.export({ format: 'jwk' })
-  return [{ use: 'sig', kty, kid: key.id, crv, alg: 'ES256', x, y }]
 }
 
 function toBase64url(value: object): string {

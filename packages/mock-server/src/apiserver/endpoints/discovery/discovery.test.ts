@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { MetricsRegistry, systemClock } from '@freshread/core'
 import { describe, expect, it } from 'vitest'
+import { TokenSigner } from '../../authentication/signed-tokens.ts'
 import { WarningRecorder } from '../../wire/headers.ts'
 import type { KubeResponse } from '../../wire/message.ts'
 import { parseQuery } from '../../wire/query.ts'
@@ -38,6 +39,7 @@ const registry: ResourceRegistry = {
   isRemote: () => false,
 }
 const sources: DiscoverySources = {
+  signer: new TokenSigner(),
   registry,
   openApi: new OpenApi(registry),
   version: versionInfo(),

@@ -1,6 +1,6 @@
 import type { MetricsRegistry } from '@freshread/core'
 import { ISSUER } from '../../authentication/service-account-tokens.ts'
-import { publicKeys } from '../../authentication/signed-tokens.ts'
+import type { TokenSigner } from '../../authentication/signed-tokens.ts'
 import type { KubeResponse } from '../../wire/message.ts'
 import {
   newPageNotFound,
@@ -46,6 +46,7 @@ import type { VersionInfo } from './version.ts'
 export interface DiscoverySources {
   readonly registry: ResourceRegistry
   readonly openApi: OpenApi
+  readonly signer: TokenSigner
   readonly version: VersionInfo
   /** The `host:port` that is advertised to clients. */
   readonly serverAddress: string
@@ -125,11 +126,11 @@ export function respondDiscovery(
         jwks_uri: `https://${sources.serverAddress}/openid/v1/jwks`,
         response_types_supported: ['id_token'],
         subject_types_supported: ['public'],
-        id_token_signing_alg_values_supported: ['ES256'],
+        id_token_signing_alg_values_supported: [sources.signer.algorithm],
       })
     case '/openid/v1/jwks':
       assertRoute(context, method, ['application/jwk-set+json'], [])
-      return respondKeys(context, 'application/jwk-set+json', { keys: publicKeys() })
+      return respondKeys(context, 'application/jwk-set+json', { keys: sources.signer.publicKeys() })
   }
   return respondGroupPath(context, method, path, registry)
 }

@@ -124,7 +124,8 @@ export async function createToken(scope: RequestScope): Promise<VerbResult> {
     ...bound,
     ...(isExtended && { warnafter: Math.floor(now / 1000) + expirationSeconds }),
   }
-  const { token, id } = issueToken(host.clock, claims, audiences, isExtended ? EXTENDED_SECONDS : expirationSeconds)
+  const seconds = isExtended ? EXTENDED_SECONDS : expirationSeconds
+  const { token, id } = issueToken(host.authenticator.signer, host.clock, claims, audiences, seconds)
   scope.audit?.annotate('authentication.kubernetes.io/issued-credential-id', `JTI=${id}`)
   const expirationTimestamp = formatTime(now + expirationSeconds * 1000)
   return { type: 'value', code: 201, object: { ...object, status: { token, expirationTimestamp } } }
