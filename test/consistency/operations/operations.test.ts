@@ -80,7 +80,13 @@ describe('follows the rules', () => {
       }
       // Abort the operation and close its client in the middle of an interruption.
       for (const interruption of operation.realIo ? [] : [LONG_THROTTLING, LONG_OUTAGE]) {
-        const run = await play({ settings: { resilient: true }, interruption, start, horizonMs: 1000 })
+        const run = await play({
+          settings: { resilient: true },
+          interruption,
+          start,
+          horizonMs: 1000,
+          drainMs: 120_000,
+        })
         report(ENDS_ONCE, run, run.wrongEnds?.[0])
       }
     }

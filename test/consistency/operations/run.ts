@@ -71,6 +71,8 @@ export interface Case {
   readonly lag?: Lag
   /** The time limit of the run. An operation that has not ended by then has the result 'kept running'. */
   readonly horizonMs?: number
+  /** The time that calls get to end after the client has closed. Neither `close()` nor the signal reaches every call. */
+  readonly drainMs?: number
 }
 
 export interface Run extends Case {
@@ -182,7 +184,7 @@ async function runOnce(operation: Operation, server: KubeServer, clock: FakeCloc
     await finishIo()
   }
   const run = state.run ?? end({ result: 'kept running' })
-  await Promise.all([change, cache.close(), kube.close(), clock.step(0)])
+  await Promise.all([change, cache.close(), kube.close(), clock.step(testCase.drainMs ?? 0)])
   for (const cleanUp of cleanUps) await cleanUp()
   return { ...run, wrongEnds: wrongEnds() }
 }

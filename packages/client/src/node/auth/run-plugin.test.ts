@@ -37,7 +37,7 @@ describe.skipIf(process.platform === 'win32').each([
     )
     const error = await read(kube).catch((thrown) => thrown)
     expect(received).toContain('clé expirée\n')
-    expect(error.message).toContain('exit code 1')
+    expect(String(error)).toContain('exit code 1')
     expect(inspect(error)).not.toContain('expirée')
   })
 })
