@@ -76,6 +76,7 @@ const manualSidebar = [
       { text: 'A proxy for pages', link: '/client/proxy' },
       { text: 'Adapters', link: '/client/adapters' },
       { text: 'Consistency', link: '/client/consistency' },
+      { text: 'Session options', link: '/client/session-options' },
       { text: 'Retries', link: '/client/retries' },
       { text: 'Restarts', link: '/client/restarts' },
       { text: 'Observability', link: '/client/observability' },

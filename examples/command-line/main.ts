@@ -23,6 +23,7 @@ async function run(): Promise<string[][]> {
   const timeoutMs = Number(timeout) * 1000
   if (!(timeoutMs > 0)) throw new Error(`--timeout must be a number of seconds above 0, got "${timeout}"`)
 
+  // This omits `resilient`, because a user at a terminal wants to know at once that the cluster is down.
   const kube = connect({ ...target, timeoutMs: 30_000 })
   try {
     if (command === 'get' && first) return await get(kube, first)

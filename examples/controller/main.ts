@@ -1,5 +1,5 @@
 // Uses the pod's service account, or your kubeconfig's current context. Of several copies, one is elected to work.
-import { runOperator } from '@freshread/client/node'
+import { connect, runOperator } from '@freshread/client/node'
 import { pino } from 'pino'
 import { MANAGER } from './manifests.ts'
 import { websiteController } from './website-controller.ts'
@@ -8,6 +8,7 @@ const logger = pino()
 
 await runOperator({
   name: MANAGER,
+  client: connect({ resilient: true }),
   port: Number(process.env['PORT'] ?? 8080),
   logger,
   controllers: ({ kube, cache }) => [

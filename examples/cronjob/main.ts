@@ -1,4 +1,4 @@
-import { runOperator } from '@freshread/client/node'
+import { connect, runOperator } from '@freshread/client/node'
 import { pino } from 'pino'
 import { cronJobController } from './controller.ts'
 import { webhooks } from './webhooks.ts'
@@ -8,6 +8,7 @@ const { PORT = 8080, TLS_PORT = 9443, TLS_CERT_FILE, TLS_KEY_FILE } = process.en
 
 await runOperator({
   name: 'cronjobs',
+  client: connect({ resilient: true }),
   port: Number(PORT),
   logger: pino(),
   controllers: ({ kube, cache }) => [cronJobController(kube, cache)],

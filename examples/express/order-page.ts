@@ -1,8 +1,11 @@
 // A second service, which lists the orders. It is a fetch handler, as in Hono, Deno, Bun or a service worker.
-import { KubeClient, freshReadToken } from '@freshread/client'
+import { FreshReadSession, KubeClient, RetryBudget, freshReadToken } from '@freshread/client'
 
 export function orderPage(baseURL: string): (request: Request) => Promise<Response> {
-  const token = freshReadToken()
+  const retryBudget = new RetryBudget()
+  const token = freshReadToken({
+    session: () => new FreshReadSession({ resilient: true, fallback: 'wait', retryBudget }),
+  })
   return (request) =>
     token(request, async (session) => {
       const orders = new KubeClient({ baseURL, session }).resource('v1', 'configmaps', { namespace: 'default' })

@@ -15,7 +15,7 @@ const ordersOf = ({ freshRead: session }: Request): ReturnType<typeof KubeClient
 
 const retryBudget = new RetryBudget()
 // The sessions share one retry budget, so when one request detects an outage, the others also wait for the server.
-const session = (): FreshReadSession => new FreshReadSession({ resilient: true, retryBudget })
+const session = (): FreshReadSession => new FreshReadSession({ resilient: true, fallback: 'wait', retryBudget })
 
 const app = express()
 app.use(express.json(), freshReadToken({ session }))

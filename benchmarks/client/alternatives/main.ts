@@ -1,5 +1,5 @@
 // Compares connect(), client-node and axios with axios-retry on a real kube-apiserver: start-up, CPU per GET, stale reads,
-// and failed lists under a steady lag.
+// etcd's lists during a stall, and failed lists under a steady lag.
 //   pnpm build && pnpm oracle build && node benchmarks/client/alternatives/main.ts
 import { KubeClient } from '@freshread/client'
 import { readOptions } from '../../../scripts/options.ts'
@@ -8,6 +8,7 @@ import { type Target, targetOf } from '../target.ts'
 import { namespace, nextConfigMap } from './client.ts'
 import { measureCosts } from './cost.ts'
 import { measureStaleReads } from './stale-reads.ts'
+import { measureStalledLists } from './stalled-lists.ts'
 import { measureFailedLists } from './steady-lag.ts'
 
 const LAGS_MS = [0, 20]
@@ -16,6 +17,8 @@ const STEADY_LAG_MS = 4000
 
 readOptions({})
 await withServer({}, async (server, target) => {
+  console.log('Fresh lists during a stall')
+  console.table(await measureStalledLists(server, target))
   console.table(await measureCosts(target))
   for (const lagMs of LAGS_MS) {
     await server.control('lag', { ms: String(lagMs) })

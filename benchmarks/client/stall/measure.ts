@@ -57,7 +57,8 @@ function describeFailure(error: unknown): string {
   return isAxiosError(error) && error.response ? `HTTP ${error.response.status}` : String(error)
 }
 
-async function etcdRequests(server: RealServer): Promise<Map<string, number>> {
+/** Counts the server's requests to etcd for ConfigMaps, by operation. */
+export async function etcdRequests(server: RealServer): Promise<Map<string, number>> {
   const metrics = await request(`${server.base}/metrics`)
   const series = [
     ...metrics.matchAll(/^etcd_requests_total\{group="",operation="(\w+)",resource="configmaps"\} (\S+)$/gm),

@@ -9,7 +9,9 @@ import { Table } from './table'
 
 export function Rows({ initial }: { initial: Deployment[] }) {
   // In state, so that the next user to sign in gets a new cache.
-  const [view] = useState(() => new KubeCache().of(deploymentsOf(new KubeClient({ baseURL: '/kube' }))))
+  const [view] = useState(() =>
+    new KubeCache().of(deploymentsOf(new KubeClient({ baseURL: '/kube', resilient: true }))),
+  )
   const { items = initial, connection } = useLiveList(view, { initial })
   const [message, setMessage] = useState('')
 

@@ -19,7 +19,7 @@ export interface Contender {
 export const RESILIENT = 'FreshRead, resilient'
 
 export const SESSIONS: Readonly<Record<string, SessionOptions>> = {
-  [RESILIENT]: { resilient: true },
+  [RESILIENT]: { resilient: true, fallback: 'wait' },
   'FreshRead, defaults': {},
 }
 

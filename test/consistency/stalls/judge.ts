@@ -1,4 +1,4 @@
-// Checks reads against the guarantees and time margins in docs/internals/pin-timing.md. A read is "pinned" if the
+// Checks reads against the guarantees and time margins in session/pin/README.md. A read is "pinned" if the
 // session adds a resourceVersion to it, which makes the server wait until its watch cache has reached that version.
 import { FeatureGates } from '@freshread/core'
 import { MAX_WAIT_MS } from './clients.ts'

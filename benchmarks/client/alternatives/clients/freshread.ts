@@ -1,13 +1,16 @@
+import { FreshReadSession } from '@freshread/client/fetch'
+import type { SessionOptions } from '@freshread/client'
 import { connect } from '@freshread/client/node'
 import type { Target } from '../../target.ts'
 import { type Client, name, namespace } from '../client.ts'
 
 export function createClient(
   { kubeconfig }: Target,
-  options: { resilient?: boolean; consistent?: boolean } = {},
+  options: { session?: SessionOptions; consistent?: boolean } = {},
 ): Client {
-  const { resilient = false, consistent = false } = options
-  const configMaps = connect({ config: kubeconfig, resilient }).resource('v1', 'configmaps', { namespace })
+  const { consistent = false } = options
+  const session = new FreshReadSession(options.session)
+  const configMaps = connect({ config: kubeconfig, session }).resource('v1', 'configmaps', { namespace })
   return {
     replace: (body) => configMaps.update(body),
     get: () => configMaps.get(name, { consistent }),

@@ -320,6 +320,9 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
    * object that was created and deleted before the wait may therefore never be emitted.
    *
    * Deleting an object that neither the session nor the informer has seen may cost a request.
+   *
+   * If versions cannot be compared, it resolves and warns once for each resource. It does not warn if the write's response
+   * has no version, or if the informer has reloaded since the write.
    */
   waitForSession(limits: CallLimits = {}): Promise<void> {
     return this.#wait("reflect the session's writes", limits, (signal) => this.#freshness.wait('session', signal))

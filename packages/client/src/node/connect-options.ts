@@ -109,7 +109,8 @@ export interface KubeconfigOptions {
  * - A gateway such as nginx closes an HTTP/2 connection if a request is too large for it. A request whose URL or header
  *   exceeds 4 KiB therefore has a connection to itself until it gets a response. The client skips this precaution if
  *   the server announces its limit, or for header sizes that the connection has already carried.
- * - After a 401, the client replaces its connections, at most once a second. Open requests and streams finish on the
+ * - After a 401, which may come from one faulty replica, the client replaces its connections, at most once a second.
+ *   Open requests and streams finish on the
  *   old connections. A 401 for the token of `with({ token })` replaces no connection.
  * - If a host has several addresses, the client tries a further one every 300 ms, and uses the first that connects.
  * - If an HTTP/2 server's GOAWAY excludes a request, the client sends it again. After REFUSED_STREAM, it resends only a read.

@@ -157,6 +157,8 @@ export interface Control {
    *
    * To match discovery requests, use `resource: ''`.
    *
+   * A watch receives an injected 504 as an HTTP status, whereas a real server sends an `ERROR` event.
+   *
    * If `fault` is a function, it is called only once, for the next request that fits `match`, even if it returns no
    * response. The request waits for the function's promise, even after `close()`. If the function throws, the response
    * is 500.
@@ -245,6 +247,11 @@ export interface Control {
    *   controllers are exempt. A watch needs a seat only to open. Unlike on a real server, the admin is not exempt.
    * - Latency and faults apply once a request has its seat, so a refused request does not use up a `failNext`.
    * - If several throttles match, a request needs a seat in each, and waits for the longest `serviceMs`.
+   * - A request's `timeout` parameter does not cover its `serviceMs`. An HTTP/1 client that half-closes its connection
+   *   during that time gets a broken connection, because that looks like an abort.
+   * - msw 2 does not report the abort of a `node:http` request, such as axios's. That request keeps its seat and is
+   *   served. If a fault never responds to it, the seat stays taken until the throttle ends.
+   * - With a `FakeClock`, step `serviceMs`. If a slow machine refuses too few requests, raise it.
    * - A request that is already waiting keeps its delay when the throttle ends. After `reset()` or `restore()`, it then
    *   gets a broken connection, so that it cannot write to the next test's storage.
    *

@@ -41,7 +41,7 @@ const registrations = sharedState('axiosRegistrations', () => new WeakMap<object
  * const detach = attachFreshRead(http, new FreshReadSession())
  * ```
  * @remarks
- * - `response.config` and `error.config` do not contain the pin, so an interceptor can resend them with any instance.
+ * - `response.config` and `error.config` lack the pin and the adapter's headers, so an interceptor can resend them.
  * - An interceptor that sets `config.adapter` to a function must run before FreshRead's, or call the previous adapter.
  *   Otherwise the request bypasses the session, with a warning.
  * - A resent config stays in its session, unless you replace its `adapter` or `transformRequest`. If the instance that

@@ -39,7 +39,8 @@ export interface StatusFault {
    *
    * `later` waits for
    * `control.applyDelayedWrites()`. With `twice`, the server's response is that of the second attempt, as when a gateway
-   * repeats a request. The journal lists the request once, with the result that the caller got.
+   * repeats a request. The journal lists the request once, with the result that the caller got. The client's
+   * `mayHaveBeenApplied` cannot see that repeat.
    *
    * @default 'none'
    */

@@ -39,6 +39,7 @@ export interface JournalEntry extends RequestAttributes {
   /**
    * True if a get or list returned stale data because of `freeze` or `lag`. Stale means that the response lacks a change
    * that was committed before the request. A cache that is behind only because etcd is slow does not set this flag.
+   * Other clients' writes and unfinished writes count, and so do writes between a read's attempts.
    *
    * Never true for a watch, for a list with `resourceVersionMatch=Exact`, or for the retry of a consistent read at the
    * version that this server's 429 has named.
