@@ -64,6 +64,7 @@ const manualSidebar = [
     text: 'Client',
     items: [
       { text: 'Connecting', link: '/client/connecting' },
+      { text: 'Gateways and managed clusters', link: '/client/gateways' },
       { text: 'KubeClient', link: '/client/kube-client' },
       { text: 'Deploying', link: '/client/deploying' },
       { text: 'Cached reads', link: '/client/cache' },
