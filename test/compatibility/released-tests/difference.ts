@@ -10,6 +10,7 @@ export interface ExpectedDifference {
     | 'message wording'
     | 'request cost'
     | 'new warning'
+    | 'new counter'
     | 'new option value'
   readonly reason: string
   readonly before: string

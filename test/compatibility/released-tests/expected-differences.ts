@@ -1,5 +1,6 @@
 import { changedLogs } from './changed-logs.ts'
 import { changedMessages } from './changed-messages.ts'
+import { changedResults } from './changed-results.ts'
 import { changedRetries } from './changed-retries.ts'
 import { changedWarnings } from './changed-warnings.ts'
 import type { ExpectedDifference } from './difference.ts'
@@ -52,6 +53,7 @@ const impossibleNamespace = newWarning(
 export const expectedDifferences: readonly ExpectedDifference[] = [
   ...changedLogs,
   ...changedMessages,
+  ...changedResults,
   ...changedRetries,
   ...changedWarnings,
   {

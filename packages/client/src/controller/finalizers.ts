@@ -23,7 +23,8 @@ export interface FinalizerHandlers<T> {
  */
 const MAX_ATTEMPTS = 5
 
-const UNNAMED_OBJECT = 'removeFinalizer: the object has no metadata.name; pass { metadata: { namespace, name } }'
+const MISSING_NAME =
+  "removeFinalizer: a name is missing; pass { metadata: { namespace, name } }, and then the finalizer's name"
 
 /**
  * Creates a reconciler that stores a finalizer before `apply` runs, and removes it only after `cleanup` has succeeded.
@@ -112,7 +113,7 @@ export async function removeFinalizer(
   const known = isReference
     ? await readAgain(resource, { metadata: { ...object.metadata, namespace } }, limits)
     : object
-  if (object && !name) warnOnce(resource.client.session, 'finalizer', UNNAMED_OBJECT)
+  if (object && !(name && finalizer)) warnOnce(resource.client.session, 'finalizer', MISSING_NAME)
   await updateFinalizers(resource, known, limits, (current) =>
     hasFinalizer(current, finalizer) ? current.metadata?.finalizers?.filter((other) => other !== finalizer) : undefined,
   )

@@ -499,7 +499,7 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
   serviceAccountSigningKey: (value, path) => {
     if (typeof value === 'string' && parseSigningKey(value)) return undefined
     throw new TypeError(
-      `createKubeServer: option ${path} must be a string with ${EXPECTED_SIGNING_KEY}, and needs Node`,
+      `createKubeServer: option ${path} must be the text of ${EXPECTED_SIGNING_KEY}, not a path. Browsers cannot use it`,
     )
   },
   debug: isBoolean,

@@ -43,5 +43,7 @@ it.each([
   ['base64', btoa(ecKey('P-256'))],
   ['an Ed25519 key', pemOf(generateKeyPairSync('ed25519'))],
 ])('rejects %s without quoting it', (_, serviceAccountSigningKey) => {
-  expect(() => createKubeServer({ serviceAccountSigningKey })).toThrow(/private key in PEM, and needs Node$/)
+  expect(() => createKubeServer({ serviceAccountSigningKey })).toThrow(
+    /private key in PEM, not a path. Browsers cannot use it$/,
+  )
 })
