@@ -20,7 +20,7 @@ import { isPermanent } from '../retry/classify.ts'
 import { Freshness } from './freshness/freshness.ts'
 import { INFORMER_RULES, IS_VIEW, type InformerOptions, checkResource, selectionOf } from './informer-options.ts'
 import { ListWatch } from './watch/list-watch.ts'
-import { type PendingWatch, Reflector } from './watch/reflector.ts'
+import { Reflector } from './watch/reflector.ts'
 import { type ReadonlyStore, Store } from './store/store.ts'
 import { Waiters } from './watch/waiters.ts'
 import { WatchRepair } from './watch/watch-repair.ts'
@@ -66,7 +66,7 @@ export interface InformerInternals<T extends KubeObject> {
   /** Set if the program cannot configure or read the informer, so warnings must not advise that. */
   isInternal?: boolean
   /** Lets a wait poll while its watch is pending. */
-  onWatch?(watch: PendingWatch): void
+  onPending?(lacksBookmark: () => boolean): () => void
 }
 
 function internals(): WeakMap<object, unknown> {
@@ -399,7 +399,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       isAwaited: () => this.#freshness.isAwaited,
       onConnect: () => this.emit('connect'),
       onLoading: (isMostRecent) => progress.onLoading(isMostRecent),
-      onWatch: (watch) => internalsOf(this).onWatch?.(watch),
+      onPending: (lacksBookmark) => internalsOf(this).onPending?.(lacksBookmark),
       onWatchListTimeout: () => this.#warnOfWatchListTimeout(),
       onList: (list) => progress.onList(list),
       currentVersion: (signal) => progress.currentVersion(signal),

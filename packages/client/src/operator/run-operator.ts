@@ -19,13 +19,17 @@ import { type OperatorOptions, resolveOperatorSettings } from './options.ts'
 
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const
 
+type WebhookOperatorOptions = Omit<OperatorOptions, 'controllers'> & {
+  readonly controllers?: undefined
+  readonly webhooks: NonNullable<OperatorOptions['webhooks']>
+}
+
+// A plain overload would break wrappers and spies of the type `typeof runOperator`, which rely on `controllers`. They see
+// the type parameter's constraint, whereas a call gets its default. That needs the same parameter in both overloads.
+type OptionsOf = Record<string, OperatorOptions> & { readonly webhooks: WebhookOperatorOptions }
+
 /** Runs an operator that only serves webhooks, until SIGINT, SIGTERM or `signal`. */
-export function runOperator(
-  options: Omit<OperatorOptions, 'controllers'> & {
-    readonly controllers?: undefined
-    readonly webhooks: NonNullable<OperatorOptions['webhooks']>
-  },
-): Promise<void>
+export function runOperator<Kind extends string = 'webhooks'>(options: OptionsOf[Kind]): Promise<void>
 /**
  * Runs controllers in production: it connects, elects a leader, serves webhooks, probes and metrics, and shuts down
  * gracefully.
@@ -45,9 +49,9 @@ export function runOperator(
  * @throws if it cannot start or continue, such as when it loses the Lease. Let the process exit then
  * @see {@link OperatorOptions} for the start-up, failovers and each error
  */
-export function runOperator(options: OperatorOptions): Promise<void>
-export async function runOperator(options: Omit<OperatorOptions, 'controllers'>): Promise<void> {
-  const settings = resolveOperatorSettings(options as OperatorOptions)
+export function runOperator<_Kind extends string = 'webhooks'>(options: OperatorOptions): Promise<void>
+export async function runOperator(options: OperatorOptions): Promise<void> {
+  const settings = resolveOperatorSettings(options)
   const session = settings.client?.session ?? new FreshReadSession()
   const logger = settings.logger && guardLogger(settings.logger, session)
   const restoreWarnings = logger && redirectWarnings(session, logger)

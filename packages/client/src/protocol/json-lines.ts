@@ -17,6 +17,11 @@ export interface ChunkReader {
   cancel(reason?: unknown): Promise<void>
 }
 
+export type ChunkListener = (isWithinLine: boolean) => void
+
+/** The key under which an informer passes a `ChunkListener` to its watch. */
+export const ON_CHUNK: unique symbol = /* @__PURE__ */ Symbol.for('freshread.onChunk')
+
 /** The longest accepted line, in characters. For comparison, etcd stores objects of up to 1.5 MiB by default. */
 const MAX_LINE_LENGTH = 64 * 2 ** 20
 
@@ -90,11 +95,13 @@ export function withoutNewline(line: string): string {
  *
  * @param observe receives each value before the reader does
  * @param checkStart receives the first text that is not blank, and may throw
+ * @param onChunk learns whether each chunk has ended within a line, after the reader has processed its values
  */
 export async function* jsonLines<T>(
   stream: ByteStream | ChunkSource,
   observe?: (value: unknown) => void,
   checkStart?: (text: string) => void,
+  onChunk?: ChunkListener,
 ): AsyncGenerator<T[]> {
   const splitter = new LineSplitter()
   const decoder = new Utf8Decoder()
@@ -108,6 +115,7 @@ export async function* jsonLines<T>(
     for (const line of splitter.push(text)) if (line.trim()) values.push(parseLine(line) as T)
     if (observe) values.forEach(observe)
     if (values.length) yield values
+    onChunk?.(splitter.rest !== '')
   }
   let last: T
   try {

@@ -113,7 +113,10 @@ export interface SessionEvents {
    */
   end: (event: {
     readonly request: RequestInfo
-    /** An error status such as 404 is `failed`, and so is a timeout. Any other abort is `aborted`. */
+    /**
+     * An error status such as 404 is `failed`, and so is the request's timeout. Any other abort is `aborted`, as when a
+     * wait or an informer stops its watch. A call can still reject the body of a response that has `succeeded`.
+     */
     readonly result: 'succeeded' | 'failed' | 'aborted'
     /** The time since the start of the call, including all waits. */
     readonly durationMs: number

@@ -8,9 +8,9 @@ import {
   generationChanged,
   labelsChanged,
 } from '@freshread/client'
-import { runOperator } from '@freshread/client/node'
+import { type OperatorOptions, runOperator } from '@freshread/client/node'
 import type { Node, Pod } from '@freshread/client/types'
-import { expectTypeOf, test } from 'vitest'
+import { expectTypeOf, test, vi } from 'vitest'
 
 declare const kube: KubeClient
 declare const cache: KubeCache
@@ -47,4 +47,14 @@ test('an operator needs controllers or webhooks', () => {
   void runOperator({ name: 'a', webhooks: [{ path: '/a', fetch: async () => new Response() }] })
   // @ts-expect-error -- it would have nothing to run
   void runOperator({ name: 'a' })
+})
+
+test('wrappers and spies of runOperator can rely on controllers', () => {
+  const wrappers: (typeof runOperator)[] = [
+    (options) => runOperator({ ...options, port: 0 }),
+    async ({ controllers }) => void controllers.length,
+    (options: OperatorOptions) => runOperator(options),
+    vi.fn(runOperator),
+  ]
+  expectTypeOf<Parameters<(typeof wrappers)[0]>>().toEqualTypeOf<[OperatorOptions]>()
 })

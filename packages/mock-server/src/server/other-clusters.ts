@@ -1,7 +1,7 @@
 // Simulated clusters hold no election, so two on one storage fight over its pods. They may run in different processes, so
 // they find each other through the storage. A message is a key that is deleted as soon as it is written. No marker stays
 // behind, so a killed server causes no false warning.
-import { type KV, StoredValue } from '@freshread/core'
+import { type KV, MemoryKV, StoredValue } from '@freshread/core'
 import { messageOf, onAbort } from '@freshread/core/apiserver'
 import { newUid } from '../apiserver/resources/system-fields.ts'
 import { printWarning } from '../lib/terminal.ts'
@@ -13,8 +13,13 @@ const WARNING =
   'FreshRead cluster: another replica already simulates a cluster on this storage, so both will run and rewrite every pod. ' +
   'Give the option cluster (or --cluster, or the kind preset) to only one replica'
 
-/** Warns if another server simulates a cluster on `kv`, and replies to later servers until `closed` aborts. */
-export async function checkForOtherClusters(kv: KV, closed: AbortSignal): Promise<void> {
+/** An in-memory storage has a separate channel, so that its resource versions stay repeatable. */
+const channels = new WeakMap<KV, KV>()
+
+/** Warns if another server simulates a cluster on `storage`, and replies to later servers until `closed` aborts. */
+export async function checkForOtherClusters(storage: KV, closed: AbortSignal): Promise<void> {
+  if (storage instanceof MemoryKV && !channels.has(storage)) channels.set(storage, new MemoryKV())
+  const kv = channels.get(storage) ?? storage
   const ownKey = PREFIX + newUid()
   let hasWarned = false
   const onFailure = (error: unknown): void => {

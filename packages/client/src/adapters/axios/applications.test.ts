@@ -172,6 +172,13 @@ const applications: Record<string, Application> = {
         })
         .then(dataOf),
   },
+  'an interceptor that keeps only the last transform': {
+    setUp: (http) =>
+      void http.interceptors.request.use((config) => ({
+        ...config,
+        transformRequest: [config.transformRequest!].flat().slice(-1),
+      })),
+  },
   'a cycle in the config': {
     setUp: (http) => void http.interceptors.request.use((config) => Object.assign(config, { trace: { config } })),
   },

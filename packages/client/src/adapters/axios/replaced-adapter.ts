@@ -35,7 +35,7 @@ export function guardAdapter(join: Interceptor, bare: BareInstance, logger: Warn
       hasWrapper ||= isReplaced
       return joined(own)
     })
-    config.transformRequest = withRejoin(config.transformRequest, (final) => {
+    config.transformRequest = withCheck(config.transformRequest, (final) => {
       final.transformRequest = withoutRejoin(final.transformRequest!)
       const [adapter] = [final.adapter].flat()
       if (adapter === ours) return
@@ -45,4 +45,14 @@ export function guardAdapter(join: Interceptor, bare: BareInstance, logger: Warn
     })
     return config
   }
+}
+
+/** If possible, wraps axios's own transform. A later interceptor may rely on the others' positions and identities. */
+function withCheck(
+  transforms: Config['transformRequest'],
+  check: (config: Config) => void,
+): ReturnType<typeof withRejoin> {
+  const builtIn = Array.isArray(transforms) && transforms.find((each) => each?.name === 'transformRequest')
+  if (!builtIn) return withRejoin(transforms, check)
+  return transforms.flatMap((each) => (each === builtIn ? withRejoin(each, check) : each))
 }

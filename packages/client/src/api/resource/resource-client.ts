@@ -1,7 +1,7 @@
 import { endedBy, interruptible } from '../../lib/interruptible.ts'
 import { checkOption, describeSecret, describeValue, isRecord, ofType, wholeNumber } from '../../lib/validate.ts'
 import { warnOnce } from '../../lib/warnings.ts'
-import type { ByteStream } from '../../protocol/json-lines.ts'
+import { type ByteStream, type ChunkListener, ON_CHUNK } from '../../protocol/json-lines.ts'
 import type { KubeList, KubeObject, Status, WatchEvent } from '../../protocol/kube-types.ts'
 import { isStep } from '../../session/options.ts'
 import { rememberDoubt } from '../../session/write-outcome.ts'
@@ -375,7 +375,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     const filter = ShardFilter.of(this, shardSelector)
     const decode = (body: ByteStream): AsyncGenerator<WatchEvent<T>[]> => {
       onOpen?.()
-      return watchEvents<WatchEvent<T>>(body)
+      return watchEvents<WatchEvent<T>>(body, Reflect.get(options, ON_CHUNK) as ChunkListener | undefined)
     }
     // Enforce `timeoutSeconds` in the client too. Informers are exempt because they have their own limits, and custom
     // `KubeSender`s because they may have no session.

@@ -2,7 +2,14 @@
 import { NULL_BODY_STATUSES, responseForCaller } from '../../adapters/fetch/response.ts'
 import { isNodeStream, observeReader } from '../../adapters/streams.ts'
 import { isWebStream } from '../../lib/platform.ts'
-import { type ByteStream, type ChunkReader, jsonLines, lineBatches, textOf } from '../../protocol/json-lines.ts'
+import {
+  type ByteStream,
+  type ChunkListener,
+  type ChunkReader,
+  jsonLines,
+  lineBatches,
+  textOf,
+} from '../../protocol/json-lines.ts'
 import { type Listener, isWatchListener } from '../../session/observe-stream.ts'
 import { bindNodeStream, bindReader } from './bound-body.ts'
 import type { BoundCall } from './lifetime.ts'
@@ -43,15 +50,15 @@ export function streamOf(reply: Reply, call: BoundCall): ByteStream {
  * Yields a watch's events in batches. Normally each event is parsed once, and shared by the session and the caller. If
  * a custom `stream()` returned its own stream, that stream is parsed separately.
  */
-export function watchEvents<T>(stream: ByteStream): AsyncGenerator<T[]> {
+export function watchEvents<T>(stream: ByteStream, onChunk?: ChunkListener): AsyncGenerator<T[]> {
   const { request = UNKNOWN_REQUEST, reader, listener } = origins.get(stream) ?? {}
   const checkStart = (text: string): void => {
     if (!/^\s*\{/.test(text)) throw notAnObject(request, text)
   }
-  if (!reader || !isWatchListener(listener)) return jsonLines(stream, undefined, checkStart)
+  if (!reader || !isWatchListener(listener)) return jsonLines(stream, undefined, checkStart, onChunk)
   // The reference to `stream` keeps it from being collected, which would close the connection.
   const direct: ChunkReader = { read: () => reader.read(), cancel: () => (stream as ReadableStream).cancel() }
-  return jsonLines({ getReader: () => direct }, listener.observe, checkStart)
+  return jsonLines({ getReader: () => direct }, listener.observe, checkStart, onChunk)
 }
 
 /** Reads a whole log, and fails if it exceeds the client's `maxResponseBytes`. */

@@ -3,6 +3,7 @@ import { collectPages } from '../../api/resource/pager.ts'
 import type { ListOptions, ResourceClient, Selection } from '../../api/resource/resource-client.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { isEqualJson } from '../../protocol/json.ts'
+import type { ChunkListener, ON_CHUNK } from '../../protocol/json-lines.ts'
 import type { KubeList, KubeObject, ObjectMeta, WatchEvent } from '../../protocol/kube-types.ts'
 import { isVersionTooLarge } from '../../retry/classify.ts'
 import type { RequestOptions } from '../../session/options.ts'
@@ -47,6 +48,7 @@ interface WatchRequest extends RequestOptions {
   readonly timeoutSeconds: number
   readonly signal: AbortSignal
   readonly onOpen: () => void
+  readonly [ON_CHUNK]: ChunkListener
 }
 
 /** Sends a reflector's list and watch requests, and converts their objects to the form that the store keeps. */

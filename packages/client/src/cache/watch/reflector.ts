@@ -4,6 +4,7 @@ import { isClientClosed } from '../../api/transport/lifetime.ts'
 import type { streamSettingsOf } from '../../api/transport/stream-settings.ts'
 import { delay, monotonicNow, startTimer } from '../../lib/clock.ts'
 import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
+import { ON_CHUNK } from '../../protocol/json-lines.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { isOlder, newerOf } from '../../protocol/resource-version.ts'
 import { Backoff, BriefFailures, type Schedule } from '../../retry/backoff.ts'
@@ -74,16 +75,6 @@ class WatchListIgnored extends Error {}
 /** The server's storage is older than the store. */
 export class RewindError extends Error {}
 
-/** A watch that has no response yet, or a WatchList that is still loading. */
-export interface PendingWatch {
-  /** Aborts when the watch is live or has ended. Behind a buffering proxy, it aborts only when the reflector stops. */
-  readonly settled: AbortSignal
-  /** Whether a WatchList has received an object, and has not finished. */
-  readonly lacksBookmark: () => boolean
-  /** Reports that a later list has succeeded, so the server has not merely queued the watch. */
-  readonly onOvertaken: () => void
-}
-
 interface ReflectorOptions<T extends KubeObject> {
   readonly listWatch: ListWatch<T>
   readonly store: Store<T>
@@ -97,8 +88,11 @@ interface ReflectorOptions<T extends KubeObject> {
   onConnect(): void
   /** Called before a full load. If `isMostRecent` is false, the loaded state may be as old as the store's. */
   onLoading(isMostRecent: boolean): void
-  /** Called before each watch, unless an earlier one has not settled. */
-  onWatch(watch: PendingWatch): void
+  /**
+   * Called when the watch owes data: its response, the end of a WatchList's load, or the rest of an event. The returned
+   * function is called when that changes. `lacksBookmark` is true while a load has received an object, and has not ended.
+   */
+  onPending(lacksBookmark: () => boolean): (() => void) | undefined
   onWatchListTimeout(): void
   /** The list is about to replace the store's contents. */
   onList(list: KubeList<T>): void
@@ -139,8 +133,8 @@ export class Reflector<T extends KubeObject> {
   readonly #request: RetriedRequest
   #state!: State<T>
   #useWatchList: boolean
-  #pendingWatch: AbortController | undefined
-  /** A proxy seems to buffer watches: a WatchList has timed out, or a list has overtaken a watch's headers. */
+  #endPending: (() => void) | undefined
+  /** After a WatchList's timeout, the watch stays pending, because a proxy that buffered it will also buffer the next. */
   #isBuffered = false
   #isSynced = false
   /** Set if the last list had no version. */
@@ -190,7 +184,7 @@ export class Reflector<T extends KubeObject> {
 
   stop(): void {
     this.#stopped.abort()
-    this.#pendingWatch?.abort()
+    this.#endPending?.()
     this.#connection?.abort()
     this.skipBackoff()
   }
@@ -436,11 +430,9 @@ export class Reflector<T extends KubeObject> {
     const cancelResumeCheck = isResumed ? startTimer(clock, checkResumed, RESUME_CHECK_MS) : undefined
     const idle = new IdleTimer(clock, IDLE_MS, () => void this.#onIdle(connection))
     const initialIdle = sendInitialEvents ? this.#startWatchListTimeout(connection) : undefined
-    let isOpen = false
-    this.#announceWatch(() => isOpen)
+    this.#setPending(true)
     const onOpen = (): void => {
-      isOpen = true
-      if (!sendInitialEvents) this.#settleWatch()
+      if (!sendInitialEvents) this.#setPending(false)
       this.#briefFailures.reset()
       this.#request.reset()
       if (!sendInitialEvents && !signal.aborted) this.#options.onOpen()
@@ -457,6 +449,9 @@ export class Reflector<T extends KubeObject> {
         timeoutSeconds,
         signal,
         onOpen,
+        [ON_CHUNK]: (isWithinEvent) => {
+          if (this.#state.name === 'watch') this.#setPending(isWithinEvent)
+        },
       })) {
         hadEvents = true
         cancelResumeCheck?.()
@@ -479,24 +474,17 @@ export class Reflector<T extends KubeObject> {
       cancelResumeCheck?.()
       idle.stop()
       initialIdle?.stop()
-      this.#settleWatch()
+      this.#setPending(false)
       // Report progress here too, because a batch may have advanced the store before it failed.
       this.#options.onProgress()
     }
   }
 
-  #announceWatch(isOpen: () => boolean): void {
+  #setPending(isPending: boolean): void {
     if (this.#isBuffered) return
-    this.#pendingWatch = new AbortController()
-    this.#options.onWatch({
-      settled: this.#pendingWatch.signal,
-      lacksBookmark: () => this.#state.name === 'watch-list' && this.#state.previous !== undefined,
-      onOvertaken: () => void (this.#isBuffered ||= !isOpen()),
-    })
-  }
-
-  #settleWatch(): void {
-    if (!this.#isBuffered) this.#pendingWatch?.abort()
+    const lacksBookmark = (): boolean => this.#state.name === 'watch-list' && this.#state.previous !== undefined
+    this.#endPending?.()
+    this.#endPending = isPending ? this.#options.onPending(lacksBookmark) : undefined
   }
 
   #startWatchListTimeout(connection: AbortController): IdleTimer {
@@ -520,7 +508,7 @@ export class Reflector<T extends KubeObject> {
       if (metadata?.annotations?.[INITIAL_EVENTS_END] !== 'true') throw new WatchListIgnored()
       this.#replace({ metadata, items: [...state.objects.values()] }, signal)
       discardObjects(state)
-      this.#settleWatch()
+      this.#setPending(false)
       if (!signal.aborted) this.#options.onOpen()
     } else if (event.type === 'DELETED') {
       state.objects.delete(storeKey(event.object))

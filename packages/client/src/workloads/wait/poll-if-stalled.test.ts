@@ -181,32 +181,31 @@ describe('behind a proxy that buffers watches', () => {
   })
 })
 
-describe('with a watch whose headers are withheld', () => {
-  async function start(kind: string) {
-    const server = setUp()
-    let open!: () => void
-    server.overrides.set('watch-list', () => statusResponse(422))
-    server.overrides.set(kind, (request) => new Promise((resolve) => (open = () => resolve(openResponse(request)))))
-    return { ...(await startWait(server)), open: () => open() }
-  }
+it('without a WatchList, lists only until the headers of the watch arrive', async () => {
+  const server = setUp()
+  let open!: () => void
+  server.overrides.set('watch-list', () => statusResponse(422))
+  server.overrides.set('watch', (request) => new Promise((resolve) => (open = () => resolve(openResponse(request)))))
+  const { clock, takeRequests } = await startWait(server)
+  await clock.step(11_000)
+  expect(takeRequests()).toEqual(['list', 'list'])
+  open()
+  await clock.step(100_000)
+  expect(takeRequests()).toEqual([])
+})
 
-  it.each(['watch-list', 'watch'])('a wait keeps polling after the %s has opened', async (kind) => {
-    const { clock, storage, wait, open } = await start(kind)
-    await clock.step(6000)
-    open()
-    await clock.step(20_000)
-    storage.items = []
-    await clock.step(5000)
-    expect(wait.state).toBe('resolved')
-  })
-
-  it('a wait stops polling if its list was queued too', async () => {
-    const { clock, overrides, takeRequests, open } = await start('watch')
-    overrides.set('list', (request) => openResponse(request))
-    await clock.step(6000)
-    overrides.clear()
-    open()
-    await clock.step(100_000)
-    expect(takeRequests()).toEqual(['list'])
-  })
+it('lists only while a proxy withholds the rest of an event', async () => {
+  const { clock, watches, takeRequests, storage, wait } = await startWait()
+  const flush = (text: string) => watches.forEach((body) => body.enqueue(new TextEncoder().encode(text)))
+  const event = JSON.stringify({ type: 'MODIFIED', object: item('a', 11) })
+  flush(`${JSON.stringify({ type: 'BOOKMARK', object: bookmark(10, INITIAL_EVENTS_END) })}\n${event.slice(0, 20)}`)
+  await clock.step(11_000)
+  expect(takeRequests()).toEqual(['list', 'list'])
+  flush(`${event.slice(20)}\n`)
+  await clock.step(60_000)
+  expect(takeRequests()).toEqual([])
+  flush('{"type":"DEL')
+  Object.assign(storage, { items: [], version: 12 })
+  await clock.step(5000)
+  expect(wait.state).toBe('resolved')
 })

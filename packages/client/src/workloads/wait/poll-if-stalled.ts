@@ -2,17 +2,18 @@ import { outlast } from '../../api/transport/outlast.ts'
 import { collectionPath } from '../../api/transport/paths.ts'
 import { type Informer, internalsOf } from '../../cache/informer.ts'
 import { startWatchdog } from '../../lib/clock.ts'
-import { onAbort } from '../../lib/signal.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
 import { isOlder } from '../../protocol/resource-version.ts'
 
 const POLL_INTERVAL_MS = 5000
 
 /**
- * Lists an informer's selection while its watch is pending. Behind a proxy that buffers responses, a watch gets no
- * response, and behind one that drops bookmarks, a WatchList never finishes. The watch stays open nevertheless, because
- * the server may only have queued it. A watch that is open but quiet causes no list, because healthy watches are quiet.
+ * Lists an informer's selection while its watch owes data. A proxy that buffers responses withholds the headers, and
+ * later passes on full buffers, which end within an event. Behind one that drops bookmarks, a WatchList never finishes.
+ * The watch stays open nevertheless, because the server may only have queued it.
  *
+ * - A watch that is quiet between two events causes no list, because healthy watches are quiet too. A buffer that ends
+ *   exactly there goes unnoticed.
  * - Polling does not help a wait of five seconds or less, and can miss a state that lasts less than that.
  * - Callers leave the deletion of a Job or a rollout's workload to the watch, which may still deliver a success.
  * - Polling ends if a list fails with an error that is not retried, such as a 403 or a 500.
@@ -28,7 +29,9 @@ export function pollIfStalled<T extends KubeObject>(
 ): void {
   const { resource, selection, store } = informer
   const { client, namespace } = resource
-  internalsOf(informer).onWatch = ({ settled: signal, lacksBookmark, onOvertaken }) => {
+  internalsOf(informer).onPending = (lacksBookmark) => {
+    const ended = new AbortController()
+    const { signal } = ended
     const mayPoll = (): boolean => !needsOrder || lacksBookmark()
     const schedule = (): (() => void) =>
       startWatchdog(client.session.options.clock, () => void poll().catch(onError), POLL_INTERVAL_MS)
@@ -40,11 +43,13 @@ export function pollIfStalled<T extends KubeObject>(
       ).catch(() => undefined)
       // A failure ends only the polling, because a role without `list` can still finish the WatchList.
       if (!list || signal.aborted) return
-      onOvertaken()
       cancel = schedule()
       if (mayPoll() && !isOlder(list.metadata.resourceVersion, store.resourceVersion)) onList(list)
     }
     let cancel = schedule()
-    onAbort(signal, () => cancel())
+    return () => {
+      cancel()
+      ended.abort()
+    }
   }
 }

@@ -65,3 +65,14 @@ it.each([
   expect(response.headers.get('access-control-allow-origin')).toBe(allowed)
   expect(corsOf(await from('http://localhost:2'))).not.toEqual({})
 })
+
+it('refuses a preflight with an invalid timeout', async () => {
+  const { url, close } = await serve({ corsAllowedOrigins: ['//localhost:1$'] })
+  onTestFinished(close)
+  const response = await fetch(`${url}/api/v1/pods?timeout=x`, {
+    method: 'OPTIONS',
+    headers: { origin: 'http://localhost:1' },
+  })
+  expect(response.status).toBe(400)
+  expect(corsOf(response)).toEqual({})
+})

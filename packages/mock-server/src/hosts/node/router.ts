@@ -4,7 +4,8 @@ import type { Duplex } from 'node:stream'
 import type { TLSSocket } from 'node:tls'
 import { errorToStatus } from '@freshread/core'
 import { newForbidden, toError } from '@freshread/core/apiserver'
-import { refusedByTimeoutFilter } from '../../apiserver/filters/request-timeout.ts'
+import { refusedByTimeoutFilter, requestTimeout } from '../../apiserver/filters/request-timeout.ts'
+import { parseQuery } from '../../apiserver/wire/query.ts'
 import { dropOnHalfClose } from '../../control/faults/half-close.ts'
 import { CONTROL_PREFIX } from '../../control/routes/http.ts'
 import { isConnectionLost, LOST_RESPONSE } from '../../control/faults/lost-response.ts'
@@ -129,7 +130,8 @@ async function respond(
   const isUpstreamCors = matchesOrigin(origins.corsAllowedOrigins, head.headers['origin'])
   // kube-apiserver treats every OPTIONS request from an allowed origin as a preflight.
   const isUpstreamPreflight = head.method === 'OPTIONS' && isUpstreamCors
-  if (isUpstreamPreflight || isPreflight(head.method, head.headers)) return { status: 204, headers: cors }
+  if (isUpstreamPreflight ? hasValidTimeout(head) : isPreflight(head.method, head.headers))
+    return { status: 204, headers: cors }
   const result =
     pathPrefix === '' || `${head.path}/`.startsWith(`${pathPrefix}/`)
       ? await route(options, request, { ...head, path: head.path.slice(pathPrefix.length) || '/' }, signal)
@@ -141,6 +143,14 @@ async function respond(
   if (vary !== undefined && 'vary' in cors) headers['vary'] = `${String(vary)}, ${cors['vary']}`
   if (typeof location === 'string' && location.startsWith('/')) headers['location'] = pathPrefix + location
   return { ...result, headers }
+}
+
+function hasValidTimeout({ query }: RequestHead): boolean {
+  try {
+    return requestTimeout(parseQuery(query)) > 0
+  } catch {
+    return false
+  }
 }
 
 async function route(
