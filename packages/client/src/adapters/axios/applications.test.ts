@@ -223,15 +223,15 @@ describe.each([oldest, newest].map((axios) => [axios.VERSION, axios] as const))(
   })
 
   describe("an interceptor that runs after the session's", () => {
-    const stub = async (config: any) => ({ config, status: 200, statusText: '', headers: {}, data: '{}' })
-    function start(replace: (adapter: any) => any) {
+    const stub = async (config: unknown) => ({ config, status: 200, statusText: '', headers: {}, data: '{}' })
+    function start(replace: (adapter: typeof stub) => unknown) {
       const warnings: string[] = []
       const [http, session] = [create(), instantSession({ warn: (message) => void warnings.push(message) })]
       const attach = () => attachFreshRead(http, session)
       const runsInOrder = axios === newest
       if (runsInOrder) http.defaults.transitional = { legacyInterceptorReqResOrdering: false }
       if (runsInOrder) attach()
-      http.interceptors.request.use((config) => ({ ...config, adapter: replace(config.adapter) }))
+      http.interceptors.request.use((config) => ({ ...config, adapter: replace(config.adapter as never) as never }))
       if (!runsInOrder) attach()
       return { http, session, warnings }
     }

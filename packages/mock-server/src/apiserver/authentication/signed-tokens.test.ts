@@ -10,7 +10,7 @@ const ecKey = (namedCurve: string) => pemOf(generateKeyPairSync('ec', { namedCur
 function start(options: KubeServerOptions) {
   const server = createKubeServer({ tokens: {}, ...options })
   onTestFinished(() => server.close())
-  return async (path: string, body?: object, token = server.adminToken): Promise<any> => {
+  return async (path: string, body?: object, token = server.adminToken) => {
     const headers = { authorization: `Bearer ${token}`, 'content-type': 'application/json' }
     return (await server.fetch(path, { headers, ...(body && { method: 'POST', body: JSON.stringify(body) }) })).json()
   }
