@@ -28,8 +28,6 @@ type WebhookOperatorOptions = Omit<OperatorOptions, 'controllers'> & {
 // the type parameter's constraint, whereas a call gets its default. That needs the same parameter in both overloads.
 type OptionsOf = Record<string, OperatorOptions> & { readonly webhooks: WebhookOperatorOptions }
 
-/** Runs an operator that only serves webhooks, until SIGINT, SIGTERM or `signal`. */
-export function runOperator<Kind extends string = 'webhooks'>(options: OptionsOf[Kind]): Promise<void>
 /**
  * Runs controllers in production: it connects, elects a leader, serves webhooks, probes and metrics, and shuts down
  * gracefully.
@@ -49,6 +47,8 @@ export function runOperator<Kind extends string = 'webhooks'>(options: OptionsOf
  * @throws if it cannot start or continue, such as when it loses the Lease. Let the process exit then
  * @see {@link OperatorOptions} for the start-up, failovers and each error
  */
+export function runOperator<Kind extends string = 'webhooks'>(options: OperatorOptions | OptionsOf[Kind]): Promise<void>
+/** Runs controllers in production. */
 export function runOperator<_Kind extends string = 'webhooks'>(options: OperatorOptions): Promise<void>
 export async function runOperator(options: OperatorOptions): Promise<void> {
   const settings = resolveOperatorSettings(options)
