@@ -10,7 +10,6 @@ export interface ExpectedDifference {
     | 'message wording'
     | 'request cost'
     | 'new warning'
-    | 'new counter'
     | 'new option value'
   readonly reason: string
   readonly before: string

@@ -77,11 +77,14 @@ it('names bad input and the remedy', async () => {
     expect(() => withFinalizer(maps, name as never, handlers)).toThrow('expected a name')
   expect(() => withFinalizer(maps, OURS, { apply } as never)).toThrow('are both required')
   expect(() => withFinalizer(maps, OURS, { clean: cleanup } as never)).toThrow('withFinalizer: unknown option')
+  await expect(removeFinalizer(maps, { metadata: { name: 'a', ...ours } }, OURS)).rejects.toThrow(
+    '"a" has no resourceVersion',
+  )
 })
 
 it.each([
   [{ namespace: 'default', name: 'a' }, ['get', 'write']],
-  [{ name: 'a', ...ours }, ['get', 'write']],
+  [{ name: 'a' }, ['get', 'write']],
   [{ name: 'a', uid: 'earlier' }, ['get']],
   [{ name: 'absent' }, ['get']],
   [item('a', 4).metadata!, []],

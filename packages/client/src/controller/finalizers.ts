@@ -94,7 +94,7 @@ export function hasFinalizer({ metadata }: KubeObject, finalizer: string): boole
 /**
  * Removes a finalizer on the server and keeps the others. Does nothing if the object is gone or has been recreated.
  *
- * You can pass only `{ metadata: { namespace, name } }`. Without a `resourceVersion`, the object is read first, and without
+ * You can pass only `{ metadata: { namespace, name } }`. The object is then read first, and without
  * a `uid`, any object of that name matches. With a `resourceVersion`, no request is sent unless `object` has the finalizer.
  *
  * @example
@@ -109,7 +109,7 @@ export async function removeFinalizer(
   limits: CallLimits = {},
 ): Promise<void> {
   const { name, namespace = resource.namespace, resourceVersion } = object?.metadata ?? {}
-  const isReference = name && !resourceVersion
+  const isReference = name && !resourceVersion && !hasFinalizer(object, finalizer)
   const known = isReference
     ? await readAgain(resource, { metadata: { ...object.metadata, namespace } }, limits)
     : object

@@ -88,7 +88,8 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
 
   /** Returns the counts of events and attempts since the session was created. */
   stats(): SessionStats {
-    return { ...this.#core.context.counters }
+    // Programs compare the whole result in tests, so a new counter must not be enumerable.
+    return Object.defineProperty({ ...this.#core.context.counters }, 'end', { enumerable: false })
   }
 
   /** Forgets the pins of one API server, given by URL or id. Without an argument, it forgets all pins. */

@@ -140,7 +140,7 @@ export interface SessionEvents {
 
 export type SessionEmitter = Pick<Emitter<SessionEvents>, 'emit'>
 
-/** A session's counters: how often each event was emitted, and the totals below. */
+/** A session's counters: how often each event was emitted, and the totals below. `end` is not enumerable. */
 export interface SessionStats extends Readonly<Record<keyof SessionEvents, number>> {
   /** Attempts sent. */
   readonly sent: number

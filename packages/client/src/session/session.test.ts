@@ -63,7 +63,6 @@ describe('the session', () => {
     expect(session.stats()).toEqual({
       sent: 4,
       pinned: 2,
-      end: 2,
       shared: 0,
       waitedMs: 1000,
       pin: 2,

@@ -236,12 +236,12 @@ describe.each([oldest, newest].map((axios) => [axios.VERSION, axios] as const))(
       return { http, session, warnings }
     }
 
-    it.runIf(axios === newest).each([['fetch'], [['xhr', 'http']]])('can choose the adapter %j', async (name) => {
+    it.runIf(axios === newest).each([['fetch'], [['xhr', 'http']]])('warns once of the adapter %j', async (name) => {
       const { http, warnings } = start(() => name)
       await http.patch(`${PODS}/a`, {})
       await getPod(http)
-      expect(server.requests.at(-1)!.url).toBe(`${PODS}/a?resourceVersion=7`)
-      expect(warnings).toEqual([])
+      expect(server.requests.at(-1)!.url).toBe(`${PODS}/a`)
+      expect(warnings).toEqual([expect.stringContaining('replaced config.adapter')])
     })
 
     it('causes one warning if its own adapter sends Kubernetes requests', async () => {

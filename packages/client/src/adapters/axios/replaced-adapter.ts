@@ -13,19 +13,22 @@ const BYPASSED =
   'Add that interceptor after attachFreshRead(), or before it if legacyInterceptorReqResOrdering is false'
 
 /**
- * Extends `join`, which installs the session's adapter. If a built-in adapter's name replaces it, the request joins
- * again. A function may be a wrapper that must run once for each call, so it is only observed.
+ * Extends `join`, which installs the session's adapter, with a warning if that adapter is replaced. A function may only
+ * wrap it, so the warning then waits for the function's result.
  */
 export function guardAdapter(join: Interceptor, bare: BareInstance, logger: WarningSession): Interceptor {
   /** A wrapper such as a cache need not call the session for every request. */
   let hasWrapper = false
+  const warnOfBypass = (config: Config): void => {
+    const needsSession = config.freshRead !== false && parseRequest(config.method!, urlOf(config, bare))
+    if (needsSession) warnOnce(logger, 'replaced adapter', BYPASSED)
+  }
   const observed =
     (replacement: AxiosAdapter): AxiosAdapter =>
     (config: Config) => {
       config.adapter = replacement
       return Promise.resolve(replacement(config)).finally(() => {
-        const isBypass = !hasWrapper && config.freshRead !== false && parseRequest(config.method!, urlOf(config, bare))
-        if (isBypass) warnOnce(logger, 'replaced adapter', BYPASSED)
+        if (!hasWrapper) warnOfBypass(config)
       })
     }
   return (config) => {
@@ -41,7 +44,7 @@ export function guardAdapter(join: Interceptor, bare: BareInstance, logger: Warn
       if (adapter === ours) return
       isReplaced = true
       if (typeof adapter === 'function') final.adapter = observed(adapter)
-      else join(final)
+      else warnOfBypass(final)
     })
     return config
   }
