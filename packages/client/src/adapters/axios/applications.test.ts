@@ -179,6 +179,15 @@ const applications: Record<string, Application> = {
         transformRequest: [config.transformRequest!].flat().slice(-1),
       })),
   },
+  'an interceptor that replaces the default serializer': {
+    setUp: (http, axios) =>
+      void http.interceptors.request.use((config) => {
+        const [builtIn] = [axios.defaults.transformRequest].flat()
+        const transforms = [config.transformRequest!].flat()
+        return { ...config, transformRequest: transforms.map((each) => (each === builtIn ? () => '{"own":1}' : each)) }
+      }),
+    run: (http) => http.post(PODS, {}).then(dataOf),
+  },
   'a cycle in the config': {
     setUp: (http) => void http.interceptors.request.use((config) => Object.assign(config, { trace: { config } })),
   },
@@ -251,6 +260,13 @@ describe.each([oldest, newest].map((axios) => [axios.VERSION, axios] as const))(
       expect(warnings).toEqual([])
       await Promise.all([http.get(PODS), http.get(PODS)])
       expect(warnings).toEqual([expect.stringContaining('replaced config.adapter')])
+    })
+
+    it.runIf(axios === newest)("can list the session's adapter as a fallback", async () => {
+      const { http, session, warnings } = start((inner) => ['xhr', inner])
+      await getPod(http)
+      expect(session.stats().sent).toBe(1)
+      expect(warnings).toEqual([])
     })
 
     it("can wrap the session's adapter in a cache", async () => {

@@ -43,7 +43,7 @@ const registrations = sharedState('axiosRegistrations', () => new WeakMap<object
  * @remarks
  * - `response.config` and `error.config` lack the pin and the adapter's headers, so an interceptor can resend them.
  * - An interceptor that sets `config.adapter` must run before FreshRead's, or call the previous adapter.
- *   Otherwise the request bypasses the session, with a warning unless that interceptor also replaces `transformRequest`.
+ *   Otherwise the request bypasses the session. A GET then warns, unless that interceptor also replaces `transformRequest`.
  * - A resent config stays in its session, unless you replace its `adapter` or `transformRequest`. If the instance that
  *   resends it is attached, that instance's session applies. Otherwise that instance's axios-retry can repeat any write.
  * - `interceptors.request.clear()` detaches the session. You can then attach it again.

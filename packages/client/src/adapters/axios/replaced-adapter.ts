@@ -13,7 +13,7 @@ const BYPASSED =
   'Add that interceptor after attachFreshRead(), or before it if legacyInterceptorReqResOrdering is false'
 
 /**
- * Extends `join`, which installs the session's adapter, with a warning if that adapter is replaced. A function may only
+ * Extends `join`, which installs the session's adapter, with a warning if a GET's adapter is replaced. A function may only
  * wrap it, so the warning then waits for the function's result.
  */
 export function guardAdapter(join: Interceptor, bare: BareInstance, logger: WarningSession): Interceptor {
@@ -32,6 +32,8 @@ export function guardAdapter(join: Interceptor, bare: BareInstance, logger: Warn
       })
     }
   return (config) => {
+    // The check replaces a transform. An interceptor may look for that transform, in order to serialize a body differently.
+    if (config.method !== 'get') return join(config)
     const joined = join(config).adapter as AxiosAdapter
     let isReplaced = false
     const ours: AxiosAdapter = (config.adapter = (own) => {
@@ -40,8 +42,9 @@ export function guardAdapter(join: Interceptor, bare: BareInstance, logger: Warn
     })
     config.transformRequest = withCheck(config.transformRequest, (final) => {
       final.transformRequest = withoutRejoin(final.transformRequest!)
-      const [adapter] = [final.adapter].flat()
-      if (adapter === ours) return
+      const adapters = [final.adapter].flat()
+      if (adapters.includes(ours)) return
+      const [adapter] = adapters
       isReplaced = true
       if (typeof adapter === 'function') final.adapter = observed(adapter)
       else warnOfBypass(final)
