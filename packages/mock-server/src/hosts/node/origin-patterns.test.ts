@@ -66,13 +66,17 @@ it.each([
   expect(corsOf(await from('http://localhost:2'))).not.toEqual({})
 })
 
-it('refuses a preflight with an invalid timeout', async () => {
-  const { url, close } = await serve({ corsAllowedOrigins: ['//localhost:1$'] })
+it.each([
+  ['pods', 400, null],
+  ['pods/a/log', 204, 'http://localhost:1'],
+  ['services/a/proxy', 204, 'http://localhost:1'],
+])('a preflight for %s with an invalid timeout gets a %i', async (path, status, allowed) => {
+  const { url, close } = await serve({ corsAllowedOrigins: ['//localhost:1$'], pathPrefix: '/k8s' })
   onTestFinished(close)
-  const response = await fetch(`${url}/api/v1/pods?timeout=x`, {
+  const response = await fetch(`${url}/api/v1/namespaces/default/${path}?timeout=x`, {
     method: 'OPTIONS',
     headers: { origin: 'http://localhost:1' },
   })
-  expect(response.status).toBe(400)
-  expect(corsOf(response)).toEqual({})
+  expect(response.status).toBe(status)
+  expect(response.headers.get('access-control-allow-origin')).toBe(allowed)
 })

@@ -4,8 +4,9 @@ import type { Duplex } from 'node:stream'
 import type { TLSSocket } from 'node:tls'
 import { errorToStatus } from '@freshread/core'
 import { newForbidden, toError } from '@freshread/core/apiserver'
-import { refusedByTimeoutFilter, requestTimeout } from '../../apiserver/filters/request-timeout.ts'
+import { isLongRunning, refusedByTimeoutFilter, requestTimeout } from '../../apiserver/filters/request-timeout.ts'
 import { parseQuery } from '../../apiserver/wire/query.ts'
+import { newRequestInfo } from '../../apiserver/wire/request-info.ts'
 import { dropOnHalfClose } from '../../control/faults/half-close.ts'
 import { CONTROL_PREFIX } from '../../control/routes/http.ts'
 import { isConnectionLost, LOST_RESPONSE } from '../../control/faults/lost-response.ts'
@@ -130,11 +131,12 @@ async function respond(
   const isUpstreamCors = matchesOrigin(origins.corsAllowedOrigins, head.headers['origin'])
   // kube-apiserver treats every OPTIONS request from an allowed origin as a preflight.
   const isUpstreamPreflight = head.method === 'OPTIONS' && isUpstreamCors
-  if (isUpstreamPreflight ? hasValidTimeout(head) : isPreflight(head.method, head.headers))
+  const unprefixed = { ...head, path: head.path.slice(pathPrefix.length) || '/' }
+  if (isUpstreamPreflight ? passesTimeoutFilter(unprefixed) : isPreflight(head.method, head.headers))
     return { status: 204, headers: cors }
   const result =
     pathPrefix === '' || `${head.path}/`.startsWith(`${pathPrefix}/`)
-      ? await route(options, request, { ...head, path: head.path.slice(pathPrefix.length) || '/' }, signal)
+      ? await route(options, request, unprefixed, signal)
       : text(404, `404 page not found: the API is served under ${pathPrefix}`)
   // kube-apiserver's timeout filter is outside its CORS filter.
   if (isUpstreamCors && refusedByTimeoutFilter.has(signal)) return result
@@ -145,9 +147,10 @@ async function respond(
   return { ...result, headers }
 }
 
-function hasValidTimeout({ query }: RequestHead): boolean {
+function passesTimeoutFilter({ method, path, query }: RequestHead): boolean {
   try {
-    return requestTimeout(parseQuery(query)) > 0
+    const parsed = parseQuery(query)
+    return isLongRunning(newRequestInfo(method, path, parsed)) || requestTimeout(parsed) > 0
   } catch {
     return false
   }
