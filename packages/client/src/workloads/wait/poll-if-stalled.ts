@@ -13,7 +13,7 @@ const POLL_INTERVAL_MS = 5000
  * The watch stays open nevertheless, because the server may only have queued it.
  *
  * - A watch that is quiet between two events causes no list, because healthy watches are quiet too. A buffer that ends
- *   exactly there goes unnoticed.
+ *   exactly there goes unnoticed. With gzip, so does one that ends before any text of the next event can be decoded.
  * - Polling does not help a wait of five seconds or less, and can miss a state that lasts less than that.
  * - Callers leave the deletion of a Job or a rollout's workload to the watch, which may still deliver a success.
  * - Polling ends if a list fails with an error that is not retried, such as a 403 or a 500.
