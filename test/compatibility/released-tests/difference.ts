@@ -16,7 +16,19 @@ export interface ExpectedDifference {
   readonly after: string
 }
 
-const RELEASES = ['d513c27', '51fb0dd', 'cf41204', 'v0.1.0', 'v0.2.0', 'v0.3.0', 'v0.4.0', 'v0.5.0', 'v0.6.0', 'v0.7.0']
+const RELEASES = [
+  'd513c27',
+  '51fb0dd',
+  'cf41204',
+  'v0.1.0',
+  'v0.2.0',
+  'v0.3.0',
+  'v0.4.0',
+  'v0.5.0',
+  'v0.6.0',
+  'v0.7.0',
+  'v0.8.0',
+]
 
 /**
  * Applies the same changes to a test file in a range of releases.

@@ -248,11 +248,26 @@ const release070: Selection = {
   untypedFiles: [...release060.untypedFiles, /session-matrix/],
 }
 
+function movedIn080(file: string): string {
+  return file
+    .replace('request/pinning', 'request/read/pinning')
+    .replace('control/access', 'control/routes/access')
+    .replace('control/outages', 'control/faults/outages')
+}
+
+const release080: Selection = {
+  ...release070,
+  release: 'v0.8.0',
+  testHelpers: { ...release070.testHelpers, [`${client}/api/transport/websocket/websocket.ts`]: ['globalWebSocket'] },
+  skippedTests: release070.skippedTests.map(([file, ...rest]): SkippedTest => [movedIn080(file), ...rest]),
+}
+
 /**
  * The tests to run for each release, newest first. A file that is identical in several releases runs only for the
  * newest.
  */
 export const selections: readonly Selection[] = [
+  release080,
   release070,
   release060,
   release050,
