@@ -66,17 +66,24 @@ it.each([
   expect(corsOf(await from('http://localhost:2'))).not.toEqual({})
 })
 
-it.each([
-  ['pods', 400, null],
-  ['pods/a/log', 204, 'http://localhost:1'],
-  ['services/a/proxy', 204, 'http://localhost:1'],
-])('a preflight for %s with an invalid timeout gets a %i', async (path, status, allowed) => {
+it('refuses a preflight with an invalid timeout', async () => {
+  const { url, close } = await serve({ corsAllowedOrigins: ['//localhost:1$'] })
+  onTestFinished(close)
+  const response = await fetch(`${url}/api/v1/pods?timeout=x`, {
+    method: 'OPTIONS',
+    headers: { origin: 'http://localhost:1' },
+  })
+  expect(response.status).toBe(400)
+  expect(corsOf(response)).toEqual({})
+})
+
+it.each(['pods/a/log', 'services/a/proxy'])('ignores the timeout of a preflight for %s', async (path) => {
   const { url, close } = await serve({ corsAllowedOrigins: ['//localhost:1$'], pathPrefix: '/k8s' })
   onTestFinished(close)
   const response = await fetch(`${url}/api/v1/namespaces/default/${path}?timeout=x`, {
     method: 'OPTIONS',
     headers: { origin: 'http://localhost:1' },
   })
-  expect(response.status).toBe(status)
-  expect(response.headers.get('access-control-allow-origin')).toBe(allowed)
+  expect(response.status).toBe(204)
+  expect(response.headers.get('access-control-allow-origin')).toBe('http://localhost:1')
 })
