@@ -1,6 +1,6 @@
 // Manages the oracle, a real kube-apiserver that the mock is compared with. README.md describes each command.
 //   pnpm oracle build [--controllers] [--node]      builds the programs
-//   pnpm oracle start [--gates A=true] [--rbac] [-- FLAG...]
+//   pnpm oracle start [--gates A=true] [--rbac] [--apiserver BINARY] [-- FLAG...]
 //                                                   starts kube-apiserver with nothing stored
 //   pnpm oracle start --node [--before-1.36] [--controllers]
 //                                                   also starts a node that runs pods as local processes
@@ -13,7 +13,7 @@
 //   pnpm oracle stop-controllers FOLDER
 //   pnpm oracle record-cluster [PREFIX...]          records the scenarios of test/conformance/cluster
 // $ORACLE_PORT is the first of the six ports that are used (seven with a node), 18080 by default.
-import { build } from '../../support/real-server/build.ts'
+import { build, existingBinary } from '../../support/real-server/build.ts'
 import { parseFeatureGates } from '../../../packages/core/src/features/feature-gates.ts'
 import { startControllers, stopControllers } from '../../support/real-server/controllers.ts'
 import { generate, verify } from './generate.ts'
@@ -28,6 +28,7 @@ async function run(): Promise<void> {
     options: {
       gates: { type: 'string', default: '' },
       rbac: { type: 'boolean', default: false },
+      apiserver: { type: 'string' },
       controllers: { type: 'boolean', default: false },
       node: { type: 'boolean', default: false },
       'before-1.36': { type: 'boolean', default: false },
@@ -38,6 +39,7 @@ async function run(): Promise<void> {
     gates: parseFeatureGates(values.gates),
     authorization: values.rbac ? 'RBAC' : undefined,
     flags: rest,
+    ...(values.apiserver !== undefined && { apiServer: existingBinary(values.apiserver) }),
   } as const
   const node = new StandInNode({ ...options, controllers: values.controllers, webSockets: !values['before-1.36'] })
   const server = values.node ? node.server : new RealServer(options)

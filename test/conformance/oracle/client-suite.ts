@@ -3,9 +3,9 @@
 // The default binary is the oracle's. `pnpm oracle build` provides etcd and the lag proxy.
 import { execFileSync, spawnSync } from 'node:child_process'
 import { globSync } from 'node:fs'
-import { join, resolve } from 'node:path'
+import { join } from 'node:path'
 import { readOptions } from '../../../scripts/options.ts'
-import { built } from '../../support/real-server/build.ts'
+import { built, existingBinary } from '../../support/real-server/build.ts'
 import { RealServer } from '../../support/real-server/real-server.ts'
 
 const root = join(import.meta.dirname, '../../..')
@@ -18,7 +18,7 @@ const files = globSync('packages/*/{src,test}/**/*.real.test.ts', { cwd: root })
   .filter((file) => new RegExp(values.file).test(file))
   .sort()
 if (files.length === 0) throw new Error(`--file ${values.file} matches no *.real.test.ts file`)
-const binaries = positionals.length > 0 ? positionals.map((path) => resolve(path)) : [built('kube-apiserver')]
+const binaries = positionals.length > 0 ? positionals.map(existingBinary) : [built('kube-apiserver')]
 // Ctrl-C also reaches vitest. Staying alive lets `finally` stop the server, which is detached.
 let isInterrupted = false
 process.on('SIGINT', () => (isInterrupted = true))

@@ -1,6 +1,6 @@
 import { execFileSync } from 'node:child_process'
-import { existsSync, mkdirSync } from 'node:fs'
-import { join } from 'node:path'
+import { existsSync, mkdirSync, statSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import { binFolder, goModule, kubernetesVersion, repository } from './files.ts'
 
 /** Maps each program to its Go package in `server/`. */
@@ -45,6 +45,18 @@ export function built(program: Program): string {
   const path = join(binFolder, program)
   if (!existsSync(path)) throw new Error(`no ${path}: build it by pnpm oracle build`)
   return path
+}
+
+/**
+ * Returns the absolute path of a binary that the user named. Servers run in their own folders, where a relative path
+ * would not work.
+ *
+ * @throws when there is no such file
+ */
+export function existingBinary(given: string): string {
+  const path = resolve(given)
+  if (statSync(path, { throwIfNoEntry: false })?.isFile()) return path
+  throw new Error(`${path} is not a file: pass the path of a kube-apiserver binary`)
 }
 
 /** Returns the path of the etcd binary that the tests use, and builds it if it is missing. */
