@@ -319,14 +319,17 @@ export function isVersionTooLarge(body: unknown): boolean {
   return mentions(asStatus(body), /too large resource version/i)
 }
 
+/** Whether a 429 may mean that the watch cache is initializing. */
+export function mayBeInitializing(failure: Failure): boolean {
+  return mentions(asStatus(failure.body), /\(re\)initializing/i) || hasUnparsedStatus(failure)
+}
+
 /**
- * Whether a 429 may mean that the watch cache is initializing. For a YAML, protobuf or CBOR body, returns true without
- * parsing it, because ordinary throttling would have a plain-text body.
+ * Whether an error's body is in YAML, protobuf or CBOR, so that its cause is unknown. Such a 429 is not ordinary
+ * throttling, which has a plain-text body.
  */
-export function mayBeInitializing({ body, headers = new Map() }: Failure): boolean {
-  return (
-    mentions(asStatus(body), /\(re\)initializing/i) || /yaml|protobuf|cbor/.test(headerValue(headers, 'content-type'))
-  )
+export function hasUnparsedStatus({ headers }: Failure): boolean {
+  return hasHeader(headers, 'content-type') && /yaml|protobuf|cbor/.test(headerValue(headers!, 'content-type'))
 }
 
 /** Extracts the version that the watch cache did not reach from a "Too large resource version" error. */

@@ -1,6 +1,6 @@
 // Recognizes the responses that prove that a write had no effect.
 import { type RequestInfo, isUnstoredSubresource } from '../protocol/request-path.ts'
-import { type Failure, asStatus, hasPassedGateway } from './classify.ts'
+import { type Failure, asStatus, hasPassedGateway, hasUnparsedStatus, isVersionTooLarge } from './classify.ts'
 
 /**
  * Matches the 503s that kube-apiserver sends without handling the request (`not_found_handler.go`, `waitgroup.go` and
@@ -57,17 +57,26 @@ export function reportsAdmissionFailure({ status, body }: Failure): boolean {
   return status === 500 && ADMISSION_UNAVAILABLE.test(asStatus(body)?.message ?? '')
 }
 
-/** Whether admission has denied a collection delete, which may already have deleted some objects. */
-export function isPartialDeletion({ verb }: RequestInfo, { body }: Failure): boolean {
-  return verb === 'deletecollection' && /denied (the )?request/.test(asStatus(body)?.message ?? '')
+/**
+ * Whether a deletion of several steps may have stored some of them before it failed. Admission can deny any object of a
+ * collection. From Kubernetes 1.38, a lagging cache's 429 can also end any step of a collection delete, a pod's delete
+ * or an eviction. The response does not say which step it ended.
+ */
+export function isPartialDeletion({ verb, group, resource, subresource }: RequestInfo, failure: Failure): boolean {
+  const { status, body } = failure
+  const mayBeLag = isVersionTooLarge(body) || (status === 429 && hasUnparsedStatus(failure))
+  if (verb === 'deletecollection') return mayBeLag || /denied (the )?request/.test(asStatus(body)?.message ?? '')
+  return mayBeLag && group === '' && resource === 'pods' && (verb === 'delete' || subresource === 'eviction')
 }
 
 /**
- * Whether the status shows that the whole write was rejected. For a collection delete, only a few statuses show this,
+ * Whether the response shows that the whole write was rejected. For a collection delete, only a few statuses show this,
  * because other errors can occur after some objects have been deleted.
  */
-export function isRefused({ verb }: RequestInfo, status: number): boolean {
-  if (verb === 'deletecollection') return [401, 404, 405, 429].includes(status)
+export function isRefused(request: RequestInfo, failure: Failure): boolean {
+  const { status } = failure
+  if (isPartialDeletion(request, failure)) return false
+  if (request.verb === 'deletecollection') return [401, 404, 405, 429].includes(status)
   return status >= 400 && status < 500
 }
 
@@ -81,10 +90,7 @@ function mayFollowGatewayRetry({ verb }: RequestInfo, failure: Failure): boolean
 
 /** Whether a response proves that the write changed nothing. A gateway may report its own timeout as 408 or 499. */
 export function provesNoEffect(request: RequestInfo, failure: Failure): boolean {
-  if (isUnstoredSubresource(request) || isPartialDeletion(request, failure) || [408, 499].includes(failure.status))
-    return false
+  if (isUnstoredSubresource(request) || [408, 499].includes(failure.status)) return false
   if (mayFollowGatewayRetry(request, failure)) return false
-  return (
-    isRefused(request, failure.status) || isNotServing(request, failure) || isAdmissionUnavailable(request, failure)
-  )
+  return isRefused(request, failure) || isNotServing(request, failure) || isAdmissionUnavailable(request, failure)
 }

@@ -22,7 +22,7 @@ export function observeWrite({ tracker, events }: CallContext, call: Call<Answer
   const { request, time } = call
   const { status, body, baseline, outcome } = attempt
   if (isUnstoredSubresource(request)) return
-  if (isRefused(request, status)) {
+  if (isRefused(request, attempt)) {
     // A 404 or 409 reveals the object's current state, even in a dry run, and later reads must not contradict it.
     if (status !== 404 && status !== 409) return
     const address = writtenAddress(call)

@@ -24,7 +24,7 @@ import { HeldWrite } from './held-write.ts'
 import { LimitedWrite } from './limited-write.ts'
 import { trackOutgoing } from '../nested-requests.ts'
 import { observeWrite } from './observe-write.ts'
-import { hadNoEffect, hidesEffect, refusalOf } from './write-effect.ts'
+import { hadNoEffect, hidesEffect, isResumableDeletion, refusalOf } from './write-effect.ts'
 
 export interface WriteContext extends CallContext {
   readonly doubtfulWrites: DoubtfulWrites
@@ -165,13 +165,13 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   /** Records on the caller's error whether any attempt may have taken effect, including one in flight. */
   #recordDoubt(failure: unknown): void {
     const { lastAttempt, request } = this
-    const mayHaveRun = !!this.#doubtfulAttempt || (!!lastAttempt && !hadNoEffect(request, lastAttempt))
-    const isInDoubt = mayHaveRun && !storesNothing(this)
+    const doubtful = lastAttempt && !hadNoEffect(request, lastAttempt) ? lastAttempt : this.#doubtfulAttempt
+    const isInDoubt = !!doubtful && !storesNothing(this)
     rememberDoubt(failure, this.context.doubtfulWrites.record(this, isInDoubt))
     // Outside Kubernetes, HTTP's rule applies: another library may repeat a PUT or a DELETE.
     const mayRepeat =
       this.settings.idempotent ?? (this.isApplicationRoute && /^(PUT|DELETE)$/i.test(this.exchange.method))
-    if (isInDoubt && !mayRepeat) this.exchange.onUnrepeatable?.()
+    if (isInDoubt && !mayRepeat && !isResumableDeletion(request, doubtful)) this.exchange.onUnrepeatable?.()
   }
 
   /** Passes the write to the version tracker, from which later reads get their pins. */
@@ -181,8 +181,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
     this.#recordedStatus = attempt.status
     const earlier = this.#doubtfulAttempt
     // Although the last attempt was refused, an earlier one may have been applied, so record that too.
-    if (earlier && earlier !== attempt && isRefused(this.request, attempt.status))
-      observeWrite(this.context, this, earlier)
+    if (earlier && earlier !== attempt && isRefused(this.request, attempt)) observeWrite(this.context, this, earlier)
     observeWrite(this.context, this, attempt)
   }
 }

@@ -41,6 +41,11 @@ export function hidesEffect(request: RequestInfo, failed: Attempt<Answered>): bo
   return isPartialDeletion(request, failed) && Number(request.query.get('limit')) > 0 && !request.query.get('continue')
 }
 
+/** Whether a 429 has interrupted a deletion that is safe to repeat, although it may have stored some steps. */
+export function isResumableDeletion(request: RequestInfo, failed: Attempt<Answered>): boolean {
+  return failed.status === 429 && isPartialDeletion(request, failed) && !hidesEffect(request, failed)
+}
+
 export function hadNoEffect(request: RequestInfo, attempt: Attempt<Answered>): boolean {
   const { status, error, repeat } = attempt
   if (status === 0) return wasUnsent(error, repeat !== undefined)
