@@ -26,6 +26,8 @@ export interface HttpTransport extends TransportTraits {
    * except that a redirect that would turn a write into a GET is returned as the response.
    */
   send(url: string, request: TransportRequest): Promise<TransportResponse>
+  /** Loads the credentials of one attempt, and returns a `send` that uses them. The plain `send` loads its own. */
+  login?(headers: TransportRequest['headers'], signal: AbortSignal | undefined): Promise<HttpTransport['send']>
   /** This transport as a `fetch` function, for code that needs a `Response`. */
   readonly fetch: Fetch
 }

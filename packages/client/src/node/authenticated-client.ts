@@ -1,5 +1,10 @@
 import { isDeepStrictEqual } from 'node:util'
-import { type RawResponse, type TransportRequest, rawTransport } from '../adapters/http-transport.ts'
+import {
+  type HttpTransport,
+  type RawResponse,
+  type TransportRequest,
+  rawTransport,
+} from '../adapters/http-transport.ts'
 import { isNetworkFailure } from '../adapters/network-error.ts'
 import { KubeconfigHeaders } from '../api/transport/identity/header-source.ts'
 import { isImpersonationHeader, valuesOf } from '../api/transport/identity/identity-headers.ts'
@@ -59,7 +64,7 @@ export function connectedOptions(source: CredentialSource, options: ClientOption
   const { isShared } = source
   checkOption('KubeClient', 'headers', options.headers, CLIENT_RULES.headers)
   const headers = options.headers && new KubeconfigHeaders(options.headers, () => source.impersonation())
-  const http = rawTransport(client.send.bind(client), { shareable: isShared })
+  const http = { ...rawTransport(client.send.bind(client), { shareable: isShared }), login: client.login.bind(client) }
   const transport = {
     http,
     webSocket,
@@ -98,9 +103,17 @@ class AuthenticatedClient {
     this.#clock = clock
   }
 
-  async send(url: string, given: TransportRequest): Promise<RawResponse> {
+  async login(headers: TransportRequest['headers'], signal: AbortSignal | undefined): Promise<HttpTransport['send']> {
+    const credentials = await this.#credentialsFor(headers, signal)
+    return (url, request) => this.#sendWith(credentials, url, request)
+  }
+
+  async send(url: string, request: TransportRequest): Promise<RawResponse> {
+    return this.#sendWith(await this.#credentialsFor(request.headers, request.signal), url, request)
+  }
+
+  async #sendWith(credentials: Credentials, url: string, given: TransportRequest): Promise<RawResponse> {
     const { method, headers: own, body, signal, redirect, mayBecomeGet } = given
-    const credentials = await this.#credentialsFor(own, signal)
     const request = {
       url: new URL(url),
       method: method.toUpperCase(),

@@ -102,11 +102,12 @@ export class CallTime {
     return true
   }
 
-  /** Excludes a wait before the first attempt from every limit but the caller's timeout. */
+  /** Excludes a login, or a wait before the first attempt, from every limit but the caller's timeout. */
   postponeStart(ms: number): void {
     const timeoutMs = this.initial.timeoutMs - ms
     this.start = { wall: this.start.wall + ms, monotonic: this.start.monotonic + ms }
     this.initial = { ...this.initial, timeoutMs }
+    this.restarted &&= { ...this.restarted, timeoutMs }
     this.#budget = { ...this.#budget, timeoutMs }
   }
 

@@ -82,6 +82,8 @@ export interface OwnExchange<A extends Answered> extends Exchange<A> {
    * call may use Node's inspector to find the dispatcher.
    */
   canChangeUrl?(): boolean
+  /** Loads the credentials for the next `send`, and resolves to whether that succeeded. If not, that `send` rejects. */
+  readonly loginBeforeSend?: ((signal: AbortSignal | undefined) => Promise<boolean>) | undefined
   /** Converts a failed response, whose body has been read, into the error that the caller would receive. */
   errorOf?(reply: A): unknown
   /**

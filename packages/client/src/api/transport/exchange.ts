@@ -4,6 +4,7 @@ import { withoutBodyHeaders } from '../../protocol/headers.ts'
 import { type OwnExchange, acceptingSignal } from '../../session/exchange.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { RequestOptions } from '../../session/options.ts'
+import { AttemptLogin } from './attempt-login.ts'
 import { type Reading, type Reply, bufferReply, copyReply } from './reply-content.ts'
 
 /** The options and callbacks of one `KubeClient` call, which the session needs in addition to the HTTP request. */
@@ -23,6 +24,7 @@ export function exchange(
   { options, reading, ended, isStarting, errorOf }: CallContext,
 ): Promise<Reply> {
   const { method, headers, body } = request
+  const login = transport.login && new AttemptLogin(transport)
   const message: OwnExchange<Reply> = {
     method,
     url,
@@ -40,9 +42,10 @@ export function exchange(
     identity: !body && [transport.fetch, headers, reading.isWhole, reading.maxBytes],
     hasFixedIdentity: true,
     customTransport: !transport.shareable,
+    loginBeforeSend: login && ((signal) => login.run(headers, signal)),
     send: acceptingSignal(async (target, signal) => ({
       ...reading,
-      response: await transport.send(target, signal ? { ...request, signal } : request),
+      response: await (login ?? transport).send(target, signal ? { ...request, signal } : request),
     })),
     sendGet: async (target, signal) => ({
       ...reading,

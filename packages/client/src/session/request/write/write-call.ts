@@ -100,6 +100,8 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
 
   async #send(isStored: boolean): Promise<Attempt<A>> {
     const { exchange, log } = this
+    // Log in after the queues, in which credentials could expire. Writes that share a login resume in order.
+    if (exchange.loginBeforeSend) await this.login()
     const stopWatching = watchForRepeats(exchange.method, this.url)
     let repeat: Repeat | undefined
     try {

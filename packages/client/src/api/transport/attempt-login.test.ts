@@ -1,0 +1,228 @@
+import { FakeClock } from '@freshread/core/testing'
+import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { idToken } from '../../../test/kubeconfig/identity-provider.ts'
+import { settle } from '../../../test/support/clusters/cluster.ts'
+import { queueRefresh, read, temporaryServer, tokensOf } from '../../../test/support/credential-setup.ts'
+import { kubeconfigFile } from '../../../test/support/kubeconfig-file.ts'
+import {
+  PODS,
+  type RecordingServer,
+  type Reply,
+  instantSession,
+  reply,
+} from '../../../test/support/stubs/recording-server.ts'
+import { connect } from '../../node/connect.ts'
+import { FreshReadSession } from '../../session/fresh-read-session.ts'
+import type { SessionOptions } from '../../session/options.ts'
+import type { KubeClient } from '../kube-client.ts'
+import type { CallOptions } from './kube-request.ts'
+
+let server: RecordingServer
+let clock: FakeClock
+/** Each call of the `token` function runs the next of these steps first. */
+let logins: (() => unknown)[]
+let loginCount: number
+let events: string[]
+
+beforeEach(async () => {
+  server = await temporaryServer()
+  clock = new FakeClock()
+  logins = []
+  loginCount = 0
+  events = []
+})
+
+function clientWith(options: SessionOptions = {}, session = new FreshReadSession({ clock, ...options })): KubeClient {
+  for (const name of ['try', 'retry', 'response', 'wait', 'unpin', 'end'] as const)
+    session.on(name, () => void events.push(name))
+  const token = async (): Promise<string> => {
+    const number = ++loginCount
+    await logins.shift()?.()
+    return `${number}`
+  }
+  const kube = connect({ server: server.url, token, session })
+  onTestFinished(() => kube.close())
+  return kube
+}
+
+const poll = (kube: KubeClient, options?: CallOptions): Promise<object> =>
+  kube.request({ method: 'GET', path: PODS, query: { resourceVersion: '0' } }, options)
+const write = (kube: KubeClient, options?: CallOptions): Promise<object> =>
+  kube.request({ method: 'POST', path: PODS, body: {} }, options)
+const versions = (): (string | null)[] =>
+  server.requests.map(({ url }) => new URL(url, server.url).searchParams.get('resourceVersion'))
+const taking = (ms: number) => (): unknown => clock.step(ms)
+const reset: Reply = (response) => void response.destroy()
+
+function failWithReset(): never {
+  throw Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' })
+}
+
+/** Makes the next login hang. Resolves, once it has begun, to a function that ends it. */
+function hangNextLogin(): Promise<() => void> {
+  return new Promise((begun) => logins.push(() => new Promise<void>((end) => begun(end))))
+}
+
+/** Steps the clock through each retry delay of a client, but not while a request is in flight. */
+function skipDelays({ session }: KubeClient): void {
+  session.on('wait', ({ delayMs }) => void setImmediate(() => void clock.step(delayMs)))
+}
+
+describe('a slow login', () => {
+  it('costs no poll its pin', async () => {
+    const kube = clientWith({ resilient: true })
+    await poll(kube)
+    logins.push(taking(1000))
+    for (const _ of [1, 2, 3]) await poll(kube)
+    expect(versions()).toEqual(['0', '7', '7', '7'])
+  })
+
+  it('does not hold back another write', async () => {
+    const kube = clientWith({ resilient: true })
+    const begun = hangNextLogin()
+    const first = write(kube)
+    const endLogin = await begun
+    await clock.step(8000)
+    await write(kube)
+    endLogin()
+    await first
+    expect(events).not.toContain('wait')
+  })
+
+  it('between two attempts does not drop the pin', async () => {
+    const kube = clientWith({ resilient: true, pinTimeoutMs: 3000 })
+    skipDelays(kube)
+    await poll(kube)
+    server.replies.push(reply(503))
+    logins.push(taking(0), taking(8000))
+    await poll(kube)
+    expect(versions()).toEqual(['0', '7', '7'])
+  })
+
+  it('between two attempts does not suggest an outage', async () => {
+    const kube = clientWith({ resilient: true })
+    skipDelays(kube)
+    server.replies.push(reply(429, undefined, { 'retry-after': '1' }))
+    logins.push(taking(0))
+    const begun = hangNextLogin()
+    const retried = write(kube)
+    const endLogin = await begun
+    await clock.step(8000)
+    await write(kube)
+    endLogin()
+    await retried
+    expect(server.requests.map(({ method }) => method)).toEqual(['POST', 'POST', 'POST'])
+  })
+
+  it("counts in the call's duration, but not in the response's", async () => {
+    const kube = clientWith()
+    const durations: number[] = []
+    for (const name of ['response', 'end'] as const)
+      kube.session.on(name, ({ durationMs }) => void durations.push(durationMs))
+    logins.push(taking(8000))
+    await poll(kube)
+    expect(durations).toEqual([0, 8000])
+  })
+
+  it('keeps reads and writes in the order of their calls', async () => {
+    const kube = clientWith()
+    const methods: string[] = []
+    kube.session.on('try', ({ method }) => void methods.push(method))
+    const login = Promise.withResolvers<void>()
+    logins.push(...Array.from({ length: 4 }, () => () => login.promise))
+    const remove = (): Promise<object> => kube.request({ method: 'DELETE', path: `${PODS}/a` })
+    const calls = [remove(), poll(kube), remove(), poll(kube)]
+    await expect.poll(() => loginCount).toBe(4)
+    login.resolve()
+    await Promise.all(calls)
+    expect(methods).toEqual(['DELETE', 'GET', 'DELETE', 'GET'])
+  })
+})
+
+describe('a call that ends during its login', () => {
+  async function timeOut(call: () => Promise<unknown>): Promise<unknown> {
+    const begun = hangNextLogin()
+    const failure = call().catch((error: unknown) => error)
+    await begun
+    await clock.step(5000)
+    return failure
+  }
+
+  it.each([poll, write])('rejects at its timeout, and emits its events (%#)', async (call) => {
+    const kube = clientWith()
+    expect(await timeOut(() => call(kube, { timeoutMs: 5000 }))).toMatchObject({ name: 'TimeoutError' })
+    await expect.poll(() => events).toEqual(['try', 'response', 'end'])
+  })
+
+  it('costs the next poll no pin', async () => {
+    const kube = clientWith()
+    await poll(kube)
+    await timeOut(() => poll(kube, { timeoutMs: 5000 }))
+    await poll(kube)
+    expect(versions()).toEqual(['0', '7'])
+  })
+
+  it('does not suggest an outage', async () => {
+    const kube = clientWith({ resilient: true })
+    await timeOut(() => write(kube, { timeoutMs: 5000 }))
+    await settle(clock, write(kube), 1)
+    expect(events).not.toContain('wait')
+  })
+
+  it("rejects with its signal's reason", async () => {
+    const controller = new AbortController()
+    logins.push(() => controller.abort('gone'))
+    await expect(write(clientWith(), { signal: controller.signal })).rejects.toBe('gone')
+  })
+
+  it('sends nothing after its client has closed', async () => {
+    const kube = clientWith()
+    logins.push(() => kube.close())
+    await expect(write(kube)).rejects.toMatchObject({ code: 'ERR_CLIENT_CLOSED' })
+    expect(server.requests).toEqual([])
+  })
+})
+
+describe('a failed login', () => {
+  it('is retried if the connection of a token function resets', async () => {
+    logins.push(failWithReset)
+    await poll(clientWith({}, instantSession()))
+    expect(tokensOf(server)).toEqual(['2'])
+  })
+
+  it('is retried if the connection to an OIDC provider resets', async () => {
+    const provider = await temporaryServer()
+    const token = idToken('2100-01-01')
+    provider.replies.push(reset)
+    queueRefresh(provider, reply(200, { id_token: token }))
+    const config = { 'idp-issuer-url': provider.url, 'client-id': 'id', 'refresh-token': 'first' }
+    const kubeconfig = kubeconfigFile({ server: server.url }, { 'auth-provider': { name: 'oidc', config } })
+    await read(connect({ kubeconfig, session: instantSession() }))
+    expect(tokensOf(server)).toEqual([token])
+  })
+
+  it.each([poll, write])('emits `response` and `end` (%#)', async (call) => {
+    logins.push(() => Promise.reject(new Error('denied')))
+    await expect(call(clientWith())).rejects.toThrow('denied')
+    expect(events).toEqual(['try', 'response', 'end'])
+  })
+})
+
+describe('with maxConcurrentWrites', () => {
+  it('each write logs in when it has its place', async () => {
+    const kube = clientWith({ maxConcurrentWrites: 2 })
+    const unfinished: number[] = []
+    const count = (): number => unfinished.push(loginCount - events.filter((name) => name === 'response').length)
+    logins.push(...Array.from({ length: 20 }, () => count))
+    await Promise.all(Array.from({ length: 20 }, () => write(kube)))
+    expect(loginCount).toBe(20)
+    expect(Math.max(...unfinished)).toBe(2)
+  })
+
+  it("a token function's own write does not wait for the place of its caller", async () => {
+    const kube = clientWith({ maxConcurrentWrites: 1 })
+    logins.push(() => write(kube))
+    await write(kube)
+    expect(tokensOf(server)).toEqual(['2', '1'])
+  })
+})
