@@ -57,14 +57,14 @@ export class AvailabilityObserver {
   }
 
   /** Records a probe's result. A failed probe of one API group does not mark the cluster as down. */
-  observeProbe(scope: Doubt): (result: AttemptResponse) => void {
+  observeProbe(scope: Doubt): (result: AttemptResponse, isProof?: boolean) => void {
     const sendTime = this.#sendTimeNow()
-    return (result) => {
+    return (result, isProof = isFromStorage(result, false)) => {
       // A failed probe may confirm a suspected outage, but must not start or prolong one. Behind some gateways, every
       // probe fails even though other requests succeed.
       const hasFailed = isInterruption(result) && scope.isUnconfirmed(this.#call.time.now) && !mayBeCorsError(result)
       if (hasFailed) scope.restartCountdown(this.#call.time.now)
-      const evidence = isFromStorage(result, false) ? 'proof' : hasFailed ? 'failure' : 'none'
+      const evidence = isProof ? 'proof' : hasFailed ? 'failure' : 'none'
       if (!scope.acceptProbe(sendTime, isInterruption(result))) return
       this.#record(sendTime, result, evidence, scope === this.#cluster)
     }

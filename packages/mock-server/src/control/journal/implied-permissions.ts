@@ -18,7 +18,7 @@ export interface Permission {
   readonly isProbe?: boolean
 }
 
-/** With `resilient`, the client gets this absent object to learn whether storage responds. */
+/** With `resilient`, the client gets or lists this absent object to learn whether storage responds. */
 export const PROBE_NAME = 'freshread-probe'
 
 const STREAMS: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward'])
@@ -38,8 +38,8 @@ export function permissionsOf(entries: readonly JournalEntry[]): Permission[] {
     if (/[?&]freshread=optional(&|$)/.test(entry.url)) return []
     const { path, trace } = accessOf(entry)!
     const { group, resource, subresource, namespace } = entry
-    if (entry.verb === 'get' && entry.name === PROBE_NAME && subresource === '')
-      return [{ verb: 'get', group, resource, subresource, namespace, path: '', isProbe: true }]
+    if ((entry.verb === 'get' || entry.verb === 'list') && entry.name === PROBE_NAME && subresource === '')
+      return [{ verb: entry.verb, group, resource, subresource, namespace, path: '', isProbe: true }]
     const verbs = [entry.verb, ...impliedVerbs(entry)]
     // If a get returns 404 and a create follows, the caller is probably `createOrUpdate`. That function needs `update`
     // when the object exists.

@@ -61,6 +61,16 @@ describe('rbacRules', () => {
     ])
   })
 
+  it("limits the rule for a probe's list to the same name", async () => {
+    const { asJane, rules } = await start()
+    const exact = 'resourceVersion=1&resourceVersionMatch=Exact&fieldSelector=metadata.name%3Dfreshread-probe'
+    await asJane('GET', `${MAPS}/freshread-probe`)
+    await asJane('GET', `${MAPS}?${exact}`)
+    expect(rules()).toStrictEqual([
+      { apiGroups: [''], resources: ['configmaps'], resourceNames: ['freshread-probe'], verbs: ['get', 'list'] },
+    ])
+  })
+
   it('omits the rule for freshread-probe if a broader get rule covers that name', async () => {
     const { asJane, rules } = await start()
     await asJane('GET', `${MAPS}/freshread-probe`)

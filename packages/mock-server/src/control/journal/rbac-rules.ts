@@ -59,8 +59,10 @@ export interface RbacRule {
  * - A call that waits for a condition sends only a `get` if the condition already holds. The rules then lack `list` and
  *   `watch`, so make the call really wait in at least one test.
  *
- * The probe of a `resilient` client is granted `get` only for the name `freshread-probe`. No other rule has
- * `resourceNames`. Some verbs grant another identity's rights: `impersonate`, `bind`, `escalate`, and
+ * The probes of a `resilient` client are granted `get` and `list` only for the name `freshread-probe`, and only if the
+ * test has caused them. No other rule has `resourceNames`.
+ *
+ * Some verbs grant another identity's rights: `impersonate`, `bind`, `escalate`, and
  * the verbs on certificate signers. Add those yourself, restricted with `resourceNames`.
  *
  * @throws Error if the journal has dropped entries, or has no request by the user in the namespace

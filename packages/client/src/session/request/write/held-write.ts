@@ -1,9 +1,8 @@
 // With `resilient`, a write is held back while its cluster or API group may be down. A gateway hides whether a failed
 // write has reached the server, whereas an unsent write is certain to have had no effect.
 //
-// The held writes take turns to send a probe: a consistent GET of an absent object, with their own transport and
-// credentials. A 404 comes from storage, and so releases all writes. A refusal such as a 403 releases only one write of
-// the same caller.
+// The held writes take turns to send a probe, which `probes.ts` describes. A response from storage releases all writes.
+// A refusal such as a 403 releases only one write of the same caller.
 //
 // Some gateways turn the probe's 404 into an error. Once only probes have failed for a minute, every other probe is
 // therefore a GET of `/readyz`, whose 200 releases one write. If CORS may have hidden the 404, it may hide `/readyz`
@@ -12,33 +11,19 @@
 // Released writes are sent in growing batches, and in order within each identity and API group.
 import { withAnySignal } from '../../../lib/any-signal.ts'
 import { delay } from '../../../lib/clock.ts'
-import { abortable, deadlineOf, withDeadline } from '../../../lib/deadline.ts'
+import { deadlineOf } from '../../../lib/deadline.ts'
 import { headerValue } from '../../../protocol/headers.ts'
-import { withResourceVersion } from '../../../protocol/request-path.ts'
-import {
-  type AttemptResponse,
-  isFromApiServer,
-  isServerFailure,
-  isTimeout,
-  noResponse,
-} from '../../../retry/classify.ts'
+import { type AttemptResponse, isFromApiServer, isServerFailure, isTimeout } from '../../../retry/classify.ts'
 import type { Doubt } from '../../../retry/doubt.ts'
 import type { TrafficControl } from '../../../retry/traffic-control.ts'
 import type { QueuedWrite, WriteQueue } from '../../../retry/write-queue.ts'
 import type { Answered } from '../../exchange.ts'
-import { type AttemptInput, outgoingOf, receive } from '../attempt.ts'
+import type { AttemptInput } from '../attempt.ts'
 import { type AvailabilityObserver, isInterruption, mayBeCorsError } from '../availability-observer.ts'
-import { trackOutgoing } from '../nested-requests.ts'
+import { PROBE_INTERVAL_MS, Probes, READINESS_PATH, collectionOf } from './probes.ts'
 
-const PROBE_NAME = 'freshread-probe'
-/** If a probe gets no response for this long, it may be lost, so another is sent. */
-const PROBE_INTERVAL_MS = 2000
-/** A probe is cancelled after this long. Until then it runs alongside newer probes, as the server may only be slow. */
-const PROBE_TIMEOUT_MS = 20_000
 /** If only probes have failed for this long, their 404 may be hidden. */
 const DISTRUST_PROBES_MS = 60_000
-/** Unlike `/version`, this path fails while etcd is down. */
-const READINESS_PATH = '/readyz'
 /** How often a write that is queued behind others checks whether the server may be down again. */
 const RECHECK_MS = 1000
 const IDENTITY_HEADERS = ['authorization', 'impersonate-user', 'impersonate-group']
@@ -56,13 +41,10 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   readonly #write: Write<A>
   readonly #observer: AvailabilityObserver
   readonly #queue: WriteQueue
-  readonly #url: string
-  readonly #probes = new Set<Promise<AttemptResponse<A>>>()
+  readonly #probes: Probes<A>
   readonly #ended = new AbortController()
   /** The latest probe of this write, if it has failed. */
   #failure: AttemptResponse<A> | undefined
-  /** The error from the last probe that hit the transport's own timeout. */
-  #transportError: unknown
   /** Lets the write be sent in a suspected outage: after a refused probe or a ready server's 200, or as a trial. */
   #isReleased = false
   /** Ends the current step of the wait. */
@@ -75,24 +57,24 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   static of<A extends Answered>(write: Write<A>, observer: AvailabilityObserver): HeldWrite<A> | undefined {
     const queue = write.traffic.state.heldWrites
     const mustWait = mayWait(write) && (observer.scopeInDoubt || (!queue.isEmpty && queue.nextOf(flowOf(write))))
-    const url = mustWait && probeUrl(write)
-    return url ? new HeldWrite(write, observer, url) : undefined
+    const collection = mustWait && collectionOf(write)
+    return collection ? new HeldWrite(write, observer, collection) : undefined
   }
 
   /** Whether {@link of} would hold the write for an outage or for an earlier write. Later held writes do not count. */
   static isDue(write: Write<Answered>, observer: AvailabilityObserver): boolean {
     const followsHeldWrite = (): boolean =>
       (write.traffic.state.heldWrites.nextOf(flowOf(write))?.sequence ?? Infinity) < write.sequence
-    return mayWait(write) && (!!observer.scopeInDoubt || followsHeldWrite()) && !!probeUrl(write)
+    return mayWait(write) && (!!observer.scopeInDoubt || followsHeldWrite()) && !!collectionOf(write)
   }
 
-  private constructor(write: Write<A>, observer: AvailabilityObserver, url: string) {
+  private constructor(write: Write<A>, observer: AvailabilityObserver, collection: string) {
     this.flow = flowOf(write)
     this.sequence = write.sequence
     this.#write = write
     this.#observer = observer
-    this.#url = url
-    this.collection = url.split('?')[0]!
+    this.collection = collection
+    this.#probes = new Probes(write, observer, collection, this.#ended.signal)
     this.#queue = write.traffic.state.heldWrites
     this.#queue.add(this)
   }
@@ -189,7 +171,8 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
       if (this.#leftMs > (result.outcome.hintMs ?? 0)) return undefined
     }
     const failure = this.#failure!
-    return isTimeout(failure.error) && this.#transportError ? { ...failure, error: this.#transportError } : failure
+    const { transportError } = this.#probes
+    return isTimeout(failure.error) && transportError ? { ...failure, error: transportError } : failure
   }
 
   /**
@@ -199,7 +182,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
    * - Otherwise sends the probe out of turn, because the caller has no error to report yet.
    */
   async #probeInTurn(scope: Doubt, signal: AbortSignal): Promise<AttemptResponse<A> | undefined> {
-    const { exchange, request, settings } = this.#write
+    const { request, settings } = this.#write
     const retryAfterMs = this.#failure?.outcome.hintMs
     if (retryAfterMs) await delay(settings.clock, retryAfterMs, signal)
     // Do not await the check, because a hanging `/readyz` must not delay the probes. It rejects when the write leaves.
@@ -208,22 +191,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     const hasTurn = await scope
       .probesOn(settings.clock)
       .waitForTurn(this.#leftMs, signal, request.group, undefined, this.flow)
-    if (!hasTurn && this.#failure) return undefined
-    const record = this.#observer.observeProbe(scope)
-    // If the transport has its own timeout, give one probe no other time limit. If the server never responds, the
-    // caller can then receive the transport's usual timeout error.
-    const timeoutMs = exchange.hasTimeout && this.#probes.size === 0 ? Infinity : PROBE_TIMEOUT_MS
-    const probe = this.#probe(this.#url, timeoutMs).then((result) => {
-      this.#probes.delete(probe)
-      record(result)
-      return result
-    })
-    const first = Promise.race(this.#probes.add(probe))
-    const limits = { signal, timeoutMs: PROBE_INTERVAL_MS }
-    const result = await withDeadline(settings.clock, limits, (limited) => abortable(first, limited)).catch(() =>
-      signal.throwIfAborted(),
-    )
-    return result && !isTimeout(result.error) ? result : silence()
+    return hasTurn || !this.#failure ? this.#probes.probe(scope, signal) : undefined
   }
 
   /** Requests `/readyz` if that is due. Ignores every failure, as a gateway may deny the path. */
@@ -238,7 +206,7 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     const { signal } = this.#ended
     // These requests have their own flow, so they alternate with the other probes.
     if (!(await scope.probesOn(clock).waitForTurn(PROBE_INTERVAL_MS, signal, READINESS_PATH))) return
-    const result = await this.#probe(readinessUrl(this.#url, this.#write), PROBE_INTERVAL_MS)
+    const result = await this.#probes.getReadiness()
     if (this.#showsReadiness(result, failure) && this.#scope === scope && isDue()) this.#queue.releaseOne(this)
   }
 
@@ -254,21 +222,6 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   get #isEnding(): boolean {
     const leftMs = Math.min(this.#leftMs, deadlineOf(this.#write.signal)?.remainingMs() ?? Infinity)
     return leftMs <= PROBE_INTERVAL_MS
-  }
-
-  #probe(url: string, timeoutMs: number): Promise<AttemptResponse<A>> {
-    const { exchange, request, settings } = this.#write
-    const get = { ...this.#write, request: { ...request, verb: 'get' as const, name: PROBE_NAME, subresource: '' } }
-    const plan = { url, resourceVersion: undefined }
-    const outgoing = { ...outgoingOf(get, plan), method: 'GET', body: undefined }
-    const send = async (signal: AbortSignal | undefined): Promise<AttemptResponse<A>> => {
-      const reply = trackOutgoing(outgoing, () => exchange.sendGet!(url, signal!))
-      const result = await abortable(receive(get, plan, reply), signal)
-      if (isTimeout(result.error) && url === this.#url) this.#transportError = result.error
-      return result
-    }
-    const limits = { signal: this.#ended.signal, timeoutMs }
-    return withDeadline(settings.clock, limits, send).catch((error: unknown) => noResponse(error))
   }
 
   /** The state of the cluster or API group whose suspected outage holds this write back. */
@@ -294,30 +247,4 @@ function flowOf({ request, exchange }: Write<Answered>): string {
 /** Identifies a request's user. Credentials that the session cannot see count as one user. */
 export function identityOf({ headers }: Write<Answered>['exchange']): string {
   return JSON.stringify(IDENTITY_HEADERS.map((name) => (headers ? headerValue(headers, name) : '')))
-}
-
-/** The result of a probe that got no response. It counts as a network error, not as the caller's own timeout. */
-function silence<A>(): AttemptResponse<A> {
-  const error = new Error('The API server did not respond while this write was waiting for it')
-  return noResponse(Object.assign(error, { code: 'ETIMEDOUT' }), true)
-}
-
-/**
- * Returns the URL of an absent object in the write's collection, or `undefined` if the path has an unusual form. It
- * keeps the query, because a gateway may route by it.
- */
-function probeUrl({ url, request: { version, namespace, resource } }: Write<Answered>): string | undefined {
-  const [path = '', query = ''] = url.split(/(?=\?)/, 2)
-  const collection = `/${version}${namespace && `/namespaces/${namespace}`}/${resource}`
-  const start = path.lastIndexOf(collection)
-  return start < 0
-    ? undefined
-    : withResourceVersion(`${path.slice(0, start)}${collection}/${PROBE_NAME}${query}`, undefined)
-}
-
-/** Replaces the API path of a probe's URL. It keeps a gateway's path prefix and the query. */
-function readinessUrl(probe: string, { request: { group, version } }: Write<Answered>): string {
-  const [path = '', query = ''] = probe.split(/(?=\?)/, 2)
-  const start = path.lastIndexOf(`/${group ? `apis/${group}` : 'api'}/${version}/`)
-  return `${path.slice(0, start)}${READINESS_PATH}${query}`
 }
