@@ -269,7 +269,8 @@ export class Cacher<T extends KubeObject = KubeObject> {
     const { items, hasMore } = select(list.elements, predicate, limit)
     const continuation = prepareContinueToken(
       items.at(-1)?.key ?? '',
-      key,
+      // Before 1.38, the prefix lacks its trailing slash, so the token's start key begins with one.
+      this.#gates.isAtLeast('1.38') ? prepared : key,
       list.resourceVersion,
       list.elements.count,
       hasMore,

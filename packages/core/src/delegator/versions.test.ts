@@ -89,6 +89,29 @@ describe('an initializing cache', () => {
   })
 })
 
+describe('a continue token from the cache', () => {
+  it.each([
+    ['1.37', '/t1/a\0'],
+    ['1.38', 't1/a\0'],
+  ])('on %s, has the start key %j', async (version, expected) => {
+    await start(version)
+    await at.create('b')
+    const page = await at.delegator.getList('/configmaps', listOptions('', '', { limit: 1 }))
+    expect(JSON.parse(Buffer.from(page.continue, 'base64url').toString())).toHaveProperty('start', expected)
+  })
+
+  it.each([
+    ['1.37', 't1/a\0'],
+    ['1.38', '/t1/a\0'],
+  ])("on %s, may have the other version's start key %j", async (version, key) => {
+    await start(version)
+    const rv = await at.create('b')
+    const token = Buffer.from(JSON.stringify({ v: 'meta.k8s.io/v1', rv, start: key })).toString('base64url')
+    const { items } = await at.delegator.getList('/configmaps', listOptions('', '', { limit: 1, continue: token }))
+    expect(items.map(({ object }) => object.metadata.name)).toEqual(['b'])
+  })
+})
+
 describe('gates of older versions', () => {
   it('requests progress only for streaming lists without ConsistentListFromCache', async () => {
     await start('1.32', { ConsistentListFromCache: false })
