@@ -9,7 +9,7 @@ import { checkPreconditions } from '../verbs/before-delete.ts'
 import { setCondition } from './binding.ts'
 import { decodeRequestObject } from '../verbs/decode.ts'
 import { plainDeleteOptions, type DeleteOptions } from '../verbs/delete-options.ts'
-import { deleteFromStore } from '../verbs/delete-object.ts'
+import { deleteFromStore, deletionMetadata } from '../verbs/delete-object.ts'
 import { noteUpdate } from '../../patch/field-owners.ts'
 import { admitPosted, validatePosted } from '../../admission/chain.ts'
 import { ensureNamespace } from '../verbs/object-meta.ts'
@@ -94,8 +94,8 @@ export async function createEviction(scope: RequestScope): Promise<VerbResult> {
     })
     if (options.preconditions?.resourceVersion !== undefined) delete options.preconditions.resourceVersion
   }
-  await deleteFromStore(podScope, scope.name, options)
-  return createdStatus()
+  const { object } = await deleteFromStore(podScope, scope.name, options)
+  return createdStatus(deletionMetadata(scope, object))
 }
 
 /** Decodes an Eviction of `policy/v1` or `policy/v1beta1`, which have the same fields. */

@@ -35,7 +35,7 @@ export function asKind(
 }
 
 /** Returns the 201 Success Status of a create that has no object to return. */
-export function createdStatus(): VerbResult {
-  const status: Status = { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Success', code: 201 }
+export function createdStatus(metadata: Status['metadata'] = {}): VerbResult {
+  const status: Status = { kind: 'Status', apiVersion: 'v1', metadata, status: 'Success', code: 201 }
   return { type: 'status', code: 201, status }
 }

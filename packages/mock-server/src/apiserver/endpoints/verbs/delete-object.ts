@@ -6,6 +6,7 @@ import {
   type KubeObject,
   type ObjectMeta,
   type Preconditions,
+  type Status,
   type Storage,
 } from '@freshread/core'
 import { copyJSON, newForbidden, newInvalidObjectError } from '@freshread/core/apiserver'
@@ -111,8 +112,14 @@ export async function deleteFromStore(scope: RequestScope, name: string, options
 }
 
 /** Whether a delete response carries the resourceVersion of the deletion itself, as it does from Kubernetes 1.38. */
-export function returnsDeletionVersion({ host }: RequestScope): boolean {
+function returnsDeletionVersion({ host }: RequestScope): boolean {
   return host.emulatedMinor >= 38
+}
+
+/** Returns the metadata of the Status that reports a successful delete or eviction of `object`. */
+export function deletionMetadata(scope: RequestScope, object: Deletion['object']): Status['metadata'] {
+  const { resourceVersion } = plainOf(object).metadata
+  return resourceVersion && returnsDeletionVersion(scope) ? { resourceVersion } : {}
 }
 
 /**

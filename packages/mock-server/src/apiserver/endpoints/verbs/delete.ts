@@ -1,5 +1,5 @@
 import { StoredObject, type KubeObject, type Status } from '@freshread/core'
-import { deleteFromStore, returnsDeletionVersion, type Deletion } from './delete-object.ts'
+import { deleteFromStore, deletionMetadata, type Deletion } from './delete-object.ts'
 import { deleteOptions, type DeleteOptions } from './delete-options.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
 import { deleteInTwoSteps } from './two-step-deletion.ts'
@@ -33,11 +33,11 @@ function deletionResult(scope: RequestScope, { object, showObject }: Deletion, c
 
 function deletedStatus(scope: RequestScope, object: KubeObject): Status {
   const { resource } = scope
-  const { name, uid, resourceVersion } = object.metadata
+  const { name, uid } = object.metadata
   return {
     kind: 'Status',
     apiVersion: 'v1',
-    metadata: resourceVersion && returnsDeletionVersion(scope) ? { resourceVersion } : {},
+    metadata: deletionMetadata(scope, object),
     status: 'Success',
     details: {
       ...(name !== undefined && { name }),
