@@ -29,7 +29,9 @@ import {
  * | Streaming lists | They are on in 1.32 and from 1.34. In 1.38, they cannot be turned off | `WatchList` |
  * | GETs without a resourceVersion, and writes | From 1.38, they read the current object from the cache | `ConsistentGetFromCache` |
  * | Slow watchers | Before 1.38, a watch is closed when its buffer fills. From 1.38, it catches up from the cache's history, and gets 410 if the history no longer has its next event | `WatchCacheStallResume` |
- * | Deletes | From 1.38, the returned Status has a `metadata.resourceVersion`. An update that removes the last finalizer returns the resourceVersion at which the object was deleted | |
+ * | Deletes | From 1.38, the Status of a delete or an eviction has a `metadata.resourceVersion`. An update that removes the last finalizer returns the resourceVersion at which the object was deleted | |
+ * | Continue tokens | From 1.38, the start key in a token from the cache has no leading slash. Every version accepts both forms | |
+ * | Errors | From 1.38, the mock server returns 422 for a GET with a malformed resourceVersion, and a Status instead of plain text for the 404 of an unknown API group or path | |
  * | Sharding | It is on from 1.38. From 1.38, an invalid `shardSelector` gets 400 instead of 500 | `ShardedListAndWatch` |
  *
  * In 1.38, a write reads the current object from the cache instead of etcd, so some writes wait for a lagging cache:
@@ -42,7 +44,7 @@ import {
  *
  * The emulation has these known limits:
  *
- * - A real 1.33 server returns 410 for a watch from `resourceVersion=1`. The emulation does not reproduce this.
+ * - A real 1.33 or 1.38 server returns 410 for a watch from `resourceVersion=1`. The emulation does not reproduce this.
  * - A real 1.31 server can serve the first LIST of a new CRD while that CRD's cache is still starting. With its
  *   `coldCaches` option, the mock server returns 429 for that LIST instead.
  * - Three parts of 1.38 are not emulated: the delay of up to 100 ms before a watch starts or resumes, storage

@@ -21,6 +21,7 @@ import type { MutableRegistry } from '../apiserver/resources/mutable-registry.ts
 import type { Resource } from '../apiserver/resources/resource.ts'
 import type { UserInfo } from '../lib/auth/users.ts'
 import type { VerbHost } from '../apiserver/request/scope.ts'
+import { interpretRoutingError } from '../apiserver/wire/errors.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import { withServerTiming } from '../apiserver/wire/server-timing.ts'
 import { respondError } from '../apiserver/wire/status.ts'
@@ -32,7 +33,7 @@ import type { RequestContext } from '../apiserver/request/request-context.ts'
 import { RequestDeadline } from '../apiserver/filters/request-deadline.ts'
 import { dryRunLabel, recordRequest, requestMetricLabels } from '../apiserver/filters/request-metrics.ts'
 import { isLongRunning } from '../apiserver/filters/request-timeout.ts'
-import { selectRoute } from '../apiserver/endpoints/routing.ts'
+import { selectRoute, type Route } from '../apiserver/endpoints/routing.ts'
 import { ResourceHandler } from '../apiserver/endpoints/resource-handler.ts'
 import { authenticate, impersonate } from '../apiserver/filters/authentication/filter.ts'
 import { Impersonation } from '../apiserver/filters/authentication/impersonation.ts'
@@ -257,7 +258,7 @@ export class HandlerChain {
    * but an internal request is not.
    */
   async #dispatch(call: RequestContext, signal: AbortSignal, loopbackUser?: UserInfo): Promise<KubeResponse> {
-    const { backend, discovery, health, registry } = this.#parts
+    const { backend, discovery, health, registry, verbs } = this.#parts
     const { request, info, context } = call
     // Wait until the server is ready, except for the health endpoints, which must also respond during start-up.
     if (isUnderHealthPath(info.path)) await health.refresh()
@@ -265,12 +266,17 @@ export class HandlerChain {
     const stallChecks = pendingStallChecks()
     if (stallChecks !== undefined) await stallChecks
     const user = loopbackUser ?? (await this.#runFilters(call))
-    if (!info.isResourceRequest) {
-      const response = await respondDiscovery(context, request.method, info.path, discovery)
-      if (call.audit !== undefined) auditDocument(call.audit, call, response)
-      return response
+    let route: Route
+    try {
+      if (!info.isResourceRequest) {
+        const response = await respondDiscovery(context, request.method, info.path, discovery)
+        if (call.audit !== undefined) auditDocument(call.audit, call, response)
+        return response
+      }
+      route = selectRoute(request.method, info, registry, request.headers, (text) => context.warnings.add(text))
+    } catch (error) {
+      throw interpretRoutingError(error, verbs.emulatedMinor)
     }
-    const route = selectRoute(request.method, info, registry, request.headers, (text) => context.warnings.add(text))
     // Wait if the resource's cache is still starting. Ignore a failure to start here, because the verb handler reports
     // it.
     if (storesObjects(route.resource)) await backend.storages.starting(route.resource)?.catch(() => undefined)

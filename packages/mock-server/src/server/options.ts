@@ -169,7 +169,8 @@ export interface KubeServerOptions {
    * their validation always match `1.37`.
    *
    * The version also sets Pod Security's `latest` level. From 1.35, exec, attach and port-forward need the verb `create`
-   * as well as `get`.
+   * as well as `get`. From 1.38, a get with a malformed `resourceVersion` returns 422, and the 404 of an unknown API
+   * group is a Status.
    */
   readonly emulatedVersion?: string
   /**

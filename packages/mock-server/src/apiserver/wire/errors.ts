@@ -58,3 +58,13 @@ export function newServiceUnavailable(): PlainTextError {
 export function newPageNotFound(): PlainTextError {
   return new PlainTextError(404, '404 page not found\n')
 }
+
+/**
+ * Converts {@link newPageNotFound}'s error to the Status that replaces it from Kubernetes 1.38
+ * (`pkg/util/notfoundhandler`). Returns any other error unchanged.
+ */
+export function interpretRoutingError(error: unknown, emulatedMinor: number): unknown {
+  if (emulatedMinor < 38 || !(error instanceof PlainTextError) || error.code !== 404) return error
+  const message = error.message.trimEnd()
+  return new StatusError({ metadata: {}, status: 'Failure', message, reason: 'NotFound', code: 404 })
+}

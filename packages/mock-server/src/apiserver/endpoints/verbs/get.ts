@@ -1,5 +1,5 @@
 import { interpretGetError } from '@freshread/core'
-import { isNotFound } from '@freshread/core/apiserver'
+import { invalid, isNotFound, newInvalid, parseUint64 } from '@freshread/core/apiserver'
 import { firstValue } from '../../wire/query.ts'
 import { keyOf } from '../../resources/storage-key.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
@@ -10,6 +10,7 @@ import { beginStaleCheck } from './stale-read.ts'
 export async function get(scope: RequestScope): Promise<VerbResult> {
   const { resource, namespace, name, trace, signal } = scope
   const resourceVersion = firstValue(scope.query, 'resourceVersion') ?? ''
+  if (resourceVersion !== '' && scope.host.emulatedMinor >= 38) validateResourceVersion(scope, resourceVersion)
   const key = keyOf(resource, namespace, name)
   const checkStale = resourceVersion === '' ? undefined : beginStaleCheck(scope, { key, recursive: false })
   try {
@@ -21,5 +22,18 @@ export async function get(scope: RequestScope): Promise<VerbResult> {
     const error = interpretGetError(cause, resource, name)
     if (isNotFound(error)) checkStale?.()
     throw error
+  }
+}
+
+/**
+ * Throws the 422 that Kubernetes 1.38 returns for a malformed resourceVersion (`InterpretGetError`). Earlier versions
+ * return the error of whichever layer parses it: 500 from the cache, and 400 from storage.
+ */
+function validateResourceVersion({ resource, name }: RequestScope, resourceVersion: string): void {
+  try {
+    parseUint64(resourceVersion)
+  } catch (error) {
+    const cause = invalid('resourceVersion', resourceVersion, (error as Error).message)
+    throw newInvalid({ group: resource.group, kind: resource.resource }, name, [cause])
   }
 }
