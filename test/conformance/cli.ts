@@ -30,7 +30,8 @@ async function run(): Promise<boolean> {
     return replay({ ...common, gates, groups: values.group?.split(','), only: values.only?.split(',') })
   if (values.apiserver !== undefined) {
     const { recordVersion } = await import('./oracle/record-version.ts')
-    return recordVersion(values.apiserver, values.record.split(','))
+    const { existingBinary } = await import('../support/real-server/build.ts')
+    return recordVersion(existingBinary(values.apiserver), values.record.split(','))
   }
   const { recordAll } = await import('./oracle/record.ts')
   return recordAll({ ...common, names: values.record.split(',') })

@@ -20,7 +20,7 @@ const MAX_PASSES = 4
  */
 export async function recordVersion(apiServer: string, names: readonly string[]): Promise<boolean> {
   const printed = execFileSync(apiServer, ['--version'], { encoding: 'utf8' })
-  const [gitVersion, version] = /v(1\.\d+)\.\d+/.exec(printed) ?? []
+  const [gitVersion, version] = /v(1\.\d+)\.\d+(?:-(?:alpha|beta|rc)\.\d+)?/.exec(printed) ?? []
   if (version === undefined) throw new Error(`${apiServer} --version printed no Kubernetes version: ${printed}`)
   const known = loadVersion(version)?.scenarios ?? {}
   // Drops the recordings of scenarios that no longer exist.

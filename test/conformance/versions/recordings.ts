@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Answer } from '../engine/scenario.ts'
 import { loadScenarios, recordingsFolder, type Recording } from '../scenarios.ts'
+import { scenarios138 } from './scenarios-1.38.ts'
 
 /** Where a real server of another Kubernetes version differs from the main recordings. */
 export interface VersionRecording {
@@ -10,17 +11,21 @@ export interface VersionRecording {
   readonly scenarios: Record<string, readonly Answer[]>
 }
 
-/** The main recordings that are about the watch cache and apply to a version such as `1.31`. */
+/**
+ * The scenarios that are about the watch cache and apply to a version such as `1.31`. A scenario that has no main
+ * recording has an empty `expect`.
+ */
 export function cacheScenarios(version: string): Recording[] {
-  const has429Gate = Number(version.split('.')[1]) >= 37
-  const groups = ['rv', 'lag', 'watch', 'restart', 'versions', ...(has429Gate ? ['lag429'] : [])]
-  return (
-    groups
-      .flatMap((group) => loadScenarios(join(recordingsFolder, group)).map((one) => ({ ...one, group })))
-      // Skip this scenario, because it lists the kinds of 1.37, and the mock's kinds do not follow the emulated
-      // version.
-      .filter(({ name }) => name !== 'bookmarks-of-kinds')
-  )
+  const minor = Number(version.split('.')[1])
+  const groups = ['rv', 'lag', 'watch', 'restart', 'versions', ...(minor >= 37 ? ['lag429'] : [])]
+  const main = groups
+    .flatMap((group) => loadScenarios(join(recordingsFolder, group)).map((one) => ({ ...one, group })))
+    // Skip this scenario, because it lists the kinds of 1.37, and the mock's kinds do not follow the emulated version.
+    .filter(({ name }) => name !== 'bookmarks-of-kinds')
+  if (minor < 38) return main
+  // `lag429-writes` uses the result of a write that gets 429 from 1.38.
+  const runnable = main.filter(({ name }) => name !== 'lag429-writes')
+  return [...runnable, ...scenarios138.map((one) => ({ ...one, expect: [] }))]
 }
 
 export function versionFile(version: string): string {
@@ -32,7 +37,11 @@ export function loadVersion(version: string): VersionRecording | undefined {
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as VersionRecording) : undefined
 }
 
-/** Returns a recording's responses, replacing each one that has an override with the same step ID. */
+/**
+ * Returns a recording's responses, replacing each one that has an override with the same step ID. Without a main
+ * recording, the overrides are all the responses.
+ */
 export function withOverrides({ expect }: Recording, overrides: readonly Answer[] = []): Answer[] {
+  if (expect.length === 0) return [...overrides]
   return expect.map((response) => overrides.find(({ id }) => id === response.id) ?? response)
 }
