@@ -1,7 +1,7 @@
 // Builds admission policies and webhook configurations for scenarios.
 import type { RequestStep, SleepStep } from '../engine/scenario.ts'
 import { RESPONDER } from '../engine/responder.ts'
-import { post } from './steps.ts'
+import { post } from '../engine/steps.ts'
 
 export const ADMISSION = '/apis/admissionregistration.k8s.io/v1'
 

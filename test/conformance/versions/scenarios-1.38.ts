@@ -1,6 +1,6 @@
 // Scenarios that only Kubernetes 1.38 runs. They have no main recording, so recorded-1.38.json has all their responses.
 import type { Scenario, Step } from '../engine/scenario.ts'
-import { cmBody, del, get, ns, patch, post, put } from '../oracle/steps.ts'
+import { cmBody, del, get, ns, patch, post, put } from '../engine/steps.ts'
 
 const gates = { ConsistentListFromCacheSkipTimeoutFallback: true }
 const thaw: Step = { control: 'thaw' }

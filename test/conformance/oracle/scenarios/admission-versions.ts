@@ -13,7 +13,7 @@ import {
   webhook,
   webhooks,
 } from '../policies.ts'
-import { del, get, patch, post, put } from '../steps.ts'
+import { del, get, patch, post, put } from '../../engine/steps.ts'
 
 const GROUP = 'stable.example.com'
 

@@ -1,5 +1,5 @@
 import type { RequestStep, Scenario, SleepStep } from '../../engine/scenario.ts'
-import { cmBody, del, ns, patch, post, put } from '../steps.ts'
+import { cmBody, del, ns, patch, post, put } from '../../engine/steps.ts'
 
 const API = '/apis/admissionregistration.k8s.io/v1'
 

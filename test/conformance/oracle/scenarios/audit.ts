@@ -1,6 +1,21 @@
 import type { RequestStep, Scenario, Step } from '../../engine/scenario.ts'
 import { only, webhook, webhooks } from '../policies.ts'
-import { as, bind, cmBody, collect, del, get, may, ns, patch, post, put, role, TABLE, watch } from '../steps.ts'
+import {
+  as,
+  bind,
+  cmBody,
+  collect,
+  del,
+  get,
+  may,
+  ns,
+  patch,
+  post,
+  put,
+  role,
+  TABLE,
+  watch,
+} from '../../engine/steps.ts'
 
 const CONFIG_MAPS = '/api/v1/namespaces/a/configmaps'
 const PODS = '/api/v1/namespaces/a/pods'

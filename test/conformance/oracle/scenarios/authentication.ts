@@ -1,5 +1,5 @@
 import type { RequestStep, Scenario, Step } from '../../engine/scenario.ts'
-import { as, bind, del, get, may, ns, post, role } from '../steps.ts'
+import { as, bind, del, get, may, ns, post, role } from '../../engine/steps.ts'
 
 const ACCOUNTS = '/api/v1/namespaces/a/serviceaccounts'
 const PODS = '/api/v1/namespaces/a/pods'

@@ -1,6 +1,6 @@
 // Tests the validation of fields that must hold a certificate, a key or a certificate request.
 import type { RequestStep, Scenario } from '../../engine/scenario.ts'
-import { get, patch, post } from '../steps.ts'
+import { get, patch, post } from '../../engine/steps.ts'
 
 /** A self-signed CA certificate, valid for 100 years. Below are its key, a CSR for that key, and an unrelated key. */
 const AUTHORITY =

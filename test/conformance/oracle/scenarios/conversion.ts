@@ -1,6 +1,6 @@
 import type { RequestStep, Scenario } from '../../engine/scenario.ts'
 import { RESPONDER } from '../../engine/responder.ts'
-import { collect, del, get, ns, patch, post, put, TABLE, watch } from '../steps.ts'
+import { collect, del, get, ns, patch, post, put, TABLE, watch } from '../../engine/steps.ts'
 
 const GROUP = 'stable.example.com'
 

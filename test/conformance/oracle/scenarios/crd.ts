@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario.ts'
-import { ns, get, post, del, patch, watch, collect, TABLE } from '../steps.ts'
+import { ns, get, post, del, patch, watch, collect, TABLE } from '../../engine/steps.ts'
 
 const crd = (plural: string, kind: string, extra: object = {}, v: object = {}): object => ({
   apiVersion: 'apiextensions.k8s.io/v1',

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario.ts'
-import { ns, cmBody, get, post, put, del, patch } from '../steps.ts'
+import { ns, cmBody, get, post, put, del, patch } from '../../engine/steps.ts'
 
 const base = (n: string): string => `/api/v1/namespaces/${n}/configmaps`
 

@@ -1,6 +1,6 @@
 // Tests Dynamic Resource Allocation: the device data that the scheduler and drivers write, and access to devices.
 import type { RequestStep, Scenario } from '../../engine/scenario.ts'
-import { del, get, ns, patch, post, put } from '../steps.ts'
+import { del, get, ns, patch, post, put } from '../../engine/steps.ts'
 
 const GROUP = '/apis/resource.k8s.io/v1'
 const CLAIMS = `${GROUP}/namespaces/devices/resourceclaims`

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario.ts'
-import { get } from '../steps.ts'
+import { get } from '../../engine/steps.ts'
 
 export default [
   {

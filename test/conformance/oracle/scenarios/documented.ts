@@ -1,6 +1,6 @@
 import type { RequestStep, Scenario } from '../../engine/scenario.ts'
 import { conditions, rule, settled, validating, validations, variables } from '../policies.ts'
-import { ns, patch, post } from '../steps.ts'
+import { ns, patch, post } from '../../engine/steps.ts'
 
 /*
  * Runs the example policies from this page against writes that they match:

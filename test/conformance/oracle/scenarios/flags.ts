@@ -1,6 +1,6 @@
 // Tests kube-apiserver flags that are off by default, but that kubeadm, envtest or OpenShift set.
 import type { RequestStep, Scenario } from '../../engine/scenario.ts'
-import { as, bind, cmBody, del, get, may, ns, patch, post, role } from '../steps.ts'
+import { as, bind, cmBody, del, get, may, ns, patch, post, role } from '../../engine/steps.ts'
 
 /** Self-signed, valid for 100 years; its key was discarded. */
 const clientCA = `-----BEGIN CERTIFICATE-----

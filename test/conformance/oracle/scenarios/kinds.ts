@@ -1,5 +1,5 @@
 import type { Scenario, Step } from '../../engine/scenario.ts'
-import { ns, cmBody, get, post, put, del, patch, watch, collect, TABLE, POM, POML } from '../steps.ts'
+import { ns, cmBody, get, post, put, del, patch, watch, collect, TABLE, POM, POML } from '../../engine/steps.ts'
 
 const SETS = '/apis/apps/v1/namespaces/default/statefulsets'
 const setWithClaim = (storage: string): object => ({

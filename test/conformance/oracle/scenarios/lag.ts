@@ -1,7 +1,7 @@
 // Tests a lagging watch cache. `freeze` holds back all events and progress notifications between storage and the cache,
 // `thaw` releases them, and `lag {ms}` delays each one. Writes and direct storage reads are unaffected.
 import type { Scenario, Step } from '../../engine/scenario.ts'
-import { ns, cmBody, get, post, put, del, patch, watch, collect } from '../steps.ts'
+import { ns, cmBody, get, post, put, del, patch, watch, collect } from '../../engine/steps.ts'
 
 const base = (n: string): string => `/api/v1/namespaces/${n}/configmaps`
 const freeze: Step = { control: 'freeze' }

@@ -1,7 +1,7 @@
 // Mutations that set a field to null or add an unknown one. Admission runs after pruning, so both reach validation.
 import type { RequestStep, Scenario } from '../../engine/scenario.ts'
 import { ADMISSION, mutating, only, patching, rule, settled, webhook, webhooks } from '../policies.ts'
-import { del, get, patch, post, put } from '../steps.ts'
+import { del, get, patch, post, put } from '../../engine/steps.ts'
 
 const GROUP = 'stable.example.com'
 const CRDS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions'

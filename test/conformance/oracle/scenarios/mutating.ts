@@ -11,7 +11,7 @@ import {
   validations,
   variables,
 } from '../policies.ts'
-import { cmBody, ns, patch, post, put } from '../steps.ts'
+import { cmBody, ns, patch, post, put } from '../../engine/steps.ts'
 
 const maps = (namespace: string): string => `/api/v1/namespaces/${namespace}/configmaps`
 

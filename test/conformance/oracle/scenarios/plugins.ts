@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario.ts'
-import { cmBody, del, get, ns, patch, post, put } from '../steps.ts'
+import { cmBody, del, get, ns, patch, post, put } from '../../engine/steps.ts'
 
 /*
  * Tests the built-in admission plugins. Each scenario covers one or two of them.

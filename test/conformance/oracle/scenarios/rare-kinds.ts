@@ -1,5 +1,5 @@
 import type { RequestStep, Scenario } from '../../engine/scenario.ts'
-import { get, ns, patch, post, put } from '../steps.ts'
+import { get, ns, patch, post, put } from '../../engine/steps.ts'
 
 /** Returns a kind's collection path, and a function that builds an object from a name and its top-level fields. */
 function kindOf(

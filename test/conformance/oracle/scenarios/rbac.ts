@@ -1,5 +1,5 @@
 import type { RequestStep, Scenario, Step } from '../../engine/scenario.ts'
-import { as, bind, cmBody, del, get, may, ns, patch, post, put, RBAC, role, watch } from '../steps.ts'
+import { as, bind, cmBody, del, get, may, ns, patch, post, put, RBAC, role, watch } from '../../engine/steps.ts'
 
 const CONFIG_MAPS = '/api/v1/namespaces/a/configmaps'
 const REVIEWS = '/apis/authorization.k8s.io/v1'

@@ -1,7 +1,7 @@
 // The `restart` step reloads every watch cache from storage, so the caches lose their event history.
 // The `compact {revision}` step discards the storage's history before that revision.
 import type { Scenario, Step } from '../../engine/scenario.ts'
-import { ns, cmBody, get, post, del, watch, collect, TABLE } from '../steps.ts'
+import { ns, cmBody, get, post, del, watch, collect, TABLE } from '../../engine/steps.ts'
 
 const base = (n: string): string => `/api/v1/namespaces/${n}/configmaps`
 const seed = (n: string): Step[] => [

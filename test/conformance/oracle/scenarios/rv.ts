@@ -1,5 +1,5 @@
 import type { Scenario, Step } from '../../engine/scenario.ts'
-import { ns, cmBody, get, post, del } from '../steps.ts'
+import { ns, cmBody, get, post, del } from '../../engine/steps.ts'
 
 const base = (n: string): string => `/api/v1/namespaces/${n}/configmaps`
 const last = '${c3:metadata.resourceVersion}'

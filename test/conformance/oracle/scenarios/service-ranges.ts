@@ -1,7 +1,7 @@
 // Cluster IP allocation with --service-cluster-ip-range and added ServiceCIDRs.
 // kube-apiserver picks free addresses at random, so each Service names its address or has only one left.
 import type { Scenario, Step } from '../../engine/scenario.ts'
-import { del, get, patch, post } from '../steps.ts'
+import { del, get, patch, post } from '../../engine/steps.ts'
 
 const SERVICES = '/api/v1/namespaces/default/services'
 const CIDRS = '/apis/networking.k8s.io/v1/servicecidrs'

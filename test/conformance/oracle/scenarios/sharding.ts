@@ -1,5 +1,5 @@
 import type { Scenario, Step } from '../../engine/scenario.ts'
-import { cmBody, collect, del, get, ns, POM, POML, post, TABLE, watch } from '../steps.ts'
+import { cmBody, collect, del, get, ns, POM, POML, post, TABLE, watch } from '../../engine/steps.ts'
 
 const [ZERO, HALF, END] = ['0x0000000000000000', '0x8000000000000000', '0x10000000000000000']
 const range = (field: string, start: string, end: string): string =>

@@ -1,5 +1,5 @@
 import type { Scenario } from '../../engine/scenario.ts'
-import { del, get, patch, post, TABLE } from '../steps.ts'
+import { del, get, patch, post, TABLE } from '../../engine/steps.ts'
 
 const PODS = '/api/v1/namespaces/default/pods?dryRun=All'
 

@@ -1,6 +1,6 @@
 // Requests whose handling depends on the Kubernetes version. test/conformance/versions/ replays them for each.
 import type { Scenario, Step } from '../../engine/scenario.ts'
-import { cmBody, del, get, ns, patch, post, put } from '../steps.ts'
+import { cmBody, del, get, ns, patch, post, put } from '../../engine/steps.ts'
 
 const configMaps = (namespace: string): string => `/api/v1/namespaces/${namespace}/configmaps`
 const versionOf = (step: string): string => `resourceVersion=\${${step}:metadata.resourceVersion}`

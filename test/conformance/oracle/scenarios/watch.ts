@@ -1,5 +1,5 @@
 import type { Scenario, Step } from '../../engine/scenario.ts'
-import { ns, cmBody, get, post, del, patch, watch, collect, TABLE, POM } from '../steps.ts'
+import { ns, cmBody, get, post, del, patch, watch, collect, TABLE, POM } from '../../engine/steps.ts'
 
 const base = (n: string): string => `/api/v1/namespaces/${n}/configmaps`
 const W = (n: string, q = ''): string => `${base(n)}?watch=true${q ? `&${q}` : ''}`

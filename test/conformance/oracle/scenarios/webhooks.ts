@@ -1,6 +1,6 @@
 import type { RequestStep, Scenario } from '../../engine/scenario.ts'
 import { mutating, only, patching, rule, settled, webhook, webhooks } from '../policies.ts'
-import { cmBody, del, ns, patch, post, put } from '../steps.ts'
+import { cmBody, del, ns, patch, post, put } from '../../engine/steps.ts'
 
 const maps = (namespace: string): string => `/api/v1/namespaces/${namespace}/configmaps`
 

@@ -1,5 +1,5 @@
 // Builders of a scenario's steps.
-import type { CollectStep, RequestStep, SleepStep } from '../engine/scenario.ts'
+import type { CollectStep, RequestStep, SleepStep } from './scenario.ts'
 
 type Extra = Partial<Omit<RequestStep, 'id' | 'method' | 'path'>>
 type Labels = Readonly<Record<string, string>>
