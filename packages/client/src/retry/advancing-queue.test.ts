@@ -3,13 +3,16 @@ import { expect, it } from 'vitest'
 import { settle } from '../../test/support/clusters/cluster.ts'
 import { FreshReadSession, KubeClient } from '../index.ts'
 
-/** `respond` returns a 429's Retry-After, which may be empty, or `undefined` for a success. */
-function setup(respond: (name: string, now: number) => string | undefined, { session = {}, client = {} } = {}) {
+/** `respond` returns a failure's Retry-After, which may be empty, or `undefined` for a success. */
+function setup(
+  respond: (name: string, now: number) => string | undefined,
+  { session = {}, client = {}, status = 429 } = {},
+) {
   const clock = new FakeClock(0)
   const fetch = async (url: string) => {
     const seconds = respond(url.split('/').at(-1)!, clock.now())
     const headers = seconds ? { 'retry-after': seconds } : {}
-    return Response.json({}, { status: seconds === undefined ? 200 : 429, headers })
+    return Response.json({}, { status: seconds === undefined ? 200 : status, headers })
   }
   const options = { session: new FreshReadSession({ clock, random: () => 0, ...session }), ...client }
   const nodes = new KubeClient({ baseURL: 'https://cluster.test', fetch, ...options }).resource('v1', 'nodes')
@@ -37,6 +40,15 @@ it.each([
   const { clock, failureOf } = setup(refuseWith(seconds), options)
   void failureOf('lucky')
   expect(await settle(clock, failureOf('a'))).toEqual({ code: 429, at })
+})
+
+it.each([
+  ['5', 30_000],
+  ['32', 0],
+])('a 503 with Retry-After %j gets no extra time, and fails at %d ms', async (seconds, at) => {
+  const { clock, failureOf } = setup(refuseWith(seconds), { status: 503 })
+  void failureOf('lucky')
+  expect(await settle(clock, failureOf('a'))).toEqual({ code: 503, at })
 })
 
 it('a success before the call adds no time', async () => {

@@ -73,6 +73,17 @@ describe('the limit', () => {
     expect(names()).toHaveLength(6)
   })
 
+  it.each([
+    ['a 500', () => new Response('', { status: 500 })],
+    ['a 503', () => new Response('', { status: 503 })],
+    ['a network error', () => Promise.reject(new TypeError('fetch failed'))],
+  ])('does not grow after %s', async (_, failure) => {
+    const { burst, names, respond } = setup(50)
+    await burst(20)
+    await respond(failure)
+    expect(names()).toEqual(['1', '2', '3', '4'])
+  })
+
   it('does not grow while no write waits', async () => {
     const { clock, burst, names, respond } = setup(50)
     await burst(4)
@@ -210,6 +221,16 @@ describe('a waiting write', () => {
     await clock.step(5000)
     await respond(refusal)
     expect(triesOf(await failed)).toHaveLength(2)
+  })
+
+  it('returns a 429 whose Retry-After exceeds the rest of its timeout', async () => {
+    const { clock, burst, link, respond, write } = setup(1)
+    await burst(1)
+    const failed = write('a', {}, new KubeClient({ ...link, timeoutMs: 50_000 }))
+    await clock.step(20_000)
+    await respond()
+    await respond(() => refusal(32))
+    expect(await settle(clock, failed)).toMatchObject({ code: 429 })
   })
 
   it('keeps its position if another write takes its place during a hold', async () => {

@@ -38,6 +38,14 @@ it.each([
   expect(ends).toMatchObject([{ result, attempts: 1, durationMs: 500 }])
 })
 
+it("includes a write's time in the queue", async () => {
+  const slow = { ...configMap('a', '7'), after: 1000 }
+  const { fetch, session, clock } = setup([slow, slow], { maxConcurrentWrites: 1 })
+  const ends = endsOf(session)
+  await Promise.all([fetch(LIST, write), fetch(LIST, write), clock.step(2000)])
+  expect(ends).toMatchObject([{ durationMs: 1000 }, { durationMs: 2000 }])
+})
+
 it('ends a queued write that was never sent', async () => {
   const { fetch, session, clock } = setup([{ ...configMap('a', '7'), after: 1000 }], { maxConcurrentWrites: 1 })
   const ends = endsOf(session)

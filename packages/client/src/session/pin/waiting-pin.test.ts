@@ -51,6 +51,44 @@ describe.each([WAIT, RECOMMENDED])('with %j', (session) => {
     expect(new Set(pins)).toEqual(new Set([created.metadata.resourceVersion]))
   })
 
+  it.each(['get', 'list'])("a busy session's %ss keep their pins through a minute of steady lag", async (verb) => {
+    const { clock, maps, list, pins, timed } = await start(6000, { session })
+    const users = Array.from({ length: 60 }, async (_, index) => {
+      await delay(clock, index * 1000)
+      const { metadata } = await maps.create(GENERATED)
+      await (verb === 'get' ? maps.get(metadata.name!, CACHED) : list())
+    })
+    expect((await timed(Promise.all(users))).error).toBeUndefined()
+    expect(pins).not.toContain(undefined)
+  })
+
+  it('a pin is not overdue within 30 seconds, even with a shorter maxWaitMs', async () => {
+    const { maps, pins, timed } = await start(28_000, { session: { ...session, maxWaitMs: 10_000 } })
+    const { metadata } = await maps.create(A)
+    const get = () => timed(maps.get('a', CACHED))
+    // Each of these gets waits for 11 seconds, and then reads from etcd.
+    await get()
+    await get()
+    pins.length = 0
+    await get()
+    expect(pins).toEqual([metadata.resourceVersion, metadata.resourceVersion])
+  })
+
+  it('a watch drops its pin as with unpin', async () => {
+    const pinsWith = async (fallback: 'wait' | 'unpin') => {
+      const { maps, pins, server, timed, ...cluster } = await start(0, { session: { ...session, fallback } })
+      await maps.create(A)
+      server.control.fail({ status: 504, cause: 'ResourceVersionTooLarge', retryAfterSeconds: 1 })
+      const query = 'watch=1&sendInitialEvents=true&resourceVersion=0&resourceVersionMatch=NotOlderThan'
+      const url = `${maps.client.server}/api/v1/namespaces/default/configmaps?${query}`
+      await timed(wrapFetch(server.fetch, cluster.session)(url))
+      return pins
+    }
+    const unpinning = await pinsWith('unpin')
+    expect(unpinning).toContain(undefined)
+    expect(await pinsWith('wait')).toEqual(unpinning)
+  })
+
   it('polls scan once after a delete', async () => {
     const { maps, others, list, scans, timed, keepWriting, warnings } = await start(6000, { session })
     await keepWriting(others)
