@@ -85,7 +85,11 @@ export interface Settings {
   readonly timeoutMs?: number
   readonly share?: boolean
   readonly resilient?: boolean
+  readonly fallback?: 'wait'
 }
+
+/** The session that the README recommends. */
+export const RECOMMENDED: Settings = { resilient: true, fallback: 'wait' }
 
 /**
  * The settings to test. Their order matters, because a run with `waitForServerMs` is compared with an earlier run
@@ -98,6 +102,7 @@ export const SETTINGS: readonly Settings[] = [
   { timeoutMs: 10_000 },
   { timeoutMs: 10_000, waitForServerMs: 60_000 },
   { resilient: true },
+  RECOMMENDED,
 ]
 
 /** Expands `resilient: true` into the option values that the manual documents. */

@@ -6,6 +6,7 @@ import {
   type Interruption,
   LONG_OUTAGE,
   LONG_THROTTLING,
+  RECOMMENDED,
   type Settings,
   SETTINGS,
   outage,
@@ -80,14 +81,10 @@ describe('follows the rules', () => {
       }
       // Abort the operation and close its client in the middle of an interruption.
       for (const interruption of operation.realIo ? [] : [LONG_THROTTLING, LONG_OUTAGE]) {
-        const run = await play({
-          settings: { resilient: true },
-          interruption,
-          start,
-          horizonMs: 1000,
-          drainMs: 120_000,
-        })
-        report(ENDS_ONCE, run, run.wrongEnds?.[0])
+        for (const settings of [{ resilient: true }, RECOMMENDED]) {
+          const run = await play({ settings, interruption, start, horizonMs: 1000, drainMs: 120_000 })
+          report(ENDS_ONCE, run, run.wrongEnds?.[0])
+        }
       }
     }
     for (const settings of operation.kind === 'Stream' || operation.outlastsDenial ? [] : SETTINGS) {

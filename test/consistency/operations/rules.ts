@@ -67,9 +67,10 @@ function errorsIn(error: unknown): Error[] {
 }
 
 const losesNoResult: Rule = (run, _, others) => {
-  const { waitForServerMs, resilient, ...settings } = run.settings
+  const { waitForServerMs, resilient, fallback, ...settings } = run.settings
   const without = others.find((other) => isDeepStrictEqual(other.settings, settings))
-  if (!(waitForServerMs || resilient) || without?.result !== 'succeeded' || run.result === 'succeeded') return undefined
+  if (!(waitForServerMs || resilient || fallback) || without?.result !== 'succeeded' || run.result === 'succeeded')
+    return undefined
   return `succeeds without the wait, but ${describeResult(run)}`
 }
 
@@ -122,7 +123,7 @@ const emitsNoFalseGiveUp: Rule = ({ result, giveUps }) =>
 export const ENDS_ONCE = 'E, each request has one end event'
 
 export const RULES: Readonly<Record<string, Rule>> = {
-  'A, neither waitForServerMs nor resilient loses a result': losesNoResult,
+  'A, no option that waits loses a result': losesNoResult,
   'B, nothing is resent before its Retry-After': honoursRetryAfter,
   'B, 429s fail nothing that has time left': (run, ...rest) => (isThrottling(run) ? outlasts(run, ...rest) : undefined),
   'C, it retries as long as its kind': (run, ...rest) => (isThrottling(run) ? undefined : outlasts(run, ...rest)),
