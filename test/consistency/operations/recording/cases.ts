@@ -37,6 +37,7 @@ export const REPRESENTATIVES: Readonly<Record<string, RegExp>> = {
   'freshReadInterceptor (a read)': ALL,
   'freshReadInterceptor (a write)': ALL,
   'a list after a write': ALL,
+  'a list at version 0 after a write': ALL,
 }
 
 /** The operations that also run under a steady lag. They cover each way of reading from the watch cache. */
@@ -50,6 +51,8 @@ export const UNDER_LAG: readonly string[] = [
   'CacheView.list',
   'wrapFetch, FreshReadSession.request (a read)',
   'a list after a write',
+  'a list at version 0 after a write',
+  'overlapping lists at version 0 after writes',
   'a fetch at version 0 after a write',
   'an apply of an updated CRD',
 ]
@@ -61,6 +64,7 @@ export const OWN_FAILURES: Readonly<Record<string, readonly Interruption[]>> = {
   'an apply of an updated CRD': [],
   'an apply of an updated CRD and an invalid object': [],
   'deleteManifests of a Job': [],
+  'overlapping lists at version 0 after writes': [],
 }
 
 /** The failures that are injected into every request of every operation. */

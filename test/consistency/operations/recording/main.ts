@@ -3,7 +3,7 @@
 import './slow-real-timers.ts'
 import { openSync, writeSync } from 'node:fs'
 import { FreshReadSession } from '@freshread/client'
-import type { Settings } from '../interruptions.ts'
+import { RECOMMENDED, type Settings } from '../interruptions.ts'
 import { OPERATIONS } from '../operations.ts'
 import { type Case, IO_STEP_MS, type Operation, type Run, prepare } from '../run.ts'
 import { casesOf } from './cases.ts'
@@ -20,7 +20,7 @@ for (const method of ['log', 'info', 'warn', 'error'] as const) console[method] 
 Error.stackTraceLimit = 0
 Math.random = () => 0.5
 
-const SETTINGS: readonly Settings[] = [{}, { resilient: true }].filter(isSupported)
+const SETTINGS: readonly Settings[] = [{}, { resilient: true }, RECOMMENDED].filter(isSupported)
 const observer = new Observer()
 
 /** Whether the installed release accepts these settings. It rejects options that were added later. */
@@ -35,7 +35,7 @@ function isSupported(settings: Settings): boolean {
 function labelsOf({ name }: Operation, { settings, interruption, start, lag }: Case) {
   return {
     operation: name,
-    settings: settings.resilient ? 'resilient' : 'defaults',
+    settings: settings === RECOMMENDED ? 'recommended' : settings.resilient ? 'resilient' : 'defaults',
     failure: lag
       ? `lag of ${lag.ms / 1000} s ${lag.hasGate ? 'with' : 'without'} the gate`
       : (interruption?.name ?? NO_FAILURE),

@@ -23,6 +23,13 @@ function applyUpdatedCrd({ kube }: World, size: number): Promise<unknown> {
   return kube.apply([crd, app], { fieldManager: 'checker', force: true })
 }
 
+/** Creates an object, and fails unless a cached list includes it. */
+async function createAndList(w: World, name: string): Promise<void> {
+  await maps(w).create(configMap(name))
+  const { items } = await maps(w).list({ resourceVersion: '0' }).all()
+  assert.ok(items.some(({ metadata }) => metadata?.name === name))
+}
+
 export const PROGRAMS: readonly Operation[] = [
   { name: 'an apply with the default options', kind: 'Write', run: (w) => w.kube.apply(given) },
   { name: 'deleteManifests of a Job', kind: 'Write', given: [JOB], run: (w) => deleteManifests(w.kube, [JOB]) },
@@ -57,6 +64,19 @@ export const PROGRAMS: readonly Operation[] = [
     async run(w) {
       await maps(w).create(configMap('new'))
       return maps(w).list().all()
+    },
+  },
+  { ...AFTER_WRITE, name: 'a list at version 0 after a write', run: (w) => createAndList(w, 'new') },
+  {
+    ...AFTER_WRITE,
+    name: 'overlapping lists at version 0 after writes',
+    async run(w) {
+      // Under a lag, some of the lists start before the first 504, and the others after it.
+      const users = Array.from({ length: 10 }, async (_, index) => {
+        await until((done) => w.clock.setTimeout(done, index * 700))
+        await createAndList(w, `user-${index}`)
+      })
+      await Promise.all(users)
     },
   },
   {
