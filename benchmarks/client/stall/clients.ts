@@ -1,7 +1,7 @@
 import { FreshReadSession, type SessionOptions } from '@freshread/client'
 import { attachFreshRead } from '@freshread/client/axios'
 import { CoreV1Api, KubeConfig, type V1ConfigMap, type V1ConfigMapList } from '@kubernetes/client-node'
-import { create } from 'axios'
+import { type AxiosInstance, create } from 'axios'
 
 const namespace = 'default'
 export const COLLECTION: string = `/api/v1/namespaces/${namespace}/configmaps`
@@ -22,13 +22,31 @@ export const clients: Readonly<Record<string, (baseURL: string) => Client>> = {
   'pinTimeoutMs: 250': (baseURL) => axiosClient(baseURL, { session: { pinTimeoutMs: 250 } }),
 }
 
+/** The clients of the pollers' scene. Without a session, only a list without a version includes the write. */
+export const pollingClients: Readonly<Record<string, (baseURL: string, token: string) => Client>> = {
+  'plain axios': (baseURL, token) => axiosClient(baseURL, { token }),
+  recommended: (baseURL, token) =>
+    axiosClient(baseURL, { token, session: { resilient: true, fallback: 'wait' }, resourceVersion: '0' }),
+}
+
+/** Without a token, the server's proxy authenticates the requests as the cluster admin, whom flow control exempts. */
+export function httpOf(baseURL: string, token?: string): AxiosInstance {
+  return create({ baseURL, proxy: false, headers: token ? { authorization: `Bearer ${token}` } : {} })
+}
+
 function axiosClient(
   baseURL: string,
-  options: { pinsByHand?: boolean; session?: SessionOptions; timeoutMs?: number },
+  options: {
+    pinsByHand?: boolean
+    session?: SessionOptions
+    timeoutMs?: number
+    token?: string
+    resourceVersion?: string
+  },
 ): Client {
-  const http = create({ baseURL, proxy: false })
+  const http = httpOf(baseURL, options.token)
   if (options.session) attachFreshRead(http, new FreshReadSession(options.session))
-  let resourceVersion: string | undefined
+  let { resourceVersion } = options
   const limits = (): { signal?: AbortSignal } =>
     options.timeoutMs ? { signal: AbortSignal.timeout(options.timeoutMs) } : {}
   return {

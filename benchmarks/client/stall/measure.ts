@@ -53,7 +53,7 @@ async function read(client: Client, verb: Verb, name: string): Promise<string> {
   return objects.some(({ metadata }) => metadata?.name === name) ? 'has the write' : 'stale'
 }
 
-function describeFailure(error: unknown): string {
+export function describeFailure(error: unknown): string {
   return isAxiosError(error) && error.response ? `HTTP ${error.response.status}` : String(error)
 }
 
@@ -67,7 +67,13 @@ export async function etcdRequests(server: RealServer): Promise<Map<string, numb
   return new Map(series.map(([, operation = '', count]) => [operation, Number(count)]))
 }
 
-async function request(url: string, method = 'GET'): Promise<string> {
+/** Counts the server's lists of ConfigMaps from etcd. */
+export async function etcdLists(server: RealServer): Promise<number> {
+  const counts = [...(await etcdRequests(server))]
+  return counts.reduce((sum, [operation, count]) => sum + (operation.startsWith('list') ? count : 0), 0)
+}
+
+export async function request(url: string, method = 'GET'): Promise<string> {
   const response = await fetch(url, { method })
   if (!response.ok) throw new Error(`${method} ${url} returned ${response.status}`)
   return response.text()
