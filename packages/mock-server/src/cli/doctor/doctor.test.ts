@@ -147,6 +147,16 @@ describe.each([{}, GATE])('on %j', (options) => {
   })
 })
 
+it.each([
+  ['1.37', false],
+  ['1.38', true],
+])('on Kubernetes %s, the advice says that gets and deletes wait: %s', async (emulatedVersion, expected) => {
+  const { control, diagnose } = await setup({ emulatedVersion })
+  control.freeze()
+  const { cache } = await diagnose()
+  expect(cache.advice.join().includes('Plain gets, deletes and some updates wait')).toBe(expected)
+})
+
 describe('an idle cluster', () => {
   it('is measured after one late write, although the server is distant', async () => {
     const { clock, control, write, diagnose } = await setup()
@@ -221,8 +231,8 @@ it('warns if the server stops responding during the check', async () => {
 it('one refused list is no lag if etcd has paused', () => {
   const current = { kind: 'lag', ms: 0 } as const
   const probes = [{ kind: 'lag', ms: 3500, wasRefused: true }, current, current] as const
-  expect(judgeCache({ name: 'pods', probes }).status).toBe('fail')
-  expect(judgeCache({ name: 'pods', probes: [...probes, { kind: 'slow', ms: 3400 }] }).status).toBe('ok')
+  expect(judgeCache({ name: 'pods', probes }, 37).status).toBe('fail')
+  expect(judgeCache({ name: 'pods', probes: [...probes, { kind: 'slow', ms: 3400 }] }, 37).status).toBe('ok')
 })
 
 describe('behind a proxy', () => {

@@ -7,8 +7,10 @@ const REMEDY = [
   "Ask the cluster's operator to check the API server and etcd.",
   "To outlast the lag, give your session fallback: 'wait'.",
 ]
+/** From this minor version, more than lists wait for the cache. */
+const FIRST_MINOR_WITH_WAITING_GETS = 38
 
-export function judgeCache({ probes }: CacheMeasurement): Verdict {
+export function judgeCache({ probes }: CacheMeasurement, minor: number): Verdict {
   if (probes === 'no cache') return verdict('unknown', 'Events have no watch cache', 'Choose another resource.')
   if (probes === 'old server') return verdict('unknown', 'lag cannot be measured before Kubernetes 1.31', USE_METRICS)
 
@@ -24,7 +26,7 @@ export function judgeCache({ probes }: CacheMeasurement): Verdict {
   const lost = probes.filter(({ kind }) => kind === 'timeout' || kind === 'error')
   // One slow response can be an accident. Even the server's confirmation can be, because a paused etcd stalls its cache.
   const wasResponsive = slow.length === 0 && lost.length === 0
-  if (behind.length > 1 || (wasResponsive && behind.some(isConfirmed))) return judgeLag(behind, measured.length)
+  if (behind.length > 1 || (wasResponsive && behind.some(isConfirmed))) return judgeLag(behind, measured.length, minor)
 
   const currentCount = measured.length - behind.length
   if (slow.length > Math.max(1, currentCount)) {
@@ -45,7 +47,7 @@ function isConfirmed({ missed, wasRefused }: Lag): boolean {
 }
 
 /** @param behind the slow probes, slowest first */
-function judgeLag(behind: readonly Lag[], total: number): Verdict {
+function judgeLag(behind: readonly Lag[], total: number, minor: number): Verdict {
   const { ms, missed, wasRefused } = behind.find((lag) => lag.missed) ?? behind[0]!
   const extent = missed && !missed.hasMoved ? `and stuck for ${seconds(ms)}` : `by at least ${seconds(ms)}`
   const versions = missed ? ` (cache ${missed.cache}, etcd ${missed.etcd})` : ''
@@ -54,8 +56,13 @@ function judgeLag(behind: readonly Lag[], total: number): Verdict {
   const effect = hasFailed
     ? `Pinned reads get 504. Plain lists wait 3 s, and then ${wasRefused ? 'get 429' : 'go to etcd'}.`
     : 'Pinned reads and plain lists wait that long. Other cached reads are stale.'
+  const others =
+    minor >= FIRST_MINOR_WITH_WAITING_GETS ? ['Plain gets, deletes and some updates wait like plain lists.'] : []
   const message = `behind in ${behind.length} of ${total} probes, ${extent}${versions}`
-  return { ...verdict(hasFailed ? 'fail' : 'warn', message, ...cause, effect, ...REMEDY), lagMs: Math.round(ms) }
+  return {
+    ...verdict(hasFailed ? 'fail' : 'warn', message, ...cause, effect, ...others, ...REMEDY),
+    lagMs: Math.round(ms),
+  }
 }
 
 function explainUnknown(probes: readonly Probe[]): Verdict {

@@ -17,7 +17,7 @@ export interface Diagnosis {
 
 /** @param user the impersonated user */
 export function judge(measurements: Measurements, user: string | undefined): Diagnosis {
-  const caches = measurements.caches.map((cache) => ({ name: cache.name, ...judgeCache(cache) }))
+  const caches = measurements.caches.map((cache) => ({ name: cache.name, ...judgeCache(cache, measurements.minor) }))
   const checks = [
     ...caches,
     { name: 'pins', ...judgePins(measurements) },

@@ -31,6 +31,8 @@ export interface CacheMeasurement {
 export interface Measurements {
   readonly server: string
   readonly version: string | undefined
+  /** The minor version whose behaviour the server has, or `NaN` if it is unknown. */
+  readonly minor: number
   readonly namespace: string
   readonly caches: readonly CacheMeasurement[]
   /** The read of a version that cannot exist. It and `watch` are absent if no resource could be listed. */
@@ -73,6 +75,7 @@ async function measureWith(reader: Reader, kube: KubeClient, options: MeasureOpt
     if (isKubeError(error) && [403, 404, 429].includes(error.code)) return undefined
     throw error
   })
+  const minor = minorOf(version)
   const resources = await findResources(kube, options.resources, namespace, setUp)
   const subjects = await Promise.all(
     resources.map(async (resource) => ({ ...resource, first: await reader.list(kube, resource.path, 0n) })),
@@ -81,7 +84,7 @@ async function measureWith(reader: Reader, kube: KubeClient, options: MeasureOpt
   const probesOf = async ({ name, path, first }: Subject): Promise<CacheMeasurement['probes']> => {
     if ('message' in first) return [first]
     if (!hasCache(name)) return 'no cache'
-    return isTooOld(version) ? 'old server' : new LagProbes(reader, options.withConnection, path).run()
+    return minor < FIRST_MEASURABLE_MINOR ? 'old server' : new LagProbes(reader, options.withConnection, path).run()
   }
   const listable = subjects.filter(({ first }) => first.kind === 'ok')
   const subject = listable.find(({ name }) => hasCache(name)) ?? listable[0]
@@ -91,7 +94,7 @@ async function measureWith(reader: Reader, kube: KubeClient, options: MeasureOpt
     subject && probeWatch(reader, kube, subject.path),
   ])
   const { requests, throttled } = reader
-  const cluster = { server: addressOf(kube), version: version && describeVersion(version), namespace }
+  const cluster = { server: addressOf(kube), version: version && describeVersion(version), minor, namespace }
   return { ...cluster, caches, futureRead, watch, requests, throttled, ms: reader.now - start }
 }
 
@@ -109,9 +112,9 @@ function describeVersion({ gitVersion, minor, emulationMinor }: ServerVersion): 
   return isEmulated ? `${gitVersion} emulating 1.${emulationMinor}` : gitVersion
 }
 
-function isTooOld(version: ServerVersion | undefined): boolean {
+function minorOf(version: ServerVersion | undefined): number {
   // A provider may add a suffix, as in `30+`.
-  return Number.parseInt(version?.emulationMinor || version?.minor || '', 10) < FIRST_MEASURABLE_MINOR
+  return Number.parseInt(version?.emulationMinor || version?.minor || '', 10)
 }
 
 /** Returns the server's URL without any user name, password or query. */
