@@ -135,8 +135,10 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * up to four probes a second. A 404 releases all writes. A 401 or 403 releases only one write: the same caller's oldest
    * write to the probed collection. That write may then overtake the caller's other writes.
    *
-   * A held write emits one `wait` event, and its probes emit no events. A probe takes three seconds if Kubernetes 1.38
-   * serves it from a stalled cache.
+   * From Kubernetes 1.38, a probe waits for a lagging watch cache. If one is silent for 250 ms, the session therefore
+   * also lists that name in a way that avoids the cache. The caller needs `get` and `list` for `freshread-probe`.
+   *
+   * A held write emits one `wait` event, and its probes emit no events.
    *
    * - Reads, access reviews, dry runs and an election's requests are never held. Neither is a write through your own
    *   adapter, or the first write through an undici dispatcher that hides its origin.
