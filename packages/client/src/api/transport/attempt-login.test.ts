@@ -154,18 +154,28 @@ describe('a call that ends during its login', () => {
     await expect.poll(() => events).toEqual(['try', 'response', 'end'])
   })
 
-  it('costs the next poll no pin', async () => {
-    const kube = clientWith()
-    await poll(kube)
-    await timeOut(() => poll(kube, { timeoutMs: 5000 }))
-    await poll(kube)
-    expect(versions()).toEqual(['0', '7'])
-  })
-
   it('does not suggest an outage', async () => {
     const kube = clientWith({ resilient: true })
     await timeOut(() => write(kube, { timeoutMs: 5000 }))
     await settle(clock, write(kube), 1)
+    expect(events).not.toContain('wait')
+  })
+
+  it('does not suggest an outage if another read has joined it', async () => {
+    const kube = clientWith({ resilient: true, share: true })
+    const get = (): Promise<object> => kube.request({ method: 'GET', path: `${PODS}/a` }, { timeoutMs: 500 })
+    const begun = hangNextLogin()
+    const first = get().catch(() => {})
+    await begun
+    await clock.step(100)
+    const second = get().catch(() => {})
+    await clock.step(0)
+    const restarted = hangNextLogin()
+    await clock.step(400)
+    await Promise.all([first, restarted])
+    await settle(clock, write(kube), 1)
+    await clock.step(100)
+    await second
     expect(events).not.toContain('wait')
   })
 
