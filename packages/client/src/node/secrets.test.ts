@@ -6,7 +6,7 @@ import { inspect } from 'node:util'
 import { KubeConfig } from '@kubernetes/client-node'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { makeCertificate } from '../../../mock-server/src/hosts/node/certificate.ts'
-import { read, shellScript, temporaryFile, temporaryServer } from '../../test/support/credential-setup.ts'
+import { nodeScript, printToken, read, temporaryFile, temporaryServer } from '../../test/support/credential-setup.ts'
 import { kubeconfigFile } from '../../test/support/kubeconfig-file.ts'
 import { type RecordingServer, reply, truncated } from '../../test/support/stubs/recording-server.ts'
 import { startTlsServer } from '../../test/support/stubs/tls-server.ts'
@@ -52,7 +52,7 @@ const expectNoLeakFrom = (kubeconfig: string) => expectNoLeak((session) => conne
 const withUser = (user: object) => kubeconfigFile({ server: server.url }, user)
 const secretArguments = { args: [`--oidc-client-secret=${SECRET}`], env: [{ name: 'KEY', value: SECRET }] }
 
-describe.skipIf(process.platform === 'win32')('a failing plugin', () => {
+describe('a failing plugin', () => {
   it.each([
     ['is missing', () => ({ command: 'missing-plugin' })],
     ['is a directory', () => ({ command: '/' })],
@@ -63,13 +63,16 @@ describe.skipIf(process.platform === 'win32')('a failing plugin', () => {
     ['has a variable in its command', () => ({ command: `KEY="a ${SECRET}" missing-plugin` })],
     ['has a variable with a slash in its command', () => ({ command: `KEY=${SECRET}/a missing-plugin` })],
     ['has a list as its command', () => ({ command: ['missing-plugin', SECRET] })],
-    ['has an invalid argument', () => ({ command: 'true', args: [`${SECRET}\0`] })],
-    ['has an invalid variable', () => ({ command: 'true', env: [{ name: 'A', value: `${SECRET}\0` }] })],
-    ['prints its secrets and exits', () => ({ command: shellScript('echo "$1 $KEY"; exit 1') })],
-    ['prints a bare token', () => ({ command: shellScript('echo $KEY') })],
-    ['prints broken JSON', () => ({ command: shellScript(`echo '{"status":{"token":"'$KEY`) })],
-    ['prints a YAML alias', () => ({ command: shellScript('echo "token: *$KEY"') })],
-    ['prints an invalid token', () => ({ command: shellScript(`printf %s '{"status":{"token":"'$KEY'\\na"}}'`) })],
+    ['has an invalid argument', () => ({ command: process.execPath, args: [`${SECRET}\0`] })],
+    ['has an invalid variable', () => ({ command: process.execPath, env: [{ name: 'A', value: `${SECRET}\0` }] })],
+    [
+      'prints its secrets and exits',
+      () => ({ command: nodeScript('console.log(args[0], process.env.KEY); process.exitCode = 1') }),
+    ],
+    ['prints a bare token', () => ({ command: nodeScript('console.log(process.env.KEY)') })],
+    ['prints broken JSON', () => ({ command: nodeScript(`console.log('{"status":{"token":"' + process.env.KEY)`) })],
+    ['prints a YAML alias', () => ({ command: nodeScript(`console.log('token: *' + process.env.KEY)`) })],
+    ['prints an invalid token', () => ({ command: nodeScript(printToken(`process.env.KEY + '\\na'`)) })],
   ])('shows no secret if it %s', (_, exec) => expectNoLeakFrom(withUser({ exec: { ...secretArguments, ...exec() } })))
 
   it('is named by its program, also in a directory with a space', async () => {
@@ -79,14 +82,20 @@ describe.skipIf(process.platform === 'win32')('a failing plugin', () => {
     await expect(read(kube)).rejects.toThrow(`"${program} …"`)
   })
 
-  it.each(['echo "$1"; exit 1', 'echo "$1"'])('of a cloud provider shows no secret after %s', (script) => {
-    const config = { 'access-token': SECRET, 'expires-on': '1', 'cmd-path': shellScript(script), 'cmd-args': SECRET }
-    return expectNoLeakFrom(withUser({ 'auth-provider': { name: 'gcp', config } }))
-  })
+  it.each(['console.log(args[0]); process.exitCode = 1', 'console.log(args[0])'])(
+    'of a cloud provider shows no secret after %s',
+    (script) => {
+      const config = { 'access-token': SECRET, 'expires-on': '1', 'cmd-path': nodeScript(script), 'cmd-args': SECRET }
+      return expectNoLeakFrom(withUser({ 'auth-provider': { name: 'gcp', config } }))
+    },
+  )
 
   it.each([
     ['is missing', () => ({ exec: { command: 'missing-plugin', ...secretArguments } })],
-    ['prints a bare token', () => ({ exec: { command: shellScript('echo $KEY'), ...secretArguments } })],
+    [
+      'prints a bare token',
+      () => ({ exec: { ...secretArguments, command: process.execPath, args: ['-p', 'process.env.KEY'] } }),
+    ],
     ['is replaced by an invalid token', () => ({ token: `${SECRET}\na` })],
   ])("of client-node's KubeConfig shows no secret if it %s", (_, user) => {
     const config = new KubeConfig()

@@ -8,7 +8,7 @@ import { stringify } from 'yaml'
 import { authoritiesOf, makeCertificate } from '../../../mock-server/src/hosts/node/certificate.ts'
 import { FreshReadSession, type KubeClient } from '../../src/index.ts'
 import { type ConnectOptions, connect } from '../../src/node.ts'
-import { shellScript, temporaryFile, temporaryServer } from '../support/credential-setup.ts'
+import { nodeScript, printToken, temporaryFile, temporaryServer } from '../support/credential-setup.ts'
 import { kubeconfigFile } from '../support/kubeconfig-file.ts'
 import { type TlsServer, startTlsServer } from '../support/stubs/tls-server.ts'
 
@@ -113,11 +113,12 @@ describe('config', () => {
     expect(() => connect({ config, context: 'other' })).toThrow('"trusted: true"')
   })
 
-  it.skipIf(process.platform === 'win32')('runs a plugin and reads files only if it is trusted', async () => {
-    const command = shellScript(`touch "$(dirname "$0")/ran"; echo '{"status":{"token":"plugin"}}'`)
+  it('runs a plugin and reads files only if it is trusted', async () => {
+    const ran = join(dirname(temporaryFile('empty', '')), 'ran')
+    const command = nodeScript(`fs.writeFileSync(${JSON.stringify(ran)}, ''); ${printToken("'plugin'")}`)
     const config = configWith({ exec: { command } }, { 'certificate-authority': temporaryFile('ca', ca) })
     expect(() => connect({ config })).toThrow('"trusted: true"')
-    expect(existsSync(join(dirname(command), 'ran'))).toBe(false)
+    expect(existsSync(ran)).toBe(false)
     expect(await whoAmI(connect({ config, trusted: true }))).toEqual({ token: 'plugin' })
   })
 

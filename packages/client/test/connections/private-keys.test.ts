@@ -7,7 +7,7 @@ import type { KubeClient } from '../../src/index.ts'
 import { makeKubeClient } from '../../src/integrations/client-node/connect.ts'
 import { connect } from '../../src/node.ts'
 import { ServingCertificate } from '../../src/operator/serving-certificate.ts'
-import { shellScript, temporaryFile } from '../support/credential-setup.ts'
+import { nodeScript, temporaryFile } from '../support/credential-setup.ts'
 import { kubeconfigFile } from '../support/kubeconfig-file.ts'
 import { startTlsServer } from '../support/stubs/tls-server.ts'
 
@@ -31,7 +31,7 @@ const ROUTES: Record<string, (key: string) => KubeClient> = {
     }),
   'a credential plugin': (key) => {
     const output = JSON.stringify({ status: { clientCertificateData: cert, clientKeyData: key } })
-    const exec = { command: shellScript(`cat '${temporaryFile('output', output)}'`) }
+    const exec = { command: nodeScript(`console.log(${JSON.stringify(output)})`) }
     return connect({ kubeconfig: fileFor({ exec }) })
   },
   "client-node's KubeConfig": (key) => {

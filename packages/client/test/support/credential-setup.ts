@@ -17,6 +17,22 @@ export function temporaryFile(name: string, content: string | Buffer): string {
   return path
 }
 
+/** Writes a CommonJS program, and returns the path of a command that runs it on any system. */
+export function nodeScript(body: string, name = 'login'): string {
+  const script = temporaryFile(
+    'plugin.cjs',
+    `const fs = require('node:fs')\nconst args = process.argv.slice(2)\n${body}\n`,
+  )
+  return process.platform === 'win32'
+    ? temporaryFile(`${name}.cmd`, `@"${process.execPath}" "${script}" %*\r\n`)
+    : temporaryFile(name, `#!/bin/sh\nexec "${process.execPath}" "${script}" "$@"\n`)
+}
+
+/** A statement for {@link nodeScript} that prints the value of `expression` as the token of any kind of plugin. */
+export function printToken(expression: string): string {
+  return `{ const token = String(${expression}); console.log(JSON.stringify({ access_token: token, status: { token } })) }`
+}
+
 export function shellScript(body: string): string {
   return temporaryFile('login', `#!/bin/sh\n${body}\n`)
 }

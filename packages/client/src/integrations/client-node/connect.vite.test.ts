@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import type { RequestOptions } from 'node:https'
 import { tmpdir } from 'node:os'
-import { delimiter, dirname, join } from 'node:path'
+import { basename, delimiter, dirname, join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { FakeClock } from '@freshread/core/testing'
 import { KubeConfig } from '@kubernetes/client-node'
@@ -17,6 +17,7 @@ import {
   makeCertificate,
 } from '../../../../mock-server/src/hosts/node/certificate.ts'
 import { clientNodeVersions } from '../../../test/support/client-node-versions.ts'
+import { nodeScript, printToken } from '../../../test/support/credential-setup.ts'
 import type { ConfigMap } from '../../../test/support/kube.ts'
 import { startRecordingServer } from '../../../test/support/stubs/recording-server.ts'
 import { type TlsServer, startTlsServer } from '../../../test/support/stubs/tls-server.ts'
@@ -361,8 +362,9 @@ describe('connect', () => {
     expect(await whoAmI(kube)).toEqual({ token: 'new' })
   })
 
-  it.skipIf(process.platform === 'win32')('resolves an exec command against the kubeconfig', async () => {
-    write('bin/login', `#!/bin/sh\necho '{"status":{"token":"t"}}'`)
+  it('resolves an exec command against the kubeconfig', async () => {
+    const command = nodeScript(printToken("'t'"))
+    write(`bin/${basename(command)}`, readFileSync(command, 'utf8'))
     expect(await whoAmI(connect({ kubeconfig: writeKubeconfig({ exec: { command: './bin/login' } }) }))).toEqual({
       token: 't',
     })

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { shellScript, temporaryFile } from '../../../test/support/credential-setup.ts'
+import { nodeScript } from '../../../test/support/credential-setup.ts'
 import { cloudCredential } from './cloud-provider.ts'
 
 const [PAST, FUTURE] = ['2000-01-01T00:00:00Z', '2100-01-01T00:00:00Z']
@@ -19,26 +19,26 @@ it.each([{ expiry: PAST }, { 'expires-on': '1' }])('rejects a token with %j and 
   })
 })
 
-describe.skipIf(process.platform === 'win32')('with a command', () => {
+describe('with a command', () => {
   it.each([
     [{ access_token: 'new', token_expiry: FUTURE }, {}, Date.parse(FUTURE)],
     [{ a: [{ t: 'new' }], e: FUTURE }, { 'token-key': "{.a[0]['t']}", 'expiry-key': '{.e}' }, Date.parse(FUTURE)],
     [{ access_token: 'new' }, {}, undefined],
   ])('replaces an expired token with the output %j', async (output, keys, expiresAt) => {
-    const command = temporaryFile('Cloud SDK/gcloud', '#!/bin/sh\nprintf %s "$2"')
+    const command = nodeScript('console.log(atob(args[1]))', 'Cloud SDK/gcloud')
     const config = {
       'access-token': 'old',
       expiry: PAST,
       'cmd-path': command,
-      'cmd-args': `config '${JSON.stringify(output)}'`,
+      'cmd-args': `config "${btoa(JSON.stringify(output))}"`,
     }
     expect(await cloudCredential('u', { ...config, ...keys })).toEqual({ token: 'new', expiresAt })
   })
 
   it.each([
-    ['exit 2', 'exit code 2'],
-    ['echo text', 'no value at "token-key"'],
+    ['process.exit(2)', 'exit code 2'],
+    ["console.log('text')", 'no value at "token-key"'],
   ])('explains the failure of "%s"', async (script, message) => {
-    await expect(cloudCredential('u', { 'cmd-path': shellScript(script) })).rejects.toThrow(message)
+    await expect(cloudCredential('u', { 'cmd-path': nodeScript(script) })).rejects.toThrow(message)
   })
 })

@@ -1,10 +1,11 @@
-import { readFileSync, writeFileSync } from 'node:fs'
+import { writeFileSync } from 'node:fs'
 import { delimiter, dirname, relative } from 'node:path'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
 import {
   connectTo,
+  nodeScript,
+  printToken,
   read,
-  shellScript,
   temporaryFile,
   temporaryServer,
   tokensOf,
@@ -17,15 +18,16 @@ beforeEach(async () => void (server = await temporaryServer()))
 afterEach(() => void vi.unstubAllEnvs())
 
 const configWith = (exec: object, cluster: object = {}) => kubeconfigFile({ server: server.url, ...cluster }, { exec })
-const printing = (token: string) => shellScript(`echo '{"status":{"token":"${token}"}}'`)
+const printing = (token: string) => nodeScript(printToken(`'${token}'`))
 
 /** A plugin whose token is the number of its runs. */
 function counting(status = ''): string {
-  const runs = temporaryFile('runs', '0')
-  return shellScript(`read n < ${runs}; echo $((n + 1)) > ${runs}; echo '{"status":{${status}"token":"'$((n + 1))'"}}'`)
+  const runs = JSON.stringify(temporaryFile('runs', ''))
+  return nodeScript(`fs.appendFileSync(${runs}, 'x')
+    console.log(JSON.stringify({ status: { ${status} token: String(fs.statSync(${runs}).size) } }))`)
 }
 
-describe.skipIf(process.platform === 'win32')('a credential plugin', () => {
+describe('a credential plugin', () => {
   it('runs once for all clients and files, and once more after a 401', async () => {
     const command = counting()
     const clients = [1, 2, 3, 4].map(() => connectTo(configWith({ command })))
@@ -50,7 +52,7 @@ describe.skipIf(process.platform === 'win32')('a credential plugin', () => {
     ['exec', (command: string) => ({ exec: { command } })],
     ['gcp', (command: string) => ({ 'auth-provider': { name: 'gcp', config: { 'cmd-path': command } } })],
   ])('of the type %s is cached under the environment that it ran with', async (_, userWith) => {
-    const command = shellScript(`printf '{"access_token":"%s","status":{"token":"%s"}}' $AWS_PROFILE $AWS_PROFILE`)
+    const command = nodeScript(printToken('process.env.AWS_PROFILE'))
     const kubeconfig = kubeconfigFile({ server: server.url }, userWith(command))
     vi.stubEnv('AWS_PROFILE', 'staging')
     const first = connectTo(kubeconfig)
@@ -105,35 +107,46 @@ describe.skipIf(process.platform === 'win32')('a credential plugin', () => {
     })
   })
 
+  const expectError = (command: string, code: string, message: string) =>
+    expect(read(connectTo(configWith({ command })))).rejects.toMatchObject({
+      code,
+      message: expect.stringContaining(message),
+    })
+
   it.each([
-    ['exits', '#!/bin/sh\nexit 3', 'ERR_CREDENTIAL_PLUGIN', 'exit code 3'],
-    ['is killed', '#!/bin/sh\nkill $$', 'ERR_CREDENTIAL_PLUGIN', 'signal SIGTERM'],
-    ['prints nothing', '#!/bin/sh', 'ERR_CREDENTIAL_PLUGIN', 'not an ExecCredential'],
+    ['exits', 'process.exit(3)', 'exit code 3'],
+    ['prints nothing', '', 'not an ExecCredential'],
+    ['logs 16 MB', `process.stdout.write(Buffer.alloc(16e6, 'I0101 a: b: [\\n'))`, 'not an ExecCredential'],
     [
-      'logs 16 MB',
-      '#!/bin/sh\nyes "I0101 a: b: [" | head -c 16000000',
-      'ERR_CREDENTIAL_PLUGIN',
-      'not an ExecCredential',
+      'never stops printing',
+      `const print = () => process.stdout.write(Buffer.alloc(1e6, 'y'), (error) => error || print())
+      process.stdout.on('error', () => {})
+      print()`,
+      'exceeds 16 MiB',
     ],
-    ['never stops printing', '#!/bin/sh\nexec yes 2>/dev/null', 'ERR_CREDENTIAL_PLUGIN', 'exceeds 16 MiB'],
+  ])('has a clear error if it %s', (_, script, message) =>
+    expectError(nodeScript(script), 'ERR_CREDENTIAL_PLUGIN', message),
+  )
+
+  // Windows has neither signals nor "#!" lines.
+  it.skipIf(process.platform === 'win32').each([
+    ['is killed', '#!/bin/sh\nkill $$', 'ERR_CREDENTIAL_PLUGIN', 'signal SIGTERM'],
     [
       'lacks its interpreter',
       '#!/missing/python',
       'ENOENT',
       'cannot be started: ENOENT); check its permissions, its "#!" line',
     ],
-  ])('has a clear error if it %s', async (_, script, code, message) => {
-    await expect(read(connectTo(configWith({ command: temporaryFile('login', script) })))).rejects.toMatchObject({
-      code,
-      message: expect.stringContaining(message),
-    })
-  })
+  ])('has a clear error if it %s', (_, script, code, message) =>
+    expectError(temporaryFile('login', script), code, message),
+  )
 
   it('runs again after a failure', async () => {
-    const command = shellScript('exit 1')
+    const token = temporaryFile('token', '')
+    const command = nodeScript(printToken(`fs.readFileSync(${JSON.stringify(token)}, 'utf8') || process.exit(1)`))
     const kube = connectTo(configWith({ command }))
     await expect(read(kube)).rejects.toThrow('exit code 1')
-    writeFileSync(command, readFileSync(printing('t')))
+    writeFileSync(token, 't')
     await read(kube)
     expect(tokensOf(server)).toEqual(['t'])
   })

@@ -87,12 +87,15 @@ it.each([
   await expect(read(clientWith({}, user))).rejects.toMatchObject(invalid(message))
 })
 
-it.skipIf(process.platform === 'win32')("names a plugin's invalid key", async () => {
+it("names a plugin's invalid key", async () => {
   const output = temporaryFile(
     'output',
     JSON.stringify({ status: { clientCertificateData: alice.cert, clientKeyData: 'a' } }),
   )
-  const kube = clientWith({}, { exec: { command: 'cat', args: [output] } })
+  const kube = clientWith(
+    {},
+    { exec: { command: process.execPath, args: ['-p', 'fs.readFileSync(process.argv[1], "utf8")', output] } },
+  )
   await expect(read(kube)).rejects.toMatchObject(invalid(/the plugin's "clientKeyData" has no valid/))
 })
 
