@@ -3,7 +3,7 @@ import { ownError, showingCaller } from '../lib/caller-stack.ts'
 import type { ResourceClient, Selection } from '../api/resource/resource-client.ts'
 import { isClientClosed } from '../api/transport/lifetime.ts'
 import { streamSettingsOf } from '../api/transport/stream-settings.ts'
-import { settingsOf } from '../api/transport/transport.ts'
+import { findTransport, settingsOf } from '../api/transport/transport.ts'
 import { clusterKey } from '../protocol/cluster.ts'
 import { waitersBucket } from '../retry/budget.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
@@ -455,12 +455,15 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   #warnOfWatchListTimeout(): void {
     if (internalsOf(this).isInternal) return
     const { client, apiVersion, name } = this.resource
+    const login = findTransport(client)?.link.pendingLogin
+    const explanation = login
+      ? `${login} has not finished; complete the login`
+      : 'A proxy may drop bookmarks or buffer watches, or the server may have queued the load. ' +
+        'To list at once, pass watchList: false'
     warnOnce(
       client.session,
       'informer',
-      `FreshRead: the Informer of ${name} (${apiVersion}) waited a minute for its WatchList, and lists instead. ` +
-        'A proxy may drop bookmarks or buffer watches, or the server may have queued the load. ' +
-        'To list at once, pass watchList: false',
+      `FreshRead: the Informer of ${name} (${apiVersion}) waited a minute for its WatchList, and lists instead. ${explanation}`,
     )
   }
 

@@ -6,13 +6,16 @@ import {
   rawTransport,
 } from '../adapters/http-transport.ts'
 import { isNetworkFailure } from '../adapters/network-error.ts'
+import { mentionLogin } from '../api/explain/pending-login.ts'
 import { KubeconfigHeaders } from '../api/transport/identity/header-source.ts'
 import { isImpersonationHeader, valuesOf } from '../api/transport/identity/identity-headers.ts'
 import { CLIENT_RULES, type KubeClientOptions } from '../api/kube-client.ts'
+import { closedError } from '../api/transport/lifetime.ts'
 import { NODE_TRANSPORT, type NodeTransport } from '../api/transport/server-link.ts'
 import { type WebSocketLike, withHandshakeSignal } from '../api/transport/websocket/websocket.ts'
 import { type Clock, systemClock } from '../lib/clock.ts'
 import { codedError } from '../lib/coded-error.ts'
+import { onAbort } from '../lib/signal.ts'
 import { checkOption } from '../lib/validate.ts'
 import { checkTerms } from '../registries/terms.ts'
 import { wasUnsent } from '../retry/unsent.ts'
@@ -48,7 +51,10 @@ export interface CredentialSource {
   readonly server: string
   /** Whether all callers get the same credentials. */
   readonly isShared: boolean
-  load(signal?: AbortSignal): Promise<Credentials>
+  /** @param closed aborts when the client closes */
+  load(signal: AbortSignal | undefined, closed: AbortSignal): Promise<Credentials>
+  /** Names what `load()` waits for, at the start of a sentence. */
+  describeLogin?(): string
   /** Loads the cluster's settings without the user's credentials. It runs no credential plugin. */
   loadAnonymous(): Promise<Credentials>
   /** The user's impersonation headers, which `load()` includes. It runs no credential plugin. */
@@ -64,7 +70,11 @@ export function connectedOptions(source: CredentialSource, options: ClientOption
   const { isShared } = source
   checkOption('KubeClient', 'headers', options.headers, CLIENT_RULES.headers)
   const headers = options.headers && new KubeconfigHeaders(options.headers, () => source.impersonation())
-  const http = { ...rawTransport(client.send.bind(client), { shareable: isShared }), login: client.login.bind(client) }
+  const http = {
+    ...rawTransport(client.send.bind(client), { shareable: isShared }),
+    login: client.login.bind(client),
+    pendingLogin: client.pendingLogin.bind(client),
+  }
   const transport = {
     http,
     webSocket,
@@ -95,12 +105,19 @@ class AuthenticatedClient {
    */
   #clients: { certificate?: HttpClient; plain?: HttpClient } = {}
   readonly #sockets = new OpenSockets()
+  readonly #closed = new AbortController()
+  /** The number of requests that are waiting for credentials. */
+  #waitingCount = 0
   /** When a 401 last caused a reconnect. It uses `process.uptime()`, because the session's clock could be frozen. */
   #reconnectedAt = -Infinity
 
   constructor(source: CredentialSource, clock: Clock) {
     this.#source = source
     this.#clock = clock
+  }
+
+  pendingLogin(): string | undefined {
+    return this.#waitingCount > 0 ? (this.#source.describeLogin?.() ?? "The KubeConfig's authenticator") : undefined
   }
 
   async login(headers: TransportRequest['headers'], signal: AbortSignal | undefined): Promise<HttpTransport['send']> {
@@ -157,6 +174,7 @@ class AuthenticatedClient {
   }
 
   close(): Promise<void> {
+    this.#closed.abort(closedError())
     return this.#sockets.close()
   }
 
@@ -184,7 +202,18 @@ class AuthenticatedClient {
    * left out. Otherwise the server would authenticate the client certificate and ignore the header.
    */
   #credentialsFor(own: TransportRequest['headers'], signal: AbortSignal | undefined): Promise<Credentials> {
-    return 'authorization' in own ? this.#source.loadAnonymous() : this.#source.load(signal)
+    return 'authorization' in own ? this.#source.loadAnonymous() : this.#load(signal)
+  }
+
+  async #load(signal: AbortSignal | undefined): Promise<Credentials> {
+    const removeAbortListener = onAbort(signal, () => mentionLogin(signal?.reason, this))
+    this.#waitingCount++
+    try {
+      return await this.#source.load(signal, this.#closed.signal)
+    } finally {
+      this.#waitingCount--
+      removeAbortListener()
+    }
   }
 
   /** Returns the HTTP client for these settings. It creates a new client if the certificates or the proxy changed. */

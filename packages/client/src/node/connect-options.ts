@@ -37,6 +37,11 @@ import type { ServerOptions } from './server-credentials.ts'
  * have the same settings, and `process.env` must not have changed. With `provideClusterInfo`, their clusters must be
  * the same too. A process remembers the 1,000 most recently used credentials.
  *
+ * A timeout never ends a plugin, because a person may still be typing. Once every client that awaited a plugin has
+ * closed, the plugin is ended as soon as it has run for ten seconds. A client that has joined it since then starts a new
+ * one. Each ended plugin doubles that time for the next, until a login succeeds. Closing a client from `with()` does not
+ * count.
+ *
  * **Kubeconfigs that kubectl treats differently**
  *
  * | Case | kubectl | `connect()` |
@@ -155,6 +160,8 @@ export interface ConnectOptions extends ClientOptions, KubeconfigOptions, Server
    * Receives what a credential plugin writes to stderr, such as a login code or the reason for a failure. The text arrives
    * in chunks, which need not be whole lines. It may contain credentials, so show it to the user instead of logging it.
    * Default: the text goes to this process's stderr.
+   *
+   * A shell script must write to `>&2`, because Linux cannot reopen this stream as `/dev/stderr`.
    *
    * If clients share a login, only the client that has started the plugin receives the text. An exception from this
    * function is reported as an uncaught error.

@@ -2,7 +2,7 @@ import { codedError } from '../lib/coded-error.ts'
 import { tryRead } from '../lib/thrown.ts'
 import type { Credential, CredentialCache, Warn } from './auth/credential-cache.ts'
 import { kubeconfigImpersonation } from './auth/impersonation.ts'
-import { credentialCacheFor } from './auth/providers.ts'
+import { credentialCacheFor, describeLogin } from './auth/providers.ts'
 import type { StderrListener } from './auth/run-plugin.ts'
 import type { CredentialSource, Credentials } from './authenticated-client.ts'
 import { baseUrlOf, isLoopback } from './http/address.ts'
@@ -64,13 +64,13 @@ export class KubeconfigCredentials implements CredentialSource {
     this.#loaded = this.#prepare(context)
   }
 
-  async load(signal?: AbortSignal): Promise<Credentials> {
+  async load(signal: AbortSignal | undefined, closed: AbortSignal): Promise<Credentials> {
     const wasRejected = this.#wasRejected
     if (wasRejected) this.#reload()
     else if (isAnonymous(this.#loaded.context.user.value)) this.#checkForLogin()
     this.#wasRejected = false
     const { context, headers, cache } = this.#loaded
-    const credential = await cache.get(signal)
+    const credential = await cache.get(signal, closed)
     if (wasRejected) this.#report(credentialProblem(context, credential))
     return {
       headers: credential.token ? { ...headers, authorization: bearerHeader(context, credential) } : headers,
@@ -85,6 +85,10 @@ export class KubeconfigCredentials implements CredentialSource {
   async loadAnonymous(): Promise<Credentials> {
     const context = this.#loaded.anonymousContext
     return { headers: clusterHeaders(context), ...this.#networkOf(context, NO_CREDENTIAL) }
+  }
+
+  describeLogin(): string {
+    return describeLogin(this.#loaded.context)
   }
 
   impersonation(): Credentials['headers'] {

@@ -78,6 +78,10 @@ export class ServerCredentials implements CredentialSource {
     return { headers: {}, network: { ...this.#network, tls: withoutCertificate(this.#network.tls) } }
   }
 
+  describeLogin(): string {
+    return 'The "token" function'
+  }
+
   impersonation(): Credentials['headers'] {
     return {}
   }

@@ -60,5 +60,6 @@ export function exchange(
     isBroken: isNetworkFailure,
     copy: copyReply,
   }
-  return session.request(message)
+  const reply = session.request(message)
+  return login ? login.explainTimeout(reply, ended) : reply
 }

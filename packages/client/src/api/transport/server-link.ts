@@ -102,6 +102,11 @@ export class ServerLink {
     return this.#node?.user?.()
   }
 
+  /** Names the login that any request is waiting for. It is always `undefined` on a link from an older copy. */
+  get pendingLogin(): string | undefined {
+    return this.#node?.http?.pendingLogin?.()
+  }
+
   async close(): Promise<void> {
     await (this.#closing ??= Promise.resolve(this.#node?.close?.()))
   }

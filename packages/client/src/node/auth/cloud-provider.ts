@@ -3,13 +3,13 @@ import { codedError } from '../../lib/coded-error.ts'
 import { jsonOf, messageOf } from '../../lib/platform.ts'
 import type { ProviderConfig } from '../kubeconfig/types.ts'
 import type { Credential } from './credential-cache.ts'
-import { type StderrListener, runPlugin } from './run-plugin.ts'
+import { type PluginControls, runPlugin } from './run-plugin.ts'
 
 /** Returns the stored access token, or runs `cmd-path` if that has expired. */
 export async function cloudCredential(
   userName: string,
   config: ProviderConfig,
-  onStderr?: StderrListener,
+  controls?: PluginControls,
 ): Promise<Credential> {
   const { 'access-token': stored, expiry, 'expires-on': expiresOn, 'cmd-path': command, 'cmd-args': args = '' } = config
   const expiresAt = (expiry ? Date.parse(expiry) : Number(expiresOn) * 1000) || Infinity
@@ -19,7 +19,7 @@ export async function cloudCredential(
     // Copy `process.env` now, because it could change before the command starts. The token's cache key includes the
     // current environment, so the command must run with the same values.
     const output = jsonOf(
-      await runPlugin(`"${command}" ${args}`, [], { shell: true, env: { ...process.env }, onStderr }),
+      await runPlugin(`"${command}" ${args}`, [], { shell: true, env: { ...process.env }, ...controls }),
     )
     const token = select(output, config['token-key'] ?? '{.access_token}')
     if (!token) throw new Error(`the output of "cmd-path" has no value at "token-key"`)

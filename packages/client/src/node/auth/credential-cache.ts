@@ -4,6 +4,8 @@ import { abortable } from '../../lib/deadline.ts'
 import { LruMap } from '../../lib/lru-map.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { sharedState } from '../../lib/shared-state.ts'
+import { onAbort } from '../../lib/signal.ts'
+import { Login } from './login.ts'
 
 /** A bearer token, a client certificate, or both. */
 export interface Credential {
@@ -16,13 +18,16 @@ export interface Credential {
   readonly expiresAt?: number | undefined
 }
 
-export type CredentialProvider = () => Promise<Credential>
+/** @param ended aborts if the login is given up. A plugin must then be stopped */
+export type CredentialProvider = (ended: AbortSignal) => Promise<Credential>
 export type Warn = (message: string) => void
 
 /** How often client-go reads a token file again. */
 export const RELOAD_PERIOD_MS = 60_000
 
 const MAX_SHARED_LOGINS = 1000
+/** How long a login may run even if its clients have closed, because the next client can use its result. */
+const MIN_LOGIN_MS = 10_000
 
 const sharedLogins = sharedState('logins', () => new LruMap<object>(MAX_SHARED_LOGINS))
 
@@ -34,7 +39,9 @@ export function sharedLogin<State extends object>(settings: unknown): Partial<St
 
 export interface CacheState {
   current?: Credential | undefined
-  pending?: Promise<Credential> | undefined
+  pending?: Login<Credential> | undefined
+  /** The logins ended since the last success. Each doubles the next one's time, so that a slow plugin can finish. */
+  endedCount?: number
 }
 
 /** Keeps a credential until it expires or is rejected. Concurrent callers share one call to the provider. */
@@ -52,17 +59,42 @@ export class CredentialCache {
     this.#findSharedState = findSharedState
   }
 
-  async get(signal: AbortSignal | undefined): Promise<Credential> {
+  /** @param closed aborts when the caller's client closes */
+  async get(signal: AbortSignal | undefined, closed: AbortSignal): Promise<Credential> {
     if (!this.#state.pending && !isUnexpired(this.#state.current))
       this.#state = this.#findSharedState?.() ?? this.#state
     const state = this.#state
     if (state.current && isUnexpired(state.current)) return state.current
-    state.pending ??= this.#provider()
-      .then((credential) => (state.current = expiringIfEmpty(credential)))
-      .finally(() => (state.pending = undefined))
+    closed.throwIfAborted()
+    const login = (state.pending ??= this.#start(state))
+    login.join(closed)
     // Keep the process alive while this caller waits. The login itself does not, because it can outlive its callers.
     const keepAlive = setInterval(() => {}, 60_000)
-    return abortable(state.pending, signal).finally(() => clearInterval(keepAlive))
+    try {
+      return await abortable(login.result, signal)
+    } catch (error) {
+      if (!login.ended.aborted || signal?.aborted) throw error
+      // This caller had joined an abandoned login.
+      return this.get(signal, closed)
+    } finally {
+      clearInterval(keepAlive)
+    }
+  }
+
+  #start(state: CacheState): Login<Credential> {
+    const { endedCount = 0 } = state
+    const run = async (ended: AbortSignal): Promise<Credential> => {
+      try {
+        const credential = expiringIfEmpty(await this.#provider(ended))
+        if (!ended.aborted) Object.assign(state, { current: credential, endedCount: 0 })
+        return credential
+      } finally {
+        if (!ended.aborted) state.pending = undefined
+      }
+    }
+    const login = new Login(run, MIN_LOGIN_MS * 2 ** endedCount)
+    onAbort(login.ended, () => Object.assign(state, { pending: undefined, endedCount: endedCount + 1 }))
+    return login
   }
 
   /** Discards a rejected credential. A newer credential is kept, so that a late 401 does not cause another login. */

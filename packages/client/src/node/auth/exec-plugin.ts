@@ -7,8 +7,9 @@ import { readPem } from '../kubeconfig/read.ts'
 import type { Cluster, ExecConfig, ResolvedContext } from '../kubeconfig/types.ts'
 import { parseYaml } from '../kubeconfig/yaml.ts'
 import type { Credential, Warn } from './credential-cache.ts'
+import { environmentWith, variableOf } from './environment.ts'
 import { findCommand } from './find-command.ts'
-import { type StderrListener, runPlugin } from './run-plugin.ts'
+import { type PluginControls, runPlugin } from './run-plugin.ts'
 import { tildeRemedy } from '../kubeconfig/tilde.ts'
 
 interface ExecStatus {
@@ -16,6 +17,15 @@ interface ExecStatus {
   readonly clientCertificateData?: string
   readonly clientKeyData?: string
   readonly expirationTimestamp?: string
+}
+
+interface LocatedPlugin {
+  readonly path: string | undefined
+  readonly program: string
+  /** The command was not found, and seems to include arguments. */
+  readonly hasArguments: boolean
+  /** The subject of a message about the plugin. */
+  readonly plugin: string
 }
 
 const GROUP = 'client.authentication.k8s.io'
@@ -31,7 +41,7 @@ export async function execCredential(
   exec: ExecConfig,
   { cluster, user }: ResolvedContext,
   warn: Warn,
-  onStderr?: StderrListener,
+  controls: PluginControls,
 ): Promise<Credential> {
   const { command, args = [], env: variables = [] } = exec
   if (!command || !Array.isArray(args) || !Array.isArray(variables)) {
@@ -40,14 +50,11 @@ export async function execCredential(
   }
   const interactive = exec.interactiveMode !== 'Never' && isatty(0)
   const env = environment(exec, cluster, interactive)
-  const path = findCommand(String(command), env['PATH'])
-  const program = path ? String(command) : programOf(String(command))
-  const hasArguments = program !== String(command)
-  const plugin = `The credential plugin "${program}${hasArguments ? ' …' : ''}" of user "${user.name}"`
+  const { path, program, hasArguments, plugin } = locate(String(command), env, user.name)
   if (!path)
     throw codedError('ENOENT', `${plugin} was not found; ${tildeRemedy(program) ?? installRemedy(exec, hasArguments)}`)
   try {
-    const status = parseStatus(await runPlugin(path, args.map(String), { env, interactive, onStderr }))
+    const status = parseStatus(await runPlugin(path, args.map(String), { env, interactive, ...controls }))
     return credentialOf(status, (problem) => warn(`FreshRead: ${plugin} returned ${problem}`))
   } catch (cause) {
     const { code } = cause as NodeJS.ErrnoException
@@ -56,6 +63,19 @@ export async function execCredential(
     else if (exec.interactiveMode === 'Always' && !interactive) remedy = 'it needs a terminal as standard input'
     throw codedError(code ?? 'ERR_CREDENTIAL_PLUGIN', `${plugin} failed (${messageOf(cause)}); ${remedy}`, { cause })
   }
+}
+
+/** Names a plugin as its errors do. */
+export function describePlugin(exec: ExecConfig, userName: string): string {
+  return locate(String(exec.command), environmentWith(variablesOf(exec)), userName).plugin
+}
+
+function locate(command: string, env: NodeJS.ProcessEnv, userName: string): LocatedPlugin {
+  const path = findCommand(command, variableOf(env, 'PATH'))
+  const program = path ? command : programOf(command)
+  const hasArguments = program !== command
+  const plugin = `The credential plugin "${program}${hasArguments ? ' …' : ''}" of user "${userName}"`
+  return { path, program, hasArguments, plugin }
 }
 
 /**
@@ -86,15 +106,17 @@ function credentialOf(status: ExecStatus, warn: Warn): Credential {
 }
 
 function environment(exec: ExecConfig, cluster: Cluster, interactive: boolean): NodeJS.ProcessEnv {
-  const { apiVersion, provideClusterInfo, env = [] } = exec
+  const { apiVersion, provideClusterInfo } = exec
   const spec = { ...(provideClusterInfo === true && { cluster: clusterInfo(cluster) }), interactive }
   // Set KUBERNETES_EXEC_INFO only for current API versions. Plugins reject an unknown version, but work without it.
   const isCurrent = apiVersion === `${GROUP}/v1` || apiVersion === `${GROUP}/v1beta1`
-  return {
-    ...process.env,
-    ...Object.fromEntries(env.map(({ name, value = '' }) => [name, String(value)])),
-    ...(isCurrent && { KUBERNETES_EXEC_INFO: JSON.stringify({ kind: 'ExecCredential', apiVersion, spec }) }),
-  }
+  const variables = variablesOf(exec)
+  if (isCurrent) variables.push(['KUBERNETES_EXEC_INFO', JSON.stringify({ kind: 'ExecCredential', apiVersion, spec })])
+  return environmentWith(variables)
+}
+
+function variablesOf({ env = [] }: ExecConfig): [string, string][] {
+  return env.map(({ name, value = '' }) => [String(name), String(value)])
 }
 
 function clusterInfo(cluster: Cluster): object {

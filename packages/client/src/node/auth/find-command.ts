@@ -1,5 +1,6 @@
 import { accessSync, constants, statSync } from 'node:fs'
 import { basename, delimiter, extname, isAbsolute, join } from 'node:path'
+import { variableOf } from './environment.ts'
 
 /**
  * Returns the path of a command, or `undefined` if there is none. As in Go, it searches this process's PATH and skips
@@ -8,7 +9,7 @@ import { basename, delimiter, extname, isAbsolute, join } from 'node:path'
  * @param pluginPath the PATH that the kubeconfig gives the plugin, which is searched last
  */
 export function findCommand(command: string, pluginPath = ''): string | undefined {
-  const { PATH: ownPath = '/usr/bin:/bin' } = process.env
+  const ownPath = variableOf(process.env, 'PATH') ?? '/usr/bin:/bin'
   const directories = [ownPath, pluginPath]
     .flatMap((path) => path.split(delimiter))
     .map((directory) => directory.replace(/^"(.*)"$/, '$1'))
@@ -21,7 +22,7 @@ export function findCommand(command: string, pluginPath = ''): string | undefine
 
 function withExtensions(path: string): string[] {
   if (process.platform !== 'win32') return [path]
-  const extensions = (process.env['PATHEXT'] || '.COM;.EXE;.BAT;.CMD').split(';').filter(Boolean)
+  const extensions = (variableOf(process.env, 'PATHEXT') || '.COM;.EXE;.BAT;.CMD').split(';').filter(Boolean)
   const paths = extensions.map((extension) => path + extension)
   return extname(path) ? [path, ...paths] : [...paths, path]
 }

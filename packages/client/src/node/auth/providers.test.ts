@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { shellScript, temporaryFile } from '../../../test/support/credential-setup.ts'
+import { nodeScript, printToken, temporaryFile } from '../../../test/support/credential-setup.ts'
 import type { ResolvedContext } from '../kubeconfig/types.ts'
 import { credentialCacheFor } from './providers.ts'
 
@@ -8,7 +8,10 @@ const V1 = 'client.authentication.k8s.io/v1'
 async function logIn(user: object, cluster: object = {}): Promise<{ token: string | undefined; warnings: string[] }> {
   const warnings: string[] = []
   const context = { cluster, user: { name: 'me', file: 'config', value: user } } as ResolvedContext
-  const { token } = await credentialCacheFor(context, (message) => warnings.push(message)).get(undefined)
+  const { token } = await credentialCacheFor(context, (message) => warnings.push(message)).get(
+    undefined,
+    new AbortController().signal,
+  )
   return { token, warnings }
 }
 
@@ -53,12 +56,9 @@ it('warns of an unknown auth-provider', async () => {
   )
 })
 
-describe.skipIf(process.platform === 'win32')('a credential plugin', () => {
+describe('a credential plugin', () => {
   /** Its token is the request that it received. */
-  const echoingRequest = (): string =>
-    shellScript(
-      `printf '{"status":{"token":"%s"}}' "$(printf %s "\${KUBERNETES_EXEC_INFO:-null}" | base64 | tr -d '\\n')"`,
-    )
+  const echoingRequest = (): string => nodeScript(printToken(`btoa(process.env.KUBERNETES_EXEC_INFO ?? 'null')`))
   const requestOf = async (exec: object, cluster?: object): Promise<unknown> => {
     const { token } = await logIn({ exec: { command: echoingRequest(), interactiveMode: 'Never', ...exec } }, cluster)
     return JSON.parse(atob(token!))
@@ -98,19 +98,19 @@ describe.skipIf(process.platform === 'win32')('a credential plugin', () => {
     [undefined, '0:'],
     [['a b', 1], '2:a b'],
   ])('receives exactly the arguments %j', async (args, token) => {
-    const command = shellScript(`printf '{"status":{"token":"%s:%s"}}' $# "$1"`)
+    const command = nodeScript(printToken(`args.length + ':' + (args[0] ?? '')`))
     expect((await logIn({ exec: { command, args } })).token).toBe(token)
   })
 
   it('warns if it returns no credential', async () => {
-    const exec = { command: shellScript(`echo '{"status":{}}'`) }
+    const exec = { command: nodeScript(`console.log('{"status":{}}')`) }
     expect((await logIn({ exec })).warnings).toEqual(warning('returned no token or certificate'))
   })
 
   it.each(['client-certificate', 'client-certificate-data', 'username'])(
     'may fail if the user has a %s',
     async (field) => {
-      const user = { exec: { command: shellScript('exit 1') }, [field]: 'set' }
+      const user = { exec: { command: nodeScript('process.exit(1)') }, [field]: 'set' }
       expect((await logIn(user)).warnings).toEqual(warning("using the kubeconfig's certificate or password"))
     },
   )

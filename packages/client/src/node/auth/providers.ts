@@ -11,7 +11,7 @@ import {
   type Warn,
   sharedLogin,
 } from './credential-cache.ts'
-import { execCredential } from './exec-plugin.ts'
+import { describePlugin, execCredential } from './exec-plugin.ts'
 import { oidcProvider } from './oidc.ts'
 import type { StderrListener } from './run-plugin.ts'
 
@@ -25,6 +25,14 @@ export function credentialCacheFor(context: ResolvedContext, warn: Warn, onStder
   const findSharedState = (): CacheState =>
     sharedLogin<CacheState>([user.value, plugin?.provideClusterInfo && cluster, process.env])
   return new CredentialCache(providerFor(context, warn, onStderr), runsPlugin ? findSharedState : undefined)
+}
+
+/** Names a context's login at the start of a sentence. */
+export function describeLogin({ user: { name: userName, value: user } }: ResolvedContext): string {
+  const { name, config } = user['auth-provider'] ?? {}
+  const exec = user.exec ?? config?.exec
+  if (exec && !isCloudProvider(name)) return describePlugin(exec, userName)
+  return `The ${name ? `"${name}" token refresh` : 'login'} of user "${userName}"`
 }
 
 /** Selects the source of a user's token. As in kubectl, `tokenFile` comes first, then `token`, then a plugin. */
@@ -41,14 +49,14 @@ function providerFor(context: ResolvedContext, warn: Warn, onStderr?: StderrList
 /** Reads a token file. While it is missing or empty, the provider returns the last token, or else uses `fallback`. */
 function tokenFileProvider(path: string, warn: Warn, fallback?: CredentialProvider): CredentialProvider {
   let token: string | undefined
-  return async () => {
+  return async (ended) => {
     const expiresAt = Date.now() + RELOAD_PERIOD_MS
     try {
       token = readReferencedFile('tokenFile', path).trim() || token
     } catch (error) {
       if (!token && !fallback) throw error
     }
-    if (!token && fallback) return { expiresAt, ...(await fallback()) }
+    if (!token && fallback) return { expiresAt, ...(await fallback(ended)) }
     const tokenSource = `"tokenFile" (${path})`
     if (!token) warn(`FreshRead: ${tokenSource} is empty, so no token is sent; write the token into it`)
     return { token, tokenSource, expiresAt }
@@ -58,13 +66,20 @@ function tokenFileProvider(path: string, warn: Warn, fallback?: CredentialProvid
 function pluginFor(context: ResolvedContext, warn: Warn, onStderr?: StderrListener): CredentialProvider | undefined {
   const { user } = context
   const { name, config } = user.value['auth-provider'] ?? {}
-  if (name === 'gcp' || name === 'azure') return () => cloudCredential(user.name, config ?? {}, onStderr)
+  if (isCloudProvider(name)) return (signal) => cloudCredential(user.name, config ?? {}, { onStderr, signal })
   const exec = user.value.exec ?? config?.exec
-  if (exec) return optionalBesideStaticCredential(() => execCredential(exec, context, warn, onStderr), context, warn)
+  if (exec) {
+    const plugin: CredentialProvider = (signal) => execCredential(exec, context, warn, { onStderr, signal })
+    return optionalBesideStaticCredential(plugin, context, warn)
+  }
   if (config?.['tokenFile']) return tokenFileProvider(config['tokenFile'], warn)
   if (name === 'oidc') return oidcProvider(user, warn)
   if (name) warn(`FreshRead: ignoring the unknown auth-provider "${name}" of user "${user.name}"; use an exec plugin`)
   return undefined
+}
+
+function isCloudProvider(name: string | undefined): boolean {
+  return name === 'gcp' || name === 'azure'
 }
 
 /**
@@ -77,8 +92,9 @@ function optionalBesideStaticCredential(
   warn: Warn,
 ): CredentialProvider {
   if (!user['client-certificate'] && !user['client-certificate-data'] && !user.username) return plugin
-  return () =>
-    plugin().catch((error: unknown) => {
+  return (ended) =>
+    plugin(ended).catch((error: unknown) => {
+      ended.throwIfAborted()
       warn(`FreshRead: using the kubeconfig's certificate or password. ${messageOf(error)}`)
       return {}
     })

@@ -3,6 +3,7 @@ import { once } from 'node:events'
 import type { Socket } from 'node:net'
 import type { Readable } from 'node:stream'
 import { codedError } from '../../lib/coded-error.ts'
+import { abortable } from '../../lib/deadline.ts'
 import { pollNetwork } from '../http/event-loop.ts'
 import { decodeText } from '../kubeconfig/yaml.ts'
 
@@ -10,9 +11,14 @@ const MAX_OUTPUT_BYTES = 16 * 2 ** 20
 
 export type StderrListener = (text: string) => void
 
-interface PluginOptions extends Pick<SpawnOptions, 'env' | 'shell'> {
-  readonly interactive?: boolean
+export interface PluginControls {
   readonly onStderr?: StderrListener | undefined
+  /** Ends the command. Nothing waits for its exit, because a wrapper's child can keep its output open. */
+  readonly signal?: AbortSignal | undefined
+}
+
+interface PluginOptions extends PluginControls, Pick<SpawnOptions, 'env' | 'shell'> {
+  readonly interactive?: boolean
 }
 
 const running = new Set<ChildProcess>()
@@ -23,7 +29,11 @@ const running = new Set<ChildProcess>()
  * Without `onStderr`, the command writes directly to this process's stderr. Errors never quote its stderr, output,
  * arguments or environment, because each can hold a credential.
  */
-export async function runPlugin(command: string, args: readonly string[], options: PluginOptions): Promise<string> {
+export async function runPlugin(
+  command: string,
+  args: readonly string[],
+  { signal: ended, ...options }: PluginOptions,
+): Promise<string> {
   const child = await start(command, args, options)
   for (const handle of [child, child.stdout, child.stderr]) (handle as Partial<Socket> | null)?.unref?.()
   // In a microtask, a listener's exception cannot stop the stream, which would block the command.
@@ -31,7 +41,8 @@ export async function runPlugin(command: string, args: readonly string[], option
   if (running.size === 0) process.on('exit', killAll)
   running.add(child)
   try {
-    const [[code, signal], output] = await Promise.all([once(child, 'exit'), readOutput(child.stdout!)])
+    const finished = Promise.all([once(child, 'exit'), readOutput(child.stdout!)])
+    const [[code, signal], output] = await abortable(finished, ended)
     // Deliver the last text, but do not wait for stderr to close. A browser that the command has started may keep it open.
     if (child.stderr) await pollNetwork()
     if (code === 0) return output
