@@ -1,0 +1,62 @@
+// Runs the manual's recipe for desktop applications.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
+import { expect, onTestFinished, test, vi } from 'vitest'
+import { nodeScript, printToken, temporaryFile } from '../../packages/client/test/support/credential-setup.ts'
+import { kubeconfigFile } from '../../packages/client/test/support/kubeconfig-file.ts'
+import { serve } from '../../packages/mock-server/src/hosts/http.ts'
+import { ROOT } from '../../scripts/packaging/workspace.ts'
+import { samplesOf } from '../../scripts/samples.ts'
+import { allowWarning } from '../setup/warnings.ts'
+
+/** Starts the recipe with a plugin that runs `script`. */
+async function startRecipe(script: string) {
+  const server = await serve({ port: 0 })
+  const kubeconfig = kubeconfigFile({ server: server.url }, { exec: { command: nodeScript(script) } })
+  // Only examples/ can import the packages by name.
+  const folder = mkdtempSync(join(ROOT, 'examples', '.readme-'))
+  const file = join(folder, 'desktop.ts')
+  writeFileSync(file, samplesOf('docs/client/connecting.md').find(({ code }) => code.includes('offerSignIn'))!.code)
+  const [show, offerSignIn] = [vi.fn(), vi.fn()]
+  vi.stubGlobal('show', show).stubGlobal('offerSignIn', offerSignIn).stubEnv('KUBECONFIG', kubeconfig)
+  vi.useFakeTimers({ toFake: ['setInterval'] })
+  const recipe = (await import(pathToFileURL(file).href)) as { disconnect(): void }
+  onTestFinished(async () => {
+    recipe.disconnect()
+    vi.useRealTimers().unstubAllGlobals().unstubAllEnvs()
+    rmSync(folder, { recursive: true })
+    await server.close()
+  })
+  const poll = (): void => void vi.advanceTimersByTime(1000)
+  poll()
+  return { show, offerSignIn, kubeconfig, poll }
+}
+
+const LOADED = expect.objectContaining({ items: [] })
+
+test('offers to sign in after a failed login, and then loads the view', async () => {
+  allowWarning('exit code 1')
+  const token = temporaryFile('token', '')
+  const { show, offerSignIn } = await startRecipe(
+    printToken(`fs.readFileSync(${JSON.stringify(token)}, 'utf8') || process.exit(1)`),
+  )
+  await expect.poll(() => offerSignIn).toHaveBeenCalled()
+  writeFileSync(token, 't')
+  offerSignIn.mock.lastCall![0]()
+  await expect.poll(() => show).toHaveBeenCalledWith(LOADED)
+  expect(offerSignIn).toHaveBeenCalledOnce()
+})
+
+test('connects again when the context changes, also after a half-written kubeconfig', async () => {
+  const { show, kubeconfig, poll } = await startRecipe(printToken("'t'"))
+  await expect.poll(() => show).toHaveBeenCalledWith(LOADED)
+  const config = readFileSync(kubeconfig, 'utf8')
+  writeFileSync(kubeconfig, config.slice(0, 20))
+  poll()
+  expect(show).toHaveBeenLastCalledWith({ error: expect.objectContaining({ code: 'ERR_KUBECONFIG_INVALID' }) })
+  show.mockClear()
+  writeFileSync(kubeconfig, config.replace('"user":"u"', '"user":"u","namespace":"other"'))
+  poll()
+  await expect.poll(() => show).toHaveBeenCalledWith(LOADED)
+})
