@@ -1,8 +1,8 @@
 // Checks reads against the guarantees and time margins in session/pin/README.md. A read is "pinned" if the
 // session adds a resourceVersion to it, which makes the server wait until its watch cache has reached that version.
-import { FeatureGates } from '@freshread/core'
 import { MAX_WAIT_MS } from './clients.ts'
 import { failedToWait } from './judge-waiting.ts'
+import { describeWrites, worseThanPlainWrites } from './judge-writes.ts'
 import { BLOCK_TIMEOUT_MS, type Exchange } from './network.ts'
 import type { Pair } from './play.ts'
 import type { ReadResult } from './user.ts'
@@ -20,10 +20,6 @@ const BRIEF_WAIT_MS = 800
 const PROBE_MS = 10
 /** How long a pinned read waits before the session sends a consistent read in parallel. */
 const HEDGE_MS = 250
-/**
- * How long probes delay a write while the cache is stalled: the first times out after 2 s, and the second takes 3 s.
- */
-const STALLED_PROBES_MS = 5000
 const FIRST_BACKOFF_MS = 250
 /**
  * The longest delay of one retry: Retry-After with maximum jitter, plus the interval of the cache's progress requests.
@@ -68,6 +64,7 @@ export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
       ),
       'a timeout hid the attempts before it': stall.filter((pair) => lacksHistory(pair, noiseMs)),
       ...failedToWait(waiting, noiseMs),
+      ...worseThanPlainWrites(stall, noiseMs),
       ...(others.length > 0 && failedUnderSteadyLag(others, noiseMs)),
       ...(stall[0]!.program.isResilient && worseThanPlain(others, noiseMs)),
     }
@@ -190,9 +187,6 @@ function worseThanPlain(pairs: readonly Pair[], noiseMs: number): Record<string,
     ),
     // A slow success is a violation too, because the read would have failed with a shorter timeout.
     'a read took longer than a plain one and its margin': comparable.filter((pair) => pair.session.ms > dueMs(pair)),
-    'a create took longer than a plain one and its margin': pairs.filter(
-      (pair) => pair.createMs > pair.program.latencyMs + createMarginMs(pair) + noiseMs,
-    ),
   }
 }
 
@@ -213,16 +207,6 @@ function readMarginMs({ step, program, condition }: Pair): number {
   // Under a steady lag, the fallback to a consistent list also waits for the cache to reach the other client's writes.
   const lagMs = condition.kind === 'steady lag' ? condition.ms + RETRY_MS : 0
   return program.pinTimeoutMs + program.latencyMs + lagMs
-}
-
-/**
- * The extra time that a resilient create may take. After a failed or slow request, a write waits for a probe GET. From
- * Kubernetes 1.38, that GET waits for the watch cache.
- */
-function createMarginMs({ program, condition }: Pair): number {
-  const isProbeStalled =
-    'ms' in condition && new FeatureGates({ emulatedVersion: program.server.emulatedVersion }).isAtLeast('1.38')
-  return program.latencyMs + (isProbeStalled ? STALLED_PROBES_MS : 0)
 }
 
 export function isSlow(pair: Pair, noiseMs: number): boolean {
@@ -365,7 +349,7 @@ export function describe(pair: Pair): string {
   )
   return [
     `episode ${episode} (${Object.values(condition).join(' ')}), ${client}:`,
-    `[${writes.join(', ')}]${hasForeignWrite ? ', foreign write' : ''}, pause ${pauseMs},${hasForeignCreate ? ' foreign create,' : ''}`,
+    `[${describeWrites(pair) || writes.join(', ')}]${hasForeignWrite ? ', foreign write' : ''}, pause ${pauseMs},${hasForeignCreate ? ' foreign create,' : ''}`,
     `${typeof read === 'number' ? `get ${read}` : read} from replica ${replica}${step.isBusy ? ' while writing' : ''}`,
     limit ? `with ${limit.kind} ${limit.ms}` : 'without a limit',
     fault ? `under ${fault.kind} (${fault.seconds.join()} s) from ${fault.afterMs}` : '',

@@ -22,6 +22,8 @@ export interface Exchange {
   readonly version: 'none' | 'any' | 'pin' | 'named'
   readonly resourceVersion: string | null
   readonly hasLimit: boolean
+  /** When the response arrived, or the request failed. */
+  endedMs?: number
   response?: { readonly ms: number; readonly status: number; readonly retryAfterMs: number }
 }
 
@@ -52,9 +54,9 @@ export class Network {
   }
 
   readonly handle: Handler = async (request) => {
-    const { pathname, searchParams } = new URL(request.url)
-    // Do not record the session's own checks as attempts: the list that detects a restored backup, and a write's probe.
-    const isCheck = searchParams.get('limit') === '1' || pathname.endsWith('/freshread-probe')
+    const { searchParams } = new URL(request.url)
+    // Do not record the session's own checks as attempts: the list that detects a restored backup, and a write's probes.
+    const isCheck = searchParams.get('limit') === '1' || request.url.includes('freshread-probe')
     if (request.method !== 'GET' || isCheck) return this.#carry(request, this.#replicas[0]!)
 
     const exchanges = this.exchangesOf(request.headers.get(CALLER_HEADER)!)
@@ -67,7 +69,7 @@ export class Network {
     const step = this.#step!
     const handler = faultFor(step, exchange, exchanges) ?? this.#replicas[step.replica % this.#replicas.length]!
     exchanges.push(exchange)
-    const response = await this.#carry(request, handler)
+    const response = await this.#carry(request, handler).finally(() => (exchange.endedMs = this.#elapsedMs))
     const retryAfterMs = Number(response.headers.get('retry-after')) * 1000
     exchange.response = { ms: this.#elapsedMs, status: response.status, retryAfterMs }
     const isSlow = response.ok && typeof step.read !== 'number' && this.#program.bodyMs > 0

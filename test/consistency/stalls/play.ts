@@ -35,7 +35,7 @@ export async function play(program: Program, server: Server, prefix: string): Pr
   const pairs: Pair[] = []
   const runStep = async (step: Step, context: Pick<Pair, 'episode' | 'condition' | 'isRecovered'>): Promise<void> => {
     for (const user of users) user.beginRequest()
-    await Promise.all(users.map((user) => user.write(step.writes)))
+    await Promise.all(users.map((user) => user.write(step.writes, step.writeLimit)))
     if (step.hasForeignWrite) await Promise.all(users.map((user) => user.writeWithoutSession()))
     await delay(clock, step.pauseMs)
     if (step.hasForeignCreate) await Promise.all(users.map((user) => user.createWithoutSession()))

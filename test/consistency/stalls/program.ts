@@ -35,6 +35,8 @@ export interface Fault {
 /** An optional write, a pause, and a read. */
 export interface Step {
   readonly writes: readonly ('create' | 'update')[]
+  /** The timeout of each write. A write that fails with it is repeated without it. */
+  readonly writeLimit?: Limit | undefined
   /** After the writes, another client updates the newest object. */
   readonly hasForeignWrite?: boolean
   readonly pauseMs: number
@@ -158,7 +160,22 @@ export function programOf(seed: number): Program {
   }
 }
 
-/** Like {@link programOf}, but with `resilient: true`, and with writes by other clients. */
+const writeLimit: fc.Arbitrary<Limit> = record({
+  kind: constantFrom('AbortSignal.timeout', 'client option'),
+  ms: constantFrom(1000, 2000, 3000),
+})
+
+/** Gives the writes of a `resilient` program their timeouts. */
+function withWriteLimits(program: Program, seed: number): Program {
+  if (!program.isResilient) return program
+  const episodes = program.episodes.map((each, index) => {
+    const limits = fc.sample(writeLimit, { seed: seed + index, numRuns: each.steps.length, unbiased: true })
+    return { ...each, steps: each.steps.map((original) => ({ ...original, writeLimit: limits.pop() })) }
+  })
+  return { ...program, episodes }
+}
+
+/** Like {@link programOf}, but with `resilient: true`, timeouts for writes, and writes by other clients. */
 export function resilientProgramOf(seed: number): Program {
   const program = programOf(seed)
   const numRuns = program.episodes.flatMap(({ steps }) => steps).length
@@ -167,7 +184,7 @@ export function resilientProgramOf(seed: number): Program {
     ...each,
     steps: each.steps.map((original) => ({ ...original, hasForeignWrite: choices.pop()! })),
   }))
-  return { ...program, episodes, isResilient: true, pinTimeoutMs: 250 }
+  return withWriteLimits({ ...program, episodes, isResilient: true, pinTimeoutMs: 250 }, seed)
 }
 
 const stepUnderSteadyLag: fc.Arbitrary<Step> = record({
@@ -200,5 +217,5 @@ export function withSteadyLag(program: Program, seed: number): Program {
     ...each,
     steps: each.steps.map((original, index) => ({ ...original, isBusy: (first + index) % 2 === 0 })),
   }))
-  return { ...program, episodes, replicas: 1, server: gatedVersionOf(seed) }
+  return withWriteLimits({ ...program, episodes, replicas: 1, server: gatedVersionOf(seed) }, seed)
 }

@@ -2,6 +2,7 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { withResourceVersion } from '../../../packages/client/src/protocol/request-path.ts'
 import { CacheObserver } from '../../../packages/client/src/session/pin/cache-observer.ts'
+import { AvailabilityObserver } from '../../../packages/client/src/session/request/availability-observer.ts'
 import { Call } from '../../../packages/client/src/session/request/call.ts'
 import { ReadCall } from '../../../packages/client/src/session/request/read/read-call.ts'
 import { ConsistentRetry } from '../../../packages/client/src/session/request/read/consistent-retry.ts'
@@ -55,8 +56,8 @@ it.each([
   expect(found).toBeDefined()
 })
 
-// Seed 22 has a stalled cache on 1.38, which delays the probes of held writes. Replay a seed with `--resilient`.
-it.each([0, 2, 17, 18, 19, 22])(
+// Seeds 10 and 34 stall the cache of 1.38, which delays the probes of held writes. Replay a seed with `--resilient`.
+it.each([0, 2, 10, 17, 18, 19, 22, 34])(
   'resilient: true is never worse than a plain client with seed %d',
   async (seed) => {
     expect(violationsOf(await playOnMock(resilientProgramOf(seed)))).toEqual([])
@@ -97,6 +98,19 @@ it('the checker finds that a create was held for too long', { timeout: 60_000 },
   const pairs = await server.run(play(program, server, 'mock'))
   expect(violationsOf(pairs)).toContainEqual(expect.stringContaining('a create took longer'))
 })
+
+it('the checker finds that a lagging cache fails a write if only gets probe the server', async () => {
+  const { observeProbe } = AvailabilityObserver.prototype
+  using _ = vi.spyOn(AvailabilityObserver.prototype, 'observeProbe').mockImplementation(function (
+    this: AvailabilityObserver,
+    scope,
+  ) {
+    const record = observeProbe.call(this, scope)
+    return (result, isFromList) => void (isFromList || record(result))
+  })
+  const violations = violationsOf(await playOnMock(resilientProgramOf(34)))
+  expect(violations).toContainEqual(expect.stringContaining('a write failed although a plain one succeeded'))
+}, 60_000)
 
 // Even seeds use Kubernetes 1.37, and odd ones 1.38. Replay a seed with `--steady-lag`.
 it.each([0, 1])('reads outlast a steady lag with seed %d', { timeout: 60_000 }, async (seed) => {

@@ -11,7 +11,7 @@ import { delay } from '../../../packages/client/src/lib/clock.ts'
 import type { ClientName } from '../wiring/senders.ts'
 import { type ApiRequest, type Client, atVersion, createClient, readByHand } from './clients.ts'
 import type { Exchange } from './network.ts'
-import { type Condition, type Program, type Step, sessionOptionsOf } from './program.ts'
+import { type Condition, type Limit, type Program, type Step, sessionOptionsOf } from './program.ts'
 import type { Server } from './servers.ts'
 
 export interface ReadResult {
@@ -24,6 +24,19 @@ export interface ReadResult {
   readonly isCurrent?: boolean
   /** Whether `triesOf()` returns the attempts behind the error. */
   readonly hasTries?: boolean
+}
+
+interface Timed {
+  readonly ms: number
+  readonly error?: unknown
+}
+
+/** A `resilient` session's write, and the same write to a twin of its object, sent at once without a session. */
+export interface WritePair {
+  readonly kind: Write
+  readonly limitMs: number
+  readonly plain: Timed
+  readonly session: Timed
 }
 
 export interface Results {
@@ -40,8 +53,8 @@ export interface Results {
   readonly overlapping: ReadResult | undefined
   /** The time from the session's latest write to the read. */
   readonly sinceWriteMs: number
-  /** The time of the slowest create before the read. Without a session, a create takes one round trip. */
-  readonly createMs: number
+  /** The writes before and during the read. */
+  readonly writes: readonly WritePair[]
   /** The requests that the ordinary session sent for this read. */
   readonly exchanges: readonly Exchange[]
   /** The session has logged a warning that suggests `pinTimeoutMs`. */
@@ -53,6 +66,7 @@ export interface Results {
   readonly hasMarkedToken: boolean
 }
 
+type Write = Step['writes'][number]
 type ConfigMap = KubeObject & { readonly data: { readonly value: string } }
 
 const BUSY_INTERVAL_MS = 1000
@@ -86,7 +100,7 @@ export class User {
   readonly #foreignVersions = new Map<string, number>()
   #lastWrite = { version: '', at: 0 }
   #writes = 0
-  #createMs = 0
+  readonly #writePairs: WritePair[] = []
   #hasWarned = false
 
   constructor(name: ClientName, server: Server, program: Program, prefix: string) {
@@ -120,32 +134,58 @@ export class User {
 
   async setUp(): Promise<void> {
     const body = JSON.stringify({ metadata: { name: this.#namespace } })
-    await this.#plain({ method: 'POST', path: '/api/v1/namespaces', body })
+    await this.#sendPlain({ method: 'POST', path: '/api/v1/namespaces', body })
     await this.write(['create', 'create'])
   }
 
-  async write(writes: Step['writes']): Promise<void> {
-    const { clock } = this.#server
-    this.#createMs = 0
-    for (const write of writes) {
-      const startedAt = clock.now()
-      const value = ++this.#writes
-      const name = write === 'create' ? `object-${value}` : [...this.#values.keys()].at(-1)!
-      const body = JSON.stringify({ metadata: { name }, data: { value: String(value) } })
-      const path = write === 'create' ? this.#path() : this.#path(name)
-      try {
-        const written = await this.#withSession({ method: write === 'create' ? 'POST' : 'PUT', path, body })
-        this.#lastWrite = { version: (written as ConfigMap).metadata!.resourceVersion!, at: clock.now() }
-        this.#values.set(name, value)
-        if (write === 'create') this.#createMs = Math.max(this.#createMs, clock.now() - startedAt)
-      } catch (error) {
-        if (write === 'create') throw error
-        // A resilient session may probe the server before a write, so the error may come from the probe. Send the write
-        // without a session, to check that the server really rejects it.
-        const refusal = this.#isResilient ? await this.#plain({ method: 'PUT', path, body }).catch(String) : error
-        if (!isRefusedByGate(refusal)) throw error
-      }
+  async write(writes: Step['writes'], limit?: Limit): Promise<void> {
+    for (const kind of writes) {
+      let result = await this.#writeOnce(kind, limit)
+      if (result.error && limit) result = await this.#writeOnce(kind, undefined)
+      const { error, request } = result
+      if (!error) continue
+      // A resilient session may probe the server before a write, so the error may come from the probe. Send the write
+      // without a session, to check that the server really rejects it.
+      const refusal = this.#isResilient && kind === 'update' ? await this.#plain(request).catch(String) : error
+      if (kind === 'create' || !isRefusedByGate(refusal)) throw error
     }
+  }
+
+  async #writeOnce(kind: Write, limit: Limit | undefined): Promise<Timed & { readonly request: ApiRequest }> {
+    const value = ++this.#writes
+    const name = kind === 'create' ? `object-${value}` : [...this.#values.keys()].at(-1)!
+    const body = JSON.stringify({ metadata: { name }, data: { value: String(value) } })
+    const target =
+      kind === 'create' ? { method: 'POST', path: this.#path() } : { method: 'PUT', path: this.#path(name) }
+    const request = { ...target, body, limit } as ApiRequest
+    const written = this.#withSession(request).then((object) => {
+      this.#lastWrite = { version: (object as ConfigMap).metadata!.resourceVersion!, at: this.#server.clock.now() }
+      this.#values.set(name, value)
+    })
+    const [session, plain] = await Promise.all([this.#time(written), this.#sendToTwin(request)])
+    if (plain) this.#writePairs.push({ kind, limitMs: limit?.ms ?? Infinity, plain, session })
+    return { ...session, request }
+  }
+
+  /** Sends a write without a session. Its twin gets it too, so that the cache lacks the same changes of both. */
+  async #sendPlain(request: ApiRequest): Promise<unknown> {
+    const [object] = await Promise.all([this.#plain(request), this.#sendToTwin(request)])
+    return object
+  }
+
+  async #sendToTwin(request: ApiRequest): Promise<Timed | undefined> {
+    if (!this.#isResilient) return undefined
+    const rename = (text: string): string => text.replace(this.#namespace, `${this.#namespace}-twin`)
+    return this.#time(this.#plain({ ...request, path: rename(request.path), body: rename(request.body!) }))
+  }
+
+  async #time(call: Promise<unknown>): Promise<Timed> {
+    const { clock } = this.#server
+    const startedAt = clock.now()
+    return call.then(
+      () => ({ ms: clock.now() - startedAt }),
+      (error: unknown) => ({ ms: clock.now() - startedAt, error }),
+    )
   }
 
   /** Gives the newest object a new version, and keeps its value. */
@@ -153,7 +193,7 @@ export class User {
     const [name, value] = [...this.#values].at(-1)!
     const body = JSON.stringify({ metadata: { name }, data: { value: String(value), other: String(++this.#writes) } })
     try {
-      const { metadata } = (await this.#plain({ method: 'PUT', path: this.#path(name), body })) as ConfigMap
+      const { metadata } = (await this.#sendPlain({ method: 'PUT', path: this.#path(name), body })) as ConfigMap
       this.#foreignVersions.set(name, Number(metadata!.resourceVersion))
     } catch (error) {
       if (!isRefusedByGate(error)) throw error
@@ -167,7 +207,8 @@ export class User {
     this.#foreignVersions.set(name, Number(metadata!.resourceVersion))
   }
 
-  async read({ read, limit, hasForeignCreate, overlapMs, isBusy }: Step, condition: Condition): Promise<Results> {
+  async read(step: Step, condition: Condition): Promise<Results> {
+    const { read, limit, writeLimit, hasForeignCreate, overlapMs, isBusy } = step
     const { clock, network } = this.#server
     const names = [...(hasForeignCreate ? this.#foreignVersions : this.#values).keys()]
     const name = typeof read === 'number' ? names.at(-1 - read) : undefined
@@ -184,11 +225,10 @@ export class User {
     const handWritten: Client = () => readByHand(this.#server, `${this.#name} by hand`, path, this.#lastWrite.version)
     const atOwnVersion: Client = () =>
       this.#ownVersion({ method: 'GET', path: atVersion(path, this.#lastWrite.version) })
-    const createMs = this.#createMs
     const [plain, unpinned, session, byHand, ownVersion, overlapping] = await Promise.all([
       measure(this.#plain),
       measure(this.#unpinned),
-      isBusy ? this.#writeDuring(measure(this.#withSession)) : measure(this.#withSession),
+      isBusy ? this.#writeDuring(measure(this.#withSession), writeLimit) : measure(this.#withSession),
       condition.kind === 'steady lag' ? measure(handWritten) : undefined,
       condition.kind === 'steady lag' ? measure(atOwnVersion) : undefined,
       overlapMs ? overlap(overlapMs) : undefined,
@@ -202,15 +242,16 @@ export class User {
       ownVersion,
       overlapping,
       sinceWriteMs,
-      createMs,
+      writes: this.#writePairs.splice(0),
       exchanges: network.exchangesOf(this.#name),
       hasWarned: this.#hasWarned,
       hasMarkedToken,
     }
   }
 
-  async #writeDuring(read: Promise<ReadResult>): Promise<ReadResult> {
-    while (!(await Promise.race([read, delay(this.#server.clock, BUSY_INTERVAL_MS)]))) await this.write(['create'])
+  async #writeDuring(read: Promise<ReadResult>, limit: Limit | undefined): Promise<ReadResult> {
+    while (!(await Promise.race([read, delay(this.#server.clock, BUSY_INTERVAL_MS)])))
+      await this.write(['create'], limit)
     return read
   }
 
@@ -231,7 +272,8 @@ export class User {
     }
     const versions = new Map(objects.map(({ metadata }) => [metadata!.name!, Number(metadata!.resourceVersion)]))
     const values = new Map(objects.map(({ metadata, data }) => [metadata?.name, Number(data.value)]))
-    const isFresh = own.every(([name, value]) => values.get(name) === value)
+    // Values only grow. A higher one is from an update that was stored although it timed out.
+    const isFresh = own.every(([name, value]) => (values.get(name) ?? 0) >= value)
     const isCurrent = isFresh && foreign.every(([name, version]) => (versions.get(name) ?? 0) >= version)
     return { outcome: isFresh ? 'fresh' : 'stale', ms: clock.now() - startedAt, versions, isCurrent }
   }
