@@ -37,7 +37,7 @@ export function attachDebugLog(session: FreshReadSession, log: (line: string) =>
   const heldSince = new WeakMap<RequestInfo, number>()
   let calls = 0
   const write = (request: RequestInfo, message: string): void => {
-    // A held write emits no events, so its next line marks the end of the hold.
+    // A held request emits no events, so its next line marks the end of the hold.
     const since = heldSince.get(request)
     heldSince.delete(request)
     if (since !== undefined) write(request, `held for ${Math.round(monotonicNow(session.options.clock) - since)} ms`)
@@ -60,7 +60,8 @@ export function attachDebugLog(session: FreshReadSession, log: (line: string) =>
     },
     wait(event) {
       const { request, reason, delayMs } = event
-      const action = holds.has(event) ? 'holding the write' : `waiting ${Math.round(delayMs)} ms`
+      const hold = reason === 'behind' ? 'waiting for another list' : 'holding the write'
+      const action = holds.has(event) ? hold : `waiting ${Math.round(delayMs)} ms`
       const isLimited = holds.has(event) && reason === 'throttled'
       const cause = isLimited ? 'too many writes are in flight' : (details.get(request) ?? EXPLANATIONS[reason])
       write(request, `${action}: ${cause}`)

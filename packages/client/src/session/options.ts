@@ -186,6 +186,9 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * A watch, and a call with a `timeoutMs` below eight seconds, treat `wait` as `unpin`. Only a rewind or `clear()`
    * replaces a waiting read's pin.
    *
+   * A list holds up to ten of the server's seats while it waits there. For ten seconds after a resource's cache has
+   * missed a pin, only one of the session's pinned lists therefore waits at the server, and the others in the client.
+   *
    * @see `docs/client/retries.md#a-lagging-cache`
    */
   readonly fallback?: 'unpin' | 'wait' | 'error'

@@ -68,7 +68,7 @@ export interface SessionEvents {
   /**
    * An attempt failed, and the next attempt follows after at least `delayMs`. A write that `resilient` holds back also
    * emits this event, with a `delayMs` of 0. So does a write that waits for `maxConcurrentWrites`, with the reason
-   * `throttled`.
+   * `throttled`, and a list that waits for another under `fallback: 'wait'`, with the reason `behind`.
    */
   wait: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
   /**
@@ -148,7 +148,7 @@ export interface SessionStats extends Readonly<Record<keyof SessionEvents, numbe
   readonly pinned: number
   /** Calls that joined another call's request. */
   readonly shared: number
-  /** The sum of the delays scheduled between attempts, and of the times for which writes were held. */
+  /** The sum of the delays scheduled between attempts, and of the times for which requests waited in the client. */
   readonly waitedMs: number
 }
 

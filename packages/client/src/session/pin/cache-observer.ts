@@ -11,7 +11,7 @@ import type { VersionTracker } from '../tracker/version-tracker.ts'
 import { type AttemptRequest, type Plan, type PlanInput, isPoll, pinOf } from './read-planner.ts'
 
 export class CacheObserver {
-  /** The server has reported that its cache did not reach the pin. */
+  /** The server has reported that its cache did not reach the pin, or that of a list ahead in the line. */
   hasReceived504 = false
   readonly #input: PlanInput
   readonly #address: Address

@@ -2,7 +2,7 @@
 // to etcd. It then ends with one consistent read, because a cache may never reach the pin: the cache can be frozen,
 // storage can have been restored, and a token can be forged.
 import type { Timing } from '../../retry/policy.ts'
-import { STALLED_ATTEMPT_MS } from '../../retry/time-left.ts'
+import { SERVER_WAIT_MS, STALLED_ATTEMPT_MS } from '../../retry/time-left.ts'
 import { type Observation, type Pin, type Situation, dropped, nextPin } from './next-pin.ts'
 import { CLOCK_SLACK_MS } from './pin-time.ts'
 
@@ -12,8 +12,7 @@ const MIN_OVERDUE_MS = 30_000
 /** Like `nextPin`, but without the breaker, probes, hedges or a limit on attempts. */
 export function nextWaitingPin(pin: Pin, observation: Observation, situation: Situation): Pin {
   const { cache, budget, elapsedMs } = situation
-  // Polls with a short signal never reach `maxWaitMs`. They would not notice a restore unless their waits added up.
-  const overdueMs = Math.max(MIN_OVERDUE_MS, budget.maxWaitMs)
+  const overdueMs = overdueMsOf(situation)
   if (observation.kind === 'sending') {
     if (cache.rejectsPins) return dropped('suspended')
     // If callers abort before the 504, no response can end the wait.
@@ -29,6 +28,19 @@ export function nextWaitingPin(pin: Pin, observation: Observation, situation: Si
   }
   // Waiting cures no other failure, such as a rejected pin.
   return nextPin(pin, observation, situation)
+}
+
+/** How long a list can postpone its pinned attempt, and still drop its pin no later than by the rules above. */
+export function spareMs(situation: Pick<Situation, 'cache' | 'budget' | 'elapsedMs'>): number {
+  const { cache, budget, elapsedMs } = situation
+  if (cache.rejectsPins) return 0
+  const lastStartMs = Math.min(budget.maxWaitMs - SERVER_WAIT_MS, budget.timeoutMs - 2 * STALLED_ATTEMPT_MS)
+  return Math.min(lastStartMs - elapsedMs, overdueMsOf(situation) - cache.missedForMs)
+}
+
+/** Polls with a short signal never reach `maxWaitMs`. They would not notice a restore unless their waits added up. */
+function overdueMsOf({ budget }: Pick<Timing, 'budget'>): number {
+  return Math.max(MIN_OVERDUE_MS, budget.maxWaitMs)
 }
 
 /** Whether the call's timeout has room for a pinned attempt and a consistent read, which both wait for the cache. */

@@ -20,7 +20,7 @@ export const exhaustedLimits: WeakMap<object, TimeLimit> = /* @__PURE__ */ share
   () => new WeakMap(),
 )
 
-/** The `wait` events of held writes. */
+/** The `wait` events of requests that wait before an attempt, rather than after a failure. */
 export const holds: WeakSet<object> = /* @__PURE__ */ sharedState('holds', () => new WeakSet())
 
 interface Outputs {
@@ -100,8 +100,8 @@ export class CallLog {
     this.#outputs.events.emit('unpin', event)
   }
 
-  /** Emits `wait` for a write that waits for the server or for a place. `delayMs` is 0, because it is unknown. */
-  held(reason: 'unavailable' | 'throttled'): void {
+  /** Emits `wait` for a request that waits for the server or for a place. `delayMs` is 0, because it is unknown. */
+  held(reason: 'unavailable' | 'throttled' | 'behind'): void {
     const event = { request: this.request, attempt: this.#attempt + 1, reason, delayMs: 0 }
     holds.add(event)
     this.#owesEnd = true

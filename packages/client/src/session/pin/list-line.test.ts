@@ -1,0 +1,316 @@
+import { FakeClock } from '@freshread/core/testing'
+import { describe, expect, it, vi } from 'vitest'
+import { GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
+import { BASE } from '../../../test/support/stubs/scripted-session.ts'
+import {
+  NOT_YET,
+  type Scripted,
+  configMap,
+  configMapList,
+  scriptedFetch,
+} from '../../../test/support/stubs/scripted.ts'
+import { FreshReadSession, KubeClient, type SessionOptions, attachDebugLog, wrapFetch } from '../../index.ts'
+import { delay } from '../../lib/clock.ts'
+
+const PATH = '/api/v1/namespaces/default/configmaps'
+const MISS = { ...NOT_YET, after: 0 }
+const RECOMMENDED = { resilient: true, fallback: 'wait' } as const
+
+/** A session whose reads wait until the test responds. Each read has a name, which is its label selector. */
+function start(client: 'fetch' | 'KubeClient' = 'fetch', options: SessionOptions = RECOMMENDED) {
+  const clock = new FakeClock(0)
+  const warn = vi.fn()
+  const session = new FreshReadSession({ clock, warn, random: () => 0, ...options })
+  const pending = new Map<string, (response: Scripted) => void>()
+  let version = 0
+  const transport = async (url: RequestInfo | URL, init: RequestInit = {}) => {
+    const name = new URL(String(url)).searchParams.get('labelSelector')!
+    const scripted = await new Promise<Scripted>((resolve, reject) => {
+      if (init.method === 'POST') return resolve({ ...configMap('a', String(version)), status: 201 })
+      pending.set(name, resolve)
+      init.signal?.addEventListener('abort', () => reject(init.signal!.reason))
+    }).finally(() => pending.delete(name))
+    return scriptedFetch(clock, [scripted]).fetch(url)
+  }
+  const kube = new KubeClient({ baseURL: BASE, fetch: transport, session })
+  const fetch = wrapFetch(transport, session)
+  const send = (method: string, path: string, signal?: AbortSignal) =>
+    client === 'fetch'
+      ? fetch(BASE + path, { method, signal: signal ?? null }).then((response) => response.json())
+      : kube.request({ method, path }, { signal })
+
+  async function write(to: number) {
+    version = to
+    await send('POST', PATH)
+  }
+  /** Starts a read. Its `result` resolves to the body or the error. */
+  async function read(
+    name: string,
+    { target = '?resourceVersion=0', signal = undefined as AbortSignal | undefined } = {},
+  ) {
+    const result = send('GET', `${PATH}${target}&labelSelector=${name}`, signal).catch((error: unknown) => error)
+    await clock.step(0)
+    return { result }
+  }
+  async function respond(name: string, response: Scripted) {
+    pending.get(name)!(response)
+    await clock.step(0)
+  }
+  /** Makes the cache miss version 10, for a read that then ends. */
+  async function miss(target = '?resourceVersion=0') {
+    const controller = new AbortController()
+    await write(10)
+    await read('missed', { target, signal: controller.signal })
+    await respond('missed', MISS)
+    controller.abort()
+    await clock.step(0)
+  }
+  /** After a miss, starts the lists `a`, `b`, `c` and `d`, with the pins 11 to 14. */
+  async function lineUp() {
+    await miss()
+    for (const [index, name] of ['a', 'b', 'c', 'd'].entries()) {
+      await write(11 + index)
+      await read(name)
+    }
+  }
+  return { clock, warn, session, kube, write, read, respond, miss, lineUp, atServer: () => [...pending.keys()] }
+}
+
+describe.each(['fetch', 'KubeClient'] as const)('through %s', (client) => {
+  it('sends every list before the first miss', async () => {
+    const { write, read, atServer } = start(client)
+    await write(10)
+    await read('a')
+    await read('b')
+    expect(atServer()).toEqual(['a', 'b'])
+  })
+
+  it('gives the place to one list at a time, in order', async () => {
+    const { lineUp, respond, atServer, clock } = start(client)
+    await lineUp()
+    expect(atServer()).toEqual(['a'])
+    await respond('a', MISS)
+    await clock.step(1000)
+    for (const name of ['b', 'c', 'd', 'a']) {
+      expect(atServer()).toEqual([name])
+      await respond(name, MISS)
+    }
+  })
+
+  it('releases the lists whose pins are at most the version of a response', async () => {
+    const { lineUp, respond, atServer } = start(client)
+    await lineUp()
+    await respond('a', configMapList('13'))
+    expect(atServer()).toEqual(['b', 'c'])
+  })
+
+  it('ends the wait of an aborted list at once, and sends nothing for it', async () => {
+    const { lineUp, read, respond, atServer, session, clock } = start(client)
+    await lineUp()
+    const controller = new AbortController()
+    const { result } = await read('aborted', { signal: controller.signal })
+    const onEnd = vi.fn()
+    session.on('end', onEnd)
+    controller.abort(new Error('Superseded'))
+    expect(await result).toBe(controller.signal.reason)
+    await clock.step(0)
+    expect(onEnd).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ result: 'aborted', attempts: 0 }))
+    await respond('a', configMapList('14'))
+    expect(atServer()).toEqual(['b', 'c', 'd'])
+  })
+})
+
+it("forms a line after a get's miss", async () => {
+  const { miss, read, atServer } = start()
+  await miss('/a?resourceVersion=0')
+  await read('a')
+  await read('b')
+  expect(atServer()).toEqual(['a'])
+})
+
+it.each([
+  ["a 504 for the caller's own version", '?resourceVersion=99', MISS],
+  [
+    "an initializing cache's 429",
+    '?resourceVersion=0',
+    { ...MISS, status: 429, body: { kind: 'Status', message: 'storage is (re)initializing' } },
+  ],
+])('forms no line after %s', async (_, target, response) => {
+  const { write, read, respond, atServer } = start()
+  await write(10)
+  await read('failed', { target })
+  await respond('failed', response)
+  await read('a')
+  await read('b')
+  expect(atServer()).toEqual(['a', 'b'])
+})
+
+it("forms no line with fallback: 'error'", async () => {
+  const { lineUp, atServer } = start('fetch', { fallback: 'error' })
+  await lineUp()
+  expect(atServer()).toEqual(['a', 'b', 'c', 'd'])
+})
+
+it.each([
+  ['a get', '/a?resourceVersion=0'],
+  ['a watch', '?watch=1&resourceVersion=0&sendInitialEvents=true'],
+  ['a later page', '?continue=token'],
+  ['a consistent list', '?limit=5'],
+  ["a list at the caller's version", '?resourceVersion=99'],
+])('%s does not wait in line', async (_, target) => {
+  const { lineUp, read, atServer } = start()
+  await lineUp()
+  await read('other', { target })
+  expect(atServer()).toEqual(['a', 'other'])
+})
+
+it('a 200 without a version counts as its own pin', async () => {
+  const { miss, read, respond, atServer } = start()
+  await miss()
+  for (const name of ['a', 'b', 'c']) await read(name)
+  await respond('a', { body: { items: [] } })
+  expect(atServer()).toHaveLength(2)
+})
+
+it('a version from a list that etcd may have served releases no list', async () => {
+  const { lineUp, read, respond, atServer } = start()
+  await lineUp()
+  await read('plain', { target: '?limit=5' })
+  await respond('plain', configMapList('20'))
+  expect(atServer()).toEqual(['a'])
+})
+
+it('needs no place for a served version, until the next miss', async () => {
+  const { miss, read, respond, atServer } = start()
+  await miss()
+  await read('first')
+  await respond('first', configMapList('10'))
+  await read('a')
+  await read('b')
+  expect(atServer()).toEqual(['a', 'b'])
+  await respond('a', MISS)
+  await read('c')
+  await read('d')
+  expect(atServer()).toEqual(['b', 'c'])
+})
+
+it('releases the lists that have lost their pins at clear(), when the place is free', async () => {
+  const { lineUp, respond, session, atServer } = start()
+  await lineUp()
+  session.clear()
+  await respond('a', MISS)
+  expect(atServer()).toEqual(['b', 'c', 'd'])
+})
+
+it.each([
+  ['a 429', ['b'], { status: 429, headers: { 'retry-after': '1' } }],
+  ['a 403', ['b', 'c', 'd'], { status: 403 }],
+  ['a 502', ['b', 'c', 'd'], { status: 502 }],
+  ['a network error', ['b', 'c', 'd'], { broken: true }],
+])('after %s for the list ahead, the server gets %j', async (_, expected, response) => {
+  const { lineUp, respond, atServer } = start()
+  await lineUp()
+  await respond('a', response)
+  expect(atServer()).toEqual(expected)
+})
+
+it('passes the place on if its list is aborted', async () => {
+  const { miss, read, atServer, clock } = start()
+  const controller = new AbortController()
+  await miss()
+  await read('a', { signal: controller.signal })
+  await read('b')
+  await read('c')
+  controller.abort()
+  await clock.step(0)
+  expect(atServer()).toEqual(['b'])
+})
+
+it('passes the place on after four seconds, and ends ten seconds after the miss', async () => {
+  const { lineUp, atServer, clock } = start()
+  await lineUp()
+  for (const [ms, count] of [
+    [3999, 1],
+    [1, 2],
+    [5999, 3],
+    [1, 4],
+  ] as const) {
+    await clock.step(ms)
+    expect(atServer()).toHaveLength(count)
+  }
+})
+
+it('reports the time in line', async () => {
+  const { miss, read, respond, session, clock } = start()
+  await miss()
+  await read('a')
+  const onWait = vi.fn()
+  const before = session.stats().waitedMs
+  session.on('wait', onWait)
+  await read('b')
+  await clock.step(2500)
+  await respond('a', configMapList('10'))
+  expect(onWait).toHaveBeenCalledExactlyOnceWith(expect.objectContaining({ reason: 'behind', delayMs: 0, attempt: 1 }))
+  expect(session.stats().waitedMs - before).toBe(2500)
+})
+
+it('names the wait in the debug log', async () => {
+  const { lineUp, session } = start()
+  const log = vi.fn()
+  attachDebugLog(session, log)
+  await lineUp()
+  expect(log).toHaveBeenLastCalledWith(expect.stringContaining('waiting for another list: the watch cache'))
+})
+
+it('warns if a list times out in line', async () => {
+  const { lineUp, read, warn } = start()
+  await lineUp()
+  const controller = new AbortController()
+  const { result } = await read('short', { signal: controller.signal })
+  controller.abort(new DOMException('Ended', 'TimeoutError'))
+  await result
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('Give it a timeout that outlasts the lag'))
+})
+
+it('close() ends the lists in line, and leaves no timer', async () => {
+  const { lineUp, read, kube, clock } = start('KubeClient')
+  await lineUp()
+  const { result } = await read('last')
+  await kube.close()
+  expect(await result).toMatchObject({ code: 'ERR_CLIENT_CLOSED' })
+  await clock.step(0)
+  expect(clock.pendingTimers).toBe(0)
+})
+
+describe('under a frozen cache', () => {
+  /** Starts twenty lists after the first miss. Resolves to the time from each one's start to its consistent read. */
+  async function dropTimes({ startMs = 3500, writes = true, ...options }) {
+    const { clock, maps, session, timed } = await startLagging(3_600_000, { session: RECOMMENDED })
+    const droppedAt = new Map<unknown, number>()
+    const begin = clock.now()
+    session.on('unpin', ({ request }) =>
+      droppedAt.set(request.query.get('labelSelector'), clock.now() - begin - startMs),
+    )
+    const list = (labelSelector: string, options = {}) =>
+      maps.list({ resourceVersion: '0', labelSelector, ...options }).all()
+    const users = Array.from({ length: 20 }, async (_, index) => {
+      await delay(clock, startMs)
+      if (writes) await maps.create(GENERATED)
+      await list(`user=${index}`, options)
+      return droppedAt.get(`user=${index}`)!
+    })
+    const first = maps.create(GENERATED).then(() => list('first'))
+    const { value } = await timed(Promise.all([Promise.all(users), first]))
+    return value![0]
+  }
+
+  it.each([
+    ['maxWaitMs', {}, 27_000, 33_000],
+    ['a timeout', { timeoutMs: 20_000 }, 11_000, 15_000],
+    ['an overdue pin', { startMs: 20_000, writes: false }, 13_000, 17_000],
+  ])('every list drops its pin in time for %s', async (_, options, earliestMs, latestMs) => {
+    const times = await dropTimes(options)
+    expect(Math.min(...times)).toBeGreaterThanOrEqual(earliestMs)
+    expect(Math.max(...times)).toBeLessThanOrEqual(latestMs)
+  })
+})
