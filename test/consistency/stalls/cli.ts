@@ -3,7 +3,7 @@
 // `--resilient` gives the sessions `resilient: true`. `--steady-lag` adds long lags and another writer, to cause 429s.
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer, defaultPort } from '../../support/real-server/real-server.ts'
-import { playCrowd } from './crowd.ts'
+import { playCrowd, playLateCrowd } from './crowd.ts'
 import { GATE_429 } from './gate.ts'
 import { describe, isLost, isSlow, violationsOf } from './judge.ts'
 import { type Pair, play } from './play.ts'
@@ -75,7 +75,8 @@ async function playSeed(seed: number): Promise<{ pairs: Pair[]; ofCrowd: string[
   const server = real ? await realServer(program, replicas) : mockServer(program)
   try {
     const pairs = await server.run(play(program, server, `seed-${seed}`))
-    return { pairs, ofCrowd: await server.run(playCrowd(program, server, seed)) }
+    const ofCrowd = await server.run(playCrowd(program, server, seed))
+    return { pairs, ofCrowd: [...ofCrowd, ...(await server.run(playLateCrowd(program, server, seed)))] }
   } finally {
     await server.close()
   }

@@ -1,6 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { CacheObserver } from '../../../packages/client/src/session/pin/cache-observer.ts'
-import { playCrowd } from './crowd.ts'
+import { ListLine } from '../../../packages/client/src/session/pin/list-line.ts'
+import { playCrowd, playLateCrowd } from './crowd.ts'
 import { violationsOf } from './judge.ts'
 import { playOnMock } from './play.ts'
 import { type Program, programOf, resilientProgramOf, withSteadyLag } from './program.ts'
@@ -8,15 +9,26 @@ import { mockServer } from './servers.ts'
 
 vi.setConfig({ testTimeout: 120_000 })
 
-function crowdOnMock(program: Program, seed: number) {
+function crowdOnMock(program: Program, seed: number, play = playCrowd) {
   const server = mockServer(program)
   onTestFinished(() => server.close())
-  return server.run(playCrowd(program, server, seed))
+  return server.run(play(program, server, seed))
 }
 
 it.each([0, 1, 2, 3, 4, 9, 14, 19, 24])('overlapping reads outlast a stall with seed %d', async (seed) => {
   expect(await crowdOnMock(programOf(seed), seed)).toEqual([])
   expect(await crowdOnMock(resilientProgramOf(seed), seed)).toEqual([])
+})
+
+it.each([4, 9, 14, 19, 24, 34, 59])('lists that start after a 504 wait in the client with seed %d', async (seed) => {
+  expect(await crowdOnMock(programOf(seed), seed, playLateCrowd)).toEqual([])
+  expect(await crowdOnMock(resilientProgramOf(seed), seed, playLateCrowd)).toEqual([])
+})
+
+it('the checker finds that lists wait at the server without the line', async () => {
+  using _ = vi.spyOn(ListLine.prototype, 'enter').mockReturnValue()
+  const violations = await crowdOnMock(resilientProgramOf(4), 4, playLateCrowd)
+  expect(violations).toEqual([expect.stringContaining('lists waited at the server at once')])
 })
 
 it.each([4, 9])('the recommended session waits out a steady lag with seed %d', async (seed) => {
