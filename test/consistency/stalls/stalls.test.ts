@@ -2,7 +2,6 @@ import { expect, it, onTestFinished, vi } from 'vitest'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { withResourceVersion } from '../../../packages/client/src/protocol/request-path.ts'
 import { CacheObserver } from '../../../packages/client/src/session/pin/cache-observer.ts'
-import { AvailabilityObserver } from '../../../packages/client/src/session/request/availability-observer.ts'
 import { Call } from '../../../packages/client/src/session/request/call.ts'
 import { ReadCall } from '../../../packages/client/src/session/request/read/read-call.ts'
 import { ConsistentRetry } from '../../../packages/client/src/session/request/read/consistent-retry.ts'
@@ -99,16 +98,15 @@ it('the checker finds that a create was held for too long', { timeout: 60_000 },
   expect(violationsOf(pairs)).toContainEqual(expect.stringContaining('a create took longer'))
 })
 
-it('the checker finds that a lagging cache fails a write if only gets probe the server', async () => {
-  const { observeProbe } = AvailabilityObserver.prototype
-  using _ = vi.spyOn(AvailabilityObserver.prototype, 'observeProbe').mockImplementation(function (
-    this: AvailabilityObserver,
-    scope,
-  ) {
-    const record = observeProbe.call(this, scope)
-    return (result, isFromList) => void (isFromList || record(result))
-  })
-  const violations = violationsOf(await playOnMock(resilientProgramOf(34)))
+it('the checker finds that a lagging cache fails a write if the session may not list its probe', async () => {
+  const program = resilientProgramOf(34)
+  const server = mockServer(program)
+  onTestFinished(() => server.close())
+  const fetch: typeof server.fetch = async (input, init) =>
+    (input instanceof Request ? input.url : String(input)).includes('Match=Exact')
+      ? new Response(null, { status: 403 })
+      : server.fetch!(input, init)
+  const violations = violationsOf(await server.run(play(program, { ...server, fetch }, 'mock')))
   expect(violations).toContainEqual(expect.stringContaining('a write failed although a plain one succeeded'))
 }, 60_000)
 
@@ -117,7 +115,7 @@ it.each([0, 1])('reads outlast a steady lag with seed %d', { timeout: 60_000 }, 
   expect(violationsOf(await playOnMock(withSteadyLag(programOf(seed), seed)))).toEqual([])
 })
 
-it.each([2, 3])('resilient calls outlast a steady lag with seed %d', { timeout: 60_000 }, async (seed) => {
+it.each([2, 3, 11])('resilient calls outlast a steady lag with seed %d', { timeout: 60_000 }, async (seed) => {
   expect(violationsOf(await playOnMock(withSteadyLag(resilientProgramOf(seed), seed)))).toEqual([])
 })
 

@@ -12,6 +12,7 @@ const EXACT = 'resourceVersion=1&resourceVersionMatch=Exact&fieldSelector=metada
 async function holdWrite(response: Scripted, url = LIST, init: RequestInit = write) {
   const respond = ({ pathname, searchParams }: URL): Scripted => {
     if (searchParams.has('resourceVersionMatch')) return response
+    if (searchParams.has('timeout')) return { status: 504, body: { kind: 'Status', reason: 'Timeout' } }
     return pathname.endsWith('/configmaps') ? configMap('new', '7') : HANGS
   }
   const context = setup(
@@ -48,6 +49,14 @@ describe('the list that follows a silent probe', () => {
     await clock.step(10_000)
     expect(sentAt(/^POST/)).toEqual([])
     expect(sentAt(/Exact/)).toEqual([1750])
+  })
+
+  it('releases the write even if another request has failed since the list was sent', async () => {
+    const { clock, fetch, sentAt } = await holdWrite({ ...EXPIRED, after: 100 })
+    await clock.step(300)
+    void fetch(`${LIST}?timeout=500ms`, { freshRead: { maxWaitMs: 0 } })
+    await clock.step(700)
+    expect(sentAt(/^POST/)).toEqual([1850])
   })
 
   it('is sent once for each probe while the server is silent', async () => {

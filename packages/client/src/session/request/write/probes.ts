@@ -47,7 +47,10 @@ export class Probes<A extends Answered> {
     this.#ended = ended
   }
 
-  /** Sends a probe. Resolves to the next result of any pending probe, or to a network error if all stay silent. */
+  /**
+   * Sends a probe. Resolves to the next result of any pending probe, or to a list's response from storage. If all stay
+   * silent, it resolves to a network error.
+   */
   async probe(scope: Doubt, signal: AbortSignal): Promise<AttemptResponse<A>> {
     const { exchange, settings } = this.#write
     const record = this.#observer.observeProbe(scope)
@@ -59,8 +62,11 @@ export class Probes<A extends Answered> {
       record(result)
       return result
     })
-    const first = Promise.race(this.#pending.add(probe))
-    const cancelList = startTimer(settings.clock, () => void this.#list(scope), LIST_AFTER_MS)
+    let cancelList: (() => void) | undefined
+    const proof = new Promise<AttemptResponse<A>>((resolve) => {
+      cancelList = startTimer(settings.clock, () => void this.#list(scope, resolve), LIST_AFTER_MS)
+    })
+    const first = Promise.race([...this.#pending.add(probe), proof])
     const limits = { signal, timeoutMs: PROBE_INTERVAL_MS }
     const result = await withDeadline(settings.clock, limits, (limited) => abortable(first, limited))
       .catch(() => signal.throwIfAborted())
@@ -75,16 +81,20 @@ export class Probes<A extends Answered> {
     return this.#get(this.#urlOf(this.#collection.slice(0, start) + READINESS_PATH), PROBE_INTERVAL_MS)
   }
 
-  async #list(scope: Doubt): Promise<void> {
+  async #list(scope: Doubt, onProof: (result: AttemptResponse<A>) => void): Promise<void> {
     if (!this.#mayList) return
     const record = this.#observer.observeProbe(scope)
     // A collection delete's own selector and page must not apply.
     const url = this.#urlOf(this.#collection).replace(/([?&])(continue|fieldSelector)=[^&]*/g, '$1')
     const exact = withResourceVersion(url, FIRST_VERSION, 'Exact')
     const result = await this.#get(`${exact}&fieldSelector=metadata.name%3D${PROBE_NAME}`, PROBE_INTERVAL_MS)
-    if (isFirstVersionFromStorage(result)) record(result, true)
-    // The caller may lack `list`, and repeated 403s would flood the audit log.
-    else if (result.status > 0) this.#mayList = false
+    if (isFirstVersionFromStorage(result)) {
+      record(result, true)
+      onProof(result)
+    } else if (result.status > 0) {
+      // The caller may lack `list`, and repeated 403s would flood the audit log.
+      this.#mayList = false
+    }
   }
 
   /** Keeps the write's query, because a gateway may route by it. */
