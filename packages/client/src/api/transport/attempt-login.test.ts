@@ -124,6 +124,16 @@ describe('a slow login', () => {
     expect(durations).toEqual([0, 8000])
   })
 
+  it('is not joined by a later read that has a login of its own', async () => {
+    const kube = clientWith({ share: true })
+    const begun = hangNextLogin()
+    poll(kube).catch(() => {})
+    await begun
+    await clock.step(5000)
+    await poll(kube)
+    expect(tokensOf(server)).toEqual(['2'])
+  })
+
   it('keeps reads and writes in the order of their calls', async () => {
     const kube = clientWith()
     const methods: string[] = []

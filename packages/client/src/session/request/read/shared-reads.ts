@@ -100,6 +100,9 @@ function canJoin(leader: Read<Answered>, call: Read<Answered>): boolean {
   const sentAt = leader.inFlight?.baseline.sentAt
   // Do not join a slow request, which may be hanging on a dead connection.
   if (sentAt && elapsedMs(sentAt, instantNow(leader.settings.clock)) >= MAYBE_STUCK_MS) return false
+  // A `token` function may hang for one call only.
+  const hasOwnLogin = leader.exchange.loginBeforeSend && leader.exchange.customTransport
+  if (hasOwnLogin && !sentAt && leader.time.elapsedMs >= MAYBE_STUCK_MS) return false
   // Do not join a leader that retries at the version from an earlier 429. It may miss writes made since then.
   if (leader.consistentRetry.named !== call.consistentRetry.named) return false
   // Do not join while the leader's abandoned attempt can still win. Its pin may be too old for this caller.
