@@ -6,6 +6,8 @@ import { describeFailure, etcdLists } from './measure.ts'
 const USERS = 20
 const POLL_INTERVAL_MS = 5000
 const STALL_MS = 25_000
+/** From Kubernetes 1.38, a get without a version would wait for the frozen cache, and not only for a seat. */
+const OTHER_GET = '/api/v1/namespaces/default?resourceVersion=0'
 const GET_INTERVAL_MS = 500
 const SLOW_GET_SECONDS = 1
 
@@ -28,7 +30,7 @@ export async function measurePollers(server: RealServer, client: Client): Promis
   await server.control('freeze', {})
   const [polls, gets] = await Promise.all([
     duringStall(POLL_INTERVAL_MS / USERS, (index) => poll(client, `poll-${index}`)),
-    duringStall(GET_INTERVAL_MS, () => timed(other.get('/api/v1/namespaces/default'))),
+    duringStall(GET_INTERVAL_MS, () => timed(other.get(OTHER_GET))),
     sleep(STALL_MS).then(() => server.control('thaw', {})),
   ])
   const writes = polls.map(({ write }) => write)
