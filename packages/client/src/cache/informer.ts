@@ -377,7 +377,13 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   #describe(): string {
     if (!this.running) return ' (call start() first)'
     if (this.#connection.lastFailure) return ''
-    return this.#synced ? ` (it is at ${this.#store.resourceVersion})` : ' (still loading)'
+    if (this.#synced) return ` (it is at ${this.#store.resourceVersion})`
+    return this.#loginProblem ? ` (still loading). ${this.#loginProblem}` : ' (still loading)'
+  }
+
+  get #loginProblem(): string | undefined {
+    const login = findTransport(this.resource.client)?.link.pendingLogin
+    return login && `${login} has not finished; complete the login`
   }
 
   #notifyObservers(): void {
@@ -455,10 +461,9 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
   #warnOfWatchListTimeout(): void {
     if (internalsOf(this).isInternal) return
     const { client, apiVersion, name } = this.resource
-    const login = findTransport(client)?.link.pendingLogin
-    const explanation = login
-      ? `${login} has not finished; complete the login`
-      : 'A proxy may drop bookmarks or buffer watches, or the server may have queued the load. ' +
+    const explanation =
+      this.#loginProblem ??
+      'A proxy may drop bookmarks or buffer watches, or the server may have queued the load. ' +
         'To list at once, pass watchList: false'
     warnOnce(
       client.session,

@@ -255,6 +255,13 @@ describe('a pending login is named', () => {
     expect((await messagesAfterTimeout([sent]))[0]).not.toContain('has not finished')
   })
 
+  it('by the timeout of whenSynced', async () => {
+    const informer = new Informer(waitingPlugin().open().resource('v1', 'nodes')).start()
+    const [message] = await messagesAfterTimeout([informer.whenSynced(limit)])
+    informer.stop()
+    expect(message).toContain(PLUGIN)
+  })
+
   it("by an informer's warning, instead of a proxy", async () => {
     const informer = new Informer(waitingPlugin().open().resource('v1', 'nodes')).start()
     await vi.advanceTimersByTimeAsync(60_000)
