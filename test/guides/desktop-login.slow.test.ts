@@ -48,7 +48,26 @@ test('offers to sign in after a failed login, and then loads the view', async ()
   expect(offerSignIn).toHaveBeenCalledOnce()
 })
 
-test('connects again when the context changes, also after a half-written kubeconfig', async () => {
+test('runs a failing plugin once', async () => {
+  allowWarning('exit code 1')
+  const runs = temporaryFile('runs', '')
+  const { offerSignIn } = await startRecipe(
+    printToken(`fs.appendFileSync(${JSON.stringify(runs)}, '.') || process.exit(1)`),
+  )
+  await expect.poll(() => offerSignIn).toHaveBeenCalled()
+  expect(readFileSync(runs, 'utf8')).toBe('.')
+})
+
+test('connects again when the context changes', async () => {
+  const { show, kubeconfig, poll } = await startRecipe(printToken("'t'"))
+  await expect.poll(() => show).toHaveBeenCalledWith(LOADED)
+  show.mockClear()
+  writeFileSync(kubeconfig, readFileSync(kubeconfig, 'utf8').replace('"user":"u"', '"user":"u","namespace":"other"'))
+  poll()
+  await expect.poll(() => show).toHaveBeenCalledWith(LOADED)
+})
+
+test('shows the view again after a half-written kubeconfig', async () => {
   const { show, kubeconfig, poll } = await startRecipe(printToken("'t'"))
   await expect.poll(() => show).toHaveBeenCalledWith(LOADED)
   const config = readFileSync(kubeconfig, 'utf8')
@@ -56,7 +75,7 @@ test('connects again when the context changes, also after a half-written kubecon
   poll()
   expect(show).toHaveBeenLastCalledWith({ error: expect.objectContaining({ code: 'ERR_KUBECONFIG_INVALID' }) })
   show.mockClear()
-  writeFileSync(kubeconfig, config.replace('"user":"u"', '"user":"u","namespace":"other"'))
+  writeFileSync(kubeconfig, config)
   poll()
   await expect.poll(() => show).toHaveBeenCalledWith(LOADED)
 })
