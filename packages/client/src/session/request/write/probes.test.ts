@@ -43,12 +43,20 @@ describe('the list that follows a silent probe', () => {
     ["a gateway's 410", { status: 410, body: 'Gone' }],
     ['a 403', { status: 403, body: { kind: 'Status', reason: 'Forbidden' } }],
     ['a 404', { status: 404, body: { kind: 'Status', details: { name: 'freshread-probe' } } }],
-    ['a 429', { status: 429, headers: { 'retry-after': '8' } }],
   ])('proves nothing with %s, and is not sent again', async (_, response) => {
     const { clock, sentAt } = await holdWrite(response)
     await clock.step(10_000)
     expect(sentAt(/^POST/)).toEqual([])
     expect(sentAt(/Exact/)).toEqual([1750])
+  })
+
+  it.each([
+    ['a 503', { status: 503 }, [1750, 3750, 5750, 7750]],
+    ['a 429, once its Retry-After has passed', { status: 429, headers: { 'retry-after': '3' } }, [1750, 5750]],
+  ])('is sent again after %s', async (_, response, expected) => {
+    const { clock, sentAt } = await holdWrite(response)
+    await clock.step(7000)
+    expect(sentAt(/Exact/)).toEqual(expected)
   })
 
   it('releases the write even if another request has failed since the list was sent', async () => {

@@ -36,7 +36,8 @@ export class Probes<A extends Answered> {
   readonly #url: string
   readonly #ended: AbortSignal
   readonly #pending = new Set<Promise<AttemptResponse<A>>>()
-  #mayList = true
+  /** No list is sent before this time. */
+  #nextListAt = -Infinity
 
   /** @param ended cancels every request */
   constructor(write: AttemptInput<A>, observer: AvailabilityObserver, collection: string, ended: AbortSignal) {
@@ -82,7 +83,8 @@ export class Probes<A extends Answered> {
   }
 
   async #list(scope: Doubt, onProof: (result: AttemptResponse<A>) => void): Promise<void> {
-    if (!this.#mayList) return
+    const { time } = this.#write
+    if (time.now < this.#nextListAt) return
     const record = this.#observer.observeProbe(scope)
     // A collection delete's own selector and page must not apply.
     const url = this.#urlOf(this.#collection).replace(/([?&])(continue|fieldSelector)=[^&]*/g, '$1')
@@ -90,11 +92,11 @@ export class Probes<A extends Answered> {
     const result = await this.#get(`${exact}&fieldSelector=metadata.name%3D${PROBE_NAME}`, PROBE_INTERVAL_MS)
     if (isFirstVersionFromStorage(result)) {
       record(result, true)
-      onProof(result)
-    } else if (result.status > 0) {
-      // The caller may lack `list`, and repeated 403s would flood the audit log.
-      this.#mayList = false
+      return onProof(result)
     }
+    // Stop after a refusal. The caller may lack `list`, and repeated 403s would flood the audit log.
+    const { transience, retryAfterMs = 0 } = result.facts
+    this.#nextListAt = result.status > 0 && transience === 'none' ? Infinity : time.now + retryAfterMs
   }
 
   /** Keeps the write's query, because a gateway may route by it. */
