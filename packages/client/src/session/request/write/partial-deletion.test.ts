@@ -76,6 +76,7 @@ it.each([
 it.each([
   ["a lagging cache's 429", '?limit=2', 1, LAG],
   ["a lagging cache's 429", '?limit=2&continue=token', 2, LAG],
+  ["a lagging cache's 429", '?limit=2&dryRun=All', 2, LAG],
   ["throttling's 429", '?limit=2', 2, THROTTLED],
 ])('after %s, a collection delete with %s has %i attempts', async (_, query, attempts, failure) => {
   const { fetch, clock, queries } = setup([failure, { body: {} }])

@@ -151,7 +151,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
 
   override describeFailure(failed: Attempt<A>, earlier: number): RequestState {
     const { idempotent } = this.settings
-    const replayable = this.exchange.replayable && (!!idempotent || !hidesEffect(this.request, failed))
+    const replayable = this.exchange.replayable && (!!idempotent || !hidesEffect(this, failed))
     return { ...super.describeFailure(failed, earlier), replayable, idempotent, refusal: refusalOf(this, failed) }
   }
 
@@ -173,7 +173,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
     // Outside Kubernetes, HTTP's rule applies: another library may repeat a PUT or a DELETE.
     const mayRepeat =
       this.settings.idempotent ?? (this.isApplicationRoute && /^(PUT|DELETE)$/i.test(this.exchange.method))
-    if (isInDoubt && !mayRepeat && !isResumableDeletion(request, doubtful)) this.exchange.onUnrepeatable?.()
+    if (isInDoubt && !mayRepeat && !isResumableDeletion(this, doubtful)) this.exchange.onUnrepeatable?.()
   }
 
   /** Passes the write to the version tracker, from which later reads get their pins. */

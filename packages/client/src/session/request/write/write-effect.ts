@@ -12,6 +12,7 @@ import { wasUnsent } from '../../../retry/unsent.ts'
 import type { Answered } from '../../exchange.ts'
 import { waitsForAdmission } from '../../options.ts'
 import type { Attempt, AttemptInput } from '../attempt.ts'
+import { isDryRun } from './dry-run.ts'
 
 export function refusalOf(
   { request, settings }: AttemptInput<Answered>,
@@ -34,16 +35,18 @@ export function refusalOf(
  * Weaker signs of a second request, such as an earlier 5xx, are ignored. Concurrent writes produce those signs whenever
  * a server is starting or overloaded.
  */
-export function hidesEffect(request: RequestInfo, failed: Attempt<Answered>): boolean {
+export function hidesEffect(write: AttemptInput<Answered>, failed: Attempt<Answered>): boolean {
+  const { request } = write
   const { status, facts, repeat } = failed
   if (repeat === 'redirect' || (repeat === 'lost-response' && status !== 0 && !facts.isThrottled)) return true
   // Retrying a partly applied collection delete that has a `limit` would delete more objects than the limit.
-  return isPartialDeletion(request, failed) && Number(request.query.get('limit')) > 0 && !request.query.get('continue')
+  const isLimited = Number(request.query.get('limit')) > 0 && !request.query.get('continue')
+  return isLimited && isPartialDeletion(request, failed) && !isDryRun(write)
 }
 
 /** Whether a 429 has interrupted a deletion that is safe to repeat, although it may have stored some steps. */
-export function isResumableDeletion(request: RequestInfo, failed: Attempt<Answered>): boolean {
-  return failed.status === 429 && isPartialDeletion(request, failed) && !hidesEffect(request, failed)
+export function isResumableDeletion(write: AttemptInput<Answered>, failed: Attempt<Answered>): boolean {
+  return failed.status === 429 && isPartialDeletion(write.request, failed) && !hidesEffect(write, failed)
 }
 
 export function hadNoEffect(request: RequestInfo, attempt: Attempt<Answered>): boolean {
