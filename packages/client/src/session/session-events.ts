@@ -11,8 +11,8 @@ export interface RequestEvent {
    * The parsed request. All events of one call have the same object, so you can use it to correlate them. That also
    * holds for a request that a wait or an informer retries.
    *
-   * A `wait` event can occur without an earlier `try`: for discovery, for an exec handshake, and for a write that
-   * `resilient` holds back.
+   * A `wait` event can occur without an earlier `try`: for discovery, for an exec handshake, and for a write or a list
+   * that waits in the client before it is sent.
    */
   readonly request: RequestInfo
   /** The number of the attempt, from 1. */

@@ -164,6 +164,30 @@ it.each([
   expect(atServer()).toEqual(['a', 'other'])
 })
 
+it('under a steady lag, a list takes at most one more attempt than the lag', async () => {
+  const { clock, maps, timed } = await startLagging(18_000, { session: RECOMMENDED })
+  const users = Array.from({ length: 20 }, async (_, index) => {
+    await delay(clock, index * 2000)
+    await maps.create(GENERATED)
+    const startedAt = clock.now()
+    await maps.list({ resourceVersion: '0' }).all()
+    return clock.now() - startedAt
+  })
+  const { value } = await timed(Promise.all(users))
+  expect(Math.max(...value!)).toBeLessThanOrEqual(22_000)
+})
+
+it('keeps a shared list in line if its first caller aborts', async () => {
+  const { lineUp, read, atServer, clock } = start('KubeClient', { ...RECOMMENDED, share: true })
+  await lineUp()
+  const controller = new AbortController()
+  await read('shared', { signal: controller.signal })
+  await read('shared')
+  controller.abort()
+  await clock.step(0)
+  expect(atServer()).toEqual(['a'])
+})
+
 it('a 200 without a version counts as its own pin', async () => {
   const { miss, read, respond, atServer } = start()
   await miss()
@@ -306,7 +330,7 @@ describe('under a frozen cache', () => {
 
   it.each([
     ['maxWaitMs', {}, 27_000, 33_000],
-    ['a timeout', { timeoutMs: 20_000 }, 11_000, 15_000],
+    ['a timeout', { timeoutMs: 20_000 }, 11_000, 13_000],
     ['an overdue pin', { startMs: 20_000, writes: false }, 13_000, 17_000],
   ])('every list drops its pin in time for %s', async (_, options, earliestMs, latestMs) => {
     const times = await dropTimes(options)

@@ -34,7 +34,7 @@ export function nextWaitingPin(pin: Pin, observation: Observation, situation: Si
 export function spareMs(situation: Pick<Situation, 'cache' | 'budget' | 'elapsedMs'>): number {
   const { cache, budget, elapsedMs } = situation
   if (cache.rejectsPins) return 0
-  const lastStartMs = Math.min(budget.maxWaitMs - SERVER_WAIT_MS, budget.timeoutMs - 2 * STALLED_ATTEMPT_MS)
+  const lastStartMs = Math.min(budget.maxWaitMs, budget.timeoutMs - 2 * STALLED_ATTEMPT_MS) - SERVER_WAIT_MS
   return Math.min(lastStartMs - elapsedMs, overdueMsOf(situation) - cache.missedForMs)
 }
 
