@@ -13,7 +13,7 @@ import { CLIENT_RULES, type KubeClientOptions } from '../api/kube-client.ts'
 import { closedError } from '../api/transport/lifetime.ts'
 import { NODE_TRANSPORT, type NodeTransport } from '../api/transport/server-link.ts'
 import { type WebSocketLike, withHandshakeSignal } from '../api/transport/websocket/websocket.ts'
-import { type Clock, systemClock } from '../lib/clock.ts'
+import { type Clock, monotonicNow, systemClock } from '../lib/clock.ts'
 import { codedError } from '../lib/coded-error.ts'
 import { onAbort } from '../lib/signal.ts'
 import { checkOption } from '../lib/validate.ts'
@@ -106,8 +106,8 @@ class AuthenticatedClient {
   #clients: { certificate?: HttpClient; plain?: HttpClient } = {}
   readonly #sockets = new OpenSockets()
   readonly #closed = new AbortController()
-  /** The number of requests that are waiting for credentials. */
-  #waitingCount = 0
+  /** The requests that are waiting for credentials, oldest first. */
+  readonly #waiting = new Set<{ readonly since: number }>()
   /** When a 401 last caused a reconnect. It uses `process.uptime()`, because the session's clock could be frozen. */
   #reconnectedAt = -Infinity
 
@@ -116,8 +116,10 @@ class AuthenticatedClient {
     this.#clock = clock
   }
 
-  pendingLogin(): string | undefined {
-    return this.#waitingCount > 0 ? (this.#source.describeLogin?.() ?? "The KubeConfig's authenticator") : undefined
+  pendingLogin(minMs = 0): string | undefined {
+    const [oldest] = this.#waiting
+    if (!oldest || monotonicNow(this.#clock) - oldest.since < minMs) return undefined
+    return this.#source.describeLogin?.() ?? "The KubeConfig's authenticator"
   }
 
   async login(headers: TransportRequest['headers'], signal: AbortSignal | undefined): Promise<HttpTransport['send']> {
@@ -206,12 +208,13 @@ class AuthenticatedClient {
   }
 
   async #load(signal: AbortSignal | undefined): Promise<Credentials> {
-    const removeAbortListener = onAbort(signal, () => mentionLogin(signal?.reason, this))
-    this.#waitingCount++
+    const removeAbortListener = onAbort(signal, () => mentionLogin(signal?.reason, this.pendingLogin()))
+    const entry = { since: monotonicNow(this.#clock) }
+    this.#waiting.add(entry)
     try {
       return await this.#source.load(signal, this.#closed.signal)
     } finally {
-      this.#waitingCount--
+      this.#waiting.delete(entry)
       removeAbortListener()
     }
   }

@@ -28,7 +28,7 @@ export interface ServerOptions {
   /** The CA certificates of `server`, as PEM. Default: those of the runtime and the operating system. */
   readonly ca?: string | Uint8Array | undefined
   /**
-   * A bearer token for `server`, or a function that returns a token for each request. If the server has just rejected
+   * A bearer token for `server`, or a function that returns a token for each attempt. If the server has just rejected
    * the returned token with a 401, the client calls the function again with `refresh: true`.
    */
   readonly token?: string | TokenProvider | undefined

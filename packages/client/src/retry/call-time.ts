@@ -102,13 +102,26 @@ export class CallTime {
     return true
   }
 
-  /** Excludes a login, or a wait before the first attempt, from every limit but the caller's timeout. */
+  /** Excludes a wait before the first attempt from every limit but the caller's timeout. */
   postponeStart(ms: number): void {
+    this.#postpone(ms, (budget) => budget)
+  }
+
+  /** Excludes a login likewise, but keeps retries within the timeout, so that the caller gets the last response. */
+  excludeLogin(ms: number): void {
+    this.#postpone(ms, (budget) => {
+      const fit = (limitMs: number): number =>
+        Math.max(limitMs - ms, Math.min(limitMs, USABLE_TIMEOUT * budget.timeoutMs))
+      return { ...budget, maxWaitMs: fit(budget.maxWaitMs), waitForServerMs: fit(budget.waitForServerMs) }
+    })
+  }
+
+  #postpone(ms: number, adjust: (budget: CallBudget) => CallBudget): void {
     const timeoutMs = this.initial.timeoutMs - ms
     this.start = { wall: this.start.wall + ms, monotonic: this.start.monotonic + ms }
-    this.initial = { ...this.initial, timeoutMs }
-    this.restarted &&= { ...this.restarted, timeoutMs }
-    this.#budget = { ...this.#budget, timeoutMs }
+    this.initial = adjust({ ...this.initial, timeoutMs })
+    this.restarted &&= adjust({ ...this.restarted, timeoutMs })
+    this.#budget = adjust({ ...this.#budget, timeoutMs })
   }
 
   /**

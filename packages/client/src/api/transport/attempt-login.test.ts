@@ -124,6 +124,23 @@ describe('a slow login', () => {
     expect(durations).toEqual([0, 8000])
   })
 
+  it('leaves the caller a 429 whose Retry-After no longer fits the timeout', async () => {
+    logins.push(taking(2500))
+    server.replies.push(reply(429, {}, { 'retry-after': '2' }))
+    await expect(settle(clock, poll(clientWith(), { timeoutMs: 4000 }), 5)).rejects.toMatchObject({ code: 429 })
+  })
+
+  it('is not repeated for the read that replaces a slow pin', async () => {
+    const kube = clientWith({ resilient: true })
+    await write(kube)
+    server.replies.push(() => {})
+    const polled = poll(kube)
+    await expect.poll(() => server.requests).toHaveLength(2)
+    await clock.step(250)
+    await polled
+    expect(tokensOf(server)).toEqual(['1', '2', '2'])
+  })
+
   it('is not joined by a later read that has a login of its own', async () => {
     const kube = clientWith({ share: true })
     const begun = hangNextLogin()

@@ -1,15 +1,16 @@
 import type { HttpTransport, TransportRequest, TransportResponse } from '../../adapters/http-transport.ts'
+import { deadlineOf } from '../../lib/deadline.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { mentionLogin } from '../explain/pending-login.ts'
 import { expectNestedRequests, trackPreparation } from '../../session/request/nested-requests.ts'
 
 /**
- * Carries the credentials of one call from its login to its next request, so that the session can time the two
- * separately. A request without a login of its own, such as a probe, loads its credentials as it is sent.
+ * Carries the credentials of one attempt from its login to its requests, so that the session can time the two
+ * separately. A read that falls back within an attempt reuses them, because its timeout may not allow a second login.
  */
 export class AttemptLogin {
   readonly #transport: HttpTransport
-  #sendNext: HttpTransport['send'] | undefined
+  #send: HttpTransport['send'] | undefined
   #hasSent = false
 
   constructor(transport: HttpTransport) {
@@ -23,25 +24,25 @@ export class AttemptLogin {
     // A `token` function may send a write, which must not wait for the place that this call holds.
     if (!transport.shareable) expectNestedRequests()
     try {
-      this.#sendNext = await trackPreparation(() => transport.login!(headers, signal))
+      this.#send = await trackPreparation(() => transport.login!(headers, signal))
       return true
     } catch (error) {
-      this.#sendNext = () => Promise.reject(error as Error)
+      this.#send = () => Promise.reject(error as Error)
       return false
     }
   }
 
   send(url: string, request: TransportRequest): Promise<TransportResponse> {
-    const send = this.#sendNext
-    this.#sendNext = undefined
     this.#hasSent = true
-    return send ? send(url, request) : this.#transport.send(url, request)
+    return this.#send ? this.#send(url, request) : this.#transport.send(url, request)
   }
 
   /** Explains a timeout of `call` even if it waits for another call's login, as a shared read or a queued write does. */
   explainTimeout<T>(call: Promise<T>, signal: AbortSignal | undefined): Promise<T> {
     const explain = (): void => {
-      if (!this.#hasSent) mentionLogin(signal?.reason, this.#transport)
+      // A brief login of another request is not the cause.
+      const minMs = (deadlineOf(signal)?.timeoutMs ?? 0) / 2
+      if (!this.#hasSent) mentionLogin(signal?.reason, this.#transport.pendingLogin?.(minMs))
     }
     return call.finally(onAbort(signal, explain))
   }

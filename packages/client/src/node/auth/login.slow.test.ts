@@ -255,6 +255,22 @@ describe('a pending login is named', () => {
     expect((await messagesAfterTimeout([sent]))[0]).not.toContain('has not finished')
   })
 
+  it("by no timeout of a queued write, if another request's login has only just begun", async () => {
+    const tokens = ['t']
+    const token = () => tokens.shift() ?? new Promise<string>(() => {})
+    const kube = connect({ server: server.url, token, session: new FreshReadSession({ maxConcurrentWrites: 1 }) })
+    onTestFinished(() => kube.close())
+    server.replies.push(() => {})
+    const nodes = kube.resource('v1', 'nodes')
+    nodes.delete('slow').catch(() => {})
+    await until(() => server.requests.length === 1)
+    const queued = nodes.delete('queued', limit).catch((error: unknown) => String(error))
+    await vi.advanceTimersByTimeAsync(limit.timeoutMs - 100)
+    read(kube).catch(() => {})
+    await vi.advanceTimersByTimeAsync(100)
+    expect(await queued).not.toContain('has not finished')
+  })
+
   it('by the timeout of whenSynced', async () => {
     const informer = new Informer(waitingPlugin().open().resource('v1', 'nodes')).start()
     const [message] = await messagesAfterTimeout([informer.whenSynced(limit)])
