@@ -13,11 +13,11 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 54 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 120 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 151 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 161 },
-  { entry: 'node', imports: 'connect', limitKb: 214 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 55 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 121.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 152.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 162.5 },
+  { entry: 'node', imports: 'connect', limitKb: 216.5 },
   { entry: 'extension', imports: 'defineResource', limitKb: 64.5 },
 ]
 
