@@ -64,9 +64,10 @@ export function reportsAdmissionFailure({ status, body }: Failure): boolean {
  */
 export function isPartialDeletion({ verb, group, resource, subresource }: RequestInfo, failure: Failure): boolean {
   const { status, body } = failure
-  const mayBeLag = isVersionTooLarge(body) || (status === 429 && hasUnparsedStatus(failure))
-  if (verb === 'deletecollection') return mayBeLag || /denied (the )?request/.test(asStatus(body)?.message ?? '')
-  return mayBeLag && group === '' && resource === 'pods' && (verb === 'delete' || subresource === 'eviction')
+  const removesPod = group === '' && resource === 'pods' && (verb === 'delete' || subresource === 'eviction')
+  if (verb !== 'deletecollection' && !removesPod) return false
+  if (isVersionTooLarge(body) || (status === 429 && hasUnparsedStatus(failure))) return true
+  return verb === 'deletecollection' && /denied (the )?request/.test(asStatus(body)?.message ?? '')
 }
 
 /**
