@@ -1,6 +1,7 @@
 import type { EventEmitter } from 'eventemitter3'
 import { ownError, showingCaller } from '../lib/caller-stack.ts'
 import type { ResourceClient, Selection } from '../api/resource/resource-client.ts'
+import { describePendingLogin } from '../api/explain/pending-login.ts'
 import { isClientClosed } from '../api/transport/lifetime.ts'
 import { streamSettingsOf } from '../api/transport/stream-settings.ts'
 import { findTransport, settingsOf } from '../api/transport/transport.ts'
@@ -378,12 +379,13 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
     if (!this.running) return ' (call start() first)'
     if (this.#connection.lastFailure) return ''
     if (this.#synced) return ` (it is at ${this.#store.resourceVersion})`
-    return this.#loginProblem ? ` (still loading). ${this.#loginProblem}` : ' (still loading)'
+    const problem = this.#loginProblem
+    return problem ? ` (still loading). ${problem}` : ' (still loading)'
   }
 
   get #loginProblem(): string | undefined {
     const login = findTransport(this.resource.client)?.link.pendingLogin
-    return login && `${login} has not finished; complete the login`
+    return login && describePendingLogin(login)
   }
 
   #notifyObservers(): void {
