@@ -1,7 +1,7 @@
 // The installation routes of docs/guides/install.md.
 import assert from 'node:assert/strict'
 import { cpSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
+import { basename, join } from 'node:path'
 import { runEtcd } from '../../support/real-server/run-etcd.ts'
 import { requireBrowser } from '../../support/browser/index.ts'
 import { externalTool } from '../../support/external-tool.ts'
@@ -102,12 +102,13 @@ function verifyJest(project: Project, { tarballs }: Sources): void {
 
 /** Installs the packages that the README names in an empty project, and runs its test. */
 function verifyReadmeTest(project: Project, { tarballs }: Sources): void {
-  const libraries = /^npm install \S+ (.*)$/m.exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))![1]!.split(' ')
+  const names = /^npm install (.*)$/m.exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))![1]!.split(' ')
+  const packages = names.map((name) => tarballs.find((file) => basename(file) === basename(name)) ?? name)
   removeFiles(project)
   writeFileSync(join(project.directory, 'package.json'), '{}')
   const sample = samplesOf('README.md').find(({ code }) => code.includes("from 'vitest'"))!
   writeFileSync(join(project.directory, 'fresh.test.ts'), sample.code)
-  project.run('npm', 'install', ...tarballs, ...libraries)
+  project.run('npm', 'install', ...packages)
   project.run('vitest', 'run')
 }
 
