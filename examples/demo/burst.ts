@@ -1,26 +1,16 @@
-import { attachFreshRead, FreshReadSession } from '@freshread/client/axios'
-import type { Clock } from '@freshread/core'
-import type { KubeServer } from '@freshread/mock-server'
-import axios, { type AxiosInstance } from 'axios'
-import type { Timeline } from './timeline.ts'
+import type { AxiosInstance } from 'axios'
+import { type Stage, createClients } from './scene.ts'
 
 const BURST = 20
 const SEATS = 5
 
 /** Sends a burst of creates to a throttled server, with and without a session. */
-export async function showBurst(
-  { control }: Pick<KubeServer, 'control'>,
-  baseURL: string,
-  clock: Clock,
-  timeline: Timeline,
-): Promise<void> {
+export async function showBurst(stage: Stage): Promise<void> {
+  const { control, timeline } = stage
   timeline.heading('The API server throttles a burst')
-  const fresh = axios.create({ baseURL })
-  attachFreshRead(fresh, new FreshReadSession({ clock, resilient: true }))
-
   const endThrottle = control.throttle({ concurrency: SEATS, serviceMs: 200 })
   timeline.event('control', `throttle: ${SEATS} requests at once, and 429 for the others`)
-  for (const [client, http] of Object.entries({ axios: axios.create({ baseURL }), FreshRead: fresh })) {
+  for (const [client, http] of createClients(stage).clients) {
     await timeline.ask(
       client,
       `POST ${BURST} secrets at once`,

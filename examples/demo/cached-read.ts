@@ -1,17 +1,10 @@
-import { FreshReadSession, Informer, KubeCache, KubeClient } from '@freshread/client'
-import type { Clock } from '@freshread/core'
-import type { KubeServer } from '@freshread/mock-server'
-import type { Timeline } from './timeline.ts'
+import { Informer, KubeCache, KubeClient } from '@freshread/client'
+import { type Stage, recommendedSession } from './scene.ts'
 
 /** Reads a write from a plain informer and from a KubeCache, while their watches lag. */
-export async function showCachedRead(
-  { control }: Pick<KubeServer, 'control'>,
-  baseURL: string,
-  clock: Clock,
-  timeline: Timeline,
-): Promise<void> {
+export async function showCachedRead({ control, baseURL, clock, timeline }: Stage): Promise<void> {
   timeline.heading('Reading from memory: a plain informer, and KubeCache')
-  const session = new FreshReadSession({ clock })
+  const session = recommendedSession(clock)
   const configMaps = new KubeClient({ baseURL, session }).resource('v1', 'configmaps', { namespace: 'shop' })
   await configMaps.create({ metadata: { name: 'site' }, data: { banner: 'none' } })
   const informer = new Informer(configMaps).start()

@@ -5,9 +5,10 @@ import { runDemo } from './demo.ts'
 import { Timeline } from './timeline.ts'
 
 const readme = readFileSync(new URL('../../README.md', import.meta.url), 'utf8')
-const withoutTimes = (output: string) => output.replaceAll(/ *[\d.]+ m?s\b/g, '')
+const withoutTimes = (scene = '') => scene.replaceAll(/^ *[\d.]+ s| after [\d.]+ s$/gm, '')
+const requestsOf = (client: string, scene = '') => scene.match(new RegExp(`(?<= s  ${client} +)[A-Z].*`, 'g')) ?? []
 
-it('shows stale data to a plain client, a 504 to a pinned one, and its own write to FreshRead', async () => {
+it('shows both clients with the same requests, and the excerpt in the README', async () => {
   const clock = new FakeClock()
   let text = ''
   const out = { isTTY: false, columns: 80, write: (chunk: string | Uint8Array) => ((text += String(chunk)), true) }
@@ -15,23 +16,27 @@ it('shows stale data to a plain client, a 504 to a pinned one, and its own write
   const running = runDemo(clock, new Timeline(out, clock)).finally(() => (done = true))
   while (!done) await clock.step(20)
   await running
-  expect(text).toMatch(/image checkout:1\.8\.2.*: stale/)
-  expect(text).toMatch(/504 Timeout: Too large resource version: \d+, current: \d+ \(Retry-After: 1\)/)
-  expect(text).toMatch(/image checkout:1\.9\.0.*: its own write/)
-  expect(text).toMatch(/429 Timeout: Too large resource version: .*\(Retry-After: 1\)/)
-  expect(text).toMatch(/FreshRead.*└─ cart-7d4b9c/)
-  expect(text).toMatch(/429 Timeout: Too large resource version: (\d+),.*LIST pods\?resourceVersion=\1&/s)
-  expect(text).toMatch(/consistent_read_total\{.*fallback="skipped".*\} 2/)
-  expect(text).toMatch(/axios.*20 fresh lists, 20 fallbacks to etcd/)
-  expect(text).toMatch(/FreshRead.*20 fresh lists, 0 fallbacks to etcd/)
-  expect(text).toMatch(/axios.*\d+ of 20 lost.*429/)
-  expect(text).toMatch(/FreshRead.*all 20 created/)
-  expect(text).toMatch(/axios.*ECONNREFUSED/)
-  expect(text).toMatch(/FreshRead.*1 report/)
-  expect(text).toMatch(/informer.*banner: none, stale/)
-  expect(text.trim()).toMatch(/KubeCache.*banner: sale, its own write, 0 requests.*$/)
-  for (const quoted of /```text\n(.*?)\n```/s.exec(readme)![1]!.split('\n'))
-    expect(withoutTimes(text)).toContain(withoutTimes(quoted))
+
+  const [, plain, cached, pinned, users, steadyLag, burst, restart, memory] = text.trim().split('\n\n')
+  for (const scene of [plain, cached, pinned, users, steadyLag, burst, restart]) {
+    expect(requestsOf('axios', scene)).not.toEqual([])
+    expect(requestsOf('FreshRead', scene)).toEqual(requestsOf('axios', scene))
+  }
+  expect(plain).toMatch(/axios.*1\.9\.0: its own write/)
+  expect(plain).toMatch(/FreshRead.*1\.9\.0: its own write/)
+  expect(cached).toMatch(/axios.*1\.9\.0: stale/)
+  expect(cached).toMatch(/FreshRead: 504 for \?resourceVersion=[1-9].*FreshRead .*1\.9\.1: its own write/s)
+  expect(pinned).toMatch(/axios.*504 Timeout: Too large resource version: \d+, current: \d+ \(Retry-After: 1\)/)
+  expect(pinned).toMatch(/FreshRead.*1\.9\.2: its own write/)
+  expect(withoutTimes(users)).toBe(withoutTimes(/```text\n(20 users.*?)\n```/s.exec(readme)![1]))
+  expect(steadyLag).toMatch(/axios.*429 Timeout: Too large resource version: .*\(Retry-After: 1\)/)
+  expect(steadyLag).toMatch(/FreshRead: sends \?resourceVersion=\d+&.*FreshRead .*3 pods/s)
+  expect(burst).toMatch(/axios.*\d+ of 20 lost.*429/)
+  expect(burst).toMatch(/FreshRead.*all 20 created/)
+  expect(restart).toMatch(/axios.*ECONNREFUSED/)
+  expect(restart).toMatch(/FreshRead.*created report-/)
+  expect(memory).toMatch(/informer.*banner: none, stale/)
+  expect(memory).toMatch(/KubeCache.*banner: sale, its own write, 0 requests/)
   expect(text).not.toContain('\u001b')
   expect(clock.pendingTimers).toBe(0)
 })
