@@ -1,15 +1,12 @@
 // Runs the workload of test/conformance/oracle/server/bench against kube-apiserver and `freshread serve`, and prints a table of medians.
 // Needs `pnpm build` and `pnpm oracle build`.
 //   node --conditions=@freshread/source benchmarks/compare/main.ts [--pods 5000] [--rounds 3] [--http2]
-//     [--servers real,ours,ours-http] [--only list,get,patch,apply,secret,custom,ryw,watch,blocked] [--chart FILE.svg]
+//     [--servers real,ours,ours-http] [--only list,get,patch,apply,secret,custom,ryw,watch,blocked]
 import { execFile } from 'node:child_process'
-import { writeFileSync } from 'node:fs'
 import { loadavg } from 'node:os'
 import { promisify } from 'node:util'
 import { build } from '../../test/support/real-server/build.ts'
-import { kubernetesVersion } from '../../test/support/real-server/files.ts'
 import { adminToken } from '../../test/support/real-server/users.ts'
-import { chart } from './chart.ts'
 import { figureOf, measures, type BenchResult, type Measure } from './measures.ts'
 import { contenders, type ContenderName } from './servers.ts'
 import { readOptions } from '../../scripts/options.ts'
@@ -21,7 +18,6 @@ const { values } = readOptions({
     servers: { type: 'string', default: 'real,ours' },
     only: { type: 'string', default: '' },
     http2: { type: 'boolean', default: false },
-    chart: { type: 'string' },
   },
 })
 const pods = Number(values.pods)
@@ -96,12 +92,3 @@ for (const one of measures) {
 }
 const load = `${Math.min(...loads).toFixed(1)} to ${Math.max(...loads).toFixed(1)}`
 console.log(`\n${pods} pods; medians of ${values.rounds}; load of the machine ${load}\n`)
-
-if (values.chart !== undefined) {
-  const bars = measures.flatMap((one) => {
-    const ours = compare(one, 'ours', 'real')
-    return ours === undefined ? [] : [{ title: one.title, ours }]
-  })
-  const heading = `kube-apiserver ${kubernetesVersion} and etcd, divided by FreshRead (server CPU unless noted)`
-  writeFileSync(values.chart, chart(heading, bars))
-}
