@@ -117,7 +117,7 @@ export function describeValue(value: unknown): string {
 /** Options that are easily mistaken for each other. Errors show this advice for them instead of "did you mean". */
 const LOOKALIKES: ReadonlyMap<string, string> = /* @__PURE__ */ new Map([
   ['pinTimeoutMs', 'pass it to a client, a session or one read'],
-  ['timeoutMs', 'pass it to a KubeClient, or use the timeout of your HTTP client'],
+  ['timeoutMs', 'use the timeout option of your HTTP client, or pass it to a KubeClient as "timeoutMs"'],
 ])
 
 const SESSION_OPTIONS: readonly string[] = [
@@ -152,7 +152,8 @@ export function suggest(unknown: string, names: readonly string[]): string {
     return 'pass it to new FreshReadSession() or a read; informers and views ignore it'
   if (unknown === 'resilient') return 'pass it to connect(), new KubeClient() or new FreshReadSession()'
   const closest = closestName(unknown, names)
-  if (closest && LOOKALIKES.has(closest) && LOOKALIKES.has(unknown)) return LOOKALIKES.get(unknown)!
+  const meant = closest && LOOKALIKES.has(closest) && closestName(unknown, [...LOOKALIKES.keys()])
+  if (meant && !names.includes(meant)) return LOOKALIKES.get(meant)!
   return closest ? `did you mean "${closest}"?` : `the options are ${names.join(', ')}`
 }
 

@@ -237,6 +237,14 @@ describe('pinTimeoutMs', () => {
     expect(() => new FreshReadSession({ timeoutMs: 5000 } as never)).toThrow('pass it to a KubeClient')
   })
 
+  it.each(['timeout', 'timeOut', 'timeoutMS'])('is not suggested for %s', (name) => {
+    expect(() => new FreshReadSession({ [name]: 5000 })).toThrow('; use the timeout option of your HTTP client')
+  })
+
+  it.each(['pinTimeout', 'pnTimeoutMs'])('is suggested for %s', (name) => {
+    expect(() => new FreshReadSession({ [name]: 250 })).toThrow('did you mean "pinTimeoutMs"?')
+  })
+
   it.each([-1, Number.NaN, '250'])('refuses %j', (pinTimeoutMs) => {
     expect(() => new FreshReadSession({ pinTimeoutMs } as never)).toThrow('pinTimeoutMs')
   })
