@@ -1,31 +1,25 @@
 // Runs the manual's recipe for desktop applications.
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { pathToFileURL } from 'node:url'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { nodeScript, printToken, temporaryFile } from '../../packages/client/test/support/credential-setup.ts'
 import { kubeconfigFile } from '../../packages/client/test/support/kubeconfig-file.ts'
 import { serve } from '../../packages/mock-server/src/hosts/http.ts'
-import { ROOT } from '../../scripts/packaging/workspace.ts'
 import { samplesOf } from '../../scripts/samples.ts'
 import { allowWarning } from '../setup/warnings.ts'
+import { importSample } from './sample-folder.ts'
 
 /** Starts the recipe with a plugin that runs `script`. */
 async function startRecipe(script: string) {
   const server = await serve({ port: 0 })
   const kubeconfig = kubeconfigFile({ server: server.url }, { exec: { command: nodeScript(script) } })
-  // Only examples/ can import the packages by name.
-  const folder = mkdtempSync(join(ROOT, 'examples', '.readme-'))
-  const file = join(folder, 'desktop.ts')
-  writeFileSync(file, samplesOf('docs/client/connecting.md').find(({ code }) => code.includes('offerSignIn'))!.code)
+  const { code } = samplesOf('docs/client/connecting.md').find((sample) => sample.code.includes('offerSignIn'))!
   const [show, offerSignIn] = [vi.fn(), vi.fn()]
   vi.stubGlobal('show', show).stubGlobal('offerSignIn', offerSignIn).stubEnv('KUBECONFIG', kubeconfig)
   vi.useFakeTimers({ toFake: ['setInterval'] })
-  const recipe = (await import(pathToFileURL(file).href)) as { disconnect(): void }
+  const recipe = await importSample<{ disconnect(): void }>(code)
   onTestFinished(async () => {
     recipe.disconnect()
     vi.useRealTimers().unstubAllGlobals().unstubAllEnvs()
-    rmSync(folder, { recursive: true })
     await server.close()
   })
   const poll = (): void => void vi.advanceTimersByTime(1000)

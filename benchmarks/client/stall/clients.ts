@@ -12,21 +12,25 @@ export interface Client {
   readonly list: () => Promise<V1ConfigMapList>
 }
 
-/** Factories of new clients, by title. Only 'FreshRead, signal of 10 s' has a request timeout. */
+/** The README's set-up. */
+const RECOMMENDED = { session: { resilient: true, fallback: 'wait' }, attemptTimeoutMs: 10_000 } as const
+
+/** Factories of new clients, by title. */
 export const clients: Readonly<Record<string, (baseURL: string) => Client>> = {
   axios: (baseURL) => axiosClient(baseURL, {}),
   'axios, pinned by hand': (baseURL) => axiosClient(baseURL, { pinsByHand: true }),
   'client-node': clientNode,
-  FreshRead: (baseURL) => axiosClient(baseURL, { session: {} }),
-  'FreshRead, signal of 10 s': (baseURL) => axiosClient(baseURL, { session: {}, timeoutMs: 10_000 }),
+  'recommended, plain read': (baseURL) => axiosClient(baseURL, RECOMMENDED),
+  'recommended, cached read': (baseURL) => axiosClient(baseURL, { ...RECOMMENDED, resourceVersion: '0' }),
+  defaults: (baseURL) => axiosClient(baseURL, { session: {} }),
+  'defaults, signal of 10 s': (baseURL) => axiosClient(baseURL, { session: {}, timeoutMs: 10_000 }),
   'pinTimeoutMs: 250': (baseURL) => axiosClient(baseURL, { session: { pinTimeoutMs: 250 } }),
 }
 
 /** The clients of the pollers' scene. Without a session, only a list without a version includes the write. */
 export const pollingClients: Readonly<Record<string, (baseURL: string, token: string) => Client>> = {
   'plain axios': (baseURL, token) => axiosClient(baseURL, { token }),
-  recommended: (baseURL, token) =>
-    axiosClient(baseURL, { token, session: { resilient: true, fallback: 'wait' }, resourceVersion: '0' }),
+  recommended: (baseURL, token) => axiosClient(baseURL, { token, session: RECOMMENDED.session, resourceVersion: '0' }),
 }
 
 /** Without a token, the server's proxy authenticates the requests as the cluster admin, whom flow control exempts. */
@@ -40,11 +44,13 @@ function axiosClient(
     pinsByHand?: boolean
     session?: SessionOptions
     timeoutMs?: number
+    attemptTimeoutMs?: number
     token?: string
     resourceVersion?: string
   },
 ): Client {
   const http = httpOf(baseURL, options.token)
+  http.defaults.timeout = options.attemptTimeoutMs ?? 0
   if (options.session) attachFreshRead(http, new FreshReadSession(options.session))
   let { resourceVersion } = options
   const limits = (): { signal?: AbortSignal } =>

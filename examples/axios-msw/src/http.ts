@@ -8,7 +8,7 @@ export function createHttp(
   options: SessionOptions = {},
 ): { http: AxiosInstance; session: FreshReadSession } {
   const session = new FreshReadSession({ resilient: true, fallback: 'wait', ...options })
-  const http = axios.create({ baseURL })
+  const http = axios.create({ baseURL, timeout: 10_000 })
   attachFreshRead(http, session)
   return { http, session }
 }

@@ -100,7 +100,7 @@ function verifyJest(project: Project, { tarballs }: Sources): void {
   project.run('npm', 'run', 'build')
 }
 
-/** Installs the packages that the README names in an empty project, and runs its test. */
+/** Installs the packages that the README names in an empty project, and runs its test and the quick start's. */
 function verifyReadmeTest(project: Project, { tarballs }: Sources): void {
   const names = /^npm install (.*)$/m.exec(readFileSync(join(ROOT, 'README.md'), 'utf8'))![1]!.split(' ')
   const packages = names.map((name) => tarballs.find((file) => basename(file) === basename(name)) ?? name)
@@ -110,6 +110,10 @@ function verifyReadmeTest(project: Project, { tarballs }: Sources): void {
   writeFileSync(join(project.directory, 'fresh.test.ts'), sample.code)
   project.run('npm', 'install', ...packages)
   project.run('vitest', 'run')
+
+  followGuide('../quick-start.md', project.directory)
+  project.run('npm', 'pkg', 'set', 'type=module')
+  project.run('vitest', 'run', 'settings')
 }
 
 function removeFiles({ directory }: Project): void {

@@ -32,13 +32,13 @@ const IGNORED_OPTIONS =
 const registrations = sharedState('axiosRegistrations', () => new WeakMap<object, Registration>())
 
 /**
- * Sends an axios instance's requests through a session. Interceptors and transforms run once per request; `timeout`
- * applies to each attempt.
+ * Sends an axios instance's requests through a session. Interceptors and transforms run once per request. The session
+ * adds no timeout, and axios's `timeout` applies to each attempt.
  *
  * @example
  * ```ts
- * const http = axios.create({ baseURL: 'https://my.cluster' })
- * const detach = attachFreshRead(http, new FreshReadSession())
+ * const http = axios.create({ baseURL: 'https://my.cluster', timeout: 10_000 })
+ * const detach = attachFreshRead(http, new FreshReadSession({ resilient: true, fallback: 'wait' }))
  * ```
  * @remarks
  * - `response.config` and `error.config` lack the pin and the adapter's headers, so an interceptor can resend them.

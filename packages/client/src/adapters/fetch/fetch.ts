@@ -74,7 +74,7 @@ export const globalFetch: Fetch = (input, init) => {
  *
  * @example
  * ```ts
- * const freshFetch = wrapFetch(fetch, new FreshReadSession())
+ * const freshFetch = wrapFetch(fetch, new FreshReadSession({ resilient: true, fallback: 'wait' }))
  * await freshFetch('https://my.cluster/api/v1/pods?resourceVersion=0')
  * ```
  */
