@@ -2,17 +2,22 @@
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { writeFileSync } from 'node:fs'
-import { createServer } from 'node:http'
+import { type RequestListener, type ServerResponse, createServer } from 'node:http'
+import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import { finished } from 'node:stream/promises'
+import type { AxiosInstance, AxiosResponse } from 'axios'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { FreshReadSession, attachFreshRead } from '../../packages/client/src/axios.ts'
 import { KubeClient, createKubeProxy } from '../../packages/client/src/index.ts'
 import { type ServeOptions, serve } from '../../packages/mock-server/src/hosts/http.ts'
+import type { KubeServer } from '../../packages/mock-server/src/index.ts'
 import { samplesOf } from '../../scripts/samples.ts'
 import { allowWarning } from '../setup/warnings.ts'
 import { externalTool } from '../support/external-tool.ts'
 import { importSample, sampleFolder } from './sample-folder.ts'
+
+type Sample = { http: AxiosInstance; watch: AxiosResponse }
 
 const KUBECTL = externalTool('kubectl')
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps'
@@ -27,21 +32,21 @@ async function startCluster(options: ServeOptions = {}) {
   return served
 }
 
-async function listen(handler) {
+async function listen(handler: RequestListener) {
   const server = createServer(handler).listen(0, '127.0.0.1')
   await once(server, 'listening')
   onTestFinished(() => void server.close().closeAllConnections())
-  return `http://127.0.0.1:${server.address().port}`
+  return `http://127.0.0.1:${(server.address() as AddressInfo).port}`
 }
 
 /** Attaches the session to a sample's instance, and lists a write that the cache receives only after a 504. */
-async function listAfter504(http, { control }) {
+async function listAfter504(http: AxiosInstance, { control }: KubeServer) {
   const session = new FreshReadSession({ resilient: true, fallback: 'wait' })
   attachFreshRead(http, session)
   control.freeze()
   session.on('wait', () => control.thaw())
   await http.post(CONFIG_MAPS, { metadata: { name: 'theme' } })
-  const { data } = await http.get(`${CONFIG_MAPS}?resourceVersion=0`)
+  const { data } = await http.get<{ items: { metadata: { name: string } }[] }>(`${CONFIG_MAPS}?resourceVersion=0`)
   return data.items.map(({ metadata }) => metadata.name)
 }
 
@@ -49,32 +54,32 @@ async function listAfter504(http, { control }) {
 function threeLines(url: string) {
   allowWarning('a timeout of 200 ms')
   const code = sampleWith('attachFreshRead(http').replace('https://cluster', url).replace('10_000', '200')
-  return importSample(`${code}\nexport { http }`)
+  return importSample<Sample>(`${code}\nexport { http }`)
 }
 
-test.each(['get', 'post'])("axios's timeout ends a %s to a silent server", async (method) => {
+test.each(['get', 'post'] as const)("axios's timeout ends a %s to a silent server", async (method) => {
   const { http } = await threeLines(await listen(() => {}))
-  await expect(http[method](CONFIG_MAPS)).rejects.toMatchObject({ code: 'ECONNABORTED' })
+  await expect(http({ method, url: CONFIG_MAPS })).rejects.toMatchObject({ code: 'ECONNABORTED' })
 })
 
 test.each([
   ['watch', `${CONFIG_MAPS}?watch=true`],
   ['followed log', '/api/v1/namespaces/default/pods/web/log?follow=true'],
 ])('a quiet %s needs timeout: 0', async (_, path) => {
-  const streams = []
+  const streams: ServerResponse[] = []
   const url = await listen((_request, response) => {
     response.writeHead(200).flushHeaders()
     streams.push(response)
   })
   const { http } = await threeLines(url)
   vi.stubGlobal('http', http)
-  const { watch } = await importSample(sampleWith('timeout: 0').replace(`${CONFIG_MAPS}?watch=true`, path))
+  const { watch } = await importSample<Sample>(sampleWith('timeout: 0').replace(`${CONFIG_MAPS}?watch=true`, path))
 
   // This stream opens later, so the first one has been quiet for longer when it ends.
   const limited = http.get(path, { responseType: 'stream' }).then(({ data }) => finished(data.resume()))
   await expect(limited).rejects.toThrow(/aborted|timeout/)
 
-  streams[0].end('{"type":"BOOKMARK"}\n')
+  streams[0]!.end('{"type":"BOOKMARK"}\n')
   expect(String(Buffer.concat(await watch.data.toArray()))).toBe('{"type":"BOOKMARK"}\n')
 })
 
@@ -85,7 +90,7 @@ test('a pod trusts its CA, and sends the current token', async () => {
   writeFileSync(join(account, 'ca.crt'), ca!)
   writeFileSync(join(account, 'token'), 'old')
   vi.stubEnv('KUBERNETES_SERVICE_HOST', '127.0.0.1').stubEnv('KUBERNETES_SERVICE_PORT', String(port))
-  const { http } = await importSample(sampleWith('ca.crt').replace(/'\/var\/run.*'/, JSON.stringify(account)))
+  const { http } = await importSample<Sample>(sampleWith('ca.crt').replace(/'\/var\/run.*'/, JSON.stringify(account)))
 
   expect(await listAfter504(http, server)).toContain('theme')
 
@@ -101,7 +106,7 @@ test.runIf(KUBECTL)('kubectl proxy passes the pin and the 504 on', async () => {
   const proxy = spawn(KUBECTL!, ['proxy', '--port=0'], { env: { HOME: home, KUBECONFIG: join(home, 'kubeconfig') } })
   onTestFinished(() => void proxy.kill())
   const [address] = /127\.0\.0\.1:\d+/.exec(String((await once(proxy.stdout, 'data'))[0]))!
-  const { http } = await importSample(sampleWith('127.0.0.1:8001').replace('127.0.0.1:8001', address))
+  const { http } = await importSample<Sample>(sampleWith('127.0.0.1:8001').replace('127.0.0.1:8001', address))
 
   expect(await listAfter504(http, server)).toContain('theme')
 })
@@ -110,7 +115,7 @@ test("a page's backend passes the pin and the 504 on", async () => {
   const { url, server } = await startCluster()
   const kube = new KubeClient({ baseURL: url })
   const origin = await listen(createKubeProxy({ pathPrefix: '/kube', resources: ['configmaps'], client: () => kube }))
-  const { http } = await importSample(sampleWith("'/kube'").replace('/kube', `${origin}/kube`))
+  const { http } = await importSample<Sample>(sampleWith("'/kube'").replace('/kube', `${origin}/kube`))
 
   expect(await listAfter504(http, server)).toContain('theme')
 })
