@@ -4,6 +4,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { Application, Converter, type ProjectReflection, ReflectionKind } from 'typedoc'
 import { entryPoints, entryPointsByPackage } from './entry-points.ts'
+import { withSlashes } from './paths.ts'
 import { repository } from './repository.ts'
 import { SYMBOL_URLS } from './symbols.ts'
 import { addAliasMembers } from './typedoc/alias-members.ts'
@@ -23,7 +24,8 @@ const options = {
   entryPoints: [...entryPointsByPackage.values()]
     .toReversed()
     .flatMap((entries) => entries.map(({ source }) => source))
-    .concat(['supporting-types.ts', 'alias-interfaces.ts'].map((file) => join(import.meta.dirname, 'typedoc', file))),
+    .concat(['supporting-types.ts', 'alias-interfaces.ts'].map((file) => join(import.meta.dirname, 'typedoc', file)))
+    .map(withSlashes),
   // Kubernetes documents its own types, and their pages would double the site. Their entry point lists their names.
   exclude: ['**/*.generated.ts'],
   tsconfig: join(import.meta.dirname, 'tsconfig.reference.json'),
@@ -71,7 +73,7 @@ process.exitCode = !project || app.logger.hasErrors() || app.logger.hasWarnings(
 
 function arrange(project: ProjectReflection): void {
   const modules = entryPoints.map((entry) => {
-    const module = project.children!.find(({ sources }) => sources?.[0]?.fullFileName === entry.source)!
+    const module = project.children!.find(({ sources }) => sources?.[0]?.fullFileName === withSlashes(entry.source))!
     module.name = entry.name
     return { module, entry }
   })

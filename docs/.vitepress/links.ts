@@ -1,11 +1,11 @@
 import { existsSync, readFileSync, statSync } from 'node:fs'
-import { dirname, join, relative } from 'node:path'
+import { dirname, join, posix } from 'node:path'
 import type { MarkdownRenderer } from 'vitepress'
+import { repositoryPath } from '../paths.ts'
 import { repository } from '../repository.ts'
 import { linkedSymbol, SYMBOL_URLS, symbolKey } from '../symbols.ts'
 import { pageOf } from './pages.ts'
 
-const root = join(import.meta.dirname, '../..')
 const symbolUrls = JSON.parse(readFileSync(SYMBOL_URLS, 'utf8')) as Record<string, string>
 /** The pages for users, which may link only to public symbols. */
 const USER_PAGE = /^docs\/(?!internals|decisions)/
@@ -17,7 +17,7 @@ const USER_PAGE = /^docs\/(?!internals|decisions)/
 export function linkWithinRepository(md: MarkdownRenderer, isPage: (file: string) => boolean): void {
   md.core.ruler.push('links-within-repository', ({ tokens, env }) => {
     const { realPath, path } = env as { realPath?: string; path: string }
-    const from = relative(root, realPath ?? path)
+    const from = repositoryPath(realPath ?? path)
     const inline = tokens.flatMap(({ children }) => children ?? [])
     for (const [index, token] of inline.entries()) {
       const href = token.type === 'link_open' ? token.attrGet('href') : null
@@ -27,7 +27,7 @@ export function linkWithinRepository(md: MarkdownRenderer, isPage: (file: string
       // Left as it is, it is found to be dead.
       if (!existsSync(file)) continue
       const isFolder = statSync(file).isDirectory()
-      const place = relative(root, file)
+      const place = repositoryPath(file)
       const label = inline[index + 1]
       const symbol = label?.type === 'code_inline' ? linkedSymbol(label.content, place) : undefined
       const symbolUrl = symbol && symbolUrls[symbolKey(place, symbol)]
@@ -40,7 +40,7 @@ export function linkWithinRepository(md: MarkdownRenderer, isPage: (file: string
           `${from} links to ${symbol} in ${place}, which the API reference lacks; link to a public symbol`,
         )
       }
-      const page = isFolder ? join(place, 'README.md') : place
+      const page = isFolder ? posix.join(place, 'README.md') : place
       if (!isPage(page) && !repository) {
         token.attrs = [['title', `${place} in the repository`]]
         continue

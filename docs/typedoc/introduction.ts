@@ -1,10 +1,8 @@
 import { readFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
 import { slug } from 'github-slugger'
 import type { CommentDisplayPart, DeclarationReflection, RelativeLinkDisplayPart } from 'typedoc'
 import { pageOf } from '../.vitepress/pages.ts'
-
-const root = join(import.meta.dirname, '../..')
+import { repositoryPath } from '../paths.ts'
 
 /** Checks that an entry point has an introduction, and points its links at the site's pages. */
 export function linkIntroduction(module: DeclarationReflection): void {
@@ -29,7 +27,7 @@ export function linkIntroduction(module: DeclarationReflection): void {
     if (file === undefined || (targetAnchor !== undefined && !anchorsOf(file).includes(targetAnchor))) {
       throw new Error(`The introduction of ${module.name} links to ${text}, which does not exist`)
     }
-    return `/${pageOf(relative(root, file))}${targetAnchor === undefined ? '' : `#${targetAnchor}`}`
+    return `/${pageOf(repositoryPath(file))}${targetAnchor === undefined ? '' : `#${targetAnchor}`}`
   }
 
   comment.summary = comment.summary.map(link)

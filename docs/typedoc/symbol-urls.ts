@@ -1,9 +1,8 @@
 import { readFileSync } from 'node:fs'
-import { join, relative } from 'node:path'
+import { join } from 'node:path'
 import type { ProjectReflection, Router } from 'typedoc'
+import { repositoryPath } from '../paths.ts'
 import { symbolKey } from '../symbols.ts'
-
-const root = join(import.meta.dirname, '../..')
 
 /**
  * Returns the URL of each symbol and member, by {@link symbolKey}.
@@ -14,7 +13,7 @@ export function symbolUrls(project: ProjectReflection, router: Router, out: stri
   for (const symbol of project.children!.flatMap(({ children }) => children ?? [])) {
     const source = symbol.sources?.[0]?.fullFileName
     if (source === undefined || symbol.isReference()) continue
-    const file = relative(root, source)
+    const file = repositoryPath(source)
     const page = router.getFullUrl(symbol)
     urls[symbolKey(file, symbol.name)] = page
     // The router also names anchors that no page has, and VitePress does not check anchors.
