@@ -1,8 +1,10 @@
-// Type-checks each package, and then the root project. Exits with 1 if any of them has errors.
+// Type-checks each package, the root project, and the packages against Node 20's APIs.
+// Exits with 1 if any of them has errors.
 import { basename, resolve } from 'node:path'
 import spawn from 'cross-spawn'
 
-const projects = ['packages/core', 'packages/client', 'packages/mock-server', 'packages/page', '.']
+const onNode20 = ['client', 'mock-server'].map((name) => `scripts/packaging/node-20-types/tsconfig.${name}.json`)
+const projects = ['packages/core', 'packages/client', 'packages/mock-server', 'packages/page', '.', ...onNode20]
 let failed = 0
 for (const project of projects) {
   // Keep the build info, so that the next run skips unchanged files.

@@ -94,17 +94,32 @@ describe('files', () => {
     )
   })
 
-  test.each([
-    ['', ['a', 'b', 'c']],
-    ['*.yaml', ['a']],
-    ['**/*.{yaml,yml}', ['a', 'b', 'c']],
-    ['?.yml', ['b']],
-  ])('loads the directory or glob "%s" in path order', async (pattern, names) => {
-    await write('[id]/sub/c.yaml', configMap('c'))
-    await write('[id]/b.yml', configMap('b'))
-    await write('[id]/README.md', 'text')
-    await write('[id]/.github/ci.yaml', 'on: push')
-    expect(await namesOf(new URL(`./${pattern}`, await write('[id]/a.yaml', configMap('a'))))).toEqual(names)
+  describe.each(['fs.glob', 'the fallback for Node 20'])('with %s', (matcher) => {
+    beforeEach(() => {
+      if (matcher === 'fs.glob') return
+      const getBuiltinModule = process.getBuiltinModule.bind(process)
+      const spy = vi
+        .spyOn(process, 'getBuiltinModule')
+        .mockImplementation((name) =>
+          name === 'node:fs/promises' ? { ...getBuiltinModule(name), glob: undefined } : getBuiltinModule(name),
+        )
+      return () => spy.mockRestore()
+    })
+
+    test.each([
+      ['', ['a', 'b', 'c']],
+      ['*.yaml', ['a']],
+      ['**/*.{yaml,yml}', ['a', 'b', 'c']],
+      ['?.yml', ['b']],
+      ['s*', ['c']],
+      ['{sub,[ab].y*}', ['a', 'b', 'c']],
+    ])('loads the directory or glob "%s" in path order', async (pattern, names) => {
+      await write('[id]/sub/c.yaml', configMap('c'))
+      await write('[id]/b.yml', configMap('b'))
+      await write('[id]/README.md', 'text')
+      await write('[id]/.github/ci.yaml', 'on: push')
+      expect(await namesOf(new URL(`./${pattern}`, await write('[id]/a.yaml', configMap('a'))))).toEqual(names)
+    })
   })
 
   test.each([
