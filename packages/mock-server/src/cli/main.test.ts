@@ -44,6 +44,15 @@ async function dockerHealthCheck(port: number): Promise<unknown> {
 }
 
 describe('freshread serve', { timeout: 60_000 }, () => {
+  it('quotes the path in the kubectl command that it prints', async () => {
+    const file = join(folder, 'my config')
+    const child = spawn(process.execPath, [...main, 'serve', '--port=0', '--kubeconfig', file])
+    const [line] = await once(createInterface(child.stdout), 'line')
+    child.kill()
+    await once(child, 'exit')
+    expect(line).toContain(`(kubectl --kubeconfig '${file}' get namespaces)`)
+  })
+
   it('reports readiness as JSON, writes a kubeconfig, and removes it on exit', async () => {
     const file = join(folder, 'kubeconfig')
     const objects = join(folder, 'objects.yaml')

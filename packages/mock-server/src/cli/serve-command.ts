@@ -2,6 +2,7 @@ import { resolve } from 'node:path'
 import { isLoopbackAddress } from '../hosts/node/loopback.ts'
 import { printError, printOutput } from '../lib/terminal.ts'
 import { writeKubeconfig } from './kubeconfig-file.ts'
+import { quoteArgument } from './quote-argument.ts'
 import type { ServerFlags } from './server-flags.ts'
 import { startServerThread } from './server-thread.ts'
 
@@ -36,7 +37,8 @@ export async function serveCommand(flags: ServeFlags, entry: URL): Promise<void>
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, stop)
   if (flags.json === true) printOutput(JSON.stringify({ url, port, pid: process.pid, kubeconfig, ca }))
   else {
-    const how = kubeconfig === undefined ? `--server ${url}` : `--kubeconfig ${kubeconfig}`
+    const how =
+      kubeconfig === undefined ? `--server ${quoteArgument(url)}` : `--kubeconfig ${quoteArgument(kubeconfig)}`
     const needsKubeconfig = flags.preset && ca !== undefined && kubeconfig === undefined
     const hint = needsKubeconfig ? 'add --kubeconfig FILE to get credentials' : `kubectl ${how} get namespaces`
     printOutput(`Kubernetes API at ${url}  (${hint})`)
