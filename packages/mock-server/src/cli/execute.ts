@@ -4,6 +4,7 @@ import { constants } from 'node:os'
 // Node's `shell: true` leaves the arguments unquoted.
 import spawn from 'cross-spawn'
 import { printError } from '../lib/terminal.ts'
+import { ProcessTree } from './process-tree.ts'
 
 /** Options of {@link execute}. */
 export interface Execution {
@@ -12,39 +13,60 @@ export interface Execution {
   readonly stdio?: StdioOptions
   /** Runs the program as a shell command line. Default false. */
   readonly shell?: boolean
-  /** Kills the program after this many milliseconds. Default: no limit. */
-  readonly timeoutMs?: number
-  /** Kills the program when aborted. */
-  readonly signal?: AbortSignal
+  /** When to kill the program and its descendants. The descendants are also killed if it fails. Default: never. */
+  readonly killOn?: { readonly timeoutMs: number; readonly signal: AbortSignal }
   /** While the program runs, these signals are forwarded to it and do not end this process. Default: none. */
   readonly signals?: readonly NodeJS.Signals[]
 }
 
 const NOT_FOUND = 127
 const NOT_EXECUTABLE = 126
+/** The exit code of a program that was killed with SIGKILL, or because of `killOn`. */
+export const KILLED = 137
+
+// explore() replaces the global timers with fake ones.
+const { setTimeout, clearTimeout } = globalThis
 
 /** Runs a program and returns its exit code, as a shell reports it. Prints an error if the program cannot be started. */
 export function execute(program: string, args: readonly string[], execution: Execution): Promise<number> {
-  const { env, stdio = 'inherit', shell = false, timeoutMs, signal, signals = [] } = execution
+  const { env, stdio = 'inherit', shell = false, killOn, signals = [] } = execution
   return new Promise((resolve) => {
-    const child = spawn(program, args, { env, stdio, shell, timeout: timeoutMs, killSignal: 'SIGKILL' })
+    const tree = killOn && new ProcessTree()
+    // A hidden program has its own console on Windows. Ctrl-C then cannot end a parent before its children are found.
+    const child = spawn(program, args, { env: { ...env, ...tree?.env }, stdio, shell, windowsHide: stdio === 'ignore' })
     const forward = (received: NodeJS.Signals): void => {
+      // On Windows, a signal comes from the console, which sends it to the program too, and `kill` would end the
+      // program at once.
+      if (process.platform === 'win32') return
       // Do not forward SIGINT in a terminal. Ctrl-C sends it to the whole process group, so the program would get it
       // twice.
       if (received !== 'SIGINT' || !process.stdin.isTTY) child.kill(received)
     }
-    const kill = (): void => void child.kill('SIGKILL')
+    let isKilled = false
+    const kill = (): void => {
+      isKilled = true
+      tree?.kill(child)
+    }
     for (const name of signals) process.on(name, forward)
-    signal?.addEventListener('abort', kill, { once: true })
+    const timer = killOn && setTimeout(kill, killOn.timeoutMs)
+    killOn?.signal.addEventListener('abort', kill, { once: true })
     const end = (code: number): void => {
       for (const name of signals) process.off(name, forward)
-      signal?.removeEventListener('abort', kill)
+      clearTimeout(timer)
+      killOn?.signal.removeEventListener('abort', kill)
       resolve(code)
     }
+    const onExit = (code: number): void => {
+      if (code !== 0 && !isKilled) tree?.kill(child)
+      // On Windows, a killed program exits with 1.
+      end(isKilled && code !== 0 ? KILLED : code)
+    }
     child.once('error', (error: NodeJS.ErrnoException) => {
+      // On Windows, cross-spawn reports ENOENT for every shell that exits with 1.
+      if (shell && child.exitCode === 1) return onExit(1)
       printError(`freshread: ${program}: ${error.code === 'ENOENT' ? 'command not found' : error.message}`)
       end(error.code === 'ENOENT' ? NOT_FOUND : NOT_EXECUTABLE)
     })
-    child.once('exit', (code, killedBy) => end(code ?? 128 + constants.signals[killedBy!]))
+    child.once('exit', (code, killedBy) => onExit(code ?? 128 + constants.signals[killedBy!]))
   })
 }

@@ -8,9 +8,10 @@ import { describeFailure } from '../explore/report/failure.ts'
 import { serve, type ServedKubeServer } from '../hosts/http.ts'
 import { printError, printOutput } from '../lib/terminal.ts'
 import type { KubeServer } from '../server/kube-server.ts'
-import { execute, type Execution } from './execute.ts'
+import { execute, KILLED, type Execution } from './execute.ts'
 import { OUT_OF_CLUSTER } from './in-cluster.ts'
 import { loadFromFlags, type LoadFlags } from './load-flags.ts'
+import { quoteArgument } from './quote-argument.ts'
 
 /** The flags of `freshread explore`. */
 export interface ExploreFlags extends LoadFlags {
@@ -25,9 +26,6 @@ export interface ExploreFlags extends LoadFlags {
   /** The file to write a failure's SVG trace to. */
   readonly drawing?: string
 }
-
-/** The exit code of a program that was killed with SIGKILL. A program that exceeds `--timeout` is killed this way. */
-const KILLED = 137
 
 /**
  * If the program sends no request for this many real milliseconds, it is assumed to be waiting for the cluster, and
@@ -67,7 +65,7 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
 
   const check = (command: string) => (): Promise<void> => {
     const env = { ...process.env, KUBECONFIG: `${kubeconfig}-checks`, FRESHREAD_URL: ports[1]!.url }
-    return runOrThrow(command, [], { env, shell: true, timeoutMs: timeout * 1000, signal: stopped.signal })
+    return runOrThrow(command, [], { env, shell: true, killOn: { timeoutMs: timeout * 1000, signal: stopped.signal } })
   }
   try {
     const explored = await explore({
@@ -90,7 +88,7 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
         // Hide the command's output, because hundreds of runs would flood the terminal. Show it only when --only
         // replays a single schedule.
         const stdio = only === undefined ? 'ignore' : 'inherit'
-        return runOrThrow(program!, args, { env, stdio, timeoutMs: timeout * 1000, signal })
+        return runOrThrow(program!, args, { env, stdio, killOn: { timeoutMs: timeout * 1000, signal } })
       },
       ...(always !== undefined && { always: check(always) }),
       ...(eventually !== undefined && { eventually: check(eventually) }),
@@ -98,7 +96,7 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
       outsideMs,
       signal: stopped.signal,
       onFailure: async ({ check, schedule, trace, drawing, error }) => {
-        const again = `To replay it and see its output: --only '${withFormatVersion(schedule)}' --seed ${seed}`
+        const again = `To replay it and see its output: --only ${quoteArgument(withFormatVersion(schedule))} --seed ${seed}`
         failureReport = `${messageOf(error)}\n\n${describeFailure(check, schedule, error)}:\n\n${trace}\n\n${again}`
         if (file !== undefined) await writeFile(file, drawing)
       },
@@ -132,6 +130,6 @@ export async function exploreCommand([program, ...args]: readonly string[], flag
 async function runOrThrow(program: string, args: readonly string[], execution: Execution): Promise<void> {
   const code = await execute(program, args, { ...execution, env: { ...execution.env, ...OUT_OF_CLUSTER } })
   if (code === 0) return
-  const limit = code === KILLED ? ` (killed; --timeout is ${execution.timeoutMs! / 1000} s)` : ''
+  const limit = code === KILLED ? ` (killed; --timeout is ${execution.killOn!.timeoutMs / 1000} s)` : ''
   throw new Error(`'${program}' exited with code ${code}${limit}`)
 }

@@ -63,8 +63,8 @@ Examples:
 const EXPLORE_HELP = `
 KUBECONFIG and FRESHREAD_URL point at the command's cluster, and
 FRESHREAD_SCHEDULE holds the schedule. The checks use a separate address without
-faults. On Ctrl-C, SIGTERM or SIGHUP, FreshRead kills the command and exits with
-128 plus the signal's number.`
+faults. On Ctrl-C, SIGTERM or SIGHUP, FreshRead kills the command and its
+descendants, and exits with 128 plus the signal's number.`
 
 const DOCTOR_HELP = `
 It needs the verbs list and watch in one namespace, and ends within 20 seconds.
