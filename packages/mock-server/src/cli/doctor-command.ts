@@ -1,15 +1,14 @@
 import { FreshReadSession } from '@freshread/client'
 import { connect } from '@freshread/client/node'
 import { systemClock } from '@freshread/core'
-import { printOutput, printWarning } from '../lib/terminal.ts'
+import { printError, printOutput, printWarning } from '../lib/terminal.ts'
 import { judge } from './doctor/judge.ts'
+import { type Kubeconfig, loadKubeconfig } from './doctor/kubeconfig.ts'
 import type { WithConnection } from './doctor/lag-probes.ts'
-import { measure } from './doctor/measure.ts'
+import { BATCH_MS, measure } from './doctor/measure.ts'
+import { describeError, reword } from './doctor/messages.ts'
 import { formatJson, formatText } from './doctor/report.ts'
 import { showElapsed } from './progress.ts'
-
-/** The command ends within 20 s, including its start-up and its exit. */
-const DEADLINE_MS = 18_500
 
 export interface DoctorFlags {
   readonly kubeconfig?: string
@@ -23,33 +22,49 @@ export interface DoctorFlags {
 /** Checks the cluster, prints the report, and returns the exit code. `startUpMs` counts towards its time. */
 export async function doctorCommand(resources: readonly string[], flags: DoctorFlags, startUpMs = 0): Promise<number> {
   if (flags.asGroup && !flags.as) throw new Error('--as-group needs a user; also pass --as')
-  const hideProgress = showElapsed(process.stderr, systemClock, 'Checking the cluster for up to 20 s')
-  const options = {
+  const kubeconfig = await loadKubeconfig(flags.kubeconfig, flags.context)
+  let hideProgress: (() => void) | undefined
+  const measurements = await measure({
     clock: systemClock,
-    withConnection: connectionsFor(flags),
+    withConnection: connectionsFor(kubeconfig, flags),
     resources,
-    timeoutMs: DEADLINE_MS - startUpMs,
-  }
-  const measurements = await measure(options).finally(hideProgress)
+    startUpMs,
+    // The progress line would erase the prompt of a credential plugin, so it starts after the login.
+    onStart: (limitMs) => (hideProgress = showProgress(limitMs, flags)),
+  })
+    .catch((cause: unknown) => {
+      throw new Error(nameSource(describeError(cause), kubeconfig), { cause })
+    })
+    .finally(() => hideProgress?.())
   const diagnosis = judge(measurements, flags.as)
   printOutput((flags.json ? formatJson : formatText)(measurements, diagnosis))
   return diagnosis.exitCode
 }
 
-function connectionsFor({ kubeconfig, context, namespace, as: user, asGroup: groups }: DoctorFlags): WithConnection {
+function showProgress(limitMs: number, { json }: DoctorFlags): () => void {
+  const label = `Checking the cluster for up to ${limitMs / 1000} s`
+  // A log has no progress line, so announce a long check there. JSON stays alone, in case stderr is merged into it.
+  if (!process.stderr.isTTY && !json && limitMs > BATCH_MS) printError(label)
+  return showElapsed(process.stderr, systemClock, label)
+}
+
+/** Replaces the client's name for a kubeconfig in memory. */
+function nameSource(message: string, { name }: Kubeconfig): string {
+  return message.replaceAll('the option "config"', () => name)
+}
+
+function connectionsFor(kubeconfig: Kubeconfig, { namespace, as: user, asGroup: groups }: DoctorFlags): WithConnection {
   // Each connection loads the kubeconfig again, and would repeat its warnings.
   const printed = new Set<string>()
   const warn = (message: string): void => {
-    if (!printed.has(message)) printWarning(message)
+    if (!printed.has(message)) printWarning(nameSource(reword(message), kubeconfig))
     printed.add(message)
   }
   return async (use) => {
-    const kube = connect({
-      kubeconfig,
-      context,
-      ...(namespace && { namespace }),
-      session: new FreshReadSession({ warn }),
-    })
+    const session = new FreshReadSession({ warn })
+    // Without a listener, the session would print the server's Warning headers, which may echo the credentials.
+    session.on('warning', () => {})
+    const kube = connect({ ...kubeconfig.options, ...(namespace && { namespace }), session })
     try {
       return await use(user === undefined ? kube : kube.with({ impersonate: { user, groups } }))
     } finally {

@@ -67,7 +67,8 @@ faults. On Ctrl-C, SIGTERM or SIGHUP, FreshRead kills the command and its
 descendants, and exits with 128 plus the signal's number.`
 
 const DOCTOR_HELP = `
-It needs the verbs list and watch in one namespace, and ends within 20 seconds.
+It needs the verbs list and watch in one namespace. After the login, it takes up
+to 20 seconds for every three resources.
 It exits with 1 if a check failed, and with 2 if no cache could be measured.`
 
 /**

@@ -1,5 +1,7 @@
 import type { Problem } from './reader.ts'
 
+export const QUEUEING = "If this user's priority level is full, requests wait in its queue, and get no 429."
+
 export interface Verdict {
   readonly status: 'ok' | 'warn' | 'fail' | 'unknown' | 'info'
   readonly message: string
@@ -35,7 +37,7 @@ export function verdictOfProblem({ kind, message }: Problem, verb: 'list' | 'wat
     case 'unversioned':
       return verdict('unknown', message, 'Choose another resource.')
     case 'timeout':
-      return verdict('unknown', message, 'If logging in was slow, try again. Otherwise check the API server and etcd.')
+      return verdict('unknown', message, QUEUEING, 'Otherwise check the API server and etcd.')
     default:
       return verdict('unknown', message, 'Check the API server, etcd and any gateway, and try again.')
   }

@@ -25,6 +25,7 @@ async function setup(options: Parameters<typeof startCluster>[0] = {}) {
     proxy = ((_, next) => next()) as Proxy,
   } = {}) {
     const methods: unknown[] = []
+    let limitMs = 0
     const withConnection = <T>(use: (kube: KubeClient) => Promise<T>) => {
       const replica = servers[connections++ % servers.length]!
       const fetch = (url: string, init: RequestInit) => {
@@ -33,7 +34,7 @@ async function setup(options: Parameters<typeof startCluster>[0] = {}) {
       }
       return use(new KubeClient({ baseURL: 'https://cluster.test', fetch, session: new FreshReadSession({ clock }) }))
     }
-    const measuring = measure({ clock, withConnection, resources, timeoutMs: 18_000 })
+    const measuring = measure({ clock, withConnection, resources, startUpMs: 500, onStart: (ms) => (limitMs = ms) })
     const keepWriting = async () => {
       do if (busy) await write(busy)
       while (!(await Promise.race([measuring, delay(clock, 100)])))
@@ -42,12 +43,13 @@ async function setup(options: Parameters<typeof startCluster>[0] = {}) {
     const measurements = await settle(clock, keepWriting())
     expect(new Set(methods)).toEqual(new Set(['GET']))
     expect(methods.length).toBeLessThanOrEqual(50 * measurements.caches.length)
-    expect(measurements.ms).toBeLessThan(20_000)
+    expect(measurements.ms).toBeLessThan(limitMs)
     const diagnosis = judge(measurements, undefined)
     const [cache, pins, watch, throttling] = diagnosis.checks.slice(-4)
     return {
       ...diagnosis,
       ms: measurements.ms,
+      limitMs,
       cache: cache!,
       pins,
       watch,
@@ -68,7 +70,6 @@ it('reports a frozen cache beside a healthy one', async () => {
     fail  pods        behind in 7 of 7 probes, and stuck for 9 s (cache N, etcd N)
                       Pinned reads get 504. Plain lists wait 3 s, and then go to etcd.
                       Ask the cluster's operator to check the API server and etcd.
-                      To outlast the lag, give your session fallback: 'wait'.
     ok    configmaps  under 1 s behind (9 probes)
     ok    pins        versions are integers, and are honoured
     ok    watch       events and bookmarks arrive at once
@@ -135,7 +136,16 @@ describe.each([{}, GATE])('on %j', (options) => {
     const { cache, throttling } = await diagnose()
     expect(cache.status).toBe(status)
     expect(Math.abs(cache.lagMs! - ms)).toBeLessThanOrEqual(200)
+    expect(cache.advice.join()).toContain("fallback: 'wait'")
     expect(throttling?.status).toBe('info')
+  })
+
+  it('waiting is not recommended for a stuck cache', async () => {
+    const { control, diagnose } = await setup(options)
+    control.freeze()
+    const { cache } = await diagnose()
+    expect(cache.message).toContain('stuck')
+    expect(cache.advice.join()).not.toContain('fallback')
   })
 
   it('one frozen replica of two fails', async () => {
@@ -204,14 +214,62 @@ it('throttling is no lag', async () => {
 it('checks the other resources if one is forbidden', async () => {
   const { control, diagnose } = await setup()
   control.fail({ status: 403, match: { resource: 'pods' } })
-  const { checks } = await diagnose({ resources: [] })
+  const { checks, exitCode } = await diagnose({ resources: [] })
   expect(checks.map(({ status }) => status)).toEqual(['unknown', 'ok', 'ok', 'ok', 'info'])
   expect(checks[0]!.advice[0]).toContain('Role')
+  expect(exitCode).toBe(0)
+})
+
+describe('many resources', () => {
+  const resources = 'po,cm,svc,sa,deploy,rs,sts,ds,jobs,cj,ing,pvc,roles,rolebindings,leases,netpol,pdb,hpa,limits,no'
+
+  it('do not fill a small priority level', async () => {
+    const { control, diagnose } = await setup()
+    control.throttle({ concurrency: 10, serviceMs: 10 })
+    const { checks, throttling, limitMs } = await diagnose({ resources: [resources] })
+    expect(throttling?.status).toBe('info')
+    expect(checks.filter(({ status }) => status === 'ok')).toHaveLength(22)
+    expect(limitMs).toBe(140_000)
+  })
+
+  it('have 20 s for up to three', async () => {
+    expect((await (await setup()).diagnose({ resources: ['po,cm', 'svc'] })).limitMs).toBe(20_000)
+  })
+
+  it('are checked although the first three time out', async () => {
+    const { control, diagnose } = await setup()
+    for (const resource of ['pods', 'services', 'nodes']) control.latency(60_000, { resource })
+    const { checks } = await diagnose({ resources: ['po,svc,no,cm'] })
+    expect(checks.map(({ status }) => status)).toEqual(['unknown', 'unknown', 'unknown', 'ok', 'ok', 'ok', 'info'])
+    expect(checks[0]!.advice.join()).toContain('queue')
+  })
+})
+
+it('names queueing as a cause of slow reads', async () => {
+  const { control, diagnose } = await setup()
+  control.latency(1500)
+  const { cache, throttling } = await diagnose()
+  expect(cache.advice.join()).toContain('queue')
+  expect(throttling?.advice.join()).toContain('queued')
+})
+
+it('says that its own probes can cause 429s', async () => {
+  const { control, diagnose } = await setup()
+  control.throttle({ concurrency: 1 })
+  expect((await diagnose()).throttling?.advice[0]).toContain('own probes')
+})
+
+it('fails if the cache is ahead of etcd, as after a restore', async () => {
+  const status = { kind: 'Status', message: 'etcdserver: mvcc: required revision is a future revision' }
+  const proxy: Proxy = async (query, next) =>
+    query.get('resourceVersionMatch') === 'Exact' ? Response.json(status, { status: 500 }) : next()
+  const { cache } = await (await setup()).diagnose({ proxy })
+  expect(cache).toMatchObject({ status: 'fail', message: 'the cache is ahead of etcd' })
 })
 
 it('ends if the server never responds', async () => {
   const { diagnose } = await setup()
-  await expect(diagnose({ proxy: () => new Promise(() => {}) })).rejects.toThrow(/cluster.test.*credential plugin/)
+  await expect(diagnose({ proxy: () => new Promise(() => {}) })).rejects.toThrow(/cluster.test: timed out.*queue/)
 })
 
 it('the error for an unreachable server suggests no option of the client', async () => {
@@ -244,6 +302,18 @@ describe('behind a proxy', () => {
   it('an ignored version fails the pins', async () => {
     const proxy: Proxy = (query, next) => next(query.has('resourceVersionMatch') ? '/api/v1/configmaps' : undefined)
     expect((await (await setup()).diagnose({ proxy })).pins?.status).toBe('fail')
+  })
+
+  it('a dropped Retry-After is a warning', async () => {
+    const proxy: Proxy = (_, next) => next().then(({ body, status }) => new Response(body, { status }))
+    const { pins } = await (await setup()).diagnose({ proxy })
+    expect(pins).toMatchObject({ status: 'warn', message: 'the 504 has no Retry-After header' })
+  })
+
+  it('a dropped bookmark is a warning', async () => {
+    const proxy: Proxy = async (query, next) => (query.has('watch') ? new Response('') : next())
+    const { watch } = await (await setup()).diagnose({ proxy })
+    expect(watch).toMatchObject({ status: 'warn', message: 'no bookmark arrived' })
   })
 
   it('an error page is not quoted', async () => {

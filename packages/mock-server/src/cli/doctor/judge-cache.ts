@@ -1,12 +1,10 @@
-import { type Verdict, seconds, verdict, verdictOfProblem } from './check.ts'
+import { QUEUEING, type Verdict, seconds, verdict, verdictOfProblem } from './check.ts'
 import { type Lag, type Probe, SERVER_WAIT_MS, SLOW_MS } from './lag-probes.ts'
 import type { CacheMeasurement } from './measure.ts'
 
 const USE_METRICS = 'Use the metric apiserver_watch_cache_read_wait_seconds instead.'
-const REMEDY = [
-  "Ask the cluster's operator to check the API server and etcd.",
-  "To outlast the lag, give your session fallback: 'wait'.",
-]
+const ASK_OPERATOR = "Ask the cluster's operator to check the API server and etcd."
+const WAIT = "To outlast the lag, give your session fallback: 'wait'."
 /** From this minor version, more than lists wait for the cache. */
 const FIRST_MINOR_WITH_WAITING_GETS = 38
 
@@ -26,20 +24,34 @@ export function judgeCache({ probes }: CacheMeasurement, minor: number): Verdict
   const lost = probes.filter(({ kind }) => kind === 'timeout' || kind === 'error')
   // One slow response can be an accident. Even the server's confirmation can be, because a paused etcd stalls its cache.
   const wasResponsive = slow.length === 0 && lost.length === 0
-  if (behind.length > 1 || (wasResponsive && behind.some(isConfirmed))) return judgeLag(behind, measured.length, minor)
+  const queueing = wasDelayed(probes) ? [QUEUEING] : []
+  if (behind.length > 1 || (wasResponsive && behind.some(isConfirmed))) {
+    const lag = judgeLag(behind, measured.length, minor)
+    return { ...lag, advice: [...lag.advice, ...queueing] }
+  }
 
   const currentCount = measured.length - behind.length
   if (slow.length > Math.max(1, currentCount)) {
     const message = `a read that avoids the cache took ${seconds(Math.max(...slow.map(({ ms }) => ms)))}`
-    return verdict('warn', message, "This is not lag. Check etcd, the server's load and the network.")
+    return verdict(
+      'warn',
+      message,
+      `This is not lag. ${QUEUEING}`,
+      "Otherwise check etcd, the server's load and the network.",
+    )
   }
   if (currentCount === 0) return explainUnknown(probes)
   if (lost.length > 1) {
     const message = `${lost.length} of ${probes.length} probes failed or timed out, and the others found no lag`
-    return verdict('warn', message, 'Check the API server, etcd and any gateway.')
+    return verdict('warn', message, ...queueing, 'Check the API server, etcd and any gateway.')
   }
   const outlier = behind.length > 0 ? ', of which one was slow' : ''
   return verdict('ok', `under 1 s behind (${probes.length} probes${outlier})`)
+}
+
+/** Whether the server was slow for another reason than its cache. */
+export function wasDelayed(probes: CacheMeasurement['probes']): boolean {
+  return typeof probes !== 'string' && probes.some(({ kind }) => kind === 'slow' || kind === 'timeout')
 }
 
 function isConfirmed({ missed, wasRefused }: Lag): boolean {
@@ -48,8 +60,8 @@ function isConfirmed({ missed, wasRefused }: Lag): boolean {
 
 /** @param behind the slow probes, slowest first */
 function judgeLag(behind: readonly Lag[], total: number, minor: number): Verdict {
-  const { ms, missed, wasRefused } = behind.find((lag) => lag.missed) ?? behind[0]!
-  const extent = missed && !missed.hasMoved ? `and stuck for ${seconds(ms)}` : `by at least ${seconds(ms)}`
+  const { ms, missed, hasMoved, wasRefused } = behind.find((lag) => lag.missed) ?? behind[0]!
+  const extent = missed && !hasMoved ? `and stuck for ${seconds(ms)}` : `by at least ${seconds(ms)}`
   const versions = missed ? ` (cache ${missed.cache}, etcd ${missed.etcd})` : ''
   const hasFailed = ms >= SERVER_WAIT_MS
   const cause = behind.length < total ? ['One replica lags, or the lag comes and goes.'] : []
@@ -58,9 +70,12 @@ function judgeLag(behind: readonly Lag[], total: number, minor: number): Verdict
     : 'Pinned reads and plain lists wait that long. Other cached reads are stale.'
   const others =
     minor >= FIRST_MINOR_WITH_WAITING_GETS ? ['Plain gets, deletes and some updates wait like plain lists.'] : []
+  // Waiting for a cache that is stuck only makes each read slower.
+  const advances = !hasFailed || behind.some((lag) => lag.hasMoved)
+  const remedies = advances ? [ASK_OPERATOR, WAIT] : [ASK_OPERATOR]
   const message = `behind in ${behind.length} of ${total} probes, ${extent}${versions}`
   return {
-    ...verdict(hasFailed ? 'fail' : 'warn', message, ...cause, effect, ...others, ...REMEDY),
+    ...verdict(hasFailed ? 'fail' : 'warn', message, ...cause, effect, ...others, ...remedies),
     lagMs: Math.round(ms),
   }
 }

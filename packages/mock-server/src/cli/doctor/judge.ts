@@ -1,5 +1,5 @@
 import { type Check, type Verdict, verdict, verdictOfProblem } from './check.ts'
-import { judgeCache } from './judge-cache.ts'
+import { judgeCache, wasDelayed } from './judge-cache.ts'
 import { SLOW_MS } from './lag-probes.ts'
 import type { Measurements } from './measure.ts'
 import { WATCH_MS } from './watch-probe.ts'
@@ -8,6 +8,11 @@ import { WATCH_MS } from './watch-probe.ts'
 const END_MARGIN_MS = 500
 const NOT_CHECKED = verdict('unknown', 'not checked, because no resource above could be probed')
 const STOP_BUFFERING = 'Turn off its buffering. In nginx, set "proxy_buffering off".'
+const CHECK_QUEUES = 'The slow reads may have queued. See the metric apiserver_flowcontrol_current_inqueue_requests.'
+const THROTTLING_ADVICE = [
+  "In a small priority level, this check's own probes can cause 429s, above all while a cache lags.",
+  'If your application gets them too, reduce its load or ask for more seats.',
+]
 
 export interface Diagnosis {
   readonly checks: readonly Check[]
@@ -58,9 +63,10 @@ function judgeWatch({ watch }: Measurements): Verdict {
   return verdict('ok', 'events and bookmarks arrive at once')
 }
 
-function judgeThrottling({ throttled, requests }: Measurements, user: string | undefined): Verdict {
-  if (throttled === 0)
-    return verdict('info', user ? `no 429 for ${user}` : 'no 429 for you; to check your application, pass --as')
-  const advice = "Reduce the load on this user's priority level, or ask for more seats."
-  return verdict('warn', `${throttled} of ${requests} reads got 429`, advice)
+function judgeThrottling({ throttled, requests, caches }: Measurements, user: string | undefined): Verdict {
+  if (throttled === 0) {
+    const message = user ? `no 429 for ${user}` : 'no 429 for you; to check your application, pass --as'
+    return verdict('info', message, ...(caches.some(({ probes }) => wasDelayed(probes)) ? [CHECK_QUEUES] : []))
+  }
+  return verdict('warn', `${throttled} of ${requests} reads got 429`, ...THROTTLING_ADVICE)
 }

@@ -31,8 +31,10 @@ export interface Lag {
   readonly ms: number
   /** The plain list got the 429 of `ConsistentListFromCacheSkipTimeoutFallback`. */
   readonly wasRefused?: boolean
+  /** The cache moved while the probe followed it. */
+  readonly hasMoved?: boolean
   /** The cache had still not arrived when the probe ended. */
-  readonly missed?: { readonly cache: bigint; readonly etcd: bigint; readonly hasMoved: boolean } | undefined
+  readonly missed?: { readonly cache: bigint; readonly etcd: bigint } | undefined
 }
 
 export type Probe =
@@ -163,9 +165,9 @@ export class LagProbes {
     for (let attempt = 0; attempt < FOLLOW_ATTEMPTS; attempt++) {
       const read = await this.#reader.list(kube, this.#path, etcd, 'NotOlderThan')
       const ms = Math.max(SERVER_WAIT_MS, read.end - since)
-      if (read.kind === 'ok') return { ...lag, ms, missed: undefined }
+      if (read.kind === 'ok') return { ...lag, ms, hasMoved: true, missed: undefined }
       if (read.kind !== 'behind' || read.current === undefined) break
-      lag = { ...lag, ms, missed: { cache: read.current, etcd, hasMoved: read.current > firstVersion } }
+      lag = { ...lag, ms, hasMoved: read.current > firstVersion, missed: { cache: read.current, etcd } }
     }
     return lag
   }

@@ -2,11 +2,21 @@
 // `report.ts` formats those.
 import { type KubeClient, type ServerVersion, isKubeError } from '@freshread/client'
 import type { Clock } from '@freshread/core'
+import { QUEUEING } from './check.ts'
 import { LagProbes, type Probe, type WithConnection } from './lag-probes.ts'
+import { LOGIN_MS, LoginTimeout, waitForLogin } from './login.ts'
 import { type Problem, type Read, Reader } from './reader.ts'
-import { type Resource, findResources } from './resources.ts'
+import { type Resource, countResources, findResources } from './resources.ts'
 import { type WatchTimes, probeWatch } from './watch-probe.ts'
 
+/** How many resources are checked at once. Each needs up to six seats, so more would fill a priority level. */
+const BATCH_SIZE = 3
+/** The resources of a batch start apart, so that on a healthy server their probes do not overlap. */
+const RESOURCE_OFFSET_MS = 50
+/** The time limit of a batch. */
+export const BATCH_MS = 20_000
+/** The part of that limit which is left for closing the connections and exiting. */
+const EXIT_MS = 1500
 /** How long the version and discovery may be retried. */
 const SET_UP_MS = 3000
 /** From this minor version, a plain list waits for the cache. */
@@ -19,7 +29,10 @@ export interface MeasureOptions {
   readonly clock: Clock
   readonly withConnection: WithConnection
   readonly resources: readonly string[]
-  readonly timeoutMs: number
+  /** The time that the process needed to start, which counts towards the limit. */
+  readonly startUpMs: number
+  /** Called after the login, with the time limit that begins then. */
+  readonly onStart: (limitMs: number) => void
 }
 
 export interface CacheMeasurement {
@@ -51,9 +64,7 @@ interface Subject extends Resource {
 /** @throws Error if the server is unreachable, rejects the credentials or lacks a resource */
 export async function measure(options: MeasureOptions): Promise<Measurements> {
   const { clock, withConnection } = options
-  const deadline = new AbortController()
-  const timer = clock.setTimeout(() => deadline.abort(), options.timeoutMs)
-  const reader = new Reader(clock, deadline.signal)
+  const reader = new Reader(clock)
   try {
     return await withConnection((kube) =>
       measureWith(reader, kube, options).catch((error: unknown) => {
@@ -61,38 +72,60 @@ export async function measure(options: MeasureOptions): Promise<Measurements> {
       }),
     )
   } finally {
-    clock.clearTimeout(timer)
-    deadline.abort()
+    reader.stop()
   }
 }
 
 async function measureWith(reader: Reader, kube: KubeClient, options: MeasureOptions): Promise<Measurements> {
-  const start = reader.now
-  const namespace = kube.namespace || 'default'
+  reader.setDeadline(LOGIN_MS)
   const setUp = { ...reader.options, maxWaitMs: SET_UP_MS, waitForServerMs: SET_UP_MS }
-  const version = await kube.version(setUp).catch((error: unknown) => {
+  const pendingVersion = kube.version(setUp).catch((error: unknown) => {
     // The lists can work without the version, and report their own refusals.
     if (isKubeError(error) && [403, 404, 429].includes(error.code)) return undefined
     throw error
   })
-  const minor = minorOf(version)
-  const resources = await findResources(kube, options.resources, namespace, setUp)
-  const subjects = await Promise.all(
-    resources.map(async (resource) => ({ ...resource, first: await reader.list(kube, resource.path, 0n) })),
-  )
+  // It is awaited after the login, but can fail sooner.
+  pendingVersion.catch(() => {})
+  await waitForLogin(reader, kube)
 
-  const probesOf = async ({ name, path, first }: Subject): Promise<CacheMeasurement['probes']> => {
+  const start = reader.now
+  reader.setDeadline(BATCH_MS - EXIT_MS - options.startUpMs)
+  options.onStart(Math.ceil(countResources(options.resources) / BATCH_SIZE) * BATCH_MS)
+  const version = await pendingVersion
+  const minor = minorOf(version)
+  const namespace = kube.namespace || 'default'
+  const resources = await findResources(kube, options.resources, namespace, setUp)
+
+  const probesOf = async ({ name, path, first }: Subject, index: number): Promise<CacheMeasurement['probes']> => {
     if ('message' in first) return [first]
     if (!hasCache(name)) return 'no cache'
-    return minor < FIRST_MEASURABLE_MINOR ? 'old server' : new LagProbes(reader, options.withConnection, path).run()
+    if (minor < FIRST_MEASURABLE_MINOR) return 'old server'
+    await reader.sleep(index * RESOURCE_OFFSET_MS)
+    return new LagProbes(reader, options.withConnection, path).run()
   }
-  const listable = subjects.filter(({ first }) => first.kind === 'ok')
-  const subject = listable.find(({ name }) => hasCache(name)) ?? listable[0]
-  const [caches, futureRead, watch] = await Promise.all([
-    Promise.all(subjects.map(async (each) => ({ name: each.name, probes: await probesOf(each) }))),
-    subject && readFuture(reader, kube, subject),
-    subject && probeWatch(reader, kube, subject.path),
-  ])
+  const caches: CacheMeasurement[] = []
+  const listable: Subject[] = []
+  let futureRead: Measurements['futureRead']
+  let watch: Measurements['watch']
+  while (resources.length > 0) {
+    const batch = resources.splice(0, BATCH_SIZE)
+    const subjects = await Promise.all(
+      batch.map(async (resource) => ({ ...resource, first: await reader.list(kube, resource.path, 0n) })),
+    )
+    // Check pins and the watch once, and on a resource without a cache only if no other is left.
+    listable.push(...subjects.filter(({ first }) => first.kind === 'ok'))
+    const lastResort = resources.length === 0 ? listable[0] : undefined
+    const subject = watch ? undefined : (listable.find(({ name }) => hasCache(name)) ?? lastResort)
+    const results = await Promise.all([
+      Promise.all(subjects.map(async (each, index) => ({ name: each.name, probes: await probesOf(each, index) }))),
+      subject && readFuture(reader, kube, subject),
+      subject && probeWatch(reader, kube, subject.path),
+    ])
+    caches.push(...results[0])
+    futureRead ??= results[1]
+    watch ??= results[2]
+    reader.setDeadline(BATCH_MS - EXIT_MS)
+  }
   const { requests, throttled } = reader
   const cluster = { server: addressOf(kube), version: version && describeVersion(version), minor, namespace }
   return { ...cluster, caches, futureRead, watch, requests, throttled, ms: reader.now - start }
@@ -107,9 +140,12 @@ function hasCache(name: string): boolean {
   return name !== 'events' && name !== 'events.events.k8s.io'
 }
 
-function describeVersion({ gitVersion, minor, emulationMinor }: ServerVersion): string {
-  const isEmulated = emulationMinor && Number.parseInt(emulationMinor, 10) !== Number.parseInt(minor, 10)
-  return isEmulated ? `${gitVersion} emulating 1.${emulationMinor}` : gitVersion
+/** Returns nothing for other text than a version, because a gateway's response may echo the credentials. */
+function describeVersion(version: ServerVersion): string | undefined {
+  const { gitVersion, minor } = version
+  if (!/^v?\d+\.\d+[\w.+-]*$/.test(gitVersion)) return undefined
+  const emulated = minorOf(version)
+  return emulated < Number.parseInt(minor, 10) ? `${gitVersion} emulating 1.${emulated}` : gitVersion
 }
 
 function minorOf(version: ServerVersion | undefined): number {
@@ -125,7 +161,8 @@ function addressOf({ server }: KubeClient): string {
 
 function explain(error: unknown, reader: Reader, kube: KubeClient): unknown {
   const { kind, code, message } = reader.problemOf(error)
-  if (kind !== 'timeout' && code === undefined) return error
-  const remedy = code === 401 ? 'log in again, or choose another --context' : 'check that "kubectl get pods" works'
+  if (error instanceof LoginTimeout || (kind !== 'timeout' && code === undefined)) return error
+  let remedy = code === 401 ? 'log in again, or choose another --context' : 'check that "kubectl get pods" works'
+  if (kind === 'timeout') remedy += `. ${QUEUEING}`
   return new Error(`cannot read from ${addressOf(kube)}: ${message}; ${remedy}`, { cause: error })
 }

@@ -1,7 +1,8 @@
 // Sends and times the doctor's requests. The session neither pins nor retries them, because that would hide the lag.
 import { type CallOptions, type KubeClient, isKubeError } from '@freshread/client'
 import { type Clock, delay } from '@freshread/core'
-import { messageOf, monotonicNow } from '@freshread/core/apiserver'
+import { monotonicNow } from '@freshread/core/apiserver'
+import { describeError } from './messages.ts'
 
 /**
  * Selecting one absent name touches no object, in the cache or in etcd. `limit=1` at version 0 would download the whole
@@ -37,14 +38,28 @@ export class Reader {
   requests = 0
   /** The 429s from flow control or a gateway, as opposed to those from a cache. */
   throttled = 0
-  readonly options: CallOptions
   readonly #clock: Clock
-  readonly #deadline: AbortSignal
+  #deadline = new AbortController()
+  #timer: unknown
 
-  constructor(clock: Clock, deadline: AbortSignal) {
+  constructor(clock: Clock) {
     this.#clock = clock
-    this.#deadline = deadline
-    this.options = { pin: false, share: false, maxWaitMs: 0, waitForServerMs: 0, signal: deadline }
+  }
+
+  get options(): CallOptions & { readonly signal: AbortSignal } {
+    return { pin: false, share: false, maxWaitMs: 0, waitForServerMs: 0, signal: this.#deadline.signal }
+  }
+
+  /** Replaces the deadline, also for the requests in flight. */
+  setDeadline(ms: number): void {
+    this.#clock.clearTimeout(this.#timer)
+    if (this.#deadline.signal.aborted) this.#deadline = new AbortController()
+    this.#timer = this.#clock.setTimeout(() => this.stop(), ms)
+  }
+
+  stop(): void {
+    this.#clock.clearTimeout(this.#timer)
+    this.#deadline.abort()
   }
 
   get now(): number {
@@ -53,7 +68,7 @@ export class Reader {
 
   /** Ends early at the deadline. */
   async sleep(ms: number): Promise<void> {
-    await delay(this.#clock, ms, this.#deadline).catch(() => {})
+    await delay(this.#clock, ms, this.#deadline.signal).catch(() => {})
   }
 
   /** Lists the absent name. Without a version, the list is consistent. */
@@ -75,14 +90,12 @@ export class Reader {
 
   /** Classifies a request's error, and counts it if it is throttling. */
   problemOf(error: unknown): Problem {
-    if (this.#deadline.aborted)
-      return { kind: 'timeout', message: 'timed out waiting for the server or a credential plugin' }
-    if (!isKubeError(error)) return { kind: 'error', message: messageOf(error) }
+    if (this.#deadline.signal.aborted) return { kind: 'timeout', message: 'timed out waiting for the server' }
+    const message = describeError(error)
+    if (!isKubeError(error)) return { kind: 'error', message }
     const { code, status } = error
-    // Do not quote a gateway's error page, which may echo the request's credentials.
-    const message = status?.message ?? `the response has the status ${code}`
     const details = { code, message, retryAfterMs: retryAfterOf(error.response) }
-    if (message.includes('initializing')) return { ...details, kind: 'starting' }
+    if (status?.message?.includes('initializing')) return { ...details, kind: 'starting' }
     if (code !== 429) return { ...details, kind: code === 403 ? 'forbidden' : 'error' }
     this.throttled++
     return { ...details, kind: 'throttled' }
