@@ -78,7 +78,14 @@ it('announces a longer time limit in a log', async () => {
   expect(error).toHaveBeenCalledExactlyOnceWith('Checking the cluster for up to 40 s')
 })
 
-describe('a kubeconfig error names the flag', () => {
+describe('an error names the flag', () => {
+  it.each([
+    ['--as', { as: '' }],
+    ['--as-group', { as: 'jane', asGroup: [''] }],
+  ])('%s', async (flag, flags) => {
+    await expect(doctorCommand([], { kubeconfig: fileWith(UNUSED), ...flags })).rejects.toThrow(`${flag} must be`)
+  })
+
   it('--context', async () => {
     await expect(doctorCommand([], { kubeconfig: fileWith(UNUSED), context: 'prod' })).rejects.toThrow(
       /^no context "prod" in .*config; pass --context with one of: freshread$/,

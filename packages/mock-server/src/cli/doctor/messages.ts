@@ -18,6 +18,8 @@ const REWORDINGS: readonly (readonly [RegExp | string, string])[] = [
   ['set the "context" option to one of', 'pass --context with one of'],
   ['pass the "kubeconfig" option', 'pass --kubeconfig'],
   [/^option "kubeconfig" must be a path; .*/, '--kubeconfig must be a path; pass a file or a pipe'],
+  ['KubeClient.with: impersonate: option "user"', '--as'],
+  ['KubeClient.with: impersonate: option "groups"', '--as-group'],
   ["pass a kubeconfig's content", 'check the command that writes it'],
   [', or pass a path as "kubeconfig"', ''],
   [', or pass "ca" with "server"', ''],
