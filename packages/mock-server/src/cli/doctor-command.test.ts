@@ -1,7 +1,6 @@
-import { execFileSync } from 'node:child_process'
+import { execFileSync, spawn } from 'node:child_process'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
-import { writeFile } from 'node:fs/promises'
 import { type RequestListener, createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
@@ -31,11 +30,12 @@ function fileWith(content: string): string {
   return path
 }
 
-/** The pipe is removed after its first reader, so that a second one fails instead of blocking. */
+/** The writer is another process, and removes the pipe, so that a synchronous or second read cannot block the test. */
 function pipeWith(content: string): string {
   const path = newPath()
   execFileSync('mkfifo', [path])
-  void writeFile(path, content).then(() => rmSync(path, { force: true }))
+  const writer = spawn('sh', ['-c', '{ printf %s "$1"; rm "$0"; } > "$0"', path, content])
+  onTestFinished(() => void writer.kill())
   return path
 }
 
