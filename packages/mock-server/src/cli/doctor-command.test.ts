@@ -108,7 +108,7 @@ describe.skipIf(process.platform === 'win32')('a pipe', () => {
     let lists = 0
     const config = await startGateway(({ url }, response) => {
       if (url === '/version' || ++lists === 1) response.end('{ "metadata": { "resourceVersion": "1" } }')
-      else response.writeHead(429, { 'retry-after': 60 }).end()
+      else response.writeHead(429, { 'retry-after': '60' }).end()
     })
     const pipe = pipeWith(config)
     vi.stubEnv('KUBECONFIG', source === 'KUBECONFIG' ? pipe : newPath()).stubEnv('KUBERNETES_SERVICE_HOST', undefined)
