@@ -174,6 +174,9 @@ export class Listener {
     for (const socket of this.#tcpSockets) socket.destroy()
     for (const session of this.#sessions) session.destroy()
     await closed
+    // Let clients in this process see their sockets close. Otherwise a keep-alive agent would send its next request, for
+    // a new server on the same port, on a dead socket.
+    for (let turn = 0; turn < CLOSE_TURNS; turn++) await yieldMacrotask()
   }
 }
 
@@ -181,6 +184,9 @@ function trackUntilClosed<T extends EventEmitter>(all: Set<T>, one: T): void {
   all.add(one)
   one.once('close', () => all.delete(one))
 }
+
+/** The number of event loop turns that a client needs to read the end of a connection and drop it from its pool. */
+const CLOSE_TURNS = 3
 
 /** The following four limits match those of kube-apiserver (`pkg/server/secure_serving.go`). */
 const IDLE_MS = 90_000
