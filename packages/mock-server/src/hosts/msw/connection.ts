@@ -6,6 +6,13 @@ import { webSocketSession, withProtocolToken, type WebSocketSession } from '../w
 export interface Connection {
   /** Response bytes that the client has not read yet. */
   readonly unreadBytes: () => number
+  /**
+   * Whether an earlier request on this socket passed through. MSW then keeps the socket tied to the real server's
+   * connection.
+   */
+  hasPassedThrough(): boolean
+  /** Keeps the real server from closing the client's socket. No later request on it may pass through. */
+  ignoreRealServer(): void
   /** Closes the client's socket with this error. */
   destroy(error: Error): void
   /** Takes the socket away from MSW and runs a WebSocket session on it. */

@@ -1,3 +1,4 @@
+import type { HttpRequestEvent } from '@mswjs/interceptors'
 import { HttpRequestInterceptor } from '@mswjs/interceptors/http'
 import { applicationRequests, connections } from '../connection.ts'
 import { RequestRouter } from '../router.ts'
@@ -30,7 +31,7 @@ export const processRouter: RequestRouter = new RequestRouter((router) => {
       onRequestFirst(async (event) => {
         // Skip CONNECT, whose target `host:port` is not a URL. MSW reports each request inside the tunnel separately.
         if (event.request.method === 'CONNECT') return
-        recordConnection(event.request)
+        recordConnection(event)
         await router.dispatch(event)
       }),
     )
@@ -50,8 +51,9 @@ export const processRouter: RequestRouter = new RequestRouter((router) => {
   return uninstall
 })
 
-function recordConnection(request: Request): void {
+function recordConnection({ request, controller }: HttpRequestEvent): void {
   const connection = currentConnection()
+  connection?.onRequest(controller)
   if (connection !== undefined) connections.set(request, connection)
   const url = new URL(request.url)
   const address = connection?.address() ?? { host: url.hostname, port: url.port }

@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net'
 import { Duplex } from 'node:stream'
-import { Interceptor } from '@mswjs/interceptors'
+import { Interceptor, RequestController } from '@mswjs/interceptors'
 import { SocketInterceptor } from '@mswjs/interceptors/net'
 import type { Connection } from '../connection.ts'
 import type { HttpClients, SocketAddress } from './http-clients.ts'
@@ -13,6 +13,8 @@ interface SocketConnection extends Connection {
    * target.
    */
   readonly address: () => SocketAddress
+  /** Records a new request, whose controller later shows whether it passed through. */
+  onRequest(request: RequestController): void
 }
 
 const REQUEST_LINE = /^\S+ \S+ HTTP\/1\./
@@ -67,7 +69,15 @@ async function connectUnlessHttp({ socket, controller }: ConnectionEvent, isHttp
 const PENDING = 0
 
 function track({ socket, controller }: ConnectionEvent, socketPath: () => SocketAddress['path']): void {
+  let latest: RequestController | undefined
+  let hasPassedThrough = false
   const connection: SocketConnection = {
+    onRequest(request) {
+      hasPassedThrough ||= latest?.readyState === RequestController.PASSTHROUGH
+      latest = request
+    },
+    hasPassedThrough: () => hasPassedThrough,
+    ignoreRealServer: () => controller.corkReads(),
     address: () => ({ ...controller.connectionOptions, path: socketPath() }),
     unreadBytes: () => socket.readableLength,
     destroy: (error) => void socket.destroy(error),
