@@ -54,7 +54,7 @@ export const groups: Readonly<Record<string, Group>> = {
       packages: afterBuild('The contents and types of the tarballs', 'node scripts/check-packages.ts'),
       audit: afterBuild('Known vulnerabilities in what users install', 'node scripts/audit.ts'),
       releases: afterBuild("The releases' examples and samples", 'node test/compatibility/samples/main.ts'),
-      'released-tests': afterBuild("The releases' own tests", 'node test/compatibility/released-tests/main.ts'),
+      'released-tests': afterBuild("The last release's own tests", 'node test/compatibility/released-tests/main.ts'),
       behaviour: afterBuild(
         'Behaviour under failures, against the last release',
         'node test/compatibility/behaviour/main.ts',

@@ -27,7 +27,7 @@ jobs:
         env: { FRESHREAD_SEED: '${{ github.run_number }}' }
       - run: FRESHREAD_LOG_RUNS=2000 node_modules/.bin/vitest run packages/client/src/workloads/logs/properties
         env: { FRESHREAD_SEED: '${{ github.run_number }}' }
-  # The samples and tests of every release. On each change, only the most recent ones run.
+  # The samples of every release, and all of the last release's tests. On each change, only a part of them runs.
   compatibility:
     runs-on: ubuntu-latest
     timeout-minutes: 90
