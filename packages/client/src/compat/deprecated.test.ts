@@ -27,6 +27,10 @@ it('accepts deadlineMs and maxOwnObjects', async () => {
   expect(times()).toEqual([0, 0, 1000])
 })
 
+it('prefers maxWaitMs to deadlineMs', () => {
+  expect(new FreshReadSession({ deadlineMs: 1000, maxWaitMs: 2000 }).options.maxWaitMs).toBe(2000)
+})
+
 it.each([
   [504, NOT_YET.body, 'behind', { action: 'wait', ms: 1000, reason: 'behind' }],
   [504, STORAGE_BEHIND.body, 'behind', { action: 'unpin', ms: 0, reason: 'storage-behind' }],
@@ -45,6 +49,33 @@ it.each([
   expect(decide({ ...state, behind: 0, throttled: 0, broken: 3, remainingMs: 9000, random: 0 }, outcome)).toEqual(
     decision,
   )
+})
+
+it('classifies a 500 for a future revision with the first signature', () => {
+  const body = { kind: 'Status', code: 500, message: 'etcdserver: mvcc: required revision is a future revision' }
+  expect(classify(500, () => undefined, body, 0)).toEqual({ kind: 'future-revision' })
+})
+
+describe('decide', () => {
+  const state = { replayable: true, pinned: true, last: false, fallback: 'unpin', remainingMs: 9000, random: 0 } as const
+
+  it.each([
+    ['list', { kind: 'future-revision' }, { action: 'unpin', ms: 0, reason: 'storage-behind' }],
+    ['list', { kind: 'throttled', hintMs: 2000, behind: true }, { action: 'wait', ms: 2000, reason: 'behind' }],
+    ['get', { kind: 'broken' }, { action: 'wait', ms: 250, reason: 'broken' }],
+    ['write', { kind: 'broken' }, { action: 'surface', ms: 0, gaveUp: true }],
+  ] as const)('accepts the first state for a %s with the outcome %j', (verb, outcome, decision) => {
+    expect(decide({ ...state, verb, behind: 0, throttled: 0, broken: 0 }, outcome)).toEqual(decision)
+  })
+
+  it.each([
+    ['unavailable', { action: 'wait', ms: 500 }],
+    ['broken', { action: 'wait', ms: 500 }],
+    ['future-revision', { action: 'unpin', ms: 0 }],
+    ['conflict', { action: 'surface', ms: 0 }],
+  ] as const)('accepts a state with `earlier` for the outcome %s', (kind, decision) => {
+    expect(decide({ ...state, verb: 'list', earlier: 1 }, { kind })).toEqual(decision)
+  })
 })
 
 describe('an adapter with view() and share()', () => {

@@ -22,6 +22,10 @@ const surface: Decision = { action: 'surface', ms: 0 }
 const giveUp: Decision = { action: 'give-up', ms: 0 }
 const wait = (ms: number): Decision => ({ action: 'wait', ms })
 const unpin = (ms: number): Decision => ({ action: 'unpin', ms })
+const storageThrottles: Outcome = { kind: 'storage-behind', hintMs: 2000 }
+const timeout = (timeoutMs: number): Partial<PolicyState> => ({
+  pinTime: { elapsedMs: 1000, timeoutMs, pinTimeoutMs: Infinity },
+})
 
 const table: readonly [string, Partial<PolicyState>, Outcome, Decision][] = [
   ['surfaces success', {}, { kind: 'ok' }, surface],
@@ -57,6 +61,10 @@ const table: readonly [string, Partial<PolicyState>, Outcome, Decision][] = [
   ['the same for a GET', { verb: 'get' }, storageBehind, unpin(0)],
   ['surfaces it when nobody pinned', { pinned: false }, storageBehind, giveUp],
   ['surfaces the storage behind with fallback: error', { fallback: 'error' }, storageBehind, giveUp],
+  ['waits out a 429 before it unpins', { status: 429 }, storageThrottles, unpin(2000)],
+  ['unpins at once if that exceeds the deadline', { status: 429, remainingMs: 1999 }, storageThrottles, unpin(0)],
+  ['waits if the timeout allows it', { status: 429, remainingMs: 0, ...timeout(5000) }, storageThrottles, unpin(2000)],
+  ['gives up if the wait exceeds the timeout', { status: 429, ...timeout(2500) }, storageThrottles, giveUp],
 
   ['waits out a 429 on a read', {}, throttled(2000), wait(2000)],
   ['waits out a 429 on a write', { verb: 'update', pinned: false }, throttled(2000), wait(2000)],

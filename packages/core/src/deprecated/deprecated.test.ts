@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest'
+import { newServerTimeout } from '../apimachinery/api-errors.ts'
 import * as core from '../index.ts'
 import { FakeClock } from '../testing.ts'
 
@@ -32,6 +33,41 @@ describe('deprecated exports', () => {
     expect(core.suggestsClientDelay(core.newTooManyRequests('', 3))).toBe(3)
     expect(core.newGone('gone').status).toMatchObject({ code: 410, reason: 'Gone' })
     expect(String(core.LabelSelector.fromSet({ app: 'web' }))).toBe('app=web')
+  })
+
+  it('recognise a ServerTimeout, and its delay even if that is zero', () => {
+    const error = newServerTimeout(groupResource, 'list', 0)
+    expect(core.isServerTimeout(error)).toBe(true)
+    expect(core.isServerTimeout(statusError(500, 'InternalError'))).toBe(false)
+    expect(core.suggestsClientDelay(error)).toBe(0)
+  })
+
+  it.each([
+    ['no details', core.newBadRequest('')],
+    ['details without a delay', core.newNotFound(groupResource, 'a')],
+  ])('suggest no delay for an error with %s', (_, error) => {
+    expect(core.suggestsClientDelay(error)).toBeUndefined()
+  })
+
+  it.each([
+    ['10', '10', 0],
+    ['10', '9', 1],
+  ])('compare resource version %s with %s as numbers', (a, b, order) => {
+    expect(core.compareResourceVersion(a, b)).toBe(order)
+  })
+
+  it('name the accepted media types of a conversion', () => {
+    expect(core.newNotAcceptableConversion('Table', ['application/json', 'application/yaml']).status).toMatchObject({
+      code: 406,
+      reason: 'NotAcceptable',
+      message: 'only the following media types are accepted when converting to Table: application/json, application/yaml',
+    })
+  })
+
+  it('report the number of objects as a metric', () => {
+    const registry = new core.MetricsRegistry()
+    core.observeObjectCount(registry, groupResource, () => 3)
+    expect(registry.toText()).toContain('apiserver_resource_objects{group="",resource="pods"} 3')
   })
 
   it('StoredObject.json and jsonLine share one encoded buffer', () => {
