@@ -57,7 +57,14 @@ it('classifies a 500 for a future revision with the first signature', () => {
 })
 
 describe('decide', () => {
-  const state = { replayable: true, pinned: true, last: false, fallback: 'unpin', remainingMs: 9000, random: 0 } as const
+  const state = {
+    replayable: true,
+    pinned: true,
+    last: false,
+    fallback: 'unpin',
+    remainingMs: 9000,
+    random: 0,
+  } as const
 
   it.each([
     ['list', { kind: 'future-revision' }, { action: 'unpin', ms: 0, reason: 'storage-behind' }],

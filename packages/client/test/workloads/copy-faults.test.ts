@@ -8,6 +8,7 @@ import { createServer } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { Readable } from 'node:stream'
+import { setImmediate } from 'node:timers/promises'
 import { FakeClock } from '@freshread/core/testing'
 import type { Images } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
@@ -241,6 +242,18 @@ describe('when tar fails', () => {
   })
 })
 
+it('a copy to a pod fails if a local file cannot be opened', async () => {
+  createFiles(local, ['a'], 1)
+  const spy = vi.spyOn(fs.promises, 'open').mockRejectedValue(Object.assign(new Error('denied'), { code: 'EACCES' }))
+  syncBuiltinESMExports()
+  onTestFinished(() => {
+    spy.mockRestore()
+    syncBuiltinESMExports()
+  })
+  tar = ({ untilStopped }) => untilStopped()
+  await expect(copyToPod(pods, 'p', local, 'd')).rejects.toMatchObject({ code: 'EACCES' })
+})
+
 it('reports a damaged archive while tar is still running', async () => {
   tar = ({ stdout, untilStopped }) => (stdout.write('x'.repeat(2000)), untilStopped())
   await expect(copyFromPod(pods, 'p', 'd', local)).rejects.toThrow('the archive is incomplete or damaged')
@@ -344,6 +357,18 @@ describe.each(['timeout', 'signal'])('the %s ends', (limit) => {
         return untilStopped()
       }
     })
+  })
+
+  it('a copy to a pod whose tar --version stalls, without a warning', async () => {
+    createFiles(local, ['a'], LARGE)
+    await expectToEnd(copyToPod, local, 'd', (reached) => {
+      tar = ({ command, untilStopped }) => {
+        if (command.includes('--version')) reached()
+        return untilStopped()
+      }
+    })
+    await setImmediate()
+    expect(warn).not.toHaveBeenCalled()
   })
 
   it.each(['stat', 'open'] as const)('a copy to a pod whose local %s never returns', async (method) => {

@@ -60,7 +60,8 @@ describe('deprecated exports', () => {
     expect(core.newNotAcceptableConversion('Table', ['application/json', 'application/yaml']).status).toMatchObject({
       code: 406,
       reason: 'NotAcceptable',
-      message: 'only the following media types are accepted when converting to Table: application/json, application/yaml',
+      message:
+        'only the following media types are accepted when converting to Table: application/json, application/yaml',
     })
   })
 

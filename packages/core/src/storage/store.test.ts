@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import type { StatusError } from '../apimachinery/status.ts'
 import { interpretGetError } from './interpret.ts'
 import { LabelSelector } from '../apimachinery/label-selector.ts'
@@ -135,6 +135,16 @@ describe('Store', () => {
     const list = store.getList('/widgets', { ...all, predicate, signal: aborted.signal })
     aborted.abort(new Error('gone'))
     await expect(list).rejects.toMatchObject({ code: 'request timeout', key: '/registry/widgets/ns/a' })
+  })
+
+  it('starts no watch in the KV store if the signal aborts while the initial objects are read', async () => {
+    const { kv, store } = setUp()
+    const kvWatch = vi.spyOn(kv, 'watch')
+    const aborted = new AbortController()
+    const range = kv.range.bind(kv)
+    vi.spyOn(kv, 'range').mockImplementation((request) => range(request).finally(() => aborted.abort()))
+    await store.watch('/widgets', { ...all, signal: aborted.signal })
+    expect(kvWatch).not.toHaveBeenCalled()
   })
 
   it('counts its objects', async () => {

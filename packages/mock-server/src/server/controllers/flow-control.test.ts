@@ -37,6 +37,14 @@ test('responses name the first matching FlowSchema and its priority level', asyn
   expect(await classified(`${pods}?watch=1&timeoutSeconds=1`, as('jane'))).toEqual(['global-default', 'global-default'])
 })
 
+test('a FlowSchema for a path applies only to its verbs', async () => {
+  const uidFor = async (method: string): Promise<string | null> =>
+    (await server.fetch('/healthz', { method, headers: as('jane') })).headers.get('x-kubernetes-pf-flowschema-uid')
+  const schema = async (name: string) => (await server.fetch(`${FLOWS}/flowschemas/${name}`)).json()
+  expect(await schema('probes')).toMatchObject({ metadata: { uid: await uidFor('GET') } })
+  expect(await schema('global-default')).toMatchObject({ metadata: { uid: await uidFor('POST') } })
+})
+
 test("the metrics report each priority level's concurrency limit", async () => {
   // As a real server has them that was just started.
   const expected = {
