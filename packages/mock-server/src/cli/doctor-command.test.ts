@@ -24,7 +24,7 @@ function newPath(): string {
   return join(folder, 'config')
 }
 
-function fileWith(content: string): string {
+function fileWith(content: string | Buffer): string {
   const path = newPath()
   writeFileSync(path, content)
   return path
@@ -131,6 +131,12 @@ describe.skipIf(process.platform === 'win32')('a pipe', () => {
     const { options } = await loadKubeconfig(undefined, undefined)
     expect(connect(options).server).toBe('https://cluster.test')
     expect(options.config).toHaveProperty('users.0.user.tokenFile', join(file, '../token'))
+  })
+
+  it.each(['utf8', 'utf16le'] as const)('is merged with a file in %s that has a byte order mark', async (encoding) => {
+    const file = fileWith(Buffer.from(`\ufeff${UNUSED.replaceAll('\n', '\r\n')}`, encoding))
+    vi.stubEnv('KUBECONFIG', [pipeWith('kind: Config'), file].join(delimiter))
+    expect(connect((await loadKubeconfig(undefined, undefined)).options).server).toBe('https://cluster.test')
   })
 
   it('leaves a file that has the whole context to the client, which saves tokens in it', async () => {

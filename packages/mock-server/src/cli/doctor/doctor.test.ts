@@ -250,7 +250,8 @@ it('names queueing as a cause of slow reads', async () => {
   control.latency(1500)
   const { cache, throttling } = await diagnose()
   expect(cache.advice.join()).toContain('queue')
-  expect(throttling?.advice.join()).toContain('queued')
+  expect(cache.advice.join()).toContain('does not show whether the cache lags')
+  expect(throttling?.advice.join()).toContain("queued, even behind this check's own probes")
 })
 
 it('says that its own probes can cause 429s', async () => {

@@ -36,7 +36,8 @@ export function judgeCache({ probes }: CacheMeasurement, minor: number): Verdict
     return verdict(
       'warn',
       message,
-      `This is not lag. ${QUEUEING}`,
+      'That delay does not show whether the cache lags.',
+      QUEUEING,
       "Otherwise check etcd, the server's load and the network.",
     )
   }

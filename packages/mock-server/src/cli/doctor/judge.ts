@@ -8,7 +8,10 @@ import { WATCH_MS } from './watch-probe.ts'
 const END_MARGIN_MS = 500
 const NOT_CHECKED = verdict('unknown', 'not checked, because no resource above could be probed')
 const STOP_BUFFERING = 'Turn off its buffering. In nginx, set "proxy_buffering off".'
-const CHECK_QUEUES = 'The slow reads may have queued. See the metric apiserver_flowcontrol_current_inqueue_requests.'
+const CHECK_QUEUES = [
+  "The slow reads may have queued, even behind this check's own probes.",
+  'See the metric apiserver_flowcontrol_current_inqueue_requests.',
+]
 const THROTTLING_ADVICE = [
   "In a small priority level, this check's own probes can cause 429s, above all while a cache lags.",
   'If your application gets them too, reduce its load or ask for more seats.',
@@ -66,7 +69,7 @@ function judgeWatch({ watch }: Measurements): Verdict {
 function judgeThrottling({ throttled, requests, caches }: Measurements, user: string | undefined): Verdict {
   if (throttled === 0) {
     const message = user ? `no 429 for ${user}` : 'no 429 for you; to check your application, pass --as'
-    return verdict('info', message, ...(caches.some(({ probes }) => wasDelayed(probes)) ? [CHECK_QUEUES] : []))
+    return verdict('info', message, ...(caches.some(({ probes }) => wasDelayed(probes)) ? CHECK_QUEUES : []))
   }
   return verdict('warn', `${throttled} of ${requests} reads got 429`, ...THROTTLING_ADVICE)
 }

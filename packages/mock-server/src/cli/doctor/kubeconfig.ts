@@ -4,7 +4,8 @@ import { existsSync, statSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { basename, delimiter, dirname, resolve } from 'node:path'
 import type { KubeconfigOptions } from '@freshread/client/node'
-import { messageOf, scanManifestDocuments } from '@freshread/core/apiserver'
+import { messageOf } from '@freshread/core/apiserver'
+import { parseDocuments } from '../../server/load/documents.ts'
 
 const PATH_FIELDS = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile']
 
@@ -49,8 +50,7 @@ async function read(path: string): Promise<Buffer> {
 
 function parse(path: string, bytes: Buffer): Fields {
   try {
-    const [document] = scanManifestDocuments(bytes.toString())
-    return Object(document) as Fields
+    return Object(parseDocuments(bytes)[0]?.value) as Fields
   } catch {
     // The parser's message could quote a credential.
     throw new Error(`cannot load the kubeconfig ${path}: invalid YAML; check its indentation and quotes`)

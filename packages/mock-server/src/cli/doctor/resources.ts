@@ -14,7 +14,7 @@ function spellingsOf(given: readonly string[]): readonly string[] {
   return given.length > 0 ? [...new Set(given.flatMap((list) => list.split(',')))] : DEFAULTS
 }
 
-/** An upper bound, because only discovery can tell that two spellings mean one resource. */
+/** An upper bound, because only discovery can detect that two spellings mean one resource. */
 export function countResources(given: readonly string[]): number {
   return spellingsOf(given).length
 }
