@@ -76,6 +76,17 @@ describe('killOn', { timeout: 60_000 }, () => {
     expect(await execute('sh', ['-c', script, node, job], { env, killOn: never })).toBe(code)
     expect(await isAlive(await connected)).toBe(survives)
   })
+
+  test.runIf(process.platform === 'linux').each([
+    ['kills', 'process group', 'set -m;', false],
+    ['spares', 'session', 'setsid', true],
+  ])('it %s an orphan in another %s', async (_verb, _place, prefix, survives) => {
+    const { env, connected } = await listen()
+    const job = `${JOB}.on('connect', () => console.log())`
+    const script = `{ bash -c '${prefix} "$0" -e "$1" &' "$0" "$1"; } | read -r line; exit 3`
+    expect(await execute('sh', ['-c', script, node, job], { env, killOn: never })).toBe(3)
+    expect(await isAlive(await connected)).toBe(survives)
+  })
 })
 
 describe('signals', { timeout: 60_000 }, () => {

@@ -82,18 +82,18 @@ function listFromProc(mark: string): ProcessEntry[] {
   return readdirSync('/proc')
     .filter((name) => /^\d+$/.test(name))
     .map((pid) => {
-      const { parent, group, startTime } = statOf(pid)
-      // A daemon that has left both its parent and the process group is meant to outlive the command.
-      const isCandidate = group === own.group && startTime >= own.startTime
+      const { parent, session, startTime } = statOf(pid)
+      // A daemon that has left both its parent and the session is meant to outlive the command.
+      const isCandidate = session === own.session && startTime >= own.startTime
       return { pid: Number(pid), parent, isMarked: isCandidate && readProc(pid, 'environ').includes(mark) }
     })
 }
 
-/** Returns the fields 4, 5 and 22 of proc_pid_stat(5). They follow the name, which can contain any character. */
-function statOf(pid: string): { readonly parent: number; readonly group: number; readonly startTime: number } {
+/** Returns the fields 4, 6 and 22 of proc_pid_stat(5). They follow the name, which can contain any character. */
+function statOf(pid: string): { readonly parent: number; readonly session: number; readonly startTime: number } {
   const stat = readProc(pid, 'stat')
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ')
-  return { parent: Number(fields[1]), group: Number(fields[2]), startTime: Number(fields[19]) }
+  return { parent: Number(fields[1]), session: Number(fields[3]), startTime: Number(fields[19]) }
 }
 
 /** Returns an empty string if the process has ended, or belongs to another user. */
