@@ -30,7 +30,11 @@ export async function showStall(stage: Stage): Promise<void> {
           name,
           `PATCH deployment checkout: image ${image}`,
           () => http.patch<V1Deployment>(DEPLOYMENT, patch, STRATEGIC),
-          ({ data }) => `resourceVersion ${(written = data.metadata?.resourceVersion ?? '')}`,
+          ({ data }) => {
+            const isRepeated = data.metadata?.resourceVersion === written
+            written = data.metadata?.resourceVersion ?? ''
+            return `resourceVersion ${written}${isRepeated ? ' again, as nothing changes' : ''}`
+          },
         )
       }
       const reads = clients.map(([name, http]) =>

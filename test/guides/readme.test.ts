@@ -51,9 +51,7 @@ test("the CPU time of client-node's reused connection is as in performance.md", 
 })
 
 test('the cost of a session on axios is as in performance.md', () => {
-  expect(/cost (\S+) times as much CPU as plain axios/.exec(readme)![1]).toBe(
-    /by (\S+) with axios/.exec(performance)![1],
-  )
+  expect(/On axios, .* by (\S+)\./.exec(readme)![1]).toBe(/by (\S+) with axios/.exec(performance)![1])
 })
 
 test("the operators' ratios are as in performance.md", () => {

@@ -117,7 +117,7 @@ export function describeValue(value: unknown): string {
 /** Options that are easily mistaken for each other. Errors show this advice for them instead of "did you mean". */
 const LOOKALIKES: ReadonlyMap<string, string> = /* @__PURE__ */ new Map([
   ['pinTimeoutMs', 'pass it to a client, a session or one read'],
-  ['timeoutMs', 'use the timeout option of your HTTP client, or pass it to a KubeClient as "timeoutMs"'],
+  ['timeoutMs', 'use the timeout of your HTTP client or a signal, or pass it to a KubeClient as "timeoutMs"'],
 ])
 
 const SESSION_OPTIONS: readonly string[] = [

@@ -11,7 +11,10 @@ export interface Connection {
    * connection.
    */
   hasPassedThrough(): boolean
-  /** Keeps the real server from closing the client's socket. No later request on it may pass through. */
+  /**
+   * Keeps the real server from closing the client's socket. A reset still reaches the client, because MSW cannot hold
+   * it back. No later request on the socket may pass through.
+   */
   ignoreRealServer(): void
   /** Closes the client's socket with this error. */
   destroy(error: Error): void

@@ -79,7 +79,7 @@ async function matchGlob(node: NodeModules, pattern: string): Promise<string[]> 
   return matches.sort()
 }
 
-/** Node 20 lacks `fs.glob`. The `glob` package has the same matcher, and `fs.glob` gives it the same option. */
+/** Node 20 lacks `fs.glob`. The `glob` package has the same syntax, but its `*` can also enter a symlinked directory. */
 async function glob({ fs }: NodeModules, pattern: string, cwd: string): Promise<AsyncIterable<string>> {
   if (fs.glob) return fs.glob(pattern, { cwd })
   const { globIterate } = (await importUnbundled('glob')) as typeof Glob

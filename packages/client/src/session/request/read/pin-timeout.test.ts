@@ -238,7 +238,7 @@ describe('pinTimeoutMs', () => {
   })
 
   it.each(['timeout', 'timeOut', 'timeoutMS'])('is not suggested for %s', (name) => {
-    expect(() => new FreshReadSession({ [name]: 5000 })).toThrow('; use the timeout option of your HTTP client')
+    expect(() => new FreshReadSession({ [name]: 5000 })).toThrow('; use the timeout of your HTTP client')
   })
 
   it.each(['pinTimeout', 'pnTimeoutMs'])('is suggested for %s', (name) => {
