@@ -152,8 +152,10 @@ export function suggest(unknown: string, names: readonly string[]): string {
     return 'pass it to new FreshReadSession() or a read; informers and views ignore it'
   if (unknown === 'resilient') return 'pass it to connect(), new KubeClient() or new FreshReadSession()'
   const closest = closestName(unknown, names)
-  const meant = closest && LOOKALIKES.has(closest) && closestName(unknown, [...LOOKALIKES.keys()])
-  if (meant && !names.includes(meant)) return LOOKALIKES.get(meant)!
+  // A name such as `timeout` is close to `pinTimeoutMs`, but means the whole call's timeout.
+  const meant = closest === 'pinTimeoutMs' && !/^p/i.test(unknown) ? 'timeoutMs' : unknown
+  if (closest && LOOKALIKES.has(closest) && LOOKALIKES.has(meant) && !names.includes(meant))
+    return LOOKALIKES.get(meant)!
   return closest ? `did you mean "${closest}"?` : `the options are ${names.join(', ')}`
 }
 

@@ -237,12 +237,17 @@ describe('pinTimeoutMs', () => {
     expect(() => new FreshReadSession({ timeoutMs: 5000 } as never)).toThrow('pass it to a KubeClient')
   })
 
-  it.each(['timeout', 'timeOut', 'timeoutMS'])('is not suggested for %s', (name) => {
+  it.each(['timeout', 'timeOut', 'timeoutMS', 'readTimeoutMs'])('is not suggested for %s', (name) => {
     expect(() => new FreshReadSession({ [name]: 5000 })).toThrow('; use the timeout of your HTTP client')
   })
 
   it.each(['pinTimeout', 'pnTimeoutMs'])('is suggested for %s', (name) => {
     expect(() => new FreshReadSession({ [name]: 250 })).toThrow('did you mean "pinTimeoutMs"?')
+  })
+
+  it("does not replace a call's advice for another timeout", async () => {
+    const { kube } = await start([], {})
+    await expect(kube.version({ readTimeoutMs: 5000 } as never)).rejects.toThrow('did you mean "timeoutMs"?')
   })
 
   it.each([-1, Number.NaN, '250'])('refuses %j', (pinTimeoutMs) => {
