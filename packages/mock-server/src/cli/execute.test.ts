@@ -25,6 +25,7 @@ async function listen(): Promise<{ readonly env: NodeJS.ProcessEnv; readonly con
 
 function isAlive(job: Socket): Promise<boolean> {
   return new Promise((resolve) => {
+    if (job.destroyed) return resolve(false)
     job.once('data', () => resolve(true))
     for (const event of ['close', 'error']) job.on(event, () => resolve(false))
     job.write('?')
@@ -66,7 +67,8 @@ describe('killOn', { timeout: 60_000 }, () => {
   })
 
   test.skipIf(process.platform === 'win32').each([
-    ['kills', 'fails', 3, false],
+    ['kills', 'is interrupted', 130, false],
+    ['spares', 'fails', 1, true],
     ['spares', 'succeeds', 0, true],
   ])('it %s the orphans of a program that %s', async (_verb, _outcome, code, survives) => {
     const { env, connected } = await listen()
@@ -83,8 +85,8 @@ describe('killOn', { timeout: 60_000 }, () => {
   ])('it %s an orphan in another %s', async (_verb, _place, prefix, survives) => {
     const { env, connected } = await listen()
     const job = `${JOB}.on('connect', () => console.log())`
-    const script = `{ bash -c '${prefix} "$0" -e "$1" &' "$0" "$1"; } | read -r line; exit 3`
-    expect(await execute('sh', ['-c', script, node, job], { env, killOn: never })).toBe(3)
+    const script = `{ bash -c '${prefix} "$0" -e "$1" &' "$0" "$1"; } | read -r line; exit 130`
+    expect(await execute('sh', ['-c', script, node, job], { env, killOn: never })).toBe(130)
     expect(await isAlive(await connected)).toBe(survives)
   })
 })

@@ -13,7 +13,7 @@ export interface Execution {
   readonly stdio?: StdioOptions
   /** Runs the program as a shell command line. Default false. */
   readonly shell?: boolean
-  /** When to kill the program and its descendants. The descendants are also killed if it fails. Default: never. */
+  /** When to kill the program and its descendants. They are also killed if a signal ends it. Default: never. */
   readonly killOn?: { readonly timeoutMs: number; readonly signal: AbortSignal }
   /** While the program runs, these signals are forwarded to it and do not end this process. Default: none. */
   readonly signals?: readonly NodeJS.Signals[]
@@ -21,6 +21,8 @@ export interface Execution {
 
 const NOT_FOUND = 127
 const NOT_EXECUTABLE = 126
+/** If a signal ends a program, its exit code is this plus the signal's number. */
+const SIGNAL_BASE = 128
 /** The exit code of a program that was killed with SIGKILL, or because of `killOn`. */
 export const KILLED = 137
 
@@ -57,7 +59,8 @@ export function execute(program: string, args: readonly string[], execution: Exe
       resolve(code)
     }
     const onExit = (code: number): void => {
-      if (code !== 0 && !isKilled) tree?.kill(child)
+      // Ctrl-C can end the program before `signal` aborts. After any other failure, a descendant may still write its log.
+      if (code > SIGNAL_BASE && !isKilled) tree?.kill(child)
       // On Windows, a killed program exits with 1.
       end(isKilled && code !== 0 ? KILLED : code)
     }
@@ -67,6 +70,6 @@ export function execute(program: string, args: readonly string[], execution: Exe
       printError(`freshread: ${program}: ${error.code === 'ENOENT' ? 'command not found' : error.message}`)
       end(error.code === 'ENOENT' ? NOT_FOUND : NOT_EXECUTABLE)
     })
-    child.once('exit', (code, killedBy) => onExit(code ?? 128 + constants.signals[killedBy!]))
+    child.once('exit', (code, killedBy) => onExit(code ?? SIGNAL_BASE + constants.signals[killedBy!]))
   })
 }
