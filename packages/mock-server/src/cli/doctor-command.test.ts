@@ -114,7 +114,8 @@ describe.skipIf(process.platform === 'win32')('a pipe', () => {
     vi.stubEnv('KUBECONFIG', source === 'KUBECONFIG' ? pipe : newPath()).stubEnv('KUBERNETES_SERVICE_HOST', undefined)
     using log = vi.spyOn(console, 'log').mockReturnValue()
     await doctorCommand(['pods'], source === 'KUBECONFIG' ? {} : { kubeconfig: pipe })
-    expect(log.mock.calls[0]![0]).toContain('5 of 6 reads got 429')
+    // The first probe sends two requests if it can start from that list, which depends on real time.
+    expect(log.mock.calls[0]![0]).toMatch(/(5 of 6|6 of 7) reads got 429/)
   })
 
   it.each([

@@ -75,7 +75,7 @@ it('reports a frozen cache beside a healthy one', async () => {
     ok    watch       events and bookmarks arrive at once
     info  throttling  no 429 for you; to check your application, pass --as
 
-    1 failed. 55 reads in 12 s; nothing was written."
+    1 failed. 54 reads in 12 s; nothing was written."
   `)
   expect(exitCode).toBe(1)
 })
@@ -89,6 +89,14 @@ describe('a healthy server', () => {
       expect(exitCode).toBe(0)
     },
   )
+
+  it('measures every resource of a batch after one write, although each plain list advances all caches', async () => {
+    const { server, write, diagnose } = await setup()
+    for (const name of ['pods', 'configmaps', 'services']) await server.fetch(`/api/v1/${name}?resourceVersion=0`)
+    await write()
+    const { checks } = await diagnose({ resources: ['po,cm,svc'], busy: '' })
+    expect(checks.slice(0, 3).map(({ status }) => status)).toEqual(['ok', 'ok', 'ok'])
+  })
 
   it('passes if only the probed resource is written', async () => {
     expect((await (await setup()).diagnose({ busy: 'ConfigMap' })).cache.status).toBe('ok')

@@ -71,8 +71,13 @@ export class LagProbes {
     this.#startedAt = reader.now
   }
 
-  async run(): Promise<readonly Probe[]> {
-    await this.#runLanes(ROUNDS)
+  /**
+   * @param first a list at version 0 from before any plain list. The first probe starts from it, because another
+   * resource's plain list advances every quiet cache, and would leave this one nothing to catch up with.
+   */
+  async run(first: Read): Promise<readonly Probe[]> {
+    // An older list would not prove that the cache caught up within a second.
+    await this.#runLanes(ROUNDS, this.#reader.now - first.end < SLOW_MS / 2 ? first : undefined)
     if (this.#isIdle) await this.#withConnection((kube) => this.#waitForWrite(kube))
     return this.#probes
   }
@@ -85,11 +90,11 @@ export class LagProbes {
     return this.#reader.now - this.#startedAt
   }
 
-  async #runLanes(rounds: number): Promise<void> {
+  async #runLanes(rounds: number, first?: Read): Promise<void> {
     const runLane = async (lane: number): Promise<void> => {
       for (let round = 0; round < rounds; round++) {
         await this.#reader.sleep(round === 0 ? lane * LANE_OFFSET_MS : ROUND_PAUSE_MS)
-        const probe = await this.#withConnection((kube) => this.#probe(kube))
+        const probe = await this.#withConnection((kube) => this.#probe(kube, lane + round === 0 ? first : undefined))
         this.#probes.push(probe)
         if (probe.kind === 'throttled' || this.#elapsedMs > LAST_ROUND_MS) return
         // In an idle cluster, save the last round for the next write.
@@ -116,9 +121,9 @@ export class LagProbes {
     }
   }
 
-  async #probe(kube: KubeClient): Promise<Probe> {
+  async #probe(kube: KubeClient, first: Read | undefined): Promise<Probe> {
     const reader = this.#reader
-    const before = await reader.list(kube, this.#path, 0n)
+    const before = first ?? (await reader.list(kube, this.#path, 0n))
     if (before.kind !== 'ok') return before.kind === 'behind' ? { kind: 'bypassed' } : before
 
     const [plain, exact] = await Promise.all([

@@ -101,7 +101,7 @@ async function measureWith(reader: Reader, kube: KubeClient, options: MeasureOpt
     if (!hasCache(name)) return 'no cache'
     if (minor < FIRST_MEASURABLE_MINOR) return 'old server'
     await reader.sleep(index * RESOURCE_OFFSET_MS)
-    return new LagProbes(reader, options.withConnection, path).run()
+    return new LagProbes(reader, options.withConnection, path).run(first)
   }
   const caches: CacheMeasurement[] = []
   const listable: Subject[] = []

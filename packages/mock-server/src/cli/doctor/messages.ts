@@ -7,6 +7,9 @@ import { messageOf } from '@freshread/core/apiserver'
 const KNOWN_MESSAGES: readonly RegExp[] = [
   /^(\S+ ("[^"]*" )?is )?forbidden: User "[^"]*" cannot \w+ (path "[^"]*"|resource "[^"]*" in API group "[^"]*" (in the namespace "[^"]*"|at the cluster scope))/,
   /^conversion webhook for \S+, Kind=\w+ failed/,
+  /RBAC: \[?(cluster)?role\.rbac\.authorization\.k8s\.io "[^"]*" not found/,
+  /x509: certificate (has expired or is not yet valid|signed by unknown authority)/,
+  /unable to transform key|^Timeout: request did not complete within the allotted timeout/,
   /etcdserver: (request timed out|leader changed|no leader|too many requests)/,
   /storage is \(re\)initializing|context deadline exceeded/,
   /^(Unauthorized|the server (could not find the requested resource|is currently unable to handle the request))/,
@@ -37,6 +40,7 @@ export function reword(message: string): string {
 }
 
 function describeResponse({ code, status }: KubeError): string {
-  const known = KNOWN_MESSAGES.map((pattern) => pattern.exec(status?.message ?? '')?.[0]).find(Boolean)
-  return known ?? `the response has the status ${code}`
+  const known = KNOWN_MESSAGES.flatMap((pattern) => pattern.exec(status?.message ?? '')?.[0] ?? [])
+  if (known.length > 0) return known.join(': ')
+  return `the response has the status ${code}${status?.message ? ', and "kubectl get" shows its message' : ''}`
 }
