@@ -57,7 +57,7 @@ async function setup(options: Parameters<typeof startCluster>[0] = {}) {
       text: formatText(measurements, diagnosis),
     }
   }
-  return { clock, server, control: server.control, write, diagnose }
+  return { clock, server, servers, control: server.control, write, diagnose }
 }
 
 it('reports a frozen cache beside a healthy one', async () => {
@@ -162,6 +162,19 @@ describe.each([{}, GATE])('on %j', (options) => {
     const { cache } = await diagnose()
     expect(cache.status).toBe('fail')
     expect(cache.advice.join()).toMatch(options === GATE ? /One replica.*get 429/ : /One replica.*go to etcd/)
+  })
+
+  it('does not mistake two replicas that are stuck at different versions for an advancing cache', async () => {
+    const { clock, servers, write, diagnose } = await setup({ replicas: 2 })
+    for (const replica of servers) await replica.fetch('/api/v1/configmaps?resourceVersion=0')
+    for (const replica of servers) {
+      replica.control.freeze()
+      await write('ConfigMap')
+      await clock.step(100)
+    }
+    const { cache } = await diagnose()
+    expect(cache.message).toContain('stuck')
+    expect(cache.advice.join()).not.toContain("fallback: 'wait'")
   })
 })
 

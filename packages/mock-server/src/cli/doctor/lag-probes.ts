@@ -135,15 +135,16 @@ export class LagProbes {
     if (exact.kind !== 'ok' && exact.code !== 410) return exact
     if (plain.kind !== 'ok' && plain.kind !== 'behind') return plain
 
+    // `first` came over another connection, and so possibly from another replica.
+    const ownVersion = first ? undefined : before.version
     const waitedMs = Math.max(0, plain.ms - exact.ms)
-    if (plain.kind === 'behind' || waitedMs >= SERVER_WAIT_MS - NOISE_MS)
-      return this.#follow(kube, plain, before.version)
+    if (plain.kind === 'behind' || waitedMs >= SERVER_WAIT_MS - NOISE_MS) return this.#follow(kube, plain, ownVersion)
     if (exact.ms >= SLOW_MS) return { kind: 'slow', ms: exact.ms }
     if (plain.version <= before.version) return this.#hasRecentWrite(plain) ? { kind: 'lag', ms: 0 } : { kind: 'idle' }
 
     const after = await reader.list(kube, this.#path, 0n)
     if (after.kind === 'ok' && after.version >= plain.version) return { kind: 'lag', ms: waitedMs }
-    if (plain.ms >= SERVER_WAIT_MS && after.kind === 'ok') return this.#follow(kube, plain, before.version)
+    if (plain.ms >= SERVER_WAIT_MS && after.kind === 'ok') return this.#follow(kube, plain, ownVersion)
     return waitedMs >= SLOW_MS ? { kind: 'lag', ms: waitedMs } : { kind: 'bypassed' }
   }
 
@@ -159,7 +160,7 @@ export class LagProbes {
   }
 
   /** Waits for the version that the server gave up on. Only one probe does so, because each attempt can cost a 504. */
-  async #follow(kube: KubeClient, plain: PlainRead, firstVersion: bigint): Promise<Lag> {
+  async #follow(kube: KubeClient, plain: PlainRead, firstVersion: bigint | undefined): Promise<Lag> {
     const wasRefused = plain.kind === 'behind'
     let lag: Lag = { kind: 'lag', ms: SERVER_WAIT_MS, wasRefused }
     const etcd = plain.version
@@ -172,6 +173,7 @@ export class LagProbes {
       const ms = Math.max(SERVER_WAIT_MS, read.end - since)
       if (read.kind === 'ok') return { ...lag, ms, hasMoved: true, missed: undefined }
       if (read.kind !== 'behind' || read.current === undefined) break
+      firstVersion ??= read.current
       lag = { ...lag, ms, hasMoved: read.current > firstVersion, missed: { cache: read.current, etcd } }
     }
     return lag
