@@ -2,6 +2,7 @@ import { FreshReadSession } from '@freshread/client'
 import { connect } from '@freshread/client/node'
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it, onTestFinished, vi } from 'vitest'
+import { WAIT_TIMEOUT_MS } from '../../../../../test/support/time-limits.ts'
 import { serve } from '../../hosts/http.ts'
 import { createKubeServer } from '../../index.ts'
 import { measure } from './measure.ts'
@@ -23,7 +24,7 @@ async function startLogin() {
   const onStart = vi.fn<(limitMs: number) => void>()
   const measuring = measure({ clock, withConnection: (use) => use(kube), resources: ['pods'], startUpMs: 0, onStart })
   measuring.catch(() => {})
-  await vi.waitFor(() => expect(token).toHaveBeenCalled())
+  await vi.waitFor(() => expect(token).toHaveBeenCalled(), WAIT_TIMEOUT_MS)
   return { clock, login, onStart, measuring }
 }
 

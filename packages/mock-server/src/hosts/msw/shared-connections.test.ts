@@ -9,6 +9,7 @@ import { setupServer } from 'msw/node'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket as WsWebSocket, WebSocketServer } from 'ws'
 import { listenOnLoopback } from '../../../../../test/support/net/listen.ts'
+import { WAIT_TIMEOUT_MS } from '../../../../../test/support/time-limits.ts'
 import { createKubeServer, type KubeServer } from '../../index.ts'
 import { blockRealClusters, kubeHandlers, setupKubeServer } from '../msw.ts'
 
@@ -69,7 +70,7 @@ async function interceptInOwnServer(server: KubeServer): Promise<void> {
   onTestFinished(await blockRealClusters())
 }
 
-const received = (server: KubeServer) => vi.waitUntil(() => server.journal.entries().length > 0)
+const received = (server: KubeServer) => vi.waitUntil(() => server.journal.entries().length > 0, WAIT_TIMEOUT_MS)
 
 describe.each([
   ['setupKubeServer()', intercept],
