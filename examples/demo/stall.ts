@@ -33,7 +33,7 @@ export async function showStall(stage: Stage): Promise<void> {
           ({ data }) => {
             const isRepeated = data.metadata?.resourceVersion === written
             written = data.metadata?.resourceVersion ?? ''
-            return `resourceVersion ${written}${isRepeated ? ' again, as nothing changes' : ''}`
+            return `resourceVersion ${written}${isRepeated ? ' (no change)' : ''}`
           },
         )
       }
