@@ -165,7 +165,7 @@ describe.each([{}, GATE])('on %j', (options) => {
   })
 
   it('does not mistake two replicas that are stuck at different versions for an advancing cache', async () => {
-    const { clock, servers, write, diagnose } = await setup({ replicas: 2 })
+    const { clock, servers, write, diagnose } = await setup({ ...options, replicas: 2 })
     for (const replica of servers) await replica.fetch('/api/v1/configmaps?resourceVersion=0')
     for (const replica of servers) {
       replica.control.freeze()
