@@ -86,15 +86,22 @@ describe.each(['fetch', 'KubeClient'] as const)('through %s', (client) => {
   })
 
   it('gives the place to one list at a time, in order', async () => {
-    const { lineUp, respond, atServer, clock } = start(client)
+    const { lineUp, respond, atServer } = start(client)
     await lineUp()
-    expect(atServer()).toEqual(['a'])
-    await respond('a', MISS)
-    await clock.step(1000)
-    for (const name of ['b', 'c', 'd', 'a']) {
+    for (const name of ['a', 'b', 'c', 'd']) {
       expect(atServer()).toEqual([name])
       await respond(name, MISS)
     }
+  })
+
+  it('puts a retried list ahead of the lists with newer pins', async () => {
+    const { lineUp, respond, atServer, clock } = start(client)
+    await lineUp()
+    await respond('a', MISS)
+    await clock.step(1000)
+    expect(atServer()).toEqual(['b'])
+    await respond('b', MISS)
+    expect(atServer()).toEqual(['a'])
   })
 
   it('releases the lists whose pins are at most the version of a response', async () => {
@@ -175,6 +182,19 @@ it('under a steady lag, a list takes at most one more attempt than the lag', asy
   })
   const { value } = await timed(Promise.all(users))
   expect(Math.max(...value!)).toBeLessThanOrEqual(22_000)
+})
+
+it('under a steady lag, no list of a crowd takes a second longer than the lag', async () => {
+  const { clock, maps, timed } = await startLagging(9000, { session: RECOMMENDED })
+  const users = Array.from({ length: 40 }, async (_, index) => {
+    await delay(clock, index * 100)
+    await maps.create(GENERATED)
+    const startedAt = clock.now()
+    await maps.list({ resourceVersion: '0' }).all()
+    return clock.now() - startedAt
+  })
+  const { value } = await timed(Promise.all(users))
+  expect(Math.max(...value!)).toBeLessThanOrEqual(10_000)
 })
 
 it('keeps a shared list in line if its first caller aborts', async () => {
