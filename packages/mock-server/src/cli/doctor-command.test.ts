@@ -70,12 +70,15 @@ it('rejects groups without a user', async () => {
   await expect(doctorCommand([], { kubeconfig: 'unused', asGroup: ['ops'] })).rejects.toThrow('also pass --as')
 })
 
-it('announces a longer time limit in a log', async () => {
-  const config = await startMock()
+it('shows its time limit on a terminal', async () => {
+  const kubeconfig = fileWith(await startMock())
   using _log = vi.spyOn(console, 'log').mockReturnValue()
-  using error = vi.spyOn(console, 'error').mockReturnValue()
-  await doctorCommand(['po,cm,svc,sa'], { kubeconfig: fileWith(config), as: 'jane' })
-  expect(error).toHaveBeenCalledExactlyOnceWith('Checking the cluster for up to 40 s')
+  using write = vi.spyOn(process.stderr, 'write').mockReturnValue(true)
+  const { isTTY } = process.stderr
+  onTestFinished(() => void (process.stderr.isTTY = isTTY))
+  process.stderr.isTTY = true
+  await doctorCommand(['po,cm,svc,sa'], { kubeconfig, as: 'jane' })
+  expect(write).toHaveBeenCalledWith(expect.stringContaining('for up to 20 s'))
 })
 
 describe('an error names the flag', () => {

@@ -1,14 +1,16 @@
 import { FreshReadSession } from '@freshread/client'
 import { connect } from '@freshread/client/node'
 import { systemClock } from '@freshread/core'
-import { printError, printOutput, printWarning } from '../lib/terminal.ts'
+import { printOutput, printWarning } from '../lib/terminal.ts'
 import { judge } from './doctor/judge.ts'
 import { type Kubeconfig, loadKubeconfig } from './doctor/kubeconfig.ts'
 import type { WithConnection } from './doctor/lag-probes.ts'
-import { BATCH_MS, measure } from './doctor/measure.ts'
+import { LIMIT_MS, measure } from './doctor/measure.ts'
 import { describeError, reword } from './doctor/messages.ts'
 import { formatJson, formatText } from './doctor/report.ts'
 import { showElapsed } from './progress.ts'
+
+const PROGRESS_LABEL = `Checking the cluster for up to ${LIMIT_MS / 1000} s`
 
 export interface DoctorFlags {
   readonly kubeconfig?: string
@@ -30,7 +32,7 @@ export async function doctorCommand(resources: readonly string[], flags: DoctorF
     resources,
     startUpMs,
     // The progress line would erase the prompt of a credential plugin, so it starts after the login.
-    onStart: (limitMs) => (hideProgress = showProgress(limitMs, flags)),
+    onStart: () => (hideProgress = showElapsed(process.stderr, systemClock, PROGRESS_LABEL)),
   })
     .catch((cause: unknown) => {
       throw new Error(nameSource(describeError(cause), kubeconfig), { cause })
@@ -39,13 +41,6 @@ export async function doctorCommand(resources: readonly string[], flags: DoctorF
   const diagnosis = judge(measurements, flags.as)
   printOutput((flags.json ? formatJson : formatText)(measurements, diagnosis))
   return diagnosis.exitCode
-}
-
-function showProgress(limitMs: number, { json }: DoctorFlags): () => void {
-  const label = `Checking the cluster for up to ${limitMs / 1000} s`
-  // A log has no progress line, so announce a long check there. JSON stays alone, in case stderr is merged into it.
-  if (!process.stderr.isTTY && !json && limitMs > BATCH_MS) printError(label)
-  return showElapsed(process.stderr, systemClock, label)
 }
 
 /** Replaces the client's name for a kubeconfig in memory. */

@@ -68,7 +68,7 @@ descendants, and exits with 128 plus the signal's number.`
 
 const DOCTOR_HELP = `
 It needs the verbs list and watch in one namespace. After the login, it takes up
-to 20 seconds for every three resources.
+to 20 seconds.
 It exits with 1 if a check failed, and with 2 if no cache could be measured.`
 
 /**

@@ -3,6 +3,7 @@ import { delay } from '@freshread/core'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { crd } from '../../../../../test/support/objects.ts'
 import { settle, startCluster } from '../../../../client/test/support/clusters/cluster.ts'
+import type { Check } from './check.ts'
 import { judgeCache } from './judge-cache.ts'
 import { judge } from './judge.ts'
 import { measure } from './measure.ts'
@@ -25,7 +26,6 @@ async function setup(options: Parameters<typeof startCluster>[0] = {}) {
     proxy = ((_, next) => next()) as Proxy,
   } = {}) {
     const methods: unknown[] = []
-    let limitMs = 0
     const withConnection = <T>(use: (kube: KubeClient) => Promise<T>) => {
       const replica = servers[connections++ % servers.length]!
       const fetch = (url: string, init: RequestInit) => {
@@ -34,7 +34,7 @@ async function setup(options: Parameters<typeof startCluster>[0] = {}) {
       }
       return use(new KubeClient({ baseURL: 'https://cluster.test', fetch, session: new FreshReadSession({ clock }) }))
     }
-    const measuring = measure({ clock, withConnection, resources, startUpMs: 500, onStart: (ms) => (limitMs = ms) })
+    const measuring = measure({ clock, withConnection, resources, startUpMs: 500, onStart: () => {} })
     const keepWriting = async () => {
       do if (busy) await write(busy)
       while (!(await Promise.race([measuring, delay(clock, 100)])))
@@ -43,13 +43,12 @@ async function setup(options: Parameters<typeof startCluster>[0] = {}) {
     const measurements = await settle(clock, keepWriting())
     expect(new Set(methods)).toEqual(new Set(['GET']))
     expect(methods.length).toBeLessThanOrEqual(50 * measurements.caches.length)
-    expect(measurements.ms).toBeLessThan(limitMs)
+    expect(measurements.ms).toBeLessThan(20_000)
     const diagnosis = judge(measurements, undefined)
     const [cache, pins, watch, throttling] = diagnosis.checks.slice(-4)
     return {
       ...diagnosis,
       ms: measurements.ms,
-      limitMs,
       cache: cache!,
       pins,
       watch,
@@ -75,7 +74,7 @@ it('reports a frozen cache beside a healthy one', async () => {
     ok    watch       events and bookmarks arrive at once
     info  throttling  no 429 for you; to check your application, pass --as
 
-    1 failed. 54 reads in 12 s; nothing was written."
+    1 failed. 55 reads in 12 s; nothing was written."
   `)
   expect(exitCode).toBe(1)
 })
@@ -90,7 +89,7 @@ describe('a healthy server', () => {
     },
   )
 
-  it('measures every resource of a batch after one write, although each plain list advances all caches', async () => {
+  it('measures every resource after one earlier write, although each plain list advances all caches', async () => {
     const { server, write, diagnose } = await setup()
     for (const name of ['pods', 'configmaps', 'services']) await server.fetch(`/api/v1/${name}?resourceVersion=0`)
     await write()
@@ -242,28 +241,48 @@ it('checks the other resources if one is forbidden', async () => {
 })
 
 describe('many resources', () => {
-  const resources = 'po,cm,svc,sa,deploy,rs,sts,ds,jobs,cj,ing,pvc,roles,rolebindings,leases,netpol,pdb,hpa,limits,no'
+  const resources = ['po,cm,svc,sa,deploy,rs,sts,ds,jobs,cj,ing,pvc,roles,rolebindings,leases,netpol,pdb,hpa,limits,no']
+  const statusesOf = (checks: readonly Check[]) => new Set(checks.slice(0, 20).map(({ status }) => status))
 
-  it('do not fill a small priority level', async () => {
+  it('do not fill a priority level of five seats', async () => {
     const { control, diagnose } = await setup()
-    control.throttle({ concurrency: 10, serviceMs: 10 })
-    const { checks, throttling, limitMs } = await diagnose({ resources: [resources] })
+    control.throttle({ concurrency: 5, serviceMs: 5 })
+    const { checks, throttling } = await diagnose({ resources })
     expect(throttling?.status).toBe('info')
-    expect(checks.filter(({ status }) => status === 'ok')).toHaveLength(22)
-    expect(limitMs).toBe(140_000)
+    expect(statusesOf(checks)).toEqual(new Set(['ok']))
   })
 
-  it('have 20 s for up to three', async () => {
-    expect((await (await setup()).diagnose({ resources: ['po,cm', 'svc'] })).limitMs).toBe(20_000)
-  })
-
-  it('are checked although the first three time out', async () => {
+  it.each([0, 300])('all fail within the time limit if they are stuck, at a latency of %d ms', async (ms) => {
     const { control, diagnose } = await setup()
-    for (const resource of ['pods', 'services', 'nodes']) control.latency(60_000, { resource })
-    const { checks } = await diagnose({ resources: ['po,svc,no,cm'] })
-    expect(checks.map(({ status }) => status)).toEqual(['unknown', 'unknown', 'unknown', 'ok', 'ok', 'ok', 'info'])
-    expect(checks[0]!.advice.join()).toContain('queue')
+    control.freeze()
+    control.latency(ms)
+    const { checks } = await diagnose({ resources })
+    expect(checks.filter(({ message }) => message.includes('stuck'))).toHaveLength(20)
   })
+
+  describe.each([
+    [0, 'ok'],
+    [1600, 'warn'],
+    [4000, 'fail'],
+  ])('on a quiet cluster with a lag of %d ms', (lagMs, status) => {
+    it.each([0, 7000])('are all measured after one write at %d ms', async (ms) => {
+      const { clock, server, control, write, diagnose } = await setup()
+      // A plain list leaves the caches nothing to catch up with.
+      await settle(clock, server.fetch('/api/v1/pods'))
+      control.lag(lagMs)
+      control.latency(40)
+      clock.setTimeout(() => void write(), ms)
+      expect(statusesOf((await diagnose({ resources, busy: '' })).checks)).toEqual(new Set([status]))
+    })
+  })
+})
+
+it('names queueing as a cause of a timeout', async () => {
+  const { control, diagnose } = await setup()
+  control.latency(60_000, { resource: 'configmaps' })
+  const { cache } = await diagnose()
+  expect(cache.status).toBe('unknown')
+  expect(cache.advice.join()).toContain('queue')
 })
 
 it('names queueing as a cause of slow reads', async () => {

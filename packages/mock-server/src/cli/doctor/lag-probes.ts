@@ -5,6 +5,7 @@
 // 2. Send a plain list and an exact list together. Both ask etcd, but only the plain one waits for the cache.
 // 3. Confirm that the cache has arrived. If the server gave up waiting, follow the cache instead.
 import type { KubeClient } from '@freshread/client'
+import type { Pacer } from './pacer.ts'
 import type { Problem, Read, Reader } from './reader.ts'
 
 /** How long the server waits for its cache. */
@@ -56,28 +57,29 @@ type PlainRead = Exclude<Read, Problem>
 
 export class LagProbes {
   readonly #reader: Reader
+  readonly #pacer: Pacer
   readonly #withConnection: WithConnection
   readonly #path: string
   readonly #startedAt: number
   readonly #probes: Probe[] = []
   /** The successful plain lists, which show when etcd had which version. */
   readonly #plainReads: Extract<Read, { kind: 'ok' }>[] = []
+  readonly #first: Read
   #hasFollowed = false
+  #isPollWaiting = false
 
-  constructor(reader: Reader, withConnection: WithConnection, path: string) {
+  /** @param first a list at version 0 from before any resource's plain list, which advances every quiet cache */
+  constructor(reader: Reader, pacer: Pacer, withConnection: WithConnection, path: string, first: Read) {
     this.#reader = reader
+    this.#pacer = pacer
     this.#withConnection = withConnection
     this.#path = path
+    this.#first = first
     this.#startedAt = reader.now
   }
 
-  /**
-   * @param first a list at version 0 from before any plain list. The first probe starts from it, because another
-   * resource's plain list advances every quiet cache, and would leave this one nothing to catch up with.
-   */
-  async run(first: Read): Promise<readonly Probe[]> {
-    // An older list would not prove that the cache caught up within a second.
-    await this.#runLanes(ROUNDS, this.#reader.now - first.end < SLOW_MS / 2 ? first : undefined)
+  async run(): Promise<readonly Probe[]> {
+    await this.#runLanes(ROUNDS)
     if (this.#isIdle) await this.#withConnection((kube) => this.#waitForWrite(kube))
     return this.#probes
   }
@@ -90,11 +92,11 @@ export class LagProbes {
     return this.#reader.now - this.#startedAt
   }
 
-  async #runLanes(rounds: number, first?: Read): Promise<void> {
+  async #runLanes(rounds: number): Promise<void> {
     const runLane = async (lane: number): Promise<void> => {
       for (let round = 0; round < rounds; round++) {
         await this.#reader.sleep(round === 0 ? lane * LANE_OFFSET_MS : ROUND_PAUSE_MS)
-        const probe = await this.#withConnection((kube) => this.#probe(kube, lane + round === 0 ? first : undefined))
+        const probe = await this.#withConnection((kube) => this.#probe(kube))
         this.#probes.push(probe)
         if (probe.kind === 'throttled' || this.#elapsedMs > LAST_ROUND_MS) return
         // In an idle cluster, save the last round for the next write.
@@ -106,45 +108,53 @@ export class LagProbes {
 
   /** Polls with single plain lists, which cost fewer requests than probes. */
   async #waitForWrite(kube: KubeClient): Promise<void> {
-    const reader = this.#reader
     const usualMs = Math.max(...this.#plainReads.map(({ ms }) => ms))
-    while (this.#isIdle && this.#elapsedMs < IDLE_MS) {
-      const pause = reader.sleep(IDLE_POLL_MS)
-      const poll = this.#listPlain(kube)
-      const read = await Promise.race([poll, reader.sleep(usualMs + 2 * NOISE_MS)])
-      if (read && 'message' in read) return void this.#probes.push(read)
-      const isNew = read?.kind === 'ok' && this.#plainReads.at(-2)!.version < read.version
-      if (isNew) this.#probes.push({ kind: 'lag', ms: 0 })
-      // Probe while a slow poll still waits, because afterwards the cache has nothing to catch up with again.
-      if (read?.kind !== 'ok' || !this.#isIdle) await this.#runLanes(1)
-      await Promise.all([poll, pause])
-    }
+    while (this.#isIdle && this.#elapsedMs < IDLE_MS) await this.#pacer.run(() => this.#poll(kube, usualMs))
   }
 
-  async #probe(kube: KubeClient, first: Read | undefined): Promise<Probe> {
-    const reader = this.#reader
-    const before = first ?? (await reader.list(kube, this.#path, 0n))
+  async #poll(kube: KubeClient, usualMs: number): Promise<void> {
+    const pause = this.#reader.sleep(IDLE_POLL_MS)
+    const poll = this.#listPlain(kube)
+    const read = await Promise.race([poll, this.#reader.sleep(usualMs + 2 * NOISE_MS)])
+    if (read && 'message' in read) return void this.#probes.push(read)
+    const isNew = read?.kind === 'ok' && this.#plainReads.at(-2)!.version < read.version
+    if (isNew) this.#probes.push({ kind: 'lag', ms: 0 })
+    this.#isPollWaiting = !read
+    // Probe while a slow poll still waits, because afterwards the cache has nothing to catch up with again.
+    if (read?.kind !== 'ok' || !this.#isIdle) await this.#runLanes(1)
+    await Promise.all([poll, pause])
+  }
+
+  /** While a poll waits, any delay would be missing from the measured lag. */
+  #inTurn<T>(send: () => Promise<T>): Promise<T> {
+    return this.#isPollWaiting ? send() : this.#pacer.run(send)
+  }
+
+  #list(kube: KubeClient, version: bigint, match?: 'Exact' | 'NotOlderThan'): Promise<Read> {
+    return this.#inTurn(() => this.#reader.list(kube, this.#path, version, match))
+  }
+
+  async #probe(kube: KubeClient): Promise<Probe> {
+    const before = await this.#list(kube, 0n)
     if (before.kind !== 'ok') return before.kind === 'behind' ? { kind: 'bypassed' } : before
 
-    const [plain, exact] = await Promise.all([
-      this.#listPlain(kube),
-      reader.list(kube, this.#path, before.version, 'Exact'),
-    ])
+    const [plain, exact] = await this.#inTurn(() =>
+      Promise.all([this.#listPlain(kube), this.#reader.list(kube, this.#path, before.version, 'Exact')]),
+    )
     if (exact.kind === 'behind') return { kind: exact.ms < SLOW_MS ? 'ahead' : 'bypassed' }
     // etcd may have compacted a quiet cache's version. Its 410 takes a round trip, just like a result.
     if (exact.kind !== 'ok' && exact.code !== 410) return exact
     if (plain.kind !== 'ok' && plain.kind !== 'behind') return plain
 
-    // `first` came over another connection, and so possibly from another replica.
-    const ownVersion = first ? undefined : before.version
     const waitedMs = Math.max(0, plain.ms - exact.ms)
-    if (plain.kind === 'behind' || waitedMs >= SERVER_WAIT_MS - NOISE_MS) return this.#follow(kube, plain, ownVersion)
+    if (plain.kind === 'behind' || waitedMs >= SERVER_WAIT_MS - NOISE_MS)
+      return this.#follow(kube, plain, before.version)
     if (exact.ms >= SLOW_MS) return { kind: 'slow', ms: exact.ms }
     if (plain.version <= before.version) return this.#hasRecentWrite(plain) ? { kind: 'lag', ms: 0 } : { kind: 'idle' }
 
-    const after = await reader.list(kube, this.#path, 0n)
+    const after = await this.#list(kube, 0n)
     if (after.kind === 'ok' && after.version >= plain.version) return { kind: 'lag', ms: waitedMs }
-    if (plain.ms >= SERVER_WAIT_MS && after.kind === 'ok') return this.#follow(kube, plain, ownVersion)
+    if (plain.ms >= SERVER_WAIT_MS && after.kind === 'ok') return this.#follow(kube, plain, before.version)
     return waitedMs >= SLOW_MS ? { kind: 'lag', ms: waitedMs } : { kind: 'bypassed' }
   }
 
@@ -154,13 +164,15 @@ export class LagProbes {
     return read
   }
 
-  /** Whether etcd still lacked a list's version less than a second before, which proves that the cache is current. */
+  /** Whether a list's version was still missing less than a second before, which shows that the cache keeps up. */
   #hasRecentWrite({ version, end }: Extract<Read, { kind: 'ok' }>): boolean {
-    return this.#plainReads.some((earlier) => earlier.version < version && end - earlier.start < SLOW_MS)
+    return [this.#first, ...this.#plainReads].some(
+      (earlier) => earlier.kind === 'ok' && earlier.version < version && end - earlier.start < SLOW_MS,
+    )
   }
 
   /** Waits for the version that the server gave up on. Only one probe does so, because each attempt can cost a 504. */
-  async #follow(kube: KubeClient, plain: PlainRead, firstVersion: bigint | undefined): Promise<Lag> {
+  async #follow(kube: KubeClient, plain: PlainRead, firstVersion: bigint): Promise<Lag> {
     const wasRefused = plain.kind === 'behind'
     let lag: Lag = { kind: 'lag', ms: SERVER_WAIT_MS, wasRefused }
     const etcd = plain.version
@@ -169,11 +181,10 @@ export class LagProbes {
     // The 429 names etcd's version from the start of the wait, whereas a fallback has the version from its end.
     const since = wasRefused ? plain.start : plain.end
     for (let attempt = 0; attempt < FOLLOW_ATTEMPTS; attempt++) {
-      const read = await this.#reader.list(kube, this.#path, etcd, 'NotOlderThan')
+      const read = await this.#list(kube, etcd, 'NotOlderThan')
       const ms = Math.max(SERVER_WAIT_MS, read.end - since)
       if (read.kind === 'ok') return { ...lag, ms, hasMoved: true, missed: undefined }
       if (read.kind !== 'behind' || read.current === undefined) break
-      firstVersion ??= read.current
       lag = { ...lag, ms, hasMoved: read.current > firstVersion, missed: { cache: read.current, etcd } }
     }
     return lag

@@ -21,7 +21,7 @@ async function startLogin() {
     await host.close()
     await server.close()
   })
-  const onStart = vi.fn<(limitMs: number) => void>()
+  const onStart = vi.fn<() => void>()
   const measuring = measure({ clock, withConnection: (use) => use(kube), resources: ['pods'], startUpMs: 0, onStart })
   measuring.catch(() => {})
   await vi.waitFor(() => expect(token).toHaveBeenCalled(), WAIT_TIMEOUT_MS)
@@ -34,7 +34,7 @@ it('starts the progress and the deadline after the login', async () => {
   expect(onStart).not.toHaveBeenCalled()
   login.resolve('token')
   expect(await measuring).toMatchObject({ ms: 0, caches: [{ probes: [{ kind: 'forbidden' }] }] })
-  expect(onStart).toHaveBeenCalledExactlyOnceWith(20_000)
+  expect(onStart).toHaveBeenCalledOnce()
 })
 
 it('gives up on a login after two minutes', async () => {

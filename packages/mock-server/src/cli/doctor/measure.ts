@@ -5,16 +5,13 @@ import type { Clock } from '@freshread/core'
 import { QUEUEING } from './check.ts'
 import { LagProbes, type Probe, type WithConnection } from './lag-probes.ts'
 import { LOGIN_MS, LoginTimeout, waitForLogin } from './login.ts'
+import { Pacer } from './pacer.ts'
 import { type Problem, type Read, Reader } from './reader.ts'
-import { type Resource, countResources, findResources } from './resources.ts'
+import { type Resource, findResources } from './resources.ts'
 import { type WatchTimes, probeWatch } from './watch-probe.ts'
 
-/** How many resources are checked at once. Each needs up to six seats, so more would fill a priority level. */
-const BATCH_SIZE = 3
-/** The resources of a batch start apart, so that on a healthy server their probes do not overlap. */
-const RESOURCE_OFFSET_MS = 50
-/** The time limit of a batch. */
-export const BATCH_MS = 20_000
+/** The time limit after the login, for any number of resources. */
+export const LIMIT_MS = 20_000
 /** The part of that limit which is left for closing the connections and exiting. */
 const EXIT_MS = 1500
 /** How long the version and discovery may be retried. */
@@ -31,8 +28,8 @@ export interface MeasureOptions {
   readonly resources: readonly string[]
   /** The time that the process needed to start, which counts towards the limit. */
   readonly startUpMs: number
-  /** Called after the login, with the time limit that begins then. */
-  readonly onStart: (limitMs: number) => void
+  /** Called after the login, when the time limit begins. */
+  readonly onStart: () => void
 }
 
 export interface CacheMeasurement {
@@ -89,43 +86,30 @@ async function measureWith(reader: Reader, kube: KubeClient, options: MeasureOpt
   await waitForLogin(reader, kube)
 
   const start = reader.now
-  reader.setDeadline(BATCH_MS - EXIT_MS - options.startUpMs)
-  options.onStart(Math.ceil(countResources(options.resources) / BATCH_SIZE) * BATCH_MS)
+  reader.setDeadline(LIMIT_MS - EXIT_MS - options.startUpMs)
+  options.onStart()
   const version = await pendingVersion
   const minor = minorOf(version)
   const namespace = kube.namespace || 'default'
   const resources = await findResources(kube, options.resources, namespace, setUp)
+  const pacer = new Pacer(reader, resources.length)
+  const subjects = await Promise.all(
+    resources.map((each) => pacer.run(async () => ({ ...each, first: await reader.list(kube, each.path, 0n) }))),
+  )
 
-  const probesOf = async ({ name, path, first }: Subject, index: number): Promise<CacheMeasurement['probes']> => {
+  const probesOf = async ({ name, path, first }: Subject): Promise<CacheMeasurement['probes']> => {
     if ('message' in first) return [first]
     if (!hasCache(name)) return 'no cache'
     if (minor < FIRST_MEASURABLE_MINOR) return 'old server'
-    await reader.sleep(index * RESOURCE_OFFSET_MS)
-    return new LagProbes(reader, options.withConnection, path).run(first)
+    return new LagProbes(reader, pacer, options.withConnection, path, first).run()
   }
-  const caches: CacheMeasurement[] = []
-  const listable: Subject[] = []
-  let futureRead: Measurements['futureRead']
-  let watch: Measurements['watch']
-  while (resources.length > 0) {
-    const batch = resources.splice(0, BATCH_SIZE)
-    const subjects = await Promise.all(
-      batch.map(async (resource) => ({ ...resource, first: await reader.list(kube, resource.path, 0n) })),
-    )
-    // Check pins and the watch once, and on a resource without a cache only if no other is left.
-    listable.push(...subjects.filter(({ first }) => first.kind === 'ok'))
-    const lastResort = resources.length === 0 ? listable[0] : undefined
-    const subject = watch ? undefined : (listable.find(({ name }) => hasCache(name)) ?? lastResort)
-    const results = await Promise.all([
-      Promise.all(subjects.map(async (each, index) => ({ name: each.name, probes: await probesOf(each, index) }))),
-      subject && readFuture(reader, kube, subject),
-      subject && probeWatch(reader, kube, subject.path),
-    ])
-    caches.push(...results[0])
-    futureRead ??= results[1]
-    watch ??= results[2]
-    reader.setDeadline(BATCH_MS - EXIT_MS)
-  }
+  const listable = subjects.filter(({ first }) => first.kind === 'ok')
+  const subject = listable.find(({ name }) => hasCache(name)) ?? listable[0]
+  const [caches, futureRead, watch] = await Promise.all([
+    Promise.all(subjects.map(async (each) => ({ name: each.name, probes: await probesOf(each) }))),
+    subject && readFuture(reader, kube, subject),
+    subject && probeWatch(reader, kube, subject.path),
+  ])
   const { requests, throttled } = reader
   const cluster = { server: addressOf(kube), version: version && describeVersion(version), minor, namespace }
   return { ...cluster, caches, futureRead, watch, requests, throttled, ms: reader.now - start }

@@ -10,15 +10,6 @@ export interface Resource {
 /** These need no discovery, which may be slow or throttled on an unhealthy server. */
 const DEFAULTS: readonly string[] = ['pods', 'configmaps']
 
-function spellingsOf(given: readonly string[]): readonly string[] {
-  return given.length > 0 ? [...new Set(given.flatMap((list) => list.split(',')))] : DEFAULTS
-}
-
-/** An upper bound, because only discovery can detect that two spellings mean one resource. */
-export function countResources(given: readonly string[]): number {
-  return spellingsOf(given).length
-}
-
 /** @throws Error if the server lacks a resource, or cannot list it */
 export async function findResources(
   kube: KubeClient,
@@ -26,9 +17,10 @@ export async function findResources(
   namespace: string,
   options: CallOptions,
 ): Promise<Resource[]> {
+  const spellings = given.length > 0 ? given.flatMap((list) => list.split(',')) : DEFAULTS
   const resources = new Map<string, Resource>()
   let discovery: DiscoveryResult | undefined
-  for (const spelling of spellingsOf(given)) {
+  for (const spelling of spellings) {
     const { name, group, apiVersion, namespaced } = DEFAULTS.includes(spelling)
       ? { name: spelling, group: '', apiVersion: 'v1', namespaced: true }
       : findResource((discovery ??= await kube.discover({ ...options, allVersions: true })), spelling)
