@@ -29,7 +29,11 @@ export function verdictOfProblem({ kind, message }: Problem, verb: 'list' | 'wat
     case 'forbidden':
       return verdict('unknown', message, `Ask for a Role with the verb "${verb}", or choose another namespace with -n.`)
     case 'throttled':
-      return verdict('unknown', 'the server throttled the requests', 'Try again later, or as another user.')
+      return verdict(
+        'unknown',
+        'the server throttled the requests',
+        'Try again with fewer resources, later, or as another user.',
+      )
     case 'starting':
       return verdict('unknown', `the cache is not ready: ${message}`, "If this lasts, check the API server's log.")
     case 'opaque':

@@ -231,6 +231,17 @@ it('throttling is no lag', async () => {
   expect(await diagnose()).toMatchObject({ cache: { status: 'unknown' }, throttling: { status: 'warn' }, exitCode: 2 })
 })
 
+it('a plain list that was retried after a 429 does not show that the cache is current', async () => {
+  const { control, write, diagnose } = await setup()
+  await write('ConfigMap')
+  control.lag(1500)
+  await write()
+  const throttled = () => Response.json({ kind: 'Status' }, { status: 429, headers: { 'retry-after': '2' } })
+  let count = 0
+  const proxy: Proxy = async (query, next) => (query.size === 1 && [2, 3].includes(++count) ? throttled() : next())
+  expect((await diagnose({ busy: '', proxy })).cache.status).toBe('unknown')
+})
+
 it('checks the other resources if one is forbidden', async () => {
   const { control, diagnose } = await setup()
   control.fail({ status: 403, match: { resource: 'pods' } })
@@ -262,15 +273,20 @@ describe('many resources', () => {
 
   describe.each([
     [0, 'ok'],
-    [1600, 'warn'],
+    [800, 'ok'],
+    [1200, 'warn'],
     [4000, 'fail'],
   ])('on a quiet cluster with a lag of %d ms', (lagMs, status) => {
-    it.each([0, 7000])('are all measured after one write at %d ms', async (ms) => {
+    it.each([
+      [0, 40],
+      [7000, 2],
+      [7000, 40],
+    ])('are all measured after one write at %d ms, at a latency of %d ms', async (ms, latencyMs) => {
       const { clock, server, control, write, diagnose } = await setup()
       // A plain list leaves the caches nothing to catch up with.
       await settle(clock, server.fetch('/api/v1/pods'))
       control.lag(lagMs)
-      control.latency(40)
+      control.latency(latencyMs)
       clock.setTimeout(() => void write(), ms)
       expect(statusesOf((await diagnose({ resources, busy: '' })).checks)).toEqual(new Set([status]))
     })

@@ -32,7 +32,7 @@ export interface Lag {
   readonly ms: number
   /** The plain list got the 429 of `ConsistentListFromCacheSkipTimeoutFallback`. */
   readonly wasRefused?: boolean
-  /** The cache moved while the probe followed it. */
+  /** The cache moved while the probe waited for it. */
   readonly hasMoved?: boolean
   /** The cache had still not arrived when the probe ended. */
   readonly missed?: { readonly cache: bigint; readonly etcd: bigint } | undefined
@@ -66,7 +66,6 @@ export class LagProbes {
   readonly #plainReads: Extract<Read, { kind: 'ok' }>[] = []
   readonly #first: Read
   #hasFollowed = false
-  #isPollWaiting = false
 
   /** @param first a list at version 0 from before any resource's plain list, which advances every quiet cache */
   constructor(reader: Reader, pacer: Pacer, withConnection: WithConnection, path: string, first: Read) {
@@ -113,32 +112,27 @@ export class LagProbes {
   }
 
   async #poll(kube: KubeClient, usualMs: number): Promise<void> {
-    const pause = this.#reader.sleep(IDLE_POLL_MS)
+    // All resources poll together, because the first poll after a write starts every cache's wait.
+    const pause = this.#reader.sleep(IDLE_POLL_MS - (this.#elapsedMs % IDLE_POLL_MS))
     const poll = this.#listPlain(kube)
     const read = await Promise.race([poll, this.#reader.sleep(usualMs + 2 * NOISE_MS)])
     if (read && 'message' in read) return void this.#probes.push(read)
     const isNew = read?.kind === 'ok' && this.#plainReads.at(-2)!.version < read.version
     if (isNew) this.#probes.push({ kind: 'lag', ms: 0 })
-    this.#isPollWaiting = !read
     // Probe while a slow poll still waits, because afterwards the cache has nothing to catch up with again.
     if (read?.kind !== 'ok' || !this.#isIdle) await this.#runLanes(1)
     await Promise.all([poll, pause])
   }
 
-  /** While a poll waits, any delay would be missing from the measured lag. */
-  #inTurn<T>(send: () => Promise<T>): Promise<T> {
-    return this.#isPollWaiting ? send() : this.#pacer.run(send)
-  }
-
   #list(kube: KubeClient, version: bigint, match?: 'Exact' | 'NotOlderThan'): Promise<Read> {
-    return this.#inTurn(() => this.#reader.list(kube, this.#path, version, match))
+    return this.#pacer.run(() => this.#reader.list(kube, this.#path, version, match))
   }
 
   async #probe(kube: KubeClient): Promise<Probe> {
     const before = await this.#list(kube, 0n)
     if (before.kind !== 'ok') return before.kind === 'behind' ? { kind: 'bypassed' } : before
 
-    const [plain, exact] = await this.#inTurn(() =>
+    const [plain, exact] = await this.#pacer.run(() =>
       Promise.all([this.#listPlain(kube), this.#reader.list(kube, this.#path, before.version, 'Exact')]),
     )
     if (exact.kind === 'behind') return { kind: exact.ms < SLOW_MS ? 'ahead' : 'bypassed' }
@@ -151,9 +145,14 @@ export class LagProbes {
       return this.#follow(kube, plain, before.version)
     if (exact.ms >= SLOW_MS) return { kind: 'slow', ms: exact.ms }
     if (plain.version <= before.version) return this.#hasRecentWrite(plain) ? { kind: 'lag', ms: 0 } : { kind: 'idle' }
+    // A lagging cache may have caught up while the plain list waited for a 429's Retry-After.
+    if (waitedMs < SLOW_MS && plain.start - before.end >= SLOW_MS) return { kind: 'idle' }
 
     const after = await this.#list(kube, 0n)
-    if (after.kind === 'ok' && after.version >= plain.version) return { kind: 'lag', ms: waitedMs }
+    if (after.kind === 'ok' && after.version >= plain.version) {
+      const earlierMs = waitedMs > 2 * NOISE_MS ? this.#earlierWaitMs(plain) : 0
+      return { kind: 'lag', ms: earlierMs + waitedMs, hasMoved: true }
+    }
     if (plain.ms >= SERVER_WAIT_MS && after.kind === 'ok') return this.#follow(kube, plain, before.version)
     return waitedMs >= SLOW_MS ? { kind: 'lag', ms: waitedMs } : { kind: 'bypassed' }
   }
@@ -162,6 +161,12 @@ export class LagProbes {
     const read = await this.#reader.list(kube, this.#path)
     if (read.kind === 'ok') this.#plainReads.push(read)
     return read
+  }
+
+  /** How long another list had already waited for the same version. On a quiet cluster, that is part of the lag. */
+  #earlierWaitMs({ version, start }: Extract<Read, { kind: 'ok' }>): number {
+    const overlapping = this.#plainReads.filter((other) => other.version === version && other.end > start)
+    return Math.max(0, ...overlapping.map((other) => start - other.start))
   }
 
   /** Whether a list's version was still missing less than a second before, which shows that the cache keeps up. */

@@ -107,7 +107,7 @@ async function measureWith(reader: Reader, kube: KubeClient, options: MeasureOpt
   const subject = listable.find(({ name }) => hasCache(name)) ?? listable[0]
   const [caches, futureRead, watch] = await Promise.all([
     Promise.all(subjects.map(async (each) => ({ name: each.name, probes: await probesOf(each) }))),
-    subject && readFuture(reader, kube, subject),
+    subject && readFuture(reader, pacer, kube, subject),
     subject && probeWatch(reader, kube, subject.path),
   ])
   const { requests, throttled } = reader
@@ -115,9 +115,10 @@ async function measureWith(reader: Reader, kube: KubeClient, options: MeasureOpt
   return { ...cluster, caches, futureRead, watch, requests, throttled, ms: reader.now - start }
 }
 
-async function readFuture(reader: Reader, kube: KubeClient, { path, first }: Subject): Promise<Read> {
+async function readFuture(reader: Reader, pacer: Pacer, kube: KubeClient, { path, first }: Subject): Promise<Read> {
   await reader.sleep(PIN_DELAY_MS)
-  return first.kind === 'ok' ? reader.list(kube, path, first.version + FAR_FUTURE, 'NotOlderThan') : first
+  if (first.kind !== 'ok') return first
+  return pacer.run(() => reader.list(kube, path, first.version + FAR_FUTURE, 'NotOlderThan'))
 }
 
 function hasCache(name: string): boolean {

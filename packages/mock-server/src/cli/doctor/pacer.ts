@@ -14,7 +14,7 @@ export class Pacer {
 
   constructor(reader: Reader, resourceCount: number) {
     this.#reader = reader
-    this.#gapMs = Math.min(MAX_GAP_MS, PASS_MS / resourceCount)
+    this.#gapMs = Math.min(MAX_GAP_MS, Math.ceil(PASS_MS / resourceCount))
   }
 
   /** Calls `send` when the previous call has ended, or has used up its gap. */
