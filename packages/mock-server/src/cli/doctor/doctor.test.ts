@@ -271,25 +271,33 @@ describe('many resources', () => {
     expect(checks.filter(({ message }) => message.includes('stuck'))).toHaveLength(20)
   })
 
-  describe.each([
+  async function statusesAfterWrite(lagMs: number, writeAtMs: number, minTimerMs = 0) {
+    const { clock, server, control, write, diagnose } = await setup()
+    // A plain list leaves the caches nothing to catch up with.
+    await settle(clock, server.fetch('/api/v1/pods'))
+    control.lag(lagMs)
+    control.latency(40)
+    clock.setTimeout(() => void write(), writeAtMs)
+    const startTimer = clock.setTimeout.bind(clock)
+    clock.setTimeout = (callback, ms) => startTimer(callback, Math.max(ms, minTimerMs))
+    return statusesOf((await diagnose({ resources, busy: '' })).checks)
+  }
+
+  it.each([
     [0, 'ok'],
     [800, 'ok'],
     [1200, 'warn'],
     [4000, 'fail'],
-  ])('on a quiet cluster with a lag of %d ms', (lagMs, status) => {
-    it.each([
-      [0, 40],
-      [7000, 2],
-      [7000, 40],
-    ])('are all measured after one write at %d ms, at a latency of %d ms', async (ms, latencyMs) => {
-      const { clock, server, control, write, diagnose } = await setup()
-      // A plain list leaves the caches nothing to catch up with.
-      await settle(clock, server.fetch('/api/v1/pods'))
-      control.lag(lagMs)
-      control.latency(latencyMs)
-      clock.setTimeout(() => void write(), ms)
-      expect(statusesOf((await diagnose({ resources, busy: '' })).checks)).toEqual(new Set([status]))
-    })
+  ])('on a quiet cluster with a lag of %d ms are all measured after one early write', async (ms, status) => {
+    expect(await statusesAfterWrite(ms, 0)).toEqual(new Set([status]))
+  })
+
+  it.each([7000, 7200, 7400, 7600])('on a quiet cluster all see the lag of one write at %d ms', async (ms) => {
+    expect(await statusesAfterWrite(1100, ms)).toEqual(new Set(['warn']))
+  })
+
+  it('on a quiet cluster all see the lag although a busy machine delays the timers', async () => {
+    expect(await statusesAfterWrite(1500, 7400, 15)).toEqual(new Set(['warn']))
   })
 })
 

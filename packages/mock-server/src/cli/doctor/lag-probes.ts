@@ -66,6 +66,7 @@ export class LagProbes {
   readonly #plainReads: Extract<Read, { kind: 'ok' }>[] = []
   readonly #first: Read
   #hasFollowed = false
+  #isPollWaiting = false
 
   /** @param first a list at version 0 from before any resource's plain list, which advances every quiet cache */
   constructor(reader: Reader, pacer: Pacer, withConnection: WithConnection, path: string, first: Read) {
@@ -119,20 +120,26 @@ export class LagProbes {
     if (read && 'message' in read) return void this.#probes.push(read)
     const isNew = read?.kind === 'ok' && this.#plainReads.at(-2)!.version < read.version
     if (isNew) this.#probes.push({ kind: 'lag', ms: 0 })
+    this.#isPollWaiting = !read
     // Probe while a slow poll still waits, because afterwards the cache has nothing to catch up with again.
     if (read?.kind !== 'ok' || !this.#isIdle) await this.#runLanes(1)
     await Promise.all([poll, pause])
   }
 
+  /** A probe skips the queue while a poll waits, or the cache might catch up before the probe's turn. */
+  #inTurn<T>(send: () => Promise<T>): Promise<T> {
+    return this.#isPollWaiting ? send() : this.#pacer.run(send)
+  }
+
   #list(kube: KubeClient, version: bigint, match?: 'Exact' | 'NotOlderThan'): Promise<Read> {
-    return this.#pacer.run(() => this.#reader.list(kube, this.#path, version, match))
+    return this.#inTurn(() => this.#reader.list(kube, this.#path, version, match))
   }
 
   async #probe(kube: KubeClient): Promise<Probe> {
     const before = await this.#list(kube, 0n)
     if (before.kind !== 'ok') return before.kind === 'behind' ? { kind: 'bypassed' } : before
 
-    const [plain, exact] = await this.#pacer.run(() =>
+    const [plain, exact] = await this.#inTurn(() =>
       Promise.all([this.#listPlain(kube), this.#reader.list(kube, this.#path, before.version, 'Exact')]),
     )
     if (exact.kind === 'behind') return { kind: exact.ms < SLOW_MS ? 'ahead' : 'bypassed' }

@@ -4,7 +4,7 @@ import type { Reader } from './reader.ts'
 
 /** A healthy server needs less time than this for a list. */
 const MAX_GAP_MS = 10
-/** The longest time for one turn of every resource. A longer one would hide more of a quiet cluster's lag. */
+/** About how long one turn of every resource may take. More would hide more of a quiet cluster's lag. */
 const PASS_MS = 100
 
 export class Pacer {

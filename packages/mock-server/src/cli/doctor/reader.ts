@@ -39,7 +39,7 @@ export class Reader {
   /** The 429s from flow control or a gateway, as opposed to those from a cache. */
   throttled = 0
   readonly #clock: Clock
-  #deadline = new AbortController()
+  readonly #deadline = new AbortController()
   #timer: unknown
 
   constructor(clock: Clock) {
@@ -53,7 +53,6 @@ export class Reader {
   /** Replaces the deadline, also for the requests in flight. */
   setDeadline(ms: number): void {
     this.#clock.clearTimeout(this.#timer)
-    if (this.#deadline.signal.aborted) this.#deadline = new AbortController()
     this.#timer = this.#clock.setTimeout(() => this.stop(), ms)
   }
 
