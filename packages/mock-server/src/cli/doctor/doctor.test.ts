@@ -242,6 +242,26 @@ it('a plain list that was retried after a 429 does not show that the cache is cu
   expect((await diagnose({ busy: '', proxy })).cache.status).toBe('unknown')
 })
 
+it('a healthy cache passes although every first plain list is retried after a 429', async () => {
+  const { clock, control, server, write, diagnose } = await setup()
+  await server.fetch('/api/v1/configmaps?resourceVersion=0')
+  await write()
+  control.latency(5)
+  const endsAt = clock.now() + 1000
+  const throttled = () => Response.json({ kind: 'Status' }, { status: 429, headers: { 'retry-after': '2' } })
+  const proxy: Proxy = async (query, next) => (query.size === 1 && clock.now() < endsAt ? throttled() : next())
+  expect((await diagnose({ busy: '', proxy })).cache.status).toBe('ok')
+})
+
+it('waiting is not recommended for a cache that lags and then gets stuck', async () => {
+  const { clock, control, diagnose } = await setup()
+  control.lag(1200)
+  clock.setTimeout(() => control.freeze(), 1500)
+  const { cache } = await diagnose()
+  expect(cache.message).toContain('stuck')
+  expect(cache.advice.join()).not.toContain('fallback')
+})
+
 it('checks the other resources if one is forbidden', async () => {
   const { control, diagnose } = await setup()
   control.fail({ status: 403, match: { resource: 'pods' } })

@@ -62,7 +62,8 @@ function isConfirmed({ missed, wasRefused }: Lag): boolean {
 /** @param behind the slow probes, slowest first */
 function judgeLag(behind: readonly Lag[], total: number, minor: number): Verdict {
   const { ms, missed, hasMoved, wasRefused } = behind.find((lag) => lag.missed) ?? behind[0]!
-  const extent = missed && !hasMoved ? `and stuck for ${seconds(ms)}` : `by at least ${seconds(ms)}`
+  const isStuck = missed && !hasMoved
+  const extent = isStuck ? `and stuck for ${seconds(ms)}` : `by at least ${seconds(ms)}`
   const versions = missed ? ` (cache ${missed.cache}, etcd ${missed.etcd})` : ''
   const hasFailed = ms >= SERVER_WAIT_MS
   const cause = behind.length < total ? ['One replica lags, or the lag comes and goes.'] : []
@@ -72,7 +73,7 @@ function judgeLag(behind: readonly Lag[], total: number, minor: number): Verdict
   const others =
     minor >= FIRST_MINOR_WITH_WAITING_GETS ? ['Plain gets, deletes and some updates wait like plain lists.'] : []
   // Waiting for a cache that is stuck only makes each read slower.
-  const advances = !hasFailed || behind.some((lag) => lag.hasMoved)
+  const advances = !hasFailed || (!isStuck && behind.some((lag) => lag.hasMoved))
   const remedies = advances ? [ASK_OPERATOR, WAIT] : [ASK_OPERATOR]
   const message = `behind in ${behind.length} of ${total} probes, ${extent}${versions}`
   return {

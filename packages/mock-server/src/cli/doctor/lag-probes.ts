@@ -152,8 +152,9 @@ export class LagProbes {
       return this.#follow(kube, plain, before.version)
     if (exact.ms >= SLOW_MS) return { kind: 'slow', ms: exact.ms }
     if (plain.version <= before.version) return this.#hasRecentWrite(plain) ? { kind: 'lag', ms: 0 } : { kind: 'idle' }
-    // A lagging cache may have caught up while the plain list waited for a 429's Retry-After.
-    if (waitedMs < SLOW_MS && plain.start - before.end >= SLOW_MS) return { kind: 'idle' }
+    // A cache that delayed another list may have caught up while this one waited for a 429's Retry-After.
+    const wasRetried = plain.start - before.end >= SLOW_MS
+    if (wasRetried && waitedMs < SLOW_MS && this.#plainReads.some(({ ms }) => ms >= SLOW_MS)) return { kind: 'idle' }
 
     const after = await this.#list(kube, 0n)
     if (after.kind === 'ok' && after.version >= plain.version) {
