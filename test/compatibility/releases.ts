@@ -13,6 +13,7 @@ const COMMITS: Readonly<Record<string, string>> = {
   'v0.6.0': 'c90b86f4bc9ff3a286d3db159a02dab650e13109',
   'v0.7.0': '95d525c3dc1a31a4fdfef4cc860011e9407d3328',
   'v0.8.0': 'e4275f098c285444ec4c23078cfff2d7edfc7566',
+  'v0.9.0': 'c12a824be919eb2e0cb513efb43528dbbf20ed90',
 }
 
 /** Every release, by the name of its folder: a version or an abbreviated commit. */
