@@ -171,30 +171,28 @@ it.each([
   expect(atServer()).toEqual(['a', 'other'])
 })
 
-it('under a steady lag, a list takes at most one more attempt than the lag', async () => {
-  const { clock, maps, timed } = await startLagging(18_000, { session: RECOMMENDED })
-  const users = Array.from({ length: 20 }, async (_, index) => {
-    await delay(clock, index * 2000)
-    await maps.create(GENERATED)
-    const startedAt = clock.now()
-    await maps.list({ resourceVersion: '0' }).all()
-    return clock.now() - startedAt
-  })
-  const { value } = await timed(Promise.all(users))
-  expect(Math.max(...value!)).toBeLessThanOrEqual(22_000)
-})
+describe('under a steady lag', () => {
+  /** Each user writes and then lists. Resolves to the duration of the slowest list. */
+  async function slowestListMs({ lagMs, count, gapMs }: { lagMs: number; count: number; gapMs: number }) {
+    const { clock, maps, timed } = await startLagging(lagMs, { session: RECOMMENDED })
+    const users = Array.from({ length: count }, async (_, index) => {
+      await delay(clock, index * gapMs)
+      await maps.create(GENERATED)
+      const startedAt = clock.now()
+      await maps.list({ resourceVersion: '0' }).all()
+      return clock.now() - startedAt
+    })
+    const { value } = await timed(Promise.all(users))
+    return Math.max(...value!)
+  }
 
-it('under a steady lag, no list of a crowd takes a second longer than the lag', async () => {
-  const { clock, maps, timed } = await startLagging(9000, { session: RECOMMENDED })
-  const users = Array.from({ length: 40 }, async (_, index) => {
-    await delay(clock, index * 100)
-    await maps.create(GENERATED)
-    const startedAt = clock.now()
-    await maps.list({ resourceVersion: '0' }).all()
-    return clock.now() - startedAt
+  it('a list takes at most one more attempt than the lag', async () => {
+    expect(await slowestListMs({ lagMs: 18_000, count: 20, gapMs: 2000 })).toBeLessThanOrEqual(22_000)
   })
-  const { value } = await timed(Promise.all(users))
-  expect(Math.max(...value!)).toBeLessThanOrEqual(10_000)
+
+  it('no list of a crowd takes a second longer than the lag', async () => {
+    expect(await slowestListMs({ lagMs: 9000, count: 40, gapMs: 100 })).toBeLessThanOrEqual(10_000)
+  })
 })
 
 it('keeps a shared list in line if its first caller aborts', async () => {
