@@ -280,7 +280,7 @@ describe('many resources', () => {
     control.throttle({ concurrency: 5, serviceMs: 5 })
     const { checks, throttling } = await diagnose({ resources })
     expect(throttling?.status).toBe('info')
-    expect(statusesOf(checks)).toEqual(new Set(['ok']))
+    expect(checks.filter(({ status }) => status === 'ok')).toHaveLength(22)
   })
 
   it.each([0, 300])('all fail within the time limit if they are stuck, at a latency of %d ms', async (ms) => {
