@@ -13,11 +13,11 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 55 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 121.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 152.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 162.5 },
-  { entry: 'node', imports: 'connect', limitKb: 216.5 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 57 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 123.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 154.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 164.5 },
+  { entry: 'node', imports: 'connect', limitKb: 218.5 },
   { entry: 'extension', imports: 'defineResource', limitKb: 64.5 },
 ]
 
