@@ -3,7 +3,7 @@ import { monotonicNow } from '../lib/clock.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
 import type { GiveUpReason, Reason } from '../retry/policy.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import { exhaustedLimits, holds } from '../session/request/call-log.ts'
+import { exhaustedLimits, holds, orderHolds } from '../session/request/call-log.ts'
 import type { AttemptEvent } from '../session/session-events.ts'
 import { errorType, redactUrl } from './redact.ts'
 import { subscribe } from './subscribe.ts'
@@ -63,7 +63,10 @@ export function attachDebugLog(session: FreshReadSession, log: (line: string) =>
       const hold = reason === 'behind' ? 'waiting for another list' : 'holding the write'
       const action = holds.has(event) ? hold : `waiting ${Math.round(delayMs)} ms`
       const isLimited = holds.has(event) && reason === 'throttled'
-      const cause = isLimited ? 'too many writes are in flight' : (details.get(request) ?? EXPLANATIONS[reason])
+      const limit = orderHolds.has(event)
+        ? 'an earlier write to its object has not ended'
+        : 'too many writes are in flight'
+      const cause = isLimited ? limit : (details.get(request) ?? EXPLANATIONS[reason])
       write(request, `${action}: ${cause}`)
       if (holds.has(event)) heldSince.set(request, monotonicNow(session.options.clock))
     },

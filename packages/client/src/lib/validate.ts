@@ -150,6 +150,7 @@ export function suggest(unknown: string, names: readonly string[]): string {
   }
   if (unknown === 'waitForVersion' || unknown === 'fallback')
     return 'pass it to new FreshReadSession() or a read; informers and views ignore it'
+  if (unknown === 'orderWrites') return 'pass it to new FreshReadSession() or a write'
   if (unknown === 'resilient') return 'pass it to connect(), new KubeClient() or new FreshReadSession()'
   const closest = closestName(unknown, names)
   // A name such as `timeout` is close to `pinTimeoutMs`, but means the whole call's timeout.

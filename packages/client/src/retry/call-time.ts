@@ -67,6 +67,11 @@ export class CallTime {
     return !!this.#options.waitForServerMs
   }
 
+  /** How long the call may wait for the server. Unlike the budget's value, it does not rely on the caller's timeout. */
+  get serverWaitMs(): number {
+    return Math.min(this.initial.waitForServerMs, this.#options.waitForServerMs ?? 0)
+  }
+
   /** The monotonic time of the call's clock. */
   get now(): number {
     return monotonicNow(this.#options.clock)

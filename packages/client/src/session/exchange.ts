@@ -71,6 +71,10 @@ export interface OwnExchange<A extends Answered> extends Exchange<A> {
   readonly needsWholeBody?: boolean
   /** The transport has its own timeout for each attempt, which `signal` does not reflect. */
   readonly hasTimeout?: boolean | undefined
+  /** The request has fetch's `keepalive` option. */
+  readonly keepalive?: boolean | undefined
+  /** The first attempt is already in flight, and `send` only returns its result. */
+  readonly isAlreadySent?: boolean
   /** The application calls the client directly, so no library above the session retries. */
   readonly isOutermost?: boolean
   /** How many retries the session had already made before an outer library, such as axios-retry, repeated the call. */
@@ -84,6 +88,10 @@ export interface OwnExchange<A extends Answered> extends Exchange<A> {
   canChangeUrl?(): boolean
   /** Loads the credentials for the next `send`, and resolves to whether that succeeded. If not, that `send` rejects. */
   readonly loginBeforeSend?: ((signal: AbortSignal | undefined) => Promise<boolean>) | undefined
+  /** Reads a copy of a request body that `body` does not provide yet. Returns `undefined` for any other request. */
+  loadBody?(): Promise<unknown> | undefined
+  /** Gives one of the session's own errors the class with which the HTTP client reports a request without a response. */
+  toClientError?(error: Error): Error | Promise<Error>
   /** Converts a failed response, whose body has been read, into the error that the caller would receive. */
   errorOf?(reply: A): unknown
   /**
@@ -91,7 +99,7 @@ export interface OwnExchange<A extends Answered> extends Exchange<A> {
    * held back during an outage uses this to probe the server.
    */
   sendGet?(url: string, signal: AbortSignal): Promise<A>
-  /** Tells the adapter to prevent retries, because the failed write may have been applied and is not `idempotent`. */
+  /** Tells the adapter to prevent retries, because the failed write is overdue, or could be applied twice. */
   onUnrepeatable?(): void
 }
 

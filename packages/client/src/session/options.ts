@@ -28,6 +28,8 @@ export interface RequestOptions extends DeprecatedRequestOptions {
    * first attempt was applied, a repeated create can fail with 409, and a repeated delete with 404. Default false.
    */
   readonly idempotent?: boolean
+  /** Whether this write waits for the session's earlier writes to its object, and makes later ones wait. */
+  readonly orderWrites?: boolean
   /** The budget that this request's retries draw from, instead of the session's. `false` removes the limit. */
   readonly retryBudget?: RetryBudget | RetryBudgetOptions | false
   /** Whether this read may share a request with an identical one. */
@@ -142,6 +144,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    *
    * - Reads, access reviews, dry runs and an election's requests are never held. Neither is a write through your own
    *   adapter, or the first write through an undici dispatcher that hides its origin.
+   * - A page's `keepalive` write is not held either, because the page may be closing.
+   * - If one outage has held a write for two seconds beyond `waitForServerMs`, as in a frozen tab, the write fails unsent.
    * - An unavailable aggregated API, proxied pod or webhook holds up only its own calls.
    * - API groups take turns at probing, and so do the identities within a group. The session recognizes an identity by
    *   its `Authorization` and impersonation headers.
@@ -264,6 +268,36 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    */
   readonly waitForServerMs?: number
   /**
+   * Sends a write only after the session's earlier writes to the same object have ended, so that a retry cannot undo a
+   * newer write. Default false, even with `resilient`.
+   *
+   * An object is a cluster, group, resource, namespace and name. Its API versions, users and subresources share one
+   * queue. The new session of `kube.with({ session })` inherits the option, but has its own queues.
+   *
+   * A signal, a `timeoutMs` or `close()` ends the wait. So does the larger of `maxWaitMs` and `waitForServerMs`, with the
+   * code `ETIMEDOUT`. The write then fails unsent. A `maxWaitMs` that you set also limits `waitForServerMs`, and the
+   * default one restarts after the wait.
+   *
+   * These writes neither wait nor make others wait:
+   * - Those that `maxConcurrentWrites` exempts, dry runs, and requests for an application's own routes.
+   * - Collection deletes, and creates without a name. The name must be in a JSON body that can be resent, and that can
+   *   be read within a second.
+   * - A page's `keepalive` write, and a write with `orderWrites: false`.
+   *
+   * The order is that in which writes reach the session. In these cases, a later call can arrive first, so await the
+   * earlier one:
+   * - A `KubeClient` looks something up first. `kube.apply()`, `deleteManifests()` and `createOrUpdate()` always do. So
+   *   does a resource client's first apply, or first write of a custom resource, if the object has no `kind`. So does a
+   *   write with a rounded 64-bit integer.
+   * - An asynchronous `headers` function, authenticator or axios interceptor takes longer for the earlier call. The
+   *   login of `connect()` comes after the wait, and keeps the order.
+   * - A `KubeClient` sends a corrected request, as with new credentials after a 401. That request joins the queue again.
+   * - The later call is the first request of an undici dispatcher that hides its origin.
+   *
+   * @see `docs/client/retries.md#the-order-of-writes`
+   */
+  readonly orderWrites?: boolean
+  /**
    * The most writes in flight for each cluster and identity. Set it for a bulk job, so that the server refuses few
    * requests and stays usable for others. Default: no limit, even with `resilient`.
    *
@@ -345,7 +379,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
 
 /** The type of `session.options`: every option with its default filled in. */
 export interface ResolvedOptions extends Required<
-  Omit<SessionOptions, 'servers' | 'resilient' | 'waitForVersion' | 'maxConcurrentWrites'>
+  Omit<SessionOptions, 'servers' | 'resilient' | 'waitForVersion' | 'orderWrites' | 'maxConcurrentWrites'>
 > {
   /** Present only if the option was passed to the session. */
   readonly maxConcurrentWrites?: number
@@ -353,6 +387,8 @@ export interface ResolvedOptions extends Required<
   readonly resilient?: boolean
   /** Present only if the option was passed to the session. */
   readonly waitForVersion?: boolean
+  /** Present only if the option was passed to the session. */
+  readonly orderWrites?: boolean
   /** Server ids by URL. */
   readonly servers: ReadonlyMap<string, string> | undefined
   readonly retryBudget: RetryBudget
@@ -426,6 +462,7 @@ const CALL_RULES: Rules<CallOverrides> = {
   pinTimeoutMs: duration,
   waitForServerMs: duration,
   waitForVersion: ofType('boolean'),
+  orderWrites: ofType('boolean'),
   idempotent: ofType('boolean'),
   retryBudget: { expected: 'a RetryBudget, its options or false', test: (value) => value === false || isObject(value) },
   share: ofType('boolean'),
@@ -448,6 +485,7 @@ const DISTINCTIVE_OPTIONS = [
   'pinTimeoutMs',
   'waitForServerMs',
   'waitForVersion',
+  'orderWrites',
   'retryBudget',
 ] as const
 

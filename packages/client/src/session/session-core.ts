@@ -34,6 +34,7 @@ export class SessionCore {
       counters: createCounters(),
       sharedReads: new SharedReads(),
       doubtfulWrites: new DoubtfulWrites(),
+      objectQueues: new Map(),
     }
   }
 

@@ -67,8 +67,8 @@ export interface SessionEvents {
   response: (event: ResponseEvent) => void
   /**
    * An attempt failed, and the next attempt follows after at least `delayMs`. A write that `resilient` holds back also
-   * emits this event, with a `delayMs` of 0. So does a write that waits for `maxConcurrentWrites`, with the reason
-   * `throttled`, and a list that waits for another under `fallback: 'wait'`, with the reason `behind`.
+   * emits this event, with a `delayMs` of 0. So does a write that waits for `orderWrites` or `maxConcurrentWrites`,
+   * with the reason `throttled`, and a list that waits for another under `fallback: 'wait'`, with the reason `behind`.
    */
   wait: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
   /**

@@ -79,6 +79,12 @@ function plainHeaders({ headers }: Config): object {
   return { ...headers.toJSON?.(), ...headers }
 }
 
+/** Whether axios sends the request with XMLHttpRequest, which ignores `fetchOptions`. */
+export function usesXhr({ adapter }: Pick<Config, 'adapter'>): boolean {
+  const chosen = [adapter].flat().find((each) => each !== 'http')
+  return chosen === 'xhr' && 'XMLHttpRequest' in globalThis
+}
+
 /** Returns a config's full URL. It passes only the URL fields, because `getUri` deep-copies its argument. */
 export function urlOf(
   { baseURL, url, allowAbsoluteUrls, params, paramsSerializer }: Config,

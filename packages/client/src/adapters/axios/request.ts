@@ -9,7 +9,8 @@ import { triesOf } from '../../session/history.ts'
 import { inheritHistory } from '../../session/write-outcome.ts'
 import { rememberServer } from '../../session/known-servers.ts'
 import { trackOutgoing } from '../../session/request/nested-requests.ts'
-import { type BareInstance, type Config, UNSUPPORTED, asGet, callAxios, urlOf, withUrl } from './attempt.ts'
+import { type BareInstance, type Config, UNSUPPORTED, asGet, callAxios, urlOf, usesXhr, withUrl } from './attempt.ts'
+import { toAxiosError } from './errors.ts'
 import { StreamProgress } from './progress.ts'
 import { type AxiosResult, copyResult, observeBody, readBody } from './response.ts'
 import { withSessionRetries } from './retry.ts'
@@ -94,6 +95,7 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
       replayable: !isStream(config.data),
       signal: linked?.signal ?? callerSignal,
       hasTimeout: config.timeout! > 0,
+      keepalive: (config.fetchOptions as RequestInit | undefined)?.keepalive && !usesXhr(config),
       earlierRetries: retry?.sessionRetries,
       onUnrepeatable() {
         // An instance that the application has not attached keeps its own retry rules.
@@ -114,6 +116,7 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
       read: readBody,
       heard: observeBody,
       copy: copyResult,
+      toClientError: (error) => toAxiosError(error, config, bare),
       isBroken: (error) => !progress?.hasStarted && isNetworkFailure(error),
     }
     // Keep the signals linked for a streamed body, which the caller can abort after this function returns.

@@ -8,6 +8,7 @@
 // A `KubeClient` builds its own exchanges, so it only needs a library to send single attempts. `http-transport.ts`
 // defines that interface and implements it for fetch. `axios/as-fetch.ts` implements it for axios.
 import { withCallerStack } from '../../lib/caller-stack.ts'
+import { recast } from '../../lib/copy-error.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { type WarningSession, isNewWarning, logWarning } from '../../lib/warnings.ts'
 import { type OwnExchange, type Requester, acceptingSignal } from '../../session/exchange.ts'
@@ -107,7 +108,9 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
       headers: { get: (name) => headers.get(name) ?? defaultHeader?.(name) },
       contentType: headers.get('content-type'),
       body: init.body,
+      loadBody: () => request.loadBody(),
       replayable: request.replayable,
+      keepalive: request.keepalive,
       signal: request.signal,
       options: request.mayHideDispatcher ? { ...options, ...keepDispatcher(request, session) } : options,
       libraryOptions: given,
@@ -123,6 +126,7 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
       read: readBytes,
       heard: (result, listener) => ({ ...result, listener }),
       isBroken: isNetworkFailure,
+      toClientError: (error) => recast(error, TypeError),
     }
     const sent = session.request(exchange)
     try {

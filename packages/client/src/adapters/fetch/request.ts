@@ -1,3 +1,4 @@
+import { isBlob } from '../../lib/platform.ts'
 import { withoutBodyHeaders } from '../../protocol/headers.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import type { RequestOptions } from '../../session/options.ts'
@@ -72,6 +73,18 @@ export class FetchRequest {
   /** Whether an attempt at another URL would use the same dispatcher. */
   get canChangeUrl(): boolean {
     return !this.#request || !!this.init.dispatcher || dispatcherStorage(this.#request) !== 'unreadable'
+  }
+
+  get keepalive(): boolean | undefined {
+    return this.init.keepalive ?? this.#request?.keepalive
+  }
+
+  /** Reads a Blob, or a copy of a Request's body. Returns `undefined` for any other body. */
+  loadBody(): Promise<unknown> | undefined {
+    const { body } = this.init
+    if (body) return isBlob(body) ? body.arrayBuffer() : undefined
+    const request = this.#request
+    return request && this.replayable && !request.bodyUsed ? request.clone().text() : undefined
   }
 
   /** The first argument of `fetch` for an attempt at `url`. */

@@ -16,8 +16,9 @@ export class UndiciRequest {
   readonly replayable: boolean
   /** The request body. If it is a small stream, it is replaced by a Buffer once it has been read. */
   body: unknown
+  /** Resolves to that Buffer. */
+  readonly buffered: Promise<Buffer> | undefined
   readonly #headers: HeaderEntry[]
-  readonly #buffered: Promise<Buffer> | undefined
 
   constructor(given: DispatchOptions) {
     const { body } = given
@@ -27,11 +28,11 @@ export class UndiciRequest {
     this.body = body
     // Buffer a small stream so that it can be resent after a 429. fetch passes even a string body as a stream.
     if (isStream(body) && Number(this.header('content-length')) <= MAX_BUFFERED_BODY_BYTES) {
-      this.#buffered = buffer(body as AsyncIterable<Buffer>).then((bytes) => (this.body = bytes))
+      this.buffered = buffer(body as AsyncIterable<Buffer>).then((bytes) => (this.body = bytes))
       // Ignore a read error here, because the attempt that sends the body reports it.
-      this.#buffered.catch(() => {})
+      this.buffered.catch(() => {})
     }
-    this.replayable = !!this.#buffered || (!isStream(body) && !('next' in Object(body)))
+    this.replayable = !!this.buffered || (!isStream(body) && !('next' in Object(body)))
   }
 
   /**
@@ -52,7 +53,7 @@ export class UndiciRequest {
    * because the dispatcher could close while we waited for it.
    */
   optionsFor(path: string): DispatchOptions {
-    return { ...this.options, path, body: this.#buffered && isStream(this.body) ? streamOf(this.#buffered) : this.body }
+    return { ...this.options, path, body: this.buffered && isStream(this.body) ? streamOf(this.buffered) : this.body }
   }
 
   /** The options of a GET with the same credentials. */

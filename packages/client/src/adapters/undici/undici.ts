@@ -29,7 +29,8 @@ export type UndiciInterceptor = <D extends (options: never, handler: never) => b
  *   interceptors. With those versions, omit a request's `origin`, or set it to the origin that the dispatcher connects
  *   to. If the origin cannot be detected, the dispatcher gets its own pins.
  * - After the dispatcher's `close()`, started requests finish but are not retried, so you receive the last response.
- *   With `share: true`, a read does not start until one microtask after the call.
+ *   With `share: true`, a read does not start until one microtask after the call. A write that is still waiting
+ *   in the session fails.
  * - A read through `fetch()` drops its pin after the first 504. It may have a timeout, and an interceptor cannot see
  *   fetch's signal.
  * - If an inner `responseError()` or `RetryAgent` turns a response into an error, the session handles the error like
@@ -120,12 +121,13 @@ class SessionDispatcher {
       if (isUnused) cancel.abort()
       isUnused = false
     }
-    return this.#run(request, this.#learnedOrigin, signal, (path, ending) => {
+    const attempt = (path: string, ending: AbortSignal): Promise<UndiciResponse> => {
       if (path !== firstPath) cancelIfUnused()
       if (!isUnused) return this.#attempt(request, path, ending)
       isUnused = false
       return first.result
-    }).finally(cancelIfUnused)
+    }
+    return this.#run(request, this.#learnedOrigin, signal, attempt, { isAlreadySent: true }).finally(cancelIfUnused)
   }
 
   #attempt(request: UndiciRequest, path: string, signal: AbortSignal): Promise<UndiciResponse> {
@@ -137,7 +139,7 @@ class SessionDispatcher {
     origin: string,
     signal: AbortSignal,
     attempt: (path: string, signal: AbortSignal) => Promise<UndiciResponse>,
-    probing: Pick<OwnExchange<UndiciResult>, 'sendGet'> = {},
+    extras: Pick<OwnExchange<UndiciResult>, 'sendGet' | 'isAlreadySent'>,
   ): Promise<UndiciResult> {
     const { options } = request
     let latest: UndiciResult | undefined
@@ -150,6 +152,7 @@ class SessionDispatcher {
         get body() {
           return request.body
         },
+        loadBody: () => request.buffered,
         replayable: request.replayable,
         signal: ownSignal(signal),
         hasTimeout: request.mayTimeOut,
@@ -161,7 +164,7 @@ class SessionDispatcher {
           async (url, replacement = signal) =>
             (latest = resultOf(await attempt(url.slice(origin.length), replacement))),
         ),
-        ...probing,
+        ...extras,
         read: readBody,
         heard: (result, listener) => ({ ...result, listener }),
         copy: (result) => ({ ...result, headers: { ...result.headers } }),

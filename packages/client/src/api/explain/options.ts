@@ -15,6 +15,7 @@ const ANY_CALL = [
   'waitForServerMs',
   'waitForVersion',
   'idempotent',
+  'orderWrites',
 ]
 const SELECTORS = ['labelSelector', 'fieldSelector', 'shardSelector']
 const GET = ['resourceVersion', 'metadataOnly']

@@ -115,9 +115,15 @@ export class Transport {
   withDefaults(options: RequestOptions): RequestOptions {
     const { session: original, defaults } = this.link
     if (this.session === original) return { ...defaults, ...options }
-    const { retryBudget, resilient } = original.options
-    const inheritsResilient = resilient && this.session.options.resilient === undefined
-    return { retryBudget, ...(inheritsResilient && { resilient }), ...defaults, ...options }
+    const { retryBudget, resilient, orderWrites } = original.options
+    const own = this.session.options
+    return {
+      retryBudget,
+      ...(resilient && own.resilient === undefined && { resilient }),
+      ...(orderWrites && own.orderWrites === undefined && { orderWrites }),
+      ...defaults,
+      ...options,
+    }
   }
 
   /** Calls `send` with this client's headers. After a 401, refreshes the credentials if possible and calls it again. */
@@ -208,6 +214,8 @@ export class Transport {
 
     const send = async (signal: AbortSignal | undefined, onProgress?: () => void): Promise<T> => {
       const body = request.body === undefined ? undefined : await encodeBody(this, request, signal)
+      // Yield as encoding does, or a delete without a body would reach the session before an earlier write.
+      if (body === undefined && this.#ordersWrites(options)) await undefined
       return this.withHeaders(signal, async (given) => {
         const headers = withMediaTypes(given, request, body)
         const message = toTransportRequest(reading.request, headers, body, passesSignal ? signal : undefined)
@@ -237,7 +245,11 @@ export class Transport {
   }
 
   #mayBeHeld(options: CallOptions): boolean {
-    return this.#waitsForServer(options) || !!this.settings.maxConcurrentWrites
+    return this.#waitsForServer(options) || this.#ordersWrites(options) || !!this.settings.maxConcurrentWrites
+  }
+
+  #ordersWrites({ orderWrites }: CallOptions): boolean {
+    return orderWrites ?? this.settings.orderWrites ?? false
   }
 
   #waitsForServer({ waitForServerMs }: CallOptions): boolean {

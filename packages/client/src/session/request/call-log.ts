@@ -23,6 +23,9 @@ export const exhaustedLimits: WeakMap<object, TimeLimit> = /* @__PURE__ */ share
 /** The `wait` events of requests that wait before an attempt, rather than after a failure. */
 export const holds: WeakSet<object> = /* @__PURE__ */ sharedState('holds', () => new WeakSet())
 
+/** The subset of {@link holds} that `orderWrites` has caused. */
+export const orderHolds: WeakSet<object> = /* @__PURE__ */ sharedState('orderHolds', () => new WeakSet())
+
 interface Outputs {
   readonly events: SessionEmitter
   readonly counters: Counters
@@ -101,9 +104,10 @@ export class CallLog {
   }
 
   /** Emits `wait` for a request that waits for the server or for a place. `delayMs` is 0, because it is unknown. */
-  held(reason: 'unavailable' | 'throttled' | 'behind'): void {
+  held(reason: 'unavailable' | 'throttled' | 'behind', isForOrder = false): void {
     const event = { request: this.request, attempt: this.#attempt + 1, reason, delayMs: 0 }
     holds.add(event)
+    if (isForOrder) orderHolds.add(event)
     this.#owesEnd = true
     this.#outputs.events.emit('wait', event)
   }

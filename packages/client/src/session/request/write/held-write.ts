@@ -12,6 +12,7 @@
 import { withAnySignal } from '../../../lib/any-signal.ts'
 import { delay } from '../../../lib/clock.ts'
 import { deadlineOf } from '../../../lib/deadline.ts'
+import { type Instant, elapsedMs, instantNow } from '../../../lib/instant.ts'
 import { headerValue } from '../../../protocol/headers.ts'
 import { type AttemptResponse, isFromApiServer, isServerFailure, isTimeout } from '../../../retry/classify.ts'
 import type { Doubt } from '../../../retry/doubt.ts'
@@ -21,16 +22,27 @@ import type { Answered } from '../../exchange.ts'
 import type { AttemptInput } from '../attempt.ts'
 import { type AvailabilityObserver, isInterruption, mayBeCorsError } from '../availability-observer.ts'
 import { PROBE_INTERVAL_MS, Probes, READINESS_PATH, collectionOf } from './probes.ts'
+import { mayOutlivePage } from './queueing.ts'
 
 /** If only probes have failed for this long, their 404 may be hidden. */
 const DISTRUST_PROBES_MS = 60_000
 /** How often a write that is queued behind others checks whether the server may be down again. */
 const RECHECK_MS = 1000
+/** A hold that outlasts `waitForServerMs` by this much has been suspended, as in a frozen tab. */
+const OVERDUE_MS = 2000
 const IDENTITY_HEADERS = ['authorization', 'impersonate-user', 'impersonate-group']
 
 interface Write<A extends Answered> extends AttemptInput<A> {
   readonly traffic: TrafficControl
   readonly sequence: number
+}
+
+/** How a hold has ended. The write may be sent if neither member is set. */
+interface HoldResult<A> {
+  /** The write's time has run out. This is its own probe's result, so it has the form of the caller's HTTP client. */
+  readonly failure?: AttemptResponse<A> | undefined
+  /** The write must never be sent, because someone may have stored a newer value while it was suspended. */
+  readonly isOverdue?: boolean
 }
 
 /** Holds one write back until the server is available. */
@@ -79,24 +91,26 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     this.#queue.add(this)
   }
 
-  /**
-   * Resolves to `undefined` when the write may be sent, or to a failure if its time runs out. The failure always comes
-   * from this write's own probe, so it has the form that the caller's HTTP client produces.
-   */
-  async wait(onProbe: (result: AttemptResponse<A>) => void): Promise<AttemptResponse<A> | undefined> {
-    const { signal, settings } = this.#write
+  /** Resolves when the write may be sent, or when its time has run out. */
+  async wait(onProbe: (result: AttemptResponse<A>) => void): Promise<HoldResult<A>> {
+    const { signal, settings, time } = this.#write
+    let heldAt: Instant | undefined
     let hasPlaceOnRamp = false
     for (;;) {
       signal?.throwIfAborted()
       const scope = this.#scope
+      // Count only the current outage, because a backlog that was released in time can take longer to drain.
+      if (!scope) heldAt = undefined
       if (scope) {
+        heldAt ??= instantNow(settings.clock)
         const failure = await this.#runStep((ended) => this.#testScope(scope, ended, onProbe), scope.recovered)
-        if (!this.#startsTrial(scope) && failure) return failure
+        const isOverdue = elapsedMs(heldAt, instantNow(settings.clock)) > time.serverWaitMs + OVERDUE_MS
+        if (isOverdue || (!this.#startsTrial(scope) && failure)) return { failure, isOverdue }
       } else if (this.#queue.nextOf(this.flow) !== this) {
         await this.#runStep((ended) => delay(settings.clock, RECHECK_MS, ended))
       } else {
-        const rampMs = hasPlaceOnRamp ? 0 : this.#queue.reserve(this.#write.time.now)
-        if (rampMs <= 0) return undefined
+        const rampMs = hasPlaceOnRamp ? 0 : this.#queue.reserve(time.now)
+        if (rampMs <= 0) return {}
         hasPlaceOnRamp = true
         await delay(settings.clock, rampMs, signal)
       }
@@ -230,13 +244,13 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   }
 
   get #leftMs(): number {
-    const { initial, elapsedMs } = this.#write.time
-    return initial.waitForServerMs - elapsedMs
+    const { time } = this.#write
+    return time.initial.waitForServerMs - time.elapsedMs
   }
 }
 
 function mayWait({ time, exchange }: Write<Answered>): boolean {
-  return time.initial.waitForServerMs > 0 && !!exchange.sendGet
+  return time.initial.waitForServerMs > 0 && !!exchange.sendGet && !mayOutlivePage(exchange)
 }
 
 /** Identifies a write's API group and user. */

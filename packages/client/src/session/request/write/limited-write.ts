@@ -1,17 +1,10 @@
 // Applies `maxConcurrentWrites` to one write. `retry/write-limit.ts` has the limit itself.
-import { delay } from '../../../lib/clock.ts'
-import { deadlineOf } from '../../../lib/deadline.ts'
 import { digest } from '../../../lib/digest.ts'
-import { type RequestInfo, isUnstoredSubresource } from '../../../protocol/request-path.ts'
 import type { Place, WriteLimit } from '../../../retry/write-limit.ts'
 import type { Answered } from '../../exchange.ts'
 import type { Call } from '../call.ts'
-import { isForAnotherRequest } from '../nested-requests.ts'
-import { isReview } from './dry-run.ts'
 import { identityOf } from './held-write.ts'
-
-/** A write that has waited is not sent this close to its timeout. */
-const MIN_TIME_LEFT_MS = 50
+import { awaitTimeout, isAboutToTimeOut, mustNotQueue } from './queueing.ts'
 
 export class LimitedWrite {
   readonly #write: Call<Answered>
@@ -24,8 +17,7 @@ export class LimitedWrite {
   /** Returns `undefined` if no limit applies. Call it as the write starts, while its async context is the caller's. */
   static of(write: Call<Answered>): LimitedWrite | undefined {
     const max = write.settings.maxConcurrentWrites
-    // A request for another request must not wait for the place that the other one holds.
-    return max && !isExempt(write.request) && !isForAnotherRequest() ? new LimitedWrite(write, max) : undefined
+    return max && !mustNotQueue(write.request) ? new LimitedWrite(write, max) : undefined
   }
 
   private constructor(write: Call<Answered>, max: number) {
@@ -63,23 +55,12 @@ export class LimitedWrite {
     return new Error('The write was still waiting for "maxConcurrentWrites"; raise "timeoutMs" for a long job')
   }
 
-  /**
-   * The writes of a burst time out together, and each timeout frees a place. Without a margin, the whole queue would be
-   * sent and aborted in that instant, and every write would be in doubt.
-   */
   async #acquireInTime(goesFirst: boolean): Promise<Place> {
     const { settings, signal } = this.#write
     const place = await this.#limit.acquire(this.#max, goesFirst, signal)
-    if ((deadlineOf(signal)?.remainingMs() ?? Infinity) >= MIN_TIME_LEFT_MS) return place
+    if (!isAboutToTimeOut(signal)) return place
     place.release()
-    await delay(settings.clock, 2 * MIN_TIME_LEFT_MS, signal)
-    // The timeout no longer applies, as with the signal of a finished reconcile.
+    await awaitTimeout(settings.clock, signal)
     return this.#limit.acquire(this.#max, goesFirst, signal)
   }
-}
-
-/** Behind a bulk job, a leader would lose its Lease. Reads wait for reviews and tokens, and streams need no seat. */
-function isExempt(request: RequestInfo): boolean {
-  const isLease = request.group === 'coordination.k8s.io' && request.resource === 'leases'
-  return isLease || isReview(request) || isUnstoredSubresource(request)
 }

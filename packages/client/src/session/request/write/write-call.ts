@@ -1,12 +1,14 @@
 // Runs any request that is not a read. The methods are in the order in which they run:
 //
-// 1. `execute` starts the loop.
+// 1. `execute` starts the loop. With `orderWrites`, it first waits for the earlier writes to the same object.
 // 2. `attempt` sends the write. With `resilient`, it first holds the write back while the cluster may be down.
 //    With `maxConcurrentWrites`, it then waits for a place.
 // 3. After a failure, `describeFailure` says whether the write is known to have had no effect, so that the policy may repeat it.
 // 4. `execute` records the write's version, or that its effect is in doubt.
+import { codedError } from '../../../lib/coded-error.ts'
 import { nextSequence } from '../../../lib/sequence.ts'
 import { checkTerms } from '../../../registries/terms.ts'
+import { type AttemptResponse, noResponse } from '../../../retry/classify.ts'
 import type { NextStep } from '../../../retry/loop.ts'
 import type { RequestState } from '../../../retry/policy.ts'
 import { isRefused } from '../../../retry/refusals.ts'
@@ -24,16 +26,28 @@ import { HeldWrite } from './held-write.ts'
 import { LimitedWrite } from './limited-write.ts'
 import { trackOutgoing } from '../nested-requests.ts'
 import { observeWrite } from './observe-write.ts'
+import { type ObjectQueues, OrderedWrite } from './ordered-write.ts'
 import { hadNoEffect, hidesEffect, isResumableDeletion, refusalOf } from './write-effect.ts'
+
+const QUEUED_TOO_LONG =
+  'Timed out waiting for an earlier write to the same object, because of "orderWrites". This write was not sent; ' +
+  'abort the earlier call, raise "maxWaitMs", or pass "orderWrites: false"'
+const HELD_TOO_LONG =
+  'The write was not sent, because it was held for longer than "waitForServerMs", as happens in a suspended page or ' +
+  'process. Read the object before you repeat the write'
 
 export interface WriteContext extends CallContext {
   readonly doubtfulWrites: DoubtfulWrites
+  readonly objectQueues: ObjectQueues
 }
 
 export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   /** The order of this call. Writes that were held back during an outage are sent in this order. */
   readonly sequence: number = nextSequence()
   readonly #limited = LimitedWrite.of(this)
+  #ordered: OrderedWrite | undefined
+  /** The write has waited for so long that it must no longer be sent. */
+  #isOverdue = false
   /** The latest finished attempt that may have taken effect. */
   #doubtfulAttempt: Attempt<A> | undefined
   #recordedStatus: number | undefined
@@ -56,6 +70,8 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       this.#recordEffect()
     })
     try {
+      if (!this.isApplicationRoute) this.#ordered = OrderedWrite.of(this, this.context.objectQueues)
+      if (this.#ordered?.mustWait) this.#isOverdue = !(await this.#ordered.waitForTurn())
       // Yield once, as reads do, so that requests are sent in the order of their calls.
       if (!this.exchange.sendImmediately) await undefined
       const last = await this.createLoop().run()
@@ -63,6 +79,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       return this.withHistory(last)
     } finally {
       removeAbortListener()
+      this.#ordered?.leave()
       // Record the write even after an exception: a custom clock, budget or adapter may throw after it was applied.
       this.#recordEffect()
       this.log.settle(resultOf(this.lastAttempt, this.signal))
@@ -70,6 +87,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   }
 
   async attempt(): Promise<Attempt<A>> {
+    if (this.#isOverdue) return this.#unsent(await this.#timedOut(QUEUED_TOO_LONG, this.#ordered?.obstacle))
     const isStored = !!this.availability && !storesNothing(this)
     const held = isStored ? HeldWrite.of<A>(this, this.availability!) : undefined
     try {
@@ -131,7 +149,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
     return { url: this.url, resourceVersion: this.request.query.get('resourceVersion') || undefined }
   }
 
-  /** Holds the write until it may be sent. If its time runs out first, resolves to its probe's failure. */
+  /** Holds the write until it may be sent. If its time runs out first, resolves to a failure. */
   async #waitUntilReleased(held: HeldWrite<A>): Promise<Attempt<A> | undefined> {
     this.warnOfApplicationRoute('holding back')
     this.log.held('unavailable')
@@ -142,11 +160,26 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       this.lastFailure = probe
       this.traffic.recordOutage(probe)
     })
-    const failed = await released.finally(
+    const { failure, isOverdue = false } = await released.finally(
       () => (this.context.counters.waitedMs += Math.round(this.time.elapsedMs - startMs)),
     )
     this.time.restartAfterOutage()
-    return failed && { ...this.sentNow(this.plan(), true), ...failed, isUnsent: true }
+    this.#isOverdue = isOverdue
+    if (failure) return this.#unsent(failure)
+    return isOverdue ? this.#unsent(await this.#timedOut(HELD_TOO_LONG, this.failureSummary)) : undefined
+  }
+
+  async #timedOut(message: string, cause: Error | undefined): Promise<AttemptResponse<A>> {
+    const error = codedError('ETIMEDOUT', message, cause && { cause })
+    return noResponse((await this.exchange.toClientError?.(error)) ?? error)
+  }
+
+  #unsent(failure: AttemptResponse<A>): Attempt<A> {
+    return { ...this.sentNow(this.plan(), true), ...failure, isUnsent: true }
+  }
+
+  overrideStep(): NextStep | undefined {
+    return this.#isOverdue ? { action: 'give-up', reason: 'deadline' } : undefined
   }
 
   override describeFailure(failed: Attempt<A>, earlier: number): RequestState {
@@ -156,7 +189,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   }
 
   override get lastError(): unknown {
-    return (!this.lastFailure && this.#limited?.waitError) || super.lastError
+    return (!this.lastFailure && (this.#ordered?.waitError ?? this.#limited?.waitError)) || super.lastError
   }
 
   onFailure(failed: Attempt<A>, step: NextStep): void {
@@ -173,7 +206,8 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
     // Outside Kubernetes, HTTP's rule applies: another library may repeat a PUT or a DELETE.
     const mayRepeat =
       this.settings.idempotent ?? (this.isApplicationRoute && /^(PUT|DELETE)$/i.test(this.exchange.method))
-    if (isInDoubt && !mayRepeat && !isResumableDeletion(this, doubtful)) this.exchange.onUnrepeatable?.()
+    const mayApplyTwice = isInDoubt && !mayRepeat && !isResumableDeletion(this, doubtful)
+    if (mayApplyTwice || this.#isOverdue) this.exchange.onUnrepeatable?.()
   }
 
   /** Passes the write to the version tracker, from which later reads get their pins. */

@@ -1,0 +1,70 @@
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { PAUSES } from '../../../../test/support/pausable-clock.ts'
+import { OBJECT } from '../../../../test/support/stubs/scripted-session.ts'
+import { BAD_GATEWAY, outcomeOf, startSwitchable } from '../../../../test/support/stubs/switchable-server.ts'
+import { mayHaveBeenApplied } from '../../../index.ts'
+
+/** Returns clients whose session has noticed an outage. */
+async function duringOutage() {
+  const setup = startSwitchable({ resilient: true })
+  setup.server.always = BAD_GATEWAY
+  await setup.fetch(OBJECT, { method: 'PUT' })
+  setup.server.writes.length = 0
+  return setup
+}
+
+describe.each(PAUSES)('after a %s', (kind) => {
+  it.each([0, 1500])('an overdue write is never sent, if the server returns %d ms later', async (laterMs) => {
+    const { clock, pause, server, fetch, http, configMaps } = await duringOutage()
+    const calls = [
+      fetch(OBJECT, { method: 'PATCH' }),
+      http.patch(OBJECT),
+      configMaps.delete('a', { idempotent: true }),
+      configMaps.delete('a', { timeoutMs: 20_000 }),
+    ].map(outcomeOf)
+    await clock.step(3000)
+    pause(kind, 90_000)
+    await clock.step(laterMs)
+    server.always = undefined
+    await clock.step(10_000)
+    expect(server.writes).toEqual([])
+    for (const call of calls) expect(mayHaveBeenApplied(await call)).toBe(false)
+    expect(await calls[1]).toMatchObject({ isAxiosError: true, config: { 'axios-retry': { retries: 0 } } })
+  })
+
+  it('a write within its limit is sent', async () => {
+    const { clock, pause, server, fetch } = await duringOutage()
+    const call = fetch(OBJECT, { method: 'PATCH' })
+    await clock.step(1000)
+    pause(kind, 55_000)
+    server.always = undefined
+    await clock.step(2000)
+    expect((await call).status).toBe(200)
+  })
+
+  it('a backlog that was released in time is sent', async () => {
+    const { clock, pause, server, fetch } = await duringOutage()
+    for (let index = 0; index < 200; index++) void fetch(OBJECT + index, { method: 'PATCH' })
+    server.always = undefined
+    while (server.writes.length === 0) await clock.step(10)
+    expect(server.writes.length).toBeLessThan(200)
+    pause(kind, 90_000)
+    await clock.step(2000)
+    expect(server.writes).toHaveLength(200)
+  })
+})
+
+it.each([
+  ['sends a keepalive write at once in a page', true, 3],
+  ['holds a keepalive write in Node', false, 0],
+])('%s', async (_, isPage, sent) => {
+  const { clock, server, fetch, http } = await duringOutage()
+  if (isPage) vi.stubGlobal('document', {})
+  onTestFinished(() => void vi.unstubAllGlobals())
+  const init = { method: 'PATCH', keepalive: true }
+  void fetch(OBJECT, init)
+  void fetch(new Request(OBJECT, init))
+  void outcomeOf(http.patch(OBJECT, undefined, { fetchOptions: { keepalive: true } }))
+  await clock.step(100)
+  expect(server.writes).toHaveLength(sent)
+})

@@ -1,0 +1,152 @@
+// With `orderWrites`, a write is sent only after the session's earlier writes to the same object have ended. Each object
+// has a queue, in which a write stays from its call until its last attempt has ended. Only the first may be sent.
+//
+// A create's name is in its body, which takes a moment to read from a `Request` or a stream. Until then, the create
+// waits in the queue of its collection. Later writes pass through that queue too, so that they cannot overtake it.
+import { abortable, withDeadline } from '../../../lib/deadline.ts'
+import { Fifo } from '../../../lib/fifo.ts'
+import { elapsedMs, instantNow } from '../../../lib/instant.ts'
+import { jsonOf } from '../../../lib/platform.ts'
+import type { Answered } from '../../exchange.ts'
+import { metadataOf } from '../../observe-stream.ts'
+import type { Call } from '../call.ts'
+import { storesNothing } from './dry-run.ts'
+import { awaitTimeout, isAboutToTimeOut, mayOutlivePage, mustNotQueue } from './queueing.ts'
+
+/** A slower body counts as having no name, so that it cannot hold up its collection. */
+const BODY_TIMEOUT_MS = 1000
+/** Takes the place of a name in the key of a collection's queue. */
+const COLLECTION = ''
+
+/** A session's unfinished writes, by object. An empty queue is removed. */
+export type ObjectQueues = Map<string, Fifo<OrderedWrite>>
+
+export class OrderedWrite {
+  readonly #write: Call<Answered>
+  readonly #queues: ObjectQueues
+  /** The object's name. It is set only if the write has joined its collection's queue. */
+  readonly #pendingName: Promise<string | undefined> | undefined
+  #key = ''
+  #isWaiting = false
+  #wake: (() => void) | undefined
+
+  /**
+   * Queues a write, or returns `undefined` if it is exempt. Call it as the write starts, while its async context is the
+   * caller's. The caller must later call {@link leave}.
+   */
+  static of(write: Call<Answered>, queues: ObjectQueues): OrderedWrite | undefined {
+    const { settings, request, exchange } = write
+    if (!settings.orderWrites || mustNotQueue(request) || storesNothing(write) || mayOutlivePage(exchange))
+      return undefined
+    const name = request.name || (request.verb === 'create' && createdName(write))
+    return name ? new OrderedWrite(write, queues, name) : undefined
+  }
+
+  private constructor(write: Call<Answered>, queues: ObjectQueues, name: string | Promise<string | undefined>) {
+    this.#write = write
+    this.#queues = queues
+    if (typeof name === 'string' && !queues.has(this.#keyOf(COLLECTION))) {
+      this.#join(name)
+    } else {
+      this.#pendingName = Promise.resolve(name)
+      this.#join(COLLECTION)
+    }
+  }
+
+  get mustWait(): boolean {
+    return !!this.#pendingName || this.#first !== this
+  }
+
+  /** Resolves to true when the write may be sent, or to false if its time runs out. Rejects if the caller aborts. */
+  async waitForTurn(): Promise<boolean> {
+    const { signal, exchange, log, time, context } = this.#write
+    if (this.#pendingName) {
+      const [name] = await abortable(Promise.all([this.#pendingName, this.#untilFirst()]), signal)
+      this.leave()
+      if (!name) return true
+      this.#join(name)
+    }
+    if (this.#first === this || exchange.isAlreadySent) return true
+    this.#isWaiting = true
+    log.held('throttled', true)
+    try {
+      return await this.#waitWithinLimit()
+    } finally {
+      this.#isWaiting = false
+      context.counters.waitedMs += Math.round(time.elapsedMs)
+      time.restartAfterOutage()
+    }
+  }
+
+  leave(): void {
+    this.#queues.get(this.#key)?.delete(this)
+    const next = this.#first
+    if (next) next.#wake?.()
+    else this.#queues.delete(this.#key)
+  }
+
+  /** Explains a timeout or an abort during the wait. */
+  get waitError(): Error | undefined {
+    if (!this.#isWaiting) return undefined
+    const cause = this.obstacle
+    const message = 'The write was still waiting for an earlier write to its object, because of "orderWrites"'
+    return new Error(message, cause && { cause })
+  }
+
+  /** The latest failure of the write at the head of the queue. */
+  get obstacle(): Error | undefined {
+    return this.#first!.#write.failureSummary
+  }
+
+  async #waitWithinLimit(): Promise<boolean> {
+    const { settings, signal, time } = this.#write
+    const limitMs = Math.max(time.initial.maxWaitMs, time.serverWaitMs)
+    // If the caller's timeout ends the wait, it also supplies the error.
+    const timeoutMs = limitMs < time.initial.timeoutMs ? limitMs - time.elapsedMs : undefined
+    try {
+      await withDeadline(settings.clock, { signal, timeoutMs }, (limited) => abortable(this.#untilFirst(), limited))
+    } catch {
+      signal?.throwIfAborted()
+      return false
+    }
+    if (isAboutToTimeOut(signal)) await awaitTimeout(settings.clock, signal)
+    // The timer does not fire in time if the page was frozen, or the machine was asleep.
+    return elapsedMs(time.start, instantNow(settings.clock)) <= limitMs
+  }
+
+  #untilFirst(): Promise<void> {
+    return new Promise((resolve) => {
+      if (this.#first === this) resolve()
+      else this.#wake = resolve
+    })
+  }
+
+  #join(name: string): void {
+    this.#key = this.#keyOf(name)
+    const queue = this.#queues.get(this.#key) ?? new Fifo()
+    queue.add(this)
+    this.#queues.set(this.#key, queue)
+  }
+
+  #keyOf(name: string): string {
+    const { cluster, resource, namespace } = this.#write.address
+    return JSON.stringify([cluster, resource, namespace, name])
+  }
+
+  get #first(): OrderedWrite | undefined {
+    return this.#queues.get(this.#key)?.first
+  }
+}
+
+/** Returns the name in a create's body. A promise never rejects, because the attempt reports an unreadable body. */
+function createdName({ exchange, settings, signal }: Call<Answered>): string | undefined | Promise<string | undefined> {
+  const loading = exchange.loadBody?.()
+  if (!loading) return nameIn(exchange.body)
+  const limits = { signal, timeoutMs: BODY_TIMEOUT_MS }
+  return withDeadline(settings.clock, limits, (limited) => abortable(loading, limited)).then(nameIn, () => undefined)
+}
+
+function nameIn(body: unknown): string | undefined {
+  const name = metadataOf(jsonOf(body))?.name
+  return typeof name === 'string' ? name : undefined
+}
