@@ -1,6 +1,7 @@
 // The interface between a KubeClient and the HTTP library below it. fetch, axios and our client for Node implement it.
 import type { HeaderLookup } from '../protocol/headers.ts'
 import type { ChunkSource } from '../protocol/json-lines.ts'
+import type { CacheBypass } from '../session/exchange.ts'
 import { callFetch } from './fetch/call-fetch.ts'
 import { type ResponseHead, createResponse } from './fetch/response.ts'
 import { type Fetch, type TransportTraits, describeTransport, globalFetch, traitsOf } from './fetch/fetch.ts'
@@ -14,6 +15,7 @@ export interface TransportRequest {
   readonly body?: string | Uint8Array<ArrayBuffer>
   readonly signal?: AbortSignal
   readonly redirect?: RequestRedirect
+  readonly bypass?: CacheBypass
   /** Allows a redirect to turn this write into a GET, as when an application behind a proxy shows a result page. */
   readonly mayBecomeGet?: true
 }
@@ -61,10 +63,10 @@ export class RawResponse {
 /** Creates a transport that sends through a `fetch` function. */
 export function fetchTransport(fetch: Fetch): HttpTransport {
   const sendOnce: HttpTransport['send'] = async (url, given) => {
-    const { mayBecomeGet: _, ...request } = given
+    const { mayBecomeGet: _, bypass, ...request } = given
     // Copy the headers, which `fetch` may mutate. Bypass any session inside it, so that retries do not multiply.
     const init = { ...request, headers: { ...request.headers }, freshRead: false }
-    return (await callFetch(fetch, url, init)).response
+    return (await callFetch(fetch, url, bypass ? { ...init, cache: 'no-store' } : init)).response
   }
   return {
     ...traitsOf(fetch),
@@ -86,6 +88,7 @@ export function rawTransport(
       headers,
       body: init?.body ?? undefined,
       signal: init?.signal ?? undefined,
+      ...(init?.cache === 'no-store' && { bypass: { mayUseHeader: false } }),
     }
     return (await send(String(url), request as TransportRequest)).toFetchResponse()
   }

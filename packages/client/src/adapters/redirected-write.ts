@@ -1,7 +1,7 @@
 // Keeps a redirect from silently dropping a write. fetch switches to GET when a POST receives a 301 or 302, or when any
 // write receives a 303. If that GET succeeds, the write seems to have succeeded.
 import { ownError } from '../lib/caller-stack.ts'
-import { isBrowserFetch } from '../lib/platform.ts'
+import { isBrowser } from '../lib/platform.ts'
 import type { HeaderLookup } from '../protocol/headers.ts'
 import { type ByteStream, discard } from '../protocol/json-lines.ts'
 import { MAX_REDIRECTS, isWrite, redirectTarget, turnsIntoGet } from '../protocol/redirect.ts'
@@ -80,8 +80,7 @@ export function lostWriteError(method: string, target: string | undefined): Type
 
 /** Whether fetch hides a redirect's status and target, as in a browser. We then cannot follow redirects manually. */
 export function hidesRedirects(): boolean {
-  // Checking `location` first spares Node from loading its fetch implementation.
-  return Boolean((globalThis as { location?: unknown }).location) && 'Request' in globalThis && isBrowserFetch()
+  return isBrowser()
 }
 
 function withoutOriginHeaders<Q extends Outgoing>(request: Q): Q {

@@ -24,6 +24,12 @@ export function isBrowserFetch(): boolean {
   return !new Request('http://localhost', { headers: { 'accept-encoding': 'identity' } }).headers.has('accept-encoding')
 }
 
+/** Whether this is a browser's page or worker. */
+export function isBrowser(): boolean {
+  // Checking `location` first spares Node from loading its fetch implementation.
+  return Boolean((globalThis as { location?: unknown }).location) && 'Request' in globalThis && isBrowserFetch()
+}
+
 /** Loads a built-in Node module without an `import`, which would break browser bundles. Needs Node 20.16. */
 export function nodeModule<Module>(name: `node:${string}`): Module | undefined {
   const { process } = globalThis as { process?: { getBuiltinModule?(name: string): unknown } }

@@ -103,8 +103,16 @@ export interface OwnExchange<A extends Answered> extends Exchange<A> {
   onUnrepeatable?(): void
 }
 
+/** Asks an adapter to skip the browser's HTTP cache for one attempt, unless the caller has chosen a cache mode. */
+export interface CacheBypass {
+  /** Whether XHR, which has no cache mode, may send `Cache-Control` instead. */
+  readonly mayUseHeader: boolean
+}
+
 /** A `send` whose second argument replaces the caller's signal for one attempt. */
-export type SignalSend<A> = ((url: string, signal?: AbortSignal) => Promise<A>) & { acceptsSignal?: true }
+export type SignalSend<A> = ((url: string, signal?: AbortSignal, bypass?: CacheBypass) => Promise<A>) & {
+  acceptsSignal?: true
+}
 
 /**
  * Marks a built-in adapter's `send` as accepting a signal. An unmarked `send` never receives one, because an

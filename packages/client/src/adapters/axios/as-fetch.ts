@@ -8,6 +8,7 @@ import { type ByteStream, textOf } from '../../protocol/json-lines.ts'
 import { isWrite } from '../../protocol/redirect.ts'
 import { isUnstoredSubresource, parseRequest } from '../../protocol/request-path.ts'
 import { type Guard, lengthGuard, methodGuard } from './guards.ts'
+import { skippingHttpCache } from './http-cache.ts'
 import type { ResponseHead } from '../fetch/response.ts'
 import { type HttpTransport, RawResponse, type TransportRequest, rawTransport } from '../http-transport.ts'
 import { isNetworkFailure, ownIfFromNetwork } from '../network-error.ts'
@@ -47,7 +48,7 @@ export function axiosTransport(
   { baseURL, maxResponseBytes: limit }: { readonly baseURL: string; readonly maxResponseBytes: number },
 ): HttpTransport {
   const sendOnce = async (url: string, request: TransportRequest): Promise<RawResponse> => {
-    const { method, headers, body, signal, redirect } = request
+    const { method, headers, body, signal, redirect, bypass } = request
     // Remove the base URL before parsing, because it may itself contain a Kubernetes API path.
     const resource = parseRequest(method, url.replace(baseURL, 'http://server'))
     const isStreamed = !!resource && (resource.verb === 'watch' || isUnstoredSubresource(resource))
@@ -55,6 +56,7 @@ export function axiosTransport(
     let guard: Guard | undefined
     if (isWrite(method) && !request.mayBecomeGet) guard = methodGuard(method)
     else if (resource?.verb === 'list' && method !== 'HEAD') guard = lengthGuard(limit)
+    const transforms = [guard?.transformRequest, bypass && skippingHttpCache(url, bypass)].filter(Boolean)
     // Give axios a new signal per request, so that its listeners do not pile up on a signal that many calls share.
     // Streams use the caller's signal directly, because they must stay abortable after this function returns.
     const own = signal && !isStreamed ? new AbortController() : undefined
@@ -62,7 +64,7 @@ export function axiosTransport(
     const config = {
       ...urlConfig(instance, url),
       ...(isStreamed ? streamConfig(instance) : bufferConfig(instance, limit)),
-      ...(guard && { transformRequest: [transformRequest, guard.transformRequest].flat() }),
+      ...(transforms.length > 0 && { transformRequest: [transformRequest, transforms].flat() }),
       ...(redirect && isWrite(method) && { fetchOptions: { redirect } }),
       method,
       headers: { ...headers },

@@ -12,6 +12,8 @@ export type Config = InternalAxiosRequestConfig & {
   'axios-retry'?: AxiosRetryState
 }
 
+export type Transform = (this: Config, data: unknown, headers: Config['headers']) => unknown
+
 /** An axios instance without interceptors or defaults, which sends single attempts. */
 export interface BareInstance {
   readonly defaults: object
@@ -41,7 +43,7 @@ export function createBareInstance(instance: object): BareInstance {
   return bare
 }
 
-export async function callAxios(config: Config, bare: BareInstance): Promise<AxiosResult> {
+export async function callAxios(config: Config, bare: BareInstance, transform?: Transform): Promise<AxiosResult> {
   // Skip the transforms, which the caller's instance runs.
   const attempt = { ...config, headers: plainHeaders(config), transformRequest: [], transformResponse: [] }
   // fetch may be wrapped by another session, so pass `freshRead: false` to bypass that session. Browsers need this
@@ -63,7 +65,7 @@ export async function callAxios(config: Config, bare: BareInstance): Promise<Axi
       paramsSerializer,
       signal,
       cancelToken,
-      transformRequest,
+      transformRequest: transform ? [transformRequest, transform] : transformRequest,
     })
     return { response }
   } catch (error) {

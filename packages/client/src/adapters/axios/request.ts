@@ -11,6 +11,7 @@ import { rememberServer } from '../../session/known-servers.ts'
 import { trackOutgoing } from '../../session/request/nested-requests.ts'
 import { type BareInstance, type Config, UNSUPPORTED, asGet, callAxios, urlOf, usesXhr, withUrl } from './attempt.ts'
 import { toAxiosError } from './errors.ts'
+import { skippingHttpCache } from './http-cache.ts'
 import { StreamProgress } from './progress.ts'
 import { type AxiosResult, copyResult, observeBody, readBody } from './response.ts'
 import { withSessionRetries } from './retry.ts'
@@ -106,11 +107,11 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
       identity: config.responseType !== 'stream' && [bare, identity],
       hasFixedIdentity: true,
       customTransport: hasCustomTransport(config),
-      send: acceptingSignal((target, replacement) => {
+      send: acceptingSignal((target, replacement, bypass) => {
         const attempt = target === url ? { ...config } : withUrl(config, target, bare)
         if (replacement) attempt.signal = replacement
         if (progress) attempt.onDownloadProgress = progress.listenerFor(target)
-        return callAxios(attempt, bare)
+        return callAxios(attempt, bare, bypass && skippingHttpCache(target, bypass))
       }),
       sendGet: (target, ended) => callAxios(asGet(config, target, ended), bare),
       read: readBody,

@@ -119,8 +119,8 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
       customTransport: !shareable || !!(init.dispatcher ?? init.agent),
       canChangeUrl: () => request.canChangeUrl,
       sendImmediately: !!init.dispatcher,
-      send: acceptingSignal((target, signal) =>
-        callFetch(fetch, request.inputFor(target), signal ? { ...init, signal } : init),
+      send: acceptingSignal((target, signal, bypass) =>
+        callFetch(fetch, request.inputFor(target), request.initFor(signal, !!bypass)),
       ),
       sendGet: (target, signal) => callFetch(fetch, target, request.initForGet(signal)),
       read: readBytes,

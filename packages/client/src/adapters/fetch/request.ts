@@ -99,6 +99,16 @@ export class FetchRequest {
     return request
   }
 
+  /** The second argument of `fetch` for an attempt. The caller's own cache mode overrides `skipsCache`. */
+  initFor(signal: AbortSignal | undefined, skipsCache: boolean): RequestInit {
+    const init = signal ? { ...this.init, signal } : this.init
+    const request = this.#request
+    if (!skipsCache || init.cache || (request && request.cache !== 'default')) return init
+    // Passing any option to fetch resets a Request's referrer and its policy.
+    const inherited = request && { referrer: request.referrer, referrerPolicy: request.referrerPolicy }
+    return { ...inherited, ...init, cache: 'no-store' }
+  }
+
   /** The second argument of `fetch` for a GET with the same credentials. */
   initForGet(signal: AbortSignal): RequestInit {
     // The GET must use this request's dispatcher, or it could reach another server and leak the credentials.

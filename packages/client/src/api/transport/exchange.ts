@@ -43,9 +43,13 @@ export function exchange(
     hasFixedIdentity: true,
     customTransport: !transport.shareable,
     loginBeforeSend: login && ((signal) => login.run(headers, signal)),
-    send: acceptingSignal(async (target, signal) => ({
+    send: acceptingSignal(async (target, signal, bypass) => ({
       ...reading,
-      response: await (login ?? transport).send(target, signal ? { ...request, signal } : request),
+      response: await (login ?? transport).send(target, {
+        ...request,
+        ...(signal && { signal }),
+        ...(bypass && { bypass }),
+      }),
     })),
     sendGet: async (target, signal) => ({
       ...reading,

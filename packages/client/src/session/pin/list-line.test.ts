@@ -222,18 +222,39 @@ it('a version from a list that etcd may have served releases no list', async () 
   expect(atServer()).toEqual(['a'])
 })
 
-it('needs no place for a served version, until the next miss', async () => {
-  const { miss, read, respond, atServer } = start()
+it('needs no place for a served version, until a newer one is missed', async () => {
+  const { miss, write, read, respond, atServer } = start()
   await miss()
   await read('first')
   await respond('first', configMapList('10'))
   await read('a')
   await read('b')
   expect(atServer()).toEqual(['a', 'b'])
-  await respond('a', MISS)
+  await write(11)
+  await read('newer')
+  await respond('newer', MISS)
   await read('c')
   await read('d')
-  expect(atServer()).toEqual(['b', 'c'])
+  expect(atServer()).toEqual(['a', 'b', 'c'])
+})
+
+it.each([
+  ['ends if another replica has served the newest version that a missed list knew', '11', ['c', 'd', 'e']],
+  ["lasts if another replica is only ahead of the 504's version", '10', ['c']],
+])('the line %s', async (_, served, expected) => {
+  const { write, read, respond, atServer } = start()
+  await write(10)
+  await read('a')
+  await write(11)
+  await read('b')
+  await read('first miss')
+  await respond('first miss', MISS)
+  await write(12)
+  for (const name of ['c', 'd']) await read(name)
+  await respond('a', configMapList(served))
+  await respond('b', MISS)
+  await read('e')
+  expect(atServer()).toEqual(expected)
 })
 
 it('releases the lists that have lost their pins at clear(), when the place is free', async () => {
@@ -268,14 +289,15 @@ it('passes the place on if its list is aborted', async () => {
   expect(atServer()).toEqual(['b'])
 })
 
-it('passes the place on after four seconds, and ends ten seconds after the miss', async () => {
-  const { lineUp, atServer, clock } = start()
+it('passes the place on before its 504 is due, and ends ten seconds after the miss', async () => {
+  const { lineUp, read, atServer, clock } = start()
   await lineUp()
+  await read('e')
   for (const [ms, count] of [
-    [3999, 1],
+    [2749, 1],
     [1, 2],
-    [5999, 3],
-    [1, 4],
+    [7249, 4],
+    [1, 5],
   ] as const) {
     await clock.step(ms)
     expect(atServer()).toHaveLength(count)

@@ -5,13 +5,15 @@ import { fieldsOf } from '../../../lib/thrown.ts'
 import { isTimeout } from '../../../retry/classify.ts'
 import { SERVER_WAIT_MS } from '../../../retry/time-left.ts'
 import type { Answered } from '../../exchange.ts'
-import { isPoll } from '../../pin/read-planner.ts'
+import { type Plan, isPoll, pinOf } from '../../pin/read-planner.ts'
 import type { Attempt } from '../attempt.ts'
 import type { Read } from './read.ts'
 
 /** A timer can fire slightly before its time. */
 const TIMER_SLACK_MS = 5
 const MAX_POLLS_FROM_ETCD = 5
+/** A read that drops its pin sooner than this has a short time limit, and may have met only a brief stall. */
+const LASTING_STALL_MS = 15_000
 
 const TIMED_OUT =
   'FreshRead: a read timed out or was aborted after it had waited for the watch cache to reach its pin. ' +
@@ -58,6 +60,18 @@ export function reportIdleCache({ session, pinning, lastAttempt }: Read<Answered
   const hasMissed = pinning.wasMissed || pinning.dropReason === 'out-of-time' || pinning.dropReason === 'slow-hedge'
   if (!hasMissed || !pinning.observer.showsIdleCache(lastAttempt!, found)) return
   warnOnce(session, 'pin', IDLE_CACHE)
+}
+
+/** Warns once if a waiting read has just dropped the pin of `plan`, after a long wait. */
+export function reportLastingStall({ session, request, pinning, time }: Read<Answered>, plan: Plan): void {
+  const pin = pinOf(plan)
+  if (!pin || !pinning.waits || pinning.dropReason !== 'missed' || time.elapsedMs < LASTING_STALL_MS) return
+  // Before Kubernetes 1.31, even a healthy cache may never reach a list's version.
+  if (pinning.observer.report(pin).isListVersion) return
+  const message =
+    `FreshRead: the watch cache of ${request.resource} did not reach the version ${pin} within ` +
+    `${Math.round(time.elapsedMs / 1000)} s, so a consistent read follows. To check the cache, run "freshread doctor"`
+  warnOnce(session, 'pin', message, 'lasting stall')
 }
 
 /** Warns once if polls keep scanning etcd. Each such list raises the next one's pin beyond a lagging cache. */

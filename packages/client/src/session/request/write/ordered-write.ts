@@ -36,8 +36,8 @@ export class OrderedWrite {
    */
   static of(write: Call<Answered>, queues: ObjectQueues): OrderedWrite | undefined {
     const { settings, request, exchange } = write
-    if (!settings.orderWrites || mustNotQueue(request) || storesNothing(write) || mayOutlivePage(exchange))
-      return undefined
+    if (!settings.orderWrites || write.isApplicationRoute) return undefined
+    if (mustNotQueue(request) || storesNothing(write) || mayOutlivePage(exchange)) return undefined
     const name = request.name || (request.verb === 'create' && createdName(write))
     return name ? new OrderedWrite(write, queues, name) : undefined
   }

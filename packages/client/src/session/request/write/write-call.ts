@@ -70,7 +70,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       this.#recordEffect()
     })
     try {
-      if (!this.isApplicationRoute) this.#ordered = OrderedWrite.of(this, this.context.objectQueues)
+      this.#ordered = OrderedWrite.of(this, this.context.objectQueues)
       if (this.#ordered?.mustWait) this.#isOverdue = !(await this.#ordered.waitForTurn())
       // Yield once, as reads do, so that requests are sent in the order of their calls.
       if (!this.exchange.sendImmediately) await undefined

@@ -1,0 +1,51 @@
+// Decides which attempts skip a browser's HTTP cache. There are two cases:
+//
+// - A read at version 0 goes without a pin. Later reads have other URLs, so they never replace its stored response, and
+//   the Back button would restore a list from before the session's writes.
+// - A pinned URL is already in flight. Chromium sends identical GETs one at a time, and each can wait three seconds.
+//
+// Skipping the cache for every read would cost a preflight each time, and lose a gateway's ETags.
+import { isBrowser, nodeModule } from '../../../lib/platform.ts'
+import { isObjectRead } from '../../../protocol/request-path.ts'
+import { ANY_VERSION, isComparable } from '../../../protocol/resource-version.ts'
+import type { Answered, CacheBypass } from '../../exchange.ts'
+import { type Plan, pinOf } from '../../pin/read-planner.ts'
+import type { Call } from '../call.ts'
+
+const CACHE_HEADERS = ['cache-control', 'pragma']
+
+/** The pinned URLs that await a response through the HTTP cache, which all sessions of a page share. */
+const urlsInFlight = /* @__PURE__ */ new Set<string>()
+
+/** Calls `send` for one attempt, and passes it a bypass if the attempt must skip the HTTP cache. */
+export function withCacheBypass<A>(
+  read: Call<Answered>,
+  plan: Plan,
+  send: (bypass?: CacheBypass) => Promise<A>,
+): Promise<A> {
+  if (!hasHttpCache() || !controlsFreshness(read, plan)) return send()
+  if (!isComparable(pinOf(plan)) || urlsInFlight.has(plan.url))
+    return send({ mayUseHeader: !followsNetworkError(read) })
+  const reply = send()
+  urlsInFlight.add(plan.url)
+  return reply.finally(() => urlsInFlight.delete(plan.url))
+}
+
+function hasHttpCache(): boolean {
+  // happy-dom resembles a browser, but runs in Node.
+  return isBrowser() && !nodeModule('node:util')
+}
+
+/** Whether the caller has left the freshness of this attempt to the session. */
+function controlsFreshness({ request, settings, exchange, isApplicationRoute }: Call<Answered>, plan: Plan): boolean {
+  if (isApplicationRoute || !isObjectRead(request) || settings.pin === false) return false
+  if (CACHE_HEADERS.some((name) => exchange.headers?.get(name))) return false
+  return !!pinOf(plan) || (request.query.get('resourceVersion') === ANY_VERSION && settings.rv0 !== 'leave')
+}
+
+/** A header fails the preflight after a redirect to another origin, which looks like any other network error. */
+function followsNetworkError({ log }: Call<Answered>): boolean {
+  const last = log.tries.at(-1)
+  // An attempt that the session has abandoned also has the status 0.
+  return last?.status === 0 && last.outcome !== 'behind'
+}
