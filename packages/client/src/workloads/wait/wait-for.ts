@@ -14,6 +14,7 @@ import { isPods } from '../status/failure-cause.ts'
 import { describeFinalState, hasJobFinished, isFinal } from '../status/final-state.ts'
 import { type Failure, FailureHistory } from '../status/job-failure.ts'
 import { describeJob, describeState, hasCondition } from '../status/object-state.ts'
+import { monitorAbsence } from './absence-warning.ts'
 import { joinRace } from './condition-race.ts'
 import { belongsToDeletion, warnIfDeleting } from './deletion-warning.ts'
 import { ObjectWait } from './object-wait.ts'
@@ -95,7 +96,7 @@ export function waitFor<T extends KubeObject>(
 
 /**
  * Waits for an entry of `status.conditions`, like `kubectl wait --for=condition=Ready`. The object need not exist yet.
- * It warns if a pod or Job has finished without the condition.
+ * It warns if a pod or Job has finished without the condition, or if the object stays deleted for ten seconds.
  *
  * Like every wait except {@link waitFor}, it starts with a GET. It rejects at once if the server has no such resource
  * type, or if that GET is forbidden. For a namespaced object, it needs a resource client that has a namespace.
@@ -145,6 +146,7 @@ export async function waitForCondition<T extends KubeObject>(
     description: `to have ${type}=${status}`,
     failFast: true,
     isMet(object) {
+      recordPresence(object)
       if (!object) return false
       if (hasCondition(object, type, status)) return true
       // The wait continues, because the caller may be about to replace the object.
@@ -153,6 +155,7 @@ export async function waitForCondition<T extends KubeObject>(
       return false
     },
   })
+  const recordPresence = monitorAbsence(wait.target)
   const rivals = joinRace(resource, name, type, wait.target.ended)
   const hasLostRace = (object: T): boolean =>
     hasJobFinished(object) && [...rivals].some((rival) => hasCondition(object, rival, 'True'))
