@@ -71,3 +71,18 @@ it('marks a network failure as an error but not an abort, and stops when detache
   await fetch(OBJECT)
   expect(spans().map(({ attributes }) => attributes['error.type'])).toEqual(['TypeError', undefined])
 })
+
+it('records the whole duration and the result of held writes', async () => {
+  const { fetch, clock, session } = setup([{ status: 502 }], { resilient: true, waitForServerMs: 29_000, warn() {} })
+  await fetch(LIST, write)
+  const reader = new ManualReader()
+  attachOpenTelemetry(session, { meterProvider: new MeterProvider({ readers: [reader] }) })
+  await after(clock, 40_000, Promise.all(Array.from({ length: 8 }, () => fetch(LIST, write))))
+  const { metrics } = (await reader.collect()).resourceMetrics.scopeMetrics[0]!
+  expect(metrics.find(({ descriptor }) => descriptor.name === 'freshread.call.duration')!.dataPoints).toMatchObject([
+    {
+      attributes: { 'freshread.resource': 'configmaps', 'freshread.result': 'failed' },
+      value: { count: 8, min: 29, buckets: { boundaries: expect.arrayContaining([120]) } },
+    },
+  ])
+})

@@ -41,7 +41,8 @@ export const DURATION_BUCKETS: number[] = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1,
  * The histogram `http.client.request.duration` has `http.request.method`, `server.address`, `server.port`,
  * `url.template`, `http.response.status_code` and `error.type`. The histogram `freshread.wait.duration` and the
  * counters `freshread.unpins` and `freshread.give_ups` have `freshread.resource` and `freshread.reason`;
- * `freshread.rewinds` has only the resource. Durations are in seconds.
+ * `freshread.rewinds` has only the resource. The histogram `freshread.call.duration` measures whole calls, and has the
+ * resource and `freshread.result`. Durations are in seconds.
  *
  * A span has a name such as `GET /api/v1/namespaces/{namespace}/pods/{name}`. If your HTTP client has its own
  * instrumentation, each attempt is recorded twice. The session's records have the scope `@freshread/client`, so you can
@@ -102,6 +103,11 @@ function recordMetrics(session: FreshReadSession, meter: Meter): () => void {
     description: 'Duration of HTTP client requests.',
   })
   const waits = meter.createHistogram('freshread.wait.duration', { ...seconds, description: 'Delays before retries.' })
+  const calls = meter.createHistogram('freshread.call.duration', {
+    unit: 's',
+    advice: { explicitBucketBoundaries: [...DURATION_BUCKETS, 15, 30, 60, 120] },
+    description: 'Duration of calls, including all attempts and waits.',
+  })
   const unpins = meter.createCounter('freshread.unpins', {
     unit: '{read}',
     description: 'Reads that dropped their pin.',
@@ -118,6 +124,8 @@ function recordMetrics(session: FreshReadSession, meter: Meter): () => void {
     response: (event) =>
       requests.record(event.durationMs / 1000, { ...requestAttributes(event), ...responseAttributes(event) }),
     wait: (event) => waits.record(event.delayMs / 1000, decisionAttributes(event)),
+    end: (event) =>
+      calls.record(event.durationMs / 1000, { ...decisionAttributes(event), 'freshread.result': event.result }),
     unpin: (event) => unpins.add(1, decisionAttributes(event)),
     'give-up': (event) => giveUps.add(1, decisionAttributes(event)),
     rewind: (event) => rewinds.add(1, decisionAttributes(event)),
