@@ -285,3 +285,40 @@ describe('a pending login is named', () => {
     expect(warnings).toEqual([expect.stringContaining(`and lists instead. ${PLUGIN}; complete the login`)])
   })
 })
+
+describe("an ended wrapper's child that makes the next run fail", () => {
+  /** Like a browser login with its callback port, only the first run can start. */
+  const exclusiveWrapper: UserOf = (script) => {
+    const child = JSON.stringify(`${script}; if (run > 1) process.exit(1)`)
+    return execUser(
+      `child_process.spawn(process.execPath, ['-e', ${child}], { stdio: 'inherit' }).on('exit', process.exit)`,
+    )
+  }
+
+  async function failSecondRun() {
+    const plugin = waitingPlugin(exclusiveWrapper)
+    await (await plugin.join(1)).kube.close()
+    await vi.advanceTimersByTimeAsync(10_000)
+    const timers = vi.spyOn(globalThis, 'setTimeout')
+    const second = await plugin.join(2)
+    await until(() => timers.mock.calls.some(([, ms]) => ms === 30_000))
+    timers.mockRestore()
+    return { plugin, ...second }
+  }
+
+  it('supplies the credential', async () => {
+    const { plugin, result } = await failSecondRun()
+    await vi.advanceTimersByTimeAsync(29_000)
+    plugin.finish()
+    await result
+    expect(tokensOf(server)).toEqual(['1'])
+  })
+
+  it('is awaited only once, for 30 seconds', async () => {
+    const { plugin, kube, result } = await failSecondRun()
+    await vi.advanceTimersByTimeAsync(30_000)
+    expect(await result).toMatchObject({ code: 'ERR_CREDENTIAL_PLUGIN' })
+    await expect(read(kube)).rejects.toThrow('exit code 1')
+    expect(isRunning(plugin.pids()[0]!)).toBe(true)
+  })
+})

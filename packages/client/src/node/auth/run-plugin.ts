@@ -6,6 +6,7 @@ import { codedError } from '../../lib/coded-error.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { pollNetwork } from '../http/event-loop.ts'
 import { decodeText } from '../kubeconfig/yaml.ts'
+import { EndedRuns } from './ended-runs.ts'
 
 const MAX_OUTPUT_BYTES = 16 * 2 ** 20
 
@@ -40,17 +41,22 @@ export async function runPlugin(
   child.stderr?.setEncoding('utf8').on('data', (text: string) => queueMicrotask(() => options.onStderr!(text)))
   if (running.size === 0) process.on('exit', killAll)
   running.add(child)
+  const endedRuns = new EndedRuns([command, args, options.env])
+  const reading = readOutput(child.stdout!)
   try {
-    const finished = Promise.all([once(child, 'exit'), readOutput(child.stdout!)])
+    const finished = Promise.all([once(child, 'exit'), reading])
     const [[code, signal], output] = await abortable(finished, ended)
     // Deliver the last text, but do not wait for stderr to close. A browser that the command has started may keep it open.
     if (child.stderr) await pollNetwork()
     if (code === 0) return output
+    const earlierOutput = await endedRuns.takeOutput(ended)
+    if (earlierOutput) return earlierOutput
     throw new Error(signal ? `signal ${signal}` : `exit code ${code}`)
   } finally {
     running.delete(child)
     if (running.size === 0) process.off('exit', killAll)
     child.kill()
+    if (ended?.aborted) endedRuns.remember(reading)
   }
 }
 
