@@ -1,6 +1,7 @@
 import { checkSession } from '../adapters/check-session.ts'
 import { monotonicNow } from '../lib/clock.ts'
 import type { RequestInfo } from '../protocol/request-path.ts'
+import { isLoginError } from '../lib/login-errors.ts'
 import type { GiveUpReason, Reason } from '../retry/policy.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
 import { exhaustedLimits, holds, orderHolds } from '../session/request/call-log.ts'
@@ -51,7 +52,7 @@ export function attachDebugLog(session: FreshReadSession, log: (line: string) =>
     try: onAttempt,
     retry: onAttempt,
     response({ request, status, error, durationMs, outcome: { kind, hintMs } }) {
-      details.set(request, explainResponse(status, kind))
+      details.set(request, isLoginError(error) ? 'the login failed' : explainResponse(status, kind))
       const retryAfter = hintMs === undefined ? '' : `, Retry-After ${hintMs} ms`
       write(request, `${status || errorType(error)} after ${Math.round(durationMs)} ms${retryAfter}`)
     },

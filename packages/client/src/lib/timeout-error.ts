@@ -1,4 +1,5 @@
 import { ownError } from './caller-stack.ts'
+import { isLoginError } from './login-errors.ts'
 import { messageOf } from './platform.ts'
 import { sharedState } from './shared-state.ts'
 import { fieldsOf } from './thrown.ts'
@@ -46,7 +47,7 @@ export function causeOf(error: unknown): unknown {
 
 /** Returns the error's message plus its cause's code, because Node's fetch only says "fetch failed". */
 function describeFailure(failure: unknown): string {
-  const message = messageOf(failure)
+  const message = (isLoginError(failure) ? 'the login failed: ' : '') + messageOf(failure)
   const { code } = fieldsOf(causeOf(failure))
   return typeof code === 'string' && !message.includes(code) ? `${message}: ${code}` : message
 }

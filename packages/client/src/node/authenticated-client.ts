@@ -17,6 +17,7 @@ import { type Clock, monotonicNow, systemClock } from '../lib/clock.ts'
 import { codedError } from '../lib/coded-error.ts'
 import { onAbort } from '../lib/signal.ts'
 import { checkOption } from '../lib/validate.ts'
+import { markLoginError } from '../lib/login-errors.ts'
 import { checkTerms } from '../registries/terms.ts'
 import { wasUnsent } from '../retry/unsent.ts'
 import { hasCertificate } from './http/client-certificate.ts'
@@ -213,6 +214,10 @@ class AuthenticatedClient {
     this.#waiting.add(entry)
     try {
       return await this.#source.load(signal, this.#closed.signal)
+    } catch (error) {
+      // An abort's reason can also end other requests, which were sent.
+      if (!signal?.aborted && !this.#closed.signal.aborted) markLoginError(error)
+      throw error
     } finally {
       this.#waiting.delete(entry)
       removeAbortListener()

@@ -1,19 +1,21 @@
 // Describes an interruption. Other users and logs receive these descriptions, so they quote neither a URL nor a body.
 import { fieldsOf } from '../lib/thrown.ts'
 import { causeOf } from '../lib/timeout-error.ts'
+import { isLoginError } from '../lib/login-errors.ts'
 import { type AttemptResponse, asStatus, isStorageFailure, isTimeout, isUnreachable } from './classify.ts'
 import { reportsAdmissionFailure } from './refusals.ts'
 
 export function outageError({ status, error }: AttemptResponse): Error {
   if (status > 0) return new Error(`The server responded with ${status}`)
   const { code } = fieldsOf(causeOf(error) ?? error)
-  if (typeof code !== 'string')
-    return new Error(isTimeout(error) ? 'The server did not respond' : 'The connection failed')
-  return Object.assign(new Error(`The connection failed with ${code}`), { code })
+  const problem = isLoginError(error) ? 'The login failed' : 'The connection failed'
+  if (typeof code === 'string') return Object.assign(new Error(`${problem} with ${code}`), { code })
+  return new Error(isTimeout(error) && !isLoginError(error) ? 'The server did not respond' : problem)
 }
 
 /** Describes an outage for a warning, as a phrase that follows the words "the API server". */
 export function describeOutage(failed: AttemptResponse, resource: string): string {
+  if (isLoginError(failed.error)) return 'was not contacted, because the login service is unavailable'
   if (failed.status === 0 && isTimeout(failed.error)) return 'is unreachable (it does not respond)'
   if (failed.status === 0) return `is unreachable (${outageError(failed).message.replace('The', 'the')})`
   return `returns ${failed.status} for ${resource} (${causeOfResponse(failed)})`

@@ -1,5 +1,6 @@
 // Recognizes the responses that prove that a write had no effect.
 import { type RequestInfo, isUnstoredSubresource } from '../protocol/request-path.ts'
+import { isSchemaMismatch } from '../protocol/schema-mismatch.ts'
 import { type Failure, asStatus, hasPassedGateway, hasUnparsedStatus, isVersionTooLarge } from './classify.ts'
 
 /**
@@ -75,10 +76,10 @@ export function isPartialDeletion({ verb, group, resource, subresource }: Reques
  * because other errors can occur after some objects have been deleted.
  */
 export function isRefused(request: RequestInfo, failure: Failure): boolean {
-  const { status } = failure
+  const { status, body } = failure
   if (isPartialDeletion(request, failure)) return false
   if (request.verb === 'deletecollection') return [401, 404, 405, 429].includes(status)
-  return status >= 400 && status < 500
+  return (status >= 400 && status < 500) || isSchemaMismatch(status, body)
 }
 
 /**

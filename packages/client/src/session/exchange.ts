@@ -101,6 +101,11 @@ export interface OwnExchange<A extends Answered> extends Exchange<A> {
   sendGet?(url: string, signal: AbortSignal): Promise<A>
   /** Tells the adapter to prevent retries, because the failed write is overdue, or could be applied twice. */
   onUnrepeatable?(): void
+  /**
+   * Receives the latest failure, without credentials, when the caller aborts. It is not called for a write that may have
+   * been applied, whose caller would be misled by an earlier refusal.
+   */
+  onAborted?(lastError: unknown): void
 }
 
 /** Asks an adapter to skip the browser's HTTP cache for one attempt, unless the caller has chosen a cache mode. */

@@ -1,10 +1,13 @@
 // Creates errors with the classes of the application's copy of axios, which an instance does not expose.
 import { recast } from '../../lib/copy-error.ts'
+import { isWrite } from '../../protocol/redirect.ts'
+import { rememberTries, triesOf } from '../../session/history.ts'
+import { rememberDoubt } from '../../session/write-outcome.ts'
 import type { BareInstance, Config } from './attempt.ts'
 
 /** Returns a new `CanceledError`. axios throws one for an aborted request, without sending it. */
-function canceledError(bare: BareInstance): Promise<Error> {
-  const request = async (): Promise<unknown> => bare.request({ signal: { aborted: true } })
+function canceledError(bare: BareInstance, signal: Config['signal'] = { aborted: true }): Promise<Error> {
+  const request = async (): Promise<unknown> => bare.request({ signal })
   return request().catch((error: unknown) => error) as Promise<Error>
 }
 
@@ -13,4 +16,25 @@ export async function toAxiosError(error: Error, config: Config, bare: BareInsta
   const canceled = Object.getPrototypeOf(await canceledError(bare)) as object
   const { constructor } = Object.getPrototypeOf(canceled) as { constructor: ErrorConstructor }
   return Object.assign(recast(error, constructor), { config })
+}
+
+/**
+ * Returns the error for an aborted call that had no effect, with its last failure as the cause. axios would replace any
+ * other class of error, and `thrown` may be the signal's reason, which belongs to the application.
+ */
+export async function canceledAfter(
+  cause: unknown,
+  thrown: unknown,
+  config: Config,
+  bare: BareInstance,
+): Promise<Error> {
+  const canceled = await canceledError(bare, config.signal)
+  rememberTries(canceled, triesOf(thrown))
+  if (isWrite(config.method!)) rememberDoubt(canceled, false)
+  return Object.defineProperty(canceled, 'cause', {
+    value: cause,
+    enumerable: false,
+    writable: true,
+    configurable: true,
+  })
 }

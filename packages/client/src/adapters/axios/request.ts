@@ -3,6 +3,8 @@ import type { AxiosError, AxiosResponse } from 'axios'
 import { anySignal, releaseWith } from '../../lib/any-signal.ts'
 import { withCallerStack } from '../../lib/caller-stack.ts'
 import { copyError } from '../../lib/copy-error.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
+import { withoutCredentials } from '../../lib/without-credentials.ts'
 import { isStreamUrl } from '../../protocol/request-path.ts'
 import { type OwnExchange, type Requester, acceptingSignal } from '../../session/exchange.ts'
 import { triesOf } from '../../session/history.ts'
@@ -10,7 +12,7 @@ import { inheritHistory } from '../../session/write-outcome.ts'
 import { rememberServer } from '../../session/known-servers.ts'
 import { trackOutgoing } from '../../session/request/nested-requests.ts'
 import { type BareInstance, type Config, UNSUPPORTED, asGet, callAxios, urlOf, usesXhr, withUrl } from './attempt.ts'
-import { toAxiosError } from './errors.ts'
+import { canceledAfter, toAxiosError } from './errors.ts'
 import { skippingHttpCache } from './http-cache.ts'
 import { StreamProgress } from './progress.ts'
 import { type AxiosResult, copyResult, observeBody, readBody } from './response.ts'
@@ -86,6 +88,7 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
   const linked = cancellation && anySignal([callerSignal, cancellation.signal])
   const progress =
     config.onDownloadProgress && isStreamUrl(url) ? new StreamProgress(config.onDownloadProgress) : undefined
+  let lastError: unknown
   try {
     const exchange: OwnExchange<AxiosResult> = {
       method: config.method!,
@@ -102,6 +105,8 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
         // An instance that the application has not attached keeps its own retry rules.
         if (!isResent) config['axios-retry'] = { ...retry, retries: 0 }
       },
+      onAborted: (error) => void (lastError = error),
+      errorOf: ({ error }) => withoutCredentials(error, false),
       options: config.freshRead || undefined,
       libraryOptions: config,
       identity: config.responseType !== 'stream' && [bare, identity],
@@ -125,6 +130,10 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
     const result = await session.request(exchange)
     progress?.flush()
     return result
+  } catch (error) {
+    // axios passes on the application's own CanceledError, such as a cancel token's.
+    const isOwnCancellation = !!cancelToken?.reason || fieldsOf(callerSignal?.reason).code === 'ERR_CANCELED'
+    throw lastError && !isOwnCancellation ? await canceledAfter(lastError, error, config, bare) : error
   } finally {
     cancelToken?.unsubscribe(abort)
     if (config.responseType !== 'stream') linked?.release()

@@ -6,6 +6,7 @@ import { startRealTimer } from '../../lib/real-timer.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isNewer } from '../../protocol/resource-version.ts'
+import { isUndeclaredField } from '../../protocol/schema-mismatch.ts'
 import { Backoff } from '../../retry/backoff.ts'
 import { SINGLE_ATTEMPT } from '../../session/options.ts'
 import { KubeError, isNotFound } from '../kube-error.ts'
@@ -150,5 +151,5 @@ function isSchemaError(error: unknown): boolean {
   if (!(error instanceof KubeError)) return false
   // A webhook or an admission policy can also respond with 422, but its message starts differently.
   if (error.code === 422) return /^\S+ "[^"]*" is invalid/.test(error.message)
-  return error.code === 500 && error.message.includes('field not declared in schema')
+  return isUndeclaredField(error.code, error.status)
 }

@@ -1,4 +1,5 @@
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { isSchemaMismatch } from '../../protocol/schema-mismatch.ts'
 import { KubeError, isConflict, isNotFound } from '../kube-error.ts'
 import { discover } from '../resource/discover.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
@@ -30,7 +31,6 @@ import {
   entriesToTake,
   isInvalid,
   isOutdated,
-  isSchemaMismatch,
 } from './take-over.ts'
 import { warnOfUnusedNamespace } from './unused-namespace.ts'
 
@@ -234,7 +234,7 @@ async function confirmRejection(
 
 /** Whether the server does not know the object's kind or version (404), or the schema rejects the object. */
 function isKindOrSchemaError(error: KubeError): boolean {
-  return isNotFound(error) || error.code === 422 || isSchemaMismatch(error)
+  return isNotFound(error) || error.code === 422 || isSchemaMismatch(error.code, error.status)
 }
 
 function servesVersionOf(crd: KubeObject, { apiVersion }: KubeObject): boolean {

@@ -19,6 +19,7 @@ import { type FieldSet, union } from '../../lib/field-set.ts'
 import { CLIENT_SIDE_APPLY, type FieldConflict, fieldConflicts } from '../../protocol/field-conflicts.ts'
 import { copyJson, parseJson } from '../../protocol/json.ts'
 import type { KubeObject, ObjectMeta } from '../../protocol/kube-types.ts'
+import { isSchemaMismatch } from '../../protocol/schema-mismatch.ts'
 import { KubeError, isConflict } from '../kube-error.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import { describeObject } from './identity.ts'
@@ -168,7 +169,8 @@ async function lastAppliedFields(
     const stored = applied['f:stringData'] ? union(applied, { 'f:data': applied['f:stringData'] }) : applied
     return union(listedFields(fieldsOf(untrackedOf(result)), stored), annotation)
   } catch (error) {
-    const isRejected = error instanceof KubeError && ([400, 422].includes(error.code) || isSchemaMismatch(error))
+    const isRejected =
+      error instanceof KubeError && ([400, 422].includes(error.code) || isSchemaMismatch(error.code, error.status))
     if (!isRejected && (error as Error | undefined)?.name !== 'SyntaxError') throw error
     warn(
       context,
@@ -312,11 +314,6 @@ function ownsLastApplied(entry: ManagedFields | undefined): boolean {
 
 export function isInvalid(error: unknown): error is KubeError {
   return error instanceof KubeError && error.code === 422
-}
-
-/** Whether an apply failed because a field does not fit the schema. The server reports that as an internal error. */
-export function isSchemaMismatch(error: KubeError): boolean {
-  return error.message.includes('failed to create typed patch object')
 }
 
 function conflictsOf(error: unknown): FieldConflict[] {

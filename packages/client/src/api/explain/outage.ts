@@ -2,6 +2,7 @@
 import isNetworkError from 'is-network-error'
 import { withRemedy } from './remedy.ts'
 import { fieldsOf, tryRead } from '../../lib/thrown.ts'
+import { isLoginError } from '../../lib/login-errors.ts'
 
 const REMEDY = 'To outlast a restart of the server, pass "resilient: true", or set the option "waitForServerMs"'
 
@@ -10,6 +11,7 @@ const REMEDY = 'To outlast a restart of the server, pass "resilient: true", or s
  * such as p-retry recognize those errors by their exact message, such as "fetch failed".
  */
 export function withOutageRemedy<E>(error: E): E {
+  if (isLoginError(error)) return error
   const { message, code, stack } = fieldsOf(error)
   const hasOwnCode = code !== undefined && code !== 'ERR_NETWORK' && code !== 'ERR_BAD_RESPONSE'
   const keepsMessage = !hasOwnCode || tryRead(() => isNetworkError(error))

@@ -1,4 +1,5 @@
 // Remedies for error responses whose message does not show the caller what to change.
+import { fieldsOf } from '../../lib/thrown.ts'
 import { isRecord } from '../../lib/validate.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import type { KubeError } from '../kube-error.ts'
@@ -14,6 +15,9 @@ interface Sent {
 
 /** The status codes that bad input can cause. The server responds with 500 to an apply patch that it cannot decode. */
 const BAD_INPUT = [400, 415, 422, 500]
+/** Matches a Deployment's or StatefulSet's `rollingUpdate` beside another `type`, and captures the strategy's field. */
+const DEFAULTED_STRATEGY =
+  /spec\.(strategy|updateStrategy)\.rollingUpdate: .*(may not be specified when|only allowed for)/
 
 export function responseRemedy(error: KubeError, sent: Sent, request: RequestInfo | undefined): string | undefined {
   // Skip the `proxy` subresource, whose errors come from an application rather than the API server.
@@ -25,6 +29,7 @@ export function responseRemedy(error: KubeError, sent: Sent, request: RequestInf
   return (
     selectorRemedy(query) ??
     (request.verb === 'patch' ? patchRemedy(error, sent, request) : undefined) ??
+    strategyRemedy(error, sent, request) ??
     valueRemedy(error, sent, request)
   )
 }
@@ -59,6 +64,22 @@ function patchRemedy(
     return `A merge patch replaces a whole list. Send complete items${byKey}`
   }
   return undefined
+}
+
+/**
+ * An apply cannot remove the `rollingUpdate` that the server has defaulted, because no manager owns it. A patch could, but
+ * reverting the manifest would then silently keep the new strategy.
+ */
+function strategyRemedy(
+  { message }: KubeError,
+  { body, contentType }: Sent,
+  { group }: RequestInfo,
+): string | undefined {
+  const field = DEFAULTED_STRATEGY.exec(message)?.[1]
+  if (!field || group !== 'apps' || !contentType?.includes('apply-patch')) return undefined
+  if (fieldsOf(fieldsOf(fieldsOf(body).spec)[field]).rollingUpdate) return undefined
+  const example = field === 'strategy' ? 'maxSurge: "25%", maxUnavailable: "25%"' : 'partition: 0'
+  return `The stored object has a "rollingUpdate" that your field manager does not own, such as the server's default. Apply once with "type: RollingUpdate" and an explicit "rollingUpdate", such as { ${example} }, and then apply this change`
 }
 
 function valueRemedy(

@@ -11,6 +11,7 @@ import { warnOnce } from '../../lib/warnings.ts'
 import { clusterKey } from '../../protocol/cluster.ts'
 import { copyJson, parseJson } from '../../protocol/json.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
+import { isUndeclaredField } from '../../protocol/schema-mismatch.ts'
 import { KubeError } from '../kube-error.ts'
 import type { KubeRequest, KubeSender } from '../transport/kube-request.ts'
 
@@ -87,11 +88,8 @@ function rejectedFields({ code, status }: KubeError): string[] {
   // Include the text. If strict validation rejects a patch, the cause is just `patch`, and only the text names the
   // field.
   if (code === 422 && fields.length > 0) return [...fields, text].map(withoutIndexes)
-  // Server-side apply reports an undeclared field as an internal error.
   const isBlamed =
-    code === 500
-      ? text.includes('.message: field not declared in schema')
-      : (code === 400 || code === 422) && /\bmessage\b/i.test(text)
+    isUndeclaredField(code, status, '.message') || ((code === 400 || code === 422) && /\bmessage\b/i.test(text))
   return isBlamed ? [withoutIndexes(text), ''] : []
 }
 

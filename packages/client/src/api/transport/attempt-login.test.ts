@@ -14,7 +14,8 @@ import {
 import { connect } from '../../node/connect.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { SessionOptions } from '../../session/options.ts'
-import type { KubeClient } from '../kube-client.ts'
+import { mayHaveBeenApplied } from '../../session/write-outcome.ts'
+import { KubeClient } from '../kube-client.ts'
 import type { CallOptions } from './kube-request.ts'
 
 let server: RecordingServer
@@ -221,6 +222,52 @@ describe('a call that ends during its login', () => {
 })
 
 describe('a failed login', () => {
+  const failure = (code?: string) => Object.assign(new Error('no token'), { code })
+
+  it.each([
+    [undefined, {}],
+    ['ECONNREFUSED', {}],
+    ['ECONNRESET', { resilient: true }],
+  ])('with the code %s fails a write for certain, at once and with its own error', async (code, options) => {
+    const error = failure(code)
+    logins.push(() => Promise.reject(error))
+    const kube = clientWith(options)
+    skipDelays(kube)
+    await expect(write(kube)).rejects.toBe(error)
+    expect(mayHaveBeenApplied(error)).toBe(false)
+    expect(error.stack).not.toContain('resilient')
+    expect(loginCount).toBe(1)
+  })
+
+  it("keeps an earlier attempt's doubt", async () => {
+    const error = failure()
+    server.replies.push(reply(502))
+    logins.push(taking(0), () => Promise.reject(error))
+    await expect(write(clientWith({}, instantSession()), { idempotent: true })).rejects.toBe(error)
+    expect(mayHaveBeenApplied(error)).toBe(true)
+  })
+
+  it.each([
+    [[], false],
+    [[401], false],
+    [[502, 401], true],
+  ])('in a headers function, after the responses %j, leaves the doubt %s', async (statuses, isInDoubt) => {
+    const error = failure()
+    server.replies.push(...statuses.map((status) => reply(status)))
+    const headers = () => (server.replies.length > 0 ? {} : Promise.reject(error))
+    const kube = new KubeClient({ baseURL: server.url, headers, session: instantSession() })
+    await expect(write(kube, { idempotent: true })).rejects.toBe(error)
+    expect(mayHaveBeenApplied(error)).toBe(isInDoubt)
+  })
+
+  it('is blamed by the warning and by a timeout', async () => {
+    const warnings: string[] = []
+    logins.push(...Array.from({ length: 100 }, () => failWithReset))
+    const kube = clientWith({ resilient: true, warn: (text) => warnings.push(text) })
+    await expect(settle(clock, poll(kube, { timeoutMs: 10_000 }))).rejects.toThrow('the login failed: read ECONNRESET')
+    expect(warnings).toEqual([expect.stringContaining('was not contacted, because the login service is unavailable')])
+  })
+
   it('is retried if the connection of a token function resets', async () => {
     logins.push(failWithReset)
     await poll(clientWith({}, instantSession()))

@@ -127,7 +127,11 @@ export class Transport {
   }
 
   /** Calls `send` with this client's headers. After a 401, refreshes the credentials if possible and calls it again. */
-  withHeaders<T>(signal: AbortSignal | undefined, send: (headers: Record<string, string>) => Promise<T>): Promise<T> {
+  withHeaders<T>(
+    signal: AbortSignal | undefined,
+    send: (headers: Record<string, string>) => Promise<T>,
+    isWrite = false,
+  ): Promise<T> {
     const { link, identity, lifetime } = this
     lifetime.throwIfClosed()
     let authorization: string | undefined
@@ -141,7 +145,7 @@ export class Transport {
     }
     // A 401 for the token of `with({ token })` must not refresh the original client's credentials.
     return link.headerSource
-      .use(signal, sendAsIdentity, { mayRefresh: !identity?.hasToken })
+      .use(signal, sendAsIdentity, { mayRefresh: !identity?.hasToken, isWrite })
       .catch((error: unknown) => {
         const tlsRemedy = link.ownsConnections ? undefined : certificateRemedy(error)
         throw withRemedy(error, tlsRemedy ?? authenticationRemedy(error, authorization))
@@ -216,7 +220,7 @@ export class Transport {
       const body = request.body === undefined ? undefined : await encodeBody(this, request, signal)
       // Yield as encoding does, or a delete without a body would reach the session before an earlier write.
       if (body === undefined && this.#ordersWrites(options)) await undefined
-      return this.withHeaders(signal, async (given) => {
+      const sendWith = async (given: Record<string, string>): Promise<T> => {
         const headers = withMediaTypes(given, request, body)
         const message = toTransportRequest(reading.request, headers, body, passesSignal ? signal : undefined)
         const target = { method, url: link.baseURL + path, body }
@@ -229,7 +233,8 @@ export class Transport {
         })
         if (isOk(reply)) return read(reply)
         throw this.#explain(await errorOf(reply, target), request)
-      })
+      }
+      return this.withHeaders(signal, sendWith, method !== 'GET')
     }
     // `abortable` enforces the deadline even if a custom fetch ignores its signal.
     return withDeadline(

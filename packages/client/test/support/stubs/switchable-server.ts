@@ -1,8 +1,15 @@
 import { FakeClock } from '@freshread/core/testing'
-import { create } from 'axios'
+import { type AxiosInstance, create } from 'axios'
 import { onTestFinished } from 'vitest'
 import { attachFreshRead } from '../../../src/axios.ts'
-import { FreshReadSession, KubeClient, type SessionOptions, wrapFetch } from '../../../src/index.ts'
+import {
+  type Fetch,
+  FreshReadSession,
+  KubeClient,
+  type ResourceClient,
+  type SessionOptions,
+  wrapFetch,
+} from '../../../src/index.ts'
 import { pausableClock } from '../pausable-clock.ts'
 import { BASE } from './scripted-session.ts'
 import { type Scripted, configMap, scriptedFetch } from './scripted.ts'
@@ -11,12 +18,23 @@ export const THROTTLED: Scripted = { status: 429, headers: { 'retry-after': '1' 
 export const BAD_GATEWAY: Scripted = { status: 502, body: 'Bad Gateway' }
 const NO_PROBE: Scripted = { status: 404, body: { kind: 'Status', details: { name: 'freshread-probe' } } }
 
+interface Switchable {
+  readonly clock: FakeClock
+  readonly pause: ReturnType<typeof pausableClock>['pause']
+  readonly session: FreshReadSession
+  readonly server: { always?: Scripted | undefined; readonly next: Scripted[]; readonly writes: string[] }
+  readonly fetch: Fetch
+  readonly http: AxiosInstance
+  readonly kube: KubeClient
+  readonly configMaps: ResourceClient
+}
+
 /** Three clients of one session, and a server whose requests succeed unless the test sets `always` or fills `next`. */
-export function startSwitchable(options: SessionOptions) {
+export function startSwitchable(options: SessionOptions): Switchable {
   const clock = new FakeClock(0)
   const { clock: pausable, pause } = pausableClock(clock)
   const session = new FreshReadSession({ clock: pausable, random: () => 0, warn() {}, ...options })
-  const server = { always: undefined as Scripted | undefined, next: [] as Scripted[], writes: [] as string[] }
+  const server: Switchable['server'] = { next: [], writes: [] }
   const transport = (input: RequestInfo | URL, init?: RequestInit) => {
     const method = init?.method ?? (input instanceof Request ? input.method : 'GET')
     if (method !== 'GET') server.writes.push(method)

@@ -1,6 +1,7 @@
 import { ownError } from '../../../lib/caller-stack.ts'
 import { abortable } from '../../../lib/deadline.ts'
 import { trackPreparation } from '../../../session/request/nested-requests.ts'
+import { doubtOf, rememberDoubt } from '../../../session/write-outcome.ts'
 import { addImpersonationHeader, isImpersonationHeader } from './identity-headers.ts'
 import { KubeError } from '../../kube-error.ts'
 
@@ -60,17 +61,28 @@ export class HeaderSource {
   async use<T>(
     signal: AbortSignal | undefined,
     sendRequest: (headers: Record<string, string>) => Promise<T>,
-    { mayRefresh }: { readonly mayRefresh: boolean },
+    { mayRefresh, isWrite }: { readonly mayRefresh: boolean; readonly isWrite: boolean },
   ): Promise<T> {
     const source = this.#source
     const send = (given: Record<string, string>): Promise<T> => sendRequest(this.#withImpersonation(given))
-    const headers = typeof source === 'function' ? await this.#load(source, signal) : this.#normalize(source)
+    const failUnsent = (error: unknown, earlierDoubt: boolean | undefined): never => {
+      // An abort's reason can also end other requests, which were sent.
+      if (isWrite && !signal?.aborted) rememberDoubt(error, earlierDoubt)
+      throw error
+    }
+    const headers =
+      typeof source === 'function'
+        ? await this.#load(source, signal).catch((error: unknown) => failUnsent(error, false))
+        : this.#normalize(source)
     try {
       return await send(headers)
     } catch (error) {
       if (!(mayRefresh && error instanceof KubeError && error.code === 401)) throw error
       this.#refreshTransport?.()
-      if (typeof source === 'function') return send(toRecord(await abortable(this.#refresh(source, headers), signal)))
+      if (typeof source === 'function') {
+        const refreshed = abortable(this.#refresh(source, headers), signal)
+        return send(toRecord(await refreshed.catch((failure: unknown) => failUnsent(failure, doubtOf(error)))))
+      }
       if (!this.#refreshTransport || 'authorization' in headers) throw error
       return send(headers)
     }

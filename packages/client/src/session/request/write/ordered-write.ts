@@ -90,7 +90,7 @@ export class OrderedWrite {
     if (!this.#isWaiting) return undefined
     const cause = this.obstacle
     const message = 'The write was still waiting for an earlier write to its object, because of "orderWrites"'
-    return new Error(message, cause && { cause })
+    return cause ? new Error(`${message}. ${cause.message}`, { cause }) : new Error(message)
   }
 
   /** The latest failure of the write at the head of the queue. */

@@ -35,6 +35,7 @@ const QUEUED_TOO_LONG =
 const HELD_TOO_LONG =
   'The write was not sent, because it was held for longer than "waitForServerMs", as happens in a suspended page or ' +
   'process. Read the object before you repeat the write'
+const STILL_HELD = 'The write was still held back, because the API server had stopped responding'
 
 export interface WriteContext extends CallContext {
   readonly doubtfulWrites: DoubtfulWrites
@@ -48,6 +49,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   #ordered: OrderedWrite | undefined
   /** The write has waited for so long that it must no longer be sent. */
   #isOverdue = false
+  #isHeld = false
   /** The latest finished attempt that may have taken effect. */
   #doubtfulAttempt: Attempt<A> | undefined
   #recordedStatus: number | undefined
@@ -66,7 +68,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   async execute(): Promise<CallResult<A>> {
     // Record an abort immediately, because the caller may send a read before the transport reports it.
     const removeAbortListener = this.onAbort((reason) => {
-      this.#recordDoubt(reason)
+      if (!this.#recordDoubt(reason)) this.exchange.onAborted?.(this.lastError)
       this.#recordEffect()
     })
     try {
@@ -152,6 +154,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   /** Holds the write until it may be sent. If its time runs out first, resolves to a failure. */
   async #waitUntilReleased(held: HeldWrite<A>): Promise<Attempt<A> | undefined> {
     this.warnOfApplicationRoute('holding back')
+    this.#isHeld = true
     this.log.held('unavailable')
     const startMs = this.time.elapsedMs
     const released = held.wait((probe) => {
@@ -164,6 +167,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       () => (this.context.counters.waitedMs += Math.round(this.time.elapsedMs - startMs)),
     )
     this.time.restartAfterOutage()
+    this.#isHeld = false
     this.#isOverdue = isOverdue
     if (failure) return this.#unsent(failure)
     return isOverdue ? this.#unsent(await this.#timedOut(HELD_TOO_LONG, this.failureSummary)) : undefined
@@ -189,7 +193,9 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   }
 
   override get lastError(): unknown {
-    return (!this.lastFailure && (this.#ordered?.waitError ?? this.#limited?.waitError)) || super.lastError
+    const queueError = this.lastFailure ? undefined : (this.#ordered?.waitError ?? this.#limited?.waitError)
+    // A silent server causes a hold before any request has failed.
+    return queueError ?? super.lastError ?? (this.#isHeld ? new Error(STILL_HELD) : undefined)
   }
 
   onFailure(failed: Attempt<A>, step: NextStep): void {
@@ -197,17 +203,19 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
     this.logFailure(failed, step)
   }
 
-  /** Records on the caller's error whether any attempt may have taken effect, including one in flight. */
-  #recordDoubt(failure: unknown): void {
+  /** Records on the caller's error whether any attempt may have taken effect, including one in flight. Returns that. */
+  #recordDoubt(failure: unknown): boolean {
     const { lastAttempt, request } = this
     const doubtful = lastAttempt && !hadNoEffect(request, lastAttempt) ? lastAttempt : this.#doubtfulAttempt
     const isInDoubt = !!doubtful && !storesNothing(this)
-    rememberDoubt(failure, this.context.doubtfulWrites.record(this, isInDoubt))
+    const mayBeApplied = this.context.doubtfulWrites.record(this, isInDoubt)
+    rememberDoubt(failure, mayBeApplied)
     // Outside Kubernetes, HTTP's rule applies: another library may repeat a PUT or a DELETE.
     const mayRepeat =
       this.settings.idempotent ?? (this.isApplicationRoute && /^(PUT|DELETE)$/i.test(this.exchange.method))
     const mayApplyTwice = isInDoubt && !mayRepeat && !isResumableDeletion(this, doubtful)
     if (mayApplyTwice || this.#isOverdue) this.exchange.onUnrepeatable?.()
+    return mayBeApplied
   }
 
   /** Passes the write to the version tracker, from which later reads get their pins. */

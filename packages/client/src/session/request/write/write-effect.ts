@@ -1,5 +1,6 @@
 // Determines whether a failed attempt of a write can have had an effect.
 import type { RequestInfo } from '../../../protocol/request-path.ts'
+import { isLoginError } from '../../../lib/login-errors.ts'
 import type { RequestState } from '../../../retry/policy.ts'
 import {
   isAdmissionUnavailable,
@@ -19,7 +20,7 @@ export function refusalOf(
   failed: Attempt<Answered>,
 ): RequestState['refusal'] {
   if (failed.isUnsent) return 'unsent'
-  if (failed.status === 0) return hadNoEffect(request, failed) ? 'unsent' : undefined
+  if (failed.status === 0) return wasUnsent(failed.error, failed.repeat !== undefined) ? 'unsent' : undefined
   // An error after a redirect proves nothing. The write may have been applied, and the error may belong to the GET that
   // followed the redirect. Browsers do not reveal the final request's method.
   if (wasRedirected(failed)) return undefined
@@ -51,6 +52,7 @@ export function isResumableDeletion(write: AttemptInput<Answered>, failed: Attem
 
 export function hadNoEffect(request: RequestInfo, attempt: Attempt<Answered>): boolean {
   const { status, error, repeat } = attempt
+  if (isLoginError(error)) return true
   if (status === 0) return wasUnsent(error, repeat !== undefined)
   return !repeat && !wasRedirected(attempt) && provesNoEffect(request, attempt)
 }
