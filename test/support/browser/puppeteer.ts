@@ -3,8 +3,9 @@ import { launch, type LaunchOptions } from 'puppeteer-core'
 import { type Driver, WINDOW_SIZE } from './driver.ts'
 
 export function launchChromium(executablePath: string, args: readonly string[], proxyPort: number): Promise<Driver> {
-  // Chromium's sandbox does not start as root.
-  return start({ executablePath, args: [...args, '--no-sandbox', `--proxy-server=127.0.0.1:${proxyPort}`] })
+  // Chromium's sandbox does not start as root. Without the back/forward cache, Back always loads a page again.
+  const flags = ['--no-sandbox', '--disable-back-forward-cache', `--proxy-server=127.0.0.1:${proxyPort}`]
+  return start({ executablePath, args: [...args, ...flags] })
 }
 
 export function launchFirefox(executablePath: string, proxyPort: number): Promise<Driver> {

@@ -43,6 +43,11 @@ export class Tab {
     return JSON.parse(await this.waitFor('//body[starts-with(., "{")]'))
   }
 
+  /** See {@link Driver.evaluate}. */
+  evaluate<Args extends unknown[], Result>(run: (...args: Args) => Result, ...args: Args): Promise<Result> {
+    return this.#driver.evaluate(run, ...args)
+  }
+
   /** Returns the text of each matching element, without waiting. */
   texts(xpath: string): Promise<string[]> {
     return this.#driver.evaluate((path) => {
