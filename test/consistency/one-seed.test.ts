@@ -11,10 +11,15 @@ import { programOf } from './stalls/program.ts'
 import { InProcessCluster } from './stress/in-process.ts'
 import { plansOf } from './stress/plan.ts'
 import { Stress } from './stress/stress.ts'
+import { orderViolationsOf } from './write-order/judge.ts'
+import { WRITERS, playWrites } from './write-order/play.ts'
+import { programOf as writesOf } from './write-order/program.ts'
 
 const SEED = 1000
 /** A seed whose script includes views of several namespaces. */
 const MULTI_NAMESPACE_SEED = 1004
+/** A seed whose writes meet an outage and the write limit. */
+const WRITE_ORDER_SEED = 1003
 
 it(`sessions keep their guarantees with seed ${SEED}`, async () => {
   const { violations, counts } = await play(scriptOf(SEED, 500))
@@ -32,6 +37,12 @@ it(`cached reads keep their guarantees and cost rules with seed ${MULTI_NAMESPAC
   const { log } = await playCache(cacheScriptOf(MULTI_NAMESPACE_SEED, 200))
   expect(describeViolations(MULTI_NAMESPACE_SEED, log).join('\n\n')).toBe('')
   expect(log.counts.reads).toBeGreaterThan(50)
+})
+
+it.each(Object.keys(WRITERS))(`%s keeps the order of writes with seed ${WRITE_ORDER_SEED}`, async (writer) => {
+  const history = await playWrites(writer, writesOf(WRITE_ORDER_SEED))
+  expect(orderViolationsOf(history)).toEqual([])
+  expect(history.applied.length).toBeGreaterThan(10)
 })
 
 it(`replicas of the mock server behave as one with seed ${SEED}`, async () => {

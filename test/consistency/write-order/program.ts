@@ -1,0 +1,57 @@
+// Generates overlapping writes to a few Deployments, and the faults that they meet.
+import fc from 'fast-check'
+
+export const NAMES = ['a', 'b', 'c'] as const
+const VERBS = ['create', 'delete', 'apply', 'update', 'patch', 'status', 'scale'] as const
+const WRITES = 40
+/** Longer than a `resilient` session waits. */
+export const LONG_OUTAGE_MS = 70_000
+
+export interface Write {
+  readonly verb: (typeof VERBS)[number]
+  readonly name: string
+  /** The time since the previous call. With 0, both start in the same tick. */
+  readonly pauseMs: number
+  readonly abortAfterMs: number | undefined
+}
+
+export interface Fault {
+  readonly kind: 'throttling' | 'outage'
+  readonly fromMs: number
+  readonly durationMs: number
+}
+
+export interface Program {
+  readonly writes: readonly Write[]
+  readonly faults: readonly Fault[]
+  /** Requests cycle through these one-way latencies, so a later one can overtake an earlier one. */
+  readonly latenciesMs: readonly number[]
+  readonly retryAfterSeconds: number
+  readonly maxConcurrentWrites: number | undefined
+}
+
+const { array, constant, constantFrom, nat, record } = fc
+
+const write: fc.Arbitrary<Write> = record({
+  verb: constantFrom(...VERBS),
+  name: constantFrom(...NAMES),
+  pauseMs: constantFrom(0, 0, 20, 300, 900),
+  abortAfterMs: fc.oneof({ weight: 5, arbitrary: constant(undefined) }, constantFrom(0, 30, 500, 2000)),
+})
+
+const fault = (kind: Fault['kind'], ...durationsMs: number[]): fc.Arbitrary<Fault> =>
+  record({ kind: constant(kind), fromMs: nat(8000), durationMs: constantFrom(...durationsMs) })
+
+/** Odd seeds have an outage. Seeds 2, 3, 6, 7 and so on have a write limit. */
+export function programOf(seed: number): Program {
+  const throttling = fault('throttling', 400, 1500, 4000)
+  const outages = seed % 2 === 1 ? [fault('outage', 500, 3000, 20_000, LONG_OUTAGE_MS)] : []
+  const programs = record({
+    writes: array(write, { minLength: WRITES, maxLength: WRITES }),
+    faults: fc.tuple(throttling, throttling, ...outages),
+    latenciesMs: array(constantFrom(1, 10, 60, 200), { minLength: 7, maxLength: 7 }),
+    retryAfterSeconds: constantFrom(1, 2, 4),
+    maxConcurrentWrites: seed % 4 >= 2 ? constantFrom(1, 2, NAMES.length) : constant(undefined),
+  })
+  return fc.sample(programs, { seed, numRuns: 1, unbiased: true })[0]!
+}

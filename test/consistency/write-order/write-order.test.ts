@@ -1,0 +1,39 @@
+import { describe, expect, it, vi } from 'vitest'
+import { OrderedWrite } from '../../../packages/client/src/session/request/write/ordered-write.ts'
+import { orderViolationsOf } from './judge.ts'
+import { type History, WRITERS, playWrites } from './play.ts'
+import { programOf } from './program.ts'
+
+const SEEDS = Array.from({ length: 16 }, (_, seed) => seed)
+
+const brokenRules = (history: History) => orderViolationsOf(history).map((violation) => violation.split(':')[0])
+
+describe.each(Object.keys(WRITERS))('%s', (writer) => {
+  it.each(SEEDS)('applies writes in call order, and leaves no queue behind, with seed %i', async (seed) => {
+    using queued = vi.spyOn(OrderedWrite, 'of')
+    const history = await playWrites(writer, programOf(seed))
+    expect(orderViolationsOf(history)).toEqual([])
+    expect(history.applied).not.toEqual([])
+    const [, queues] = queued.mock.calls[0]!
+    expect([...queues.keys()]).toEqual([])
+  })
+
+  it('lets a retry undo a newer write without orderWrites', async () => {
+    const history = await playWrites(writer, { ...programOf(4), latenciesMs: [10] }, { orderWrites: false })
+    expect(brokenRules(history)).toContain('a write was applied before an earlier one')
+  })
+
+  it('produces the same history from the same seed', async () => {
+    expect(await playWrites(writer, programOf(3))).toEqual(await playWrites(writer, programOf(3)))
+  })
+})
+
+it('the checker finds a write that waits for another object', async () => {
+  const history = await playWrites('fetch', programOf(0), { maxConcurrentWrites: 1 })
+  expect(brokenRules(history)).toContain('a write was delayed after its turn')
+})
+
+it('the checker finds a call that never ends', async () => {
+  using _ = vi.spyOn(OrderedWrite.prototype, 'waitForTurn').mockReturnValue(new Promise(() => {}))
+  expect(brokenRules(await playWrites('fetch', programOf(0)))).toContain('a call did not end')
+})
