@@ -2,7 +2,7 @@
 // A violation is printed with its seed, and `--seed N` prints that whole history.
 import { play } from './play.ts'
 import { GUARANTEES, type Guarantee } from './guarantees.ts'
-import { scriptOf, steadyLagScriptOf } from './script.ts'
+import { scriptOf, steadyLagScriptOf, withFewObjects } from './script.ts'
 import { readOptions } from '../../../scripts/options.ts'
 
 const { values } = readOptions({
@@ -29,12 +29,16 @@ const steps = Number(values.steps)
 const total = { histories: 0, reads: 0, writes: 0, events: 0, faults: 0, violations: 0 }
 const end = Date.now() + Number(values.seconds) * 1000
 for (let seed = Number(values.seed ?? Date.now() % 1e9); ; seed++) {
-  const { counts, violations, lines } = await play({ ...generate(seed, steps), ...overrides }, lacking)
-  total.histories++
-  total.violations += violations.length
-  for (const [name, count] of Object.entries(counts)) total[name as keyof typeof counts] += count
-  if (values.seed !== undefined) console.log(lines.join('\n'))
-  for (const { rule, line, text } of violations) console.log(`seed ${seed}, line ${line}: ${rule}: ${text}`)
+  const usual = { ...generate(seed, steps), ...overrides }
+  for (const script of seed % 3 === 0 ? [usual, withFewObjects(usual, seed)] : [usual]) {
+    const { counts, violations, lines } = await play(script, lacking)
+    total.histories++
+    total.violations += violations.length
+    for (const [name, count] of Object.entries(counts)) total[name as keyof typeof counts] += count
+    if (values.seed !== undefined) console.log(lines.join('\n'))
+    const title = script === usual ? `seed ${seed}` : `seed ${seed} with maxObjects: ${script.maxObjects}`
+    for (const { rule, line, text } of violations) console.log(`${title}, line ${line}: ${rule}: ${text}`)
+  }
   if (values.seed !== undefined || Date.now() >= end) break
 }
 console.log(

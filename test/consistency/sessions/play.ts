@@ -3,6 +3,7 @@ import { defaultEmulatedVersion, FeatureGates, MemoryKV } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer, type KubeServer } from '@freshread/mock-server'
 import { StorageHistory } from '../history/storage-history.ts'
+import { RECOMMENDED } from '../wiring/recommended.ts'
 import { withFixedRandom } from './fixed-random.ts'
 import { clientOf } from './clients.ts'
 import { connect } from './connection.ts'
@@ -55,6 +56,7 @@ class Stage implements AsyncDisposable {
     this.log.append(
       `Kubernetes ${emulatedVersion}, 429 gate ${skipFallback ? 'on' : 'off'}, resilient: ${resilient}, fallback: ${fallback}`,
     )
+    if (script.maxObjects !== undefined) this.log.append(`maxObjects: ${script.maxObjects}`)
     this.#hasWatchList = new FeatureGates({ emulatedVersion }).enabled('WatchList')
     const featureGates = skipFallback ? { ConsistentListFromCacheSkipTimeoutFallback: true } : {}
     this.#servers = Array.from({ length: script.replicas }, () =>
@@ -76,9 +78,10 @@ class Stage implements AsyncDisposable {
     const endpoint = { baseURL: BASE, clock: this.#clock, fetch: this.#network.fetch }
     if (plainReads === undefined)
       return new User('someone', undefined, clientOf(name, endpoint), this.#network, this.log)
+    const { resilient, fallback, maxObjects } = this.#script
     const session = new FreshReadSession({
-      resilient: this.#script.resilient,
-      fallback: this.#script.fallback,
+      ...(resilient && fallback === 'wait' ? RECOMMENDED : { resilient, fallback }),
+      ...(maxObjects !== undefined && { maxObjects }),
       plainReads,
       pinWindowMs: lacking === 'bounded staleness' ? Infinity : PIN_WINDOW_MS,
       share: true,

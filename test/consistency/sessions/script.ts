@@ -115,6 +115,8 @@ export interface Script {
   readonly resilient: boolean
   /** The `fallback` option of every session. */
   readonly fallback: 'unpin' | 'wait'
+  /** The `maxObjects` option of every session. Default: the session's default. */
+  readonly maxObjects?: number
   readonly actors: readonly Actor[]
   readonly steps: readonly Step[]
 }
@@ -256,6 +258,11 @@ const script = (length: number): Arbitrary<Omit<Script, 'skipFallback'>> =>
 /** Generates the script for a seed. Consecutive seeds cycle through the server versions. */
 export function scriptOf(seed: number, length: number): Script {
   return { ...sample(script(length), { seed, numRuns: 1 })[0]!, ...serverVersions.at(seed % serverVersions.length)! }
+}
+
+/** Gives the sessions so small a `maxObjects` that they keep forgetting objects and namespaces. */
+export function withFewObjects(usual: Script, seed: number): Script {
+  return { ...usual, maxObjects: sample(constantFrom(1, 2, 3, 5), { seed, numRuns: 1, unbiased: true })[0]! }
 }
 
 /** Like {@link scriptOf}, but the watch cache lags for longer than the server waits, so consistent lists get a 429. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
 import { play } from './play.ts'
-import { scriptOf, steadyLagScriptOf } from './script.ts'
+import { scriptOf, steadyLagScriptOf, withFewObjects } from './script.ts'
 
 const READS = 20_000
 const PARTS = 2 * serverVersions.length
@@ -20,6 +20,10 @@ it.each([...serverVersions, ...serverVersions].map((version, from) => ({ ...vers
 )
 
 describe.each([false, true])('with resilient: %s', (resilient) => {
+  it.each([0, 3, 6, 9, 12, 15])('sessions keep their guarantees with a small maxObjects and seed %i', async (seed) => {
+    expect((await play({ ...withFewObjects(scriptOf(seed, 500), seed), resilient })).violations).toEqual([])
+  })
+
   // The second seed opens a watch with resourceVersion=0 on a stalled cache. Replay a seed with `--steady-lag`.
   it.each([0, 673_560_909])('sessions keep their guarantees under a steady lag with seed %i', async (seed) => {
     expect((await play({ ...steadyLagScriptOf(seed, 500), resilient })).violations).toEqual([])
