@@ -17,8 +17,8 @@ it('shows both clients with the same requests, and the excerpt in the README', a
   while (!done) await clock.step(20)
   await running
 
-  const [, plain, cached, pinned, users, steadyLag, burst, restart, memory] = text.trim().split('\n\n')
-  for (const scene of [plain, cached, pinned, users, steadyLag, burst, restart]) {
+  const [, plain, cached, pinned, users, steadyLag, burst, saves, restart, memory] = text.trim().split('\n\n')
+  for (const scene of [plain, cached, pinned, users, steadyLag, burst, saves, restart]) {
     expect(requestsOf('axios', scene)).not.toEqual([])
     expect(requestsOf('FreshRead', scene)).toEqual(requestsOf('axios', scene))
   }
@@ -33,6 +33,8 @@ it('shows both clients with the same requests, and the excerpt in the README', a
   expect(steadyLag).toMatch(/FreshRead: sends \?resourceVersion=\d+&.*FreshRead .*3 pods/s)
   expect(burst).toMatch(/axios.*\d+ of 20 lost.*429/)
   expect(burst).toMatch(/FreshRead.*all 20 created/)
+  expect(saves).toMatch(/axios.*1 of 2 saves succeeded, replicas: 5/)
+  expect(saves).toMatch(/FreshRead.*2 of 2 saves succeeded, replicas: 5/)
   expect(restart).toMatch(/axios.*ECONNREFUSED/)
   expect(restart).toMatch(/FreshRead.*created report-/)
   expect(memory).toMatch(/informer.*banner: none, stale/)

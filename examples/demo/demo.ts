@@ -13,6 +13,7 @@ import type { Stage } from './scene.ts'
 import { showStall } from './stall.ts'
 import { showSteadyLag } from './steady-lag.ts'
 import type { Timeline } from './timeline.ts'
+import { showTwoSaves } from './two-saves.ts'
 
 const CLUSTER = 'https://shop.cluster'
 const STRICT_CLUSTER = 'https://strict.cluster'
@@ -39,6 +40,7 @@ export async function runDemo(clock: Clock, timeline: Timeline): Promise<void> {
   await showManyUsers(stage)
   await showSteadyLag({ ...stage, control: strict.control, baseURL: STRICT_CLUSTER })
   await showBurst(stage)
+  await showTwoSaves(stage)
   await showRestart(stage)
   await showCachedRead(stage)
   await server.close()

@@ -22,7 +22,7 @@ export interface Clients {
 }
 
 export function recommendedSession(clock: Clock): FreshReadSession {
-  return new FreshReadSession({ resilient: true, fallback: 'wait', clock })
+  return new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true, clock })
 }
 
 export function createClients({ baseURL, clock }: Stage): Clients {
