@@ -36,7 +36,7 @@ export function startSwitchable(options: SessionOptions): Switchable {
   const session = new FreshReadSession({ clock: pausable, random: () => 0, warn() {}, ...options })
   const server: Switchable['server'] = { next: [], writes: [] }
   const transport = (input: RequestInfo | URL, init?: RequestInit) => {
-    const method = init?.method ?? (input instanceof Request ? input.method : 'GET')
+    const method = init?.method ?? (input as Partial<Request>).method ?? 'GET'
     if (method !== 'GET') server.writes.push(method)
     const response = server.next.shift() ?? server.always ?? (method === 'GET' ? NO_PROBE : configMap('a', '7'))
     return scriptedFetch(clock, [response]).fetch(input, init)
