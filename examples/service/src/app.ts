@@ -1,7 +1,9 @@
+import { finished } from 'node:stream'
 import { type KubeCache, type KubeClient, isKubeError } from '@freshread/client'
-import express, { type ErrorRequestHandler, type Express } from 'express'
+import express, { type ErrorRequestHandler, type Express, type Response } from 'express'
 
 const NAME = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/
+const DEADLINE_MS = 10_000
 
 /** Stores settings as ConfigMaps. Reads come from the cache, and include this process's earlier writes. */
 export async function createApp(kube: KubeClient, cache: KubeCache): Promise<Express> {
@@ -16,26 +18,39 @@ export async function createApp(kube: KubeClient, cache: KubeCache): Promise<Exp
 
   app.post('/settings/:name', async (request, response) => {
     const metadata = { name: request.params.name, labels: { app: 'settings' } }
-    await configMaps.create({ metadata, data: request.body })
+    await configMaps.create({ metadata, data: request.body }, { signal: signalFor(response) })
     response.sendStatus(201)
   })
 
   app.get('/settings/:name', async (request, response) => {
-    const configMap = await settings.get(request.params.name)
+    const configMap = await settings.get(request.params.name, { signal: signalFor(response) })
     if (configMap) response.json(configMap.data ?? {})
     else response.sendStatus(404)
   })
 
   app.get('/settings', async (_request, response) => {
-    response.json((await settings.list()).map(({ metadata }) => metadata?.name))
+    const items = await settings.list({ signal: signalFor(response) })
+    response.json(items.map(({ metadata }) => metadata?.name))
   })
 
   return app.use(reportError)
 }
 
+/** Aborts at the deadline, or when the connection closes because the caller has left or the service is stopping. */
+function signalFor(response: Response): AbortSignal {
+  const controller = new AbortController()
+  const deadline = setTimeout(() => controller.abort(), DEADLINE_MS)
+  finished(response, () => {
+    clearTimeout(deadline)
+    controller.abort()
+  })
+  return controller.signal
+}
+
 // Express's default handler would send a stack trace, and a KubeError's own message can name the API server. Callers
 // therefore get details only about their own mistakes.
 const reportError: ErrorRequestHandler = (error, _request, response, _next) => {
+  if (response.destroyed) return
   if (isKubeError(error) && error.status && [400, 409, 422].includes(error.code)) {
     response.status(error.code).json({ reason: error.reason, message: error.status.message })
   } else if (error.status >= 400 && error.status < 500) {

@@ -1,17 +1,30 @@
 import { once } from 'node:events'
-import { KubeCache } from '@freshread/client'
+import { FreshReadSession, KubeCache } from '@freshread/client'
 import { connect } from '@freshread/client/node'
 import { createApp } from './app'
+
+/** This is below the deadline in app.ts, so that an outage fails with its own error. */
+const WAIT_FOR_SERVER_MS = 5000
+const SHUTDOWN_GRACE_MS = 2000
 
 async function main(): Promise<void> {
   const { HOST = '127.0.0.1', PORT = '3000' } = process.env
   const cache = new KubeCache()
-  // Calls outlast a restart of the API server, and a stalled watch cache delays a read only briefly.
-  const kube = connect({ resilient: true })
+  const session = new FreshReadSession({
+    resilient: true,
+    fallback: 'wait',
+    orderWrites: true,
+    waitForServerMs: WAIT_FOR_SERVER_MS,
+  })
+  const kube = connect({ session })
   const app = await createApp(kube, cache)
   const server = app.listen(Number(PORT), HOST)
-  // Finish the requests in flight, then close the watches so that the process can exit.
-  process.once('SIGTERM', () => server.close(() => cache.close()))
+  process.once('SIGTERM', () => {
+    // Finish the requests in flight, then close the watches so that the process can exit.
+    server.close(() => cache.close())
+    // Closing a connection aborts the calls that are still waiting for it.
+    setTimeout(() => server.closeAllConnections(), SHUTDOWN_GRACE_MS).unref()
+  })
   await once(server, 'listening')
   console.log(`Listening on http://${HOST}:${PORT}`)
 }
