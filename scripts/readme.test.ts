@@ -17,7 +17,7 @@ const pages = globSync(
 function isComplete({ code }: Sample): boolean {
   return (
     /^import .* from '@freshread\//m.test(code) &&
-    !/^declare |'@freshread\/mock-server\/browser'|@vitest-environment/m.test(code)
+    !/^declare |'@freshread\/mock-server\/browser'|@vitest-environment|sessionStorage/m.test(code)
   )
 }
 

@@ -80,6 +80,7 @@ const manualSidebar = [
       { text: 'Session options', link: '/client/session-options' },
       { text: 'Retries', link: '/client/retries' },
       { text: 'Restarts', link: '/client/restarts' },
+      { text: 'In a browser', link: '/client/browser' },
       { text: 'Observability', link: '/client/observability' },
     ],
   },

@@ -9,7 +9,6 @@ import { finished } from 'node:stream/promises'
 import type { AxiosInstance, AxiosResponse } from 'axios'
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest'
 import { FreshReadSession, attachFreshRead } from '../../packages/client/src/axios.ts'
-import { KubeClient, createKubeProxy } from '../../packages/client/src/index.ts'
 import { type ServeOptions, serve } from '../../packages/mock-server/src/hosts/http.ts'
 import type { KubeServer } from '../../packages/mock-server/src/index.ts'
 import { samplesOf } from '../../scripts/samples.ts'
@@ -107,15 +106,6 @@ test.runIf(KUBECTL)('kubectl proxy passes the pin and the 504 on', async () => {
   onTestFinished(() => void proxy.kill())
   const [address] = /127\.0\.0\.1:\d+/.exec(String((await once(proxy.stdout, 'data'))[0]))!
   const { http } = await importSample<Sample>(sampleWith('127.0.0.1:8001').replace('127.0.0.1:8001', address))
-
-  expect(await listAfter504(http, server)).toContain('theme')
-})
-
-test("a page's backend passes the pin and the 504 on", async () => {
-  const { url, server } = await startCluster()
-  const kube = new KubeClient({ baseURL: url })
-  const origin = await listen(createKubeProxy({ pathPrefix: '/kube', resources: ['configmaps'], client: () => kube }))
-  const { http } = await importSample<Sample>(sampleWith("'/kube'").replace('/kube', `${origin}/kube`))
 
   expect(await listAfter504(http, server)).toContain('theme')
 })

@@ -56,6 +56,17 @@ it('includes the time for which a write was held before its first attempt', asyn
   expect(Number(ms)).toBeGreaterThanOrEqual(5000)
 })
 
+it('logs no attempts for a write that is held until its timeout', async () => {
+  const { clock, control, configMaps, lines } = await setup()
+  expectWarning('is unreachable')
+  control.outage()
+  const read = configMaps.get('a')
+  await clock.step(1000)
+  const write = configMaps.create({ metadata: { name: 'a' } }, { timeoutMs: 5000 })
+  await Promise.allSettled([read, write, clock.step(70_000)])
+  expect(lines).toContainEqual(expect.stringMatching(/^create configmaps failed .*attempts: 0, failures: none/))
+})
+
 it('shows that a slow list has dropped its pin', async () => {
   const { clock, control, configMaps, create, lines } = await setup()
   control.lag(1500)

@@ -93,6 +93,13 @@ it.each(retryRows)('%s: %s', async (request, result, reason, delays) => {
   }
 })
 
+it('a resilient read retries a 503 with Retry-After for 90 seconds', async () => {
+  const { fetch, clock, times } = setup([retryAfter(503, 1)], { resilient: true, warn: () => {} })
+  await Promise.all([fetch(LIST), clock.step(300_000)])
+  expect(times().at(-1)).toBeGreaterThan(85_000)
+  expect(times().at(-1)).toBeLessThanOrEqual(90_000)
+})
+
 interface Read {
   readonly url?: string
   readonly signal?: AbortSignal

@@ -1,0 +1,71 @@
+// Checks the advice under "The price of waiting" in docs/client/retries.md.
+import { expect, it } from 'vitest'
+import { KubeClient, type SessionOptions } from '../../packages/client/src/index.ts'
+import { BASE } from '../../packages/client/test/support/clusters/cluster.ts'
+import { GENERATED, startLagging } from '../../packages/client/test/support/clusters/lagging-cluster.ts'
+
+const RECOMMENDED: SessionOptions = { resilient: true, fallback: 'wait', orderWrites: true }
+const LISTS = 10
+
+async function setup(options?: SessionOptions) {
+  const cluster = await startLagging(0, { session: { ...RECOMMENDED, share: false, ...options } })
+  const { server, session, timed } = cluster
+  const kube = new KubeClient({ baseURL: BASE, fetch: server.fetch, session })
+  const mapsIn = (namespace: string) => kube.resource('v1', 'configmaps', { namespace })
+
+  /** Writes under a lag, sends overlapping lists, and returns how many of them have scanned etcd. */
+  async function countScans(): Promise<number> {
+    server.control.lag(8000)
+    await cluster.maps.create(GENERATED)
+    const lists = Array.from({ length: LISTS }, () => cluster.maps.list({ resourceVersion: '0' }).all())
+    const { value } = await timed(Promise.all(lists))
+    expect(value?.map(({ items }) => items.length)).toEqual(Array(LISTS).fill(1))
+    return server.journal.reads().filter(({ verb, source }) => verb === 'list' && source === 'storage').length
+  }
+  return { ...cluster, mapsIn, countScans }
+}
+
+it('a 404 sends the overlapping lists to etcd', async () => {
+  const { maps, countScans } = await setup()
+  await expect(maps.get('optional')).rejects.toThrow('not found')
+  expect(await countScans()).toBe(LISTS)
+})
+
+it('reading an optional object as a list keeps the other lists on the cache', async () => {
+  const { maps, countScans } = await setup()
+  const { items } = await maps.list({ resourceVersion: '0', fieldSelector: 'metadata.name=optional' }).all()
+  expect(items).toEqual([])
+  expect(await countScans()).toBe(0)
+})
+
+it.each([
+  [{}, LISTS],
+  [{ maxObjects: 5000 }, 0],
+])('after a get in each of 520 namespaces, a session with %o scans etcd %i times', async (options, scans) => {
+  const { server, mapsIn, countScans } = await setup(options)
+  for (let index = 0; index < 520; index++) {
+    const namespace = `team-${index}`
+    await server.load([
+      { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } },
+      { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'settings', namespace } },
+    ])
+    await mapsIn(namespace).get('settings')
+  }
+  expect(await countScans()).toBe(scans)
+})
+
+it.each(['a delete', 'a 404', 'a plain list'])(
+  'before Kubernetes 1.31, a poll after %s can take 30 seconds',
+  async (cause) => {
+    const { server, maps, timed } = await startLagging(0, { server: { emulatedVersion: '1.30' }, session: RECOMMENDED })
+    const poll = () => timed(maps.list({ resourceVersion: '0' }).all())
+    await maps.create({ metadata: { name: 'a' } })
+    if (cause === 'a delete') await maps.delete('a')
+    if (cause === 'a 404') await expect(maps.get('optional')).rejects.toThrow('not found')
+    // This write raises etcd's version, but not that of the ConfigMaps' cache.
+    await server.load({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'other' } })
+    await (cause === 'a plain list' ? timed(maps.list().all()) : poll())
+
+    expect((await poll()).ms).toBeGreaterThanOrEqual(30_000)
+  },
+)
