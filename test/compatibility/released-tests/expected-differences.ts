@@ -8,4 +8,17 @@ interface ExpectedDifference {
   readonly after: string
 }
 
-export const expectedDifferences: readonly ExpectedDifference[] = []
+export const expectedDifferences: readonly ExpectedDifference[] = [
+  {
+    file: 'packages/client/src/session/pin/list-line.test.ts',
+    reason: 'Only the timing of requests changes: a miss of a version that another replica has served ends the line.',
+    before: "await read('d')\n  expect(atServer()).toEqual(['b', 'c'])",
+    after: "await read('d')\n  expect(atServer()).toEqual(['b', 'c', 'd'])",
+  },
+  {
+    file: 'packages/client/src/session/pin/list-line.test.ts',
+    reason: 'Only the timing of requests changes: the place passes on after 2.75 s.',
+    before: '[3999, 1],\n    [1, 2],\n    [5999, 3],',
+    after: '[2749, 1],\n    [1, 2],\n    [5499, 3],',
+  },
+]

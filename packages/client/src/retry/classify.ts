@@ -3,7 +3,7 @@
 import { causeOf, lastFailureOf } from '../lib/timeout-error.ts'
 import { fieldsOf, tryRead } from '../lib/thrown.ts'
 import { type HeaderLookup, headerValue } from '../protocol/headers.ts'
-import { isLastingSchemaMismatch } from '../protocol/schema-mismatch.ts'
+import { isAlwaysInvalidApply } from '../protocol/schema-mismatch.ts'
 import { HIDDEN_RETRY_AFTER_MS, throttlingResponses } from './hidden-retry-after.ts'
 import { retryAfterMs } from './retry-after.ts'
 
@@ -150,7 +150,7 @@ export function classify(response: Failure, now: number): ResponseFacts {
 
 function transienceOf(status: number, failure: StatusLike | undefined, hasDelay: boolean): ResponseFacts['transience'] {
   if (status === 429) return mentions(failure, DISRUPTION_BUDGET) ? 'none' : 'narrow'
-  if (isLastingSchemaMismatch(status, failure)) return 'none'
+  if (isAlwaysInvalidApply(status, failure)) return 'none'
   if (status >= 500 && (hasDelay || isStorageFailure(failure))) return 'narrow'
   // A 504 with a Status is the API server's own timeout.
   if (GATEWAY_FAILURES.has(status) && !(status === 504 && failure)) return 'narrow'

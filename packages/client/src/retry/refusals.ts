@@ -1,6 +1,6 @@
 // Recognizes the responses that prove that a write had no effect.
 import { type RequestInfo, isUnstoredSubresource } from '../protocol/request-path.ts'
-import { isSchemaMismatch } from '../protocol/schema-mismatch.ts'
+import { isInvalidApply } from '../protocol/schema-mismatch.ts'
 import { type Failure, asStatus, hasPassedGateway, hasUnparsedStatus, isVersionTooLarge } from './classify.ts'
 
 /**
@@ -79,7 +79,7 @@ export function isRefused(request: RequestInfo, failure: Failure): boolean {
   const { status, body } = failure
   if (isPartialDeletion(request, failure)) return false
   if (request.verb === 'deletecollection') return [401, 404, 405, 429].includes(status)
-  return (status >= 400 && status < 500) || isSchemaMismatch(status, body)
+  return (status >= 400 && status < 500) || isInvalidApply(status, body)
 }
 
 /**

@@ -286,12 +286,13 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    *
    * The order is that in which writes reach the session. In these cases, a later call can arrive first, so await the
    * earlier one:
-   * - A `KubeClient` looks something up first. `kube.apply()`, `deleteManifests()` and `createOrUpdate()` always do. So
-   *   does a resource client's first apply, or first write of a custom resource, if the object has no `kind`. So does a
-   *   write with a rounded 64-bit integer.
+   * - An operation has several requests, and each joins its queue only when it is due. That applies to `kube.apply()`,
+   *   `deleteManifests()`, `createOrUpdate()` and `restartRollout()`, and to a write that the client corrects and resends.
+   * - A resource client looks up a missing `kind`, once: for an apply, or in an API group with a dot. It also reads the
+   *   object before a write with a rounded 64-bit integer.
    * - An asynchronous `headers` function, authenticator or axios interceptor takes longer for the earlier call. The
-   *   login of `connect()` comes after the wait, and keeps the order.
-   * - A `KubeClient` sends a corrected request, as with new credentials after a 401. That request joins the queue again.
+   *   login of `connect()` keeps the order. So does a `KubeClient`'s resend after a 401, unless the session is a subclass.
+   * - The calls use different HTTP clients, and start in the same tick.
    * - The later call is the first request of an undici dispatcher that hides its origin.
    *
    * @see `docs/client/retries.md#the-order-of-writes`

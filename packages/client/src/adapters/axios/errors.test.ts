@@ -1,5 +1,6 @@
 import { inspect } from 'node:util'
 import { CanceledError } from 'axios'
+import axiosRetry from 'axios-retry'
 import { expect, it } from 'vitest'
 import { LIST, OBJECT } from '../../../test/support/stubs/scripted-session.ts'
 import { NOT_YET } from '../../../test/support/stubs/scripted.ts'
@@ -82,4 +83,14 @@ it("passes on the application's own CanceledError unchanged", async () => {
   await abortAfter(500, reason)
   expect(await reading).toBe(reason)
   expect(reason.cause).toBeUndefined()
+})
+
+it('keeps the cause under axios-retry', async () => {
+  const { http, server, call, abortAfter } = start()
+  axiosRetry(http)
+  server.always = THROTTLED
+  const writing = call('PUT')
+  await abortAfter(500)
+  expect((await writing).cause.response.status).toBe(429)
+  expect(mayHaveBeenApplied(await writing)).toBe(false)
 })

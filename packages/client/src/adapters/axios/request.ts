@@ -88,6 +88,10 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
   const linked = cancellation && anySignal([callerSignal, cancellation.signal])
   const progress =
     config.onDownloadProgress && isStreamUrl(url) ? new StreamProgress(config.onDownloadProgress) : undefined
+  const stopAxiosRetry = (): void => {
+    // An instance that the application has not attached keeps its own retry rules.
+    if (!isResent) config['axios-retry'] = { ...retry, retries: 0 }
+  }
   let lastError: unknown
   try {
     const exchange: OwnExchange<AxiosResult> = {
@@ -101,10 +105,7 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
       hasTimeout: config.timeout! > 0,
       keepalive: (config.fetchOptions as RequestInit | undefined)?.keepalive && !usesXhr(config),
       earlierRetries: retry?.sessionRetries,
-      onUnrepeatable() {
-        // An instance that the application has not attached keeps its own retry rules.
-        if (!isResent) config['axios-retry'] = { ...retry, retries: 0 }
-      },
+      onUnrepeatable: stopAxiosRetry,
       onAborted: (error) => void (lastError = error),
       errorOf: ({ error }) => withoutCredentials(error, false),
       options: config.freshRead || undefined,
@@ -133,7 +134,10 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
   } catch (error) {
     // axios passes on the application's own CanceledError, such as a cancel token's.
     const isOwnCancellation = !!cancelToken?.reason || fieldsOf(callerSignal?.reason).code === 'ERR_CANCELED'
-    throw lastError && !isOwnCancellation ? await canceledAfter(lastError, error, config, bare) : error
+    if (!lastError || !signal?.aborted || isOwnCancellation) throw error
+    // axios-retry would resend the aborted config, and so replace this error.
+    if (retry) stopAxiosRetry()
+    throw await canceledAfter(lastError, error, config, bare)
   } finally {
     cancelToken?.unsubscribe(abort)
     if (config.responseType !== 'stream') linked?.release()

@@ -30,7 +30,7 @@ export type UndiciInterceptor = <D extends (options: never, handler: never) => b
  *   to. If the origin cannot be detected, the dispatcher gets its own pins.
  * - After the dispatcher's `close()`, started requests finish but are not retried, so you receive the last response.
  *   With `share: true`, a read does not start until one microtask after the call. A write that is still waiting
- *   in the session fails.
+ *   in the session fails, as does a create whose streamed body `orderWrites` is still reading.
  * - A read through `fetch()` drops its pin after the first 504. It may have a timeout, and an interceptor cannot see
  *   fetch's signal.
  * - If an inner `responseError()` or `RetryAgent` turns a response into an error, the session handles the error like

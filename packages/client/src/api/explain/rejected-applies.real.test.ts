@@ -10,6 +10,8 @@ const metadata = () => ({ name: `a${crypto.randomUUID().slice(0, 8)}`, namespace
 
 it.each([
   { apiVersion: 'v1', kind: 'ConfigMap', data: { PORT: 8080 } },
+  { apiVersion: 'v1', kind: 'ResourceQuota', spec: { hard: { memory: '1GB' } } },
+  { apiVersion: 'v1', kind: 'Secret', data: { key: 'not base64' } },
   { apiVersion: 'apps/v1', kind: 'Deployment', spec: { replica: 1 } },
 ])('an apply of a $kind that does not fit the schema fails at once, and for certain', async (content) => {
   const kube = server.client({ resilient: true })

@@ -8,7 +8,7 @@ import { AttemptLogin } from './attempt-login.ts'
 import { type Reading, type Reply, bufferReply, copyReply } from './reply-content.ts'
 
 /** The options and callbacks of one `KubeClient` call, which the session needs in addition to the HTTP request. */
-export interface CallContext extends Required<Pick<OwnExchange<Reply>, 'isStarting' | 'errorOf'>> {
+export interface CallContext extends Required<Pick<OwnExchange<Reply>, 'isStarting' | 'errorOf' | 'keepPlace'>> {
   readonly options: RequestOptions
   readonly reading: Reading
   /** Ends the retries, even if the request has no signal. */
@@ -21,7 +21,7 @@ export function exchange(
   transport: HttpTransport,
   url: string,
   request: TransportRequest,
-  { options, reading, ended, isStarting, errorOf }: CallContext,
+  { options, reading, ended, isStarting, errorOf, keepPlace }: CallContext,
 ): Promise<Reply> {
   const { method, headers, body } = request
   const login = transport.login && new AttemptLogin(transport)
@@ -35,6 +35,7 @@ export function exchange(
     isOutermost: true,
     isStarting,
     errorOf,
+    keepPlace,
     signal: ended,
     hasTimeout: transport.hasTimeout?.(),
     options,

@@ -215,6 +215,7 @@ export class Transport {
     const freshRead = this.#checkCall(request, options)
     const reading = { request: { ...request, method }, isWhole, maxBytes: link.maxResponseBytes }
     const passesSignal = mayPassSignal(link, http, options) || (isCustomized(session) && this.#mayBeHeld(options))
+    let leavePlace: (() => void) | undefined
 
     const send = async (signal: AbortSignal | undefined, onProgress?: () => void): Promise<T> => {
       const body = request.body === undefined ? undefined : await encodeBody(this, request, signal)
@@ -225,14 +226,17 @@ export class Transport {
         const message = toTransportRequest(reading.request, headers, body, passesSignal ? signal : undefined)
         const target = { method, url: link.baseURL + path, body }
         const reply = await this.#exchange(http, url, message, {
-          options: freshRead,
+          // A write that is resent after a 401 still has its place, and must not queue behind itself.
+          options: leavePlace ? { ...freshRead, orderWrites: false } : freshRead,
+          keepPlace: (leave) => void (leavePlace = leave),
           reading: { ...reading, onProgress },
           ended: signal,
           isStarting: () => isStarting(this, signal),
           errorOf: (failed) => failed.buffered && errorOfBuffered(failed, target),
         })
-        if (isOk(reply)) return read(reply)
-        throw this.#explain(await errorOf(reply, target), request)
+        if (!isOk(reply)) throw this.#explain(await errorOf(reply, target), request)
+        leavePlace?.()
+        return read(reply)
       }
       return this.withHeaders(signal, sendWith, method !== 'GET')
     }
@@ -243,6 +247,7 @@ export class Transport {
       (signal, onProgress) => abortable(send(signal, onProgress), signal),
       () => `${method} ${path}`,
     ).catch((error: unknown) => {
+      leavePlace?.()
       const isUnset = freshRead.waitForServerMs === undefined && !this.#waitsForServer(options)
       const couldWait = triesOf(error)?.at(-1)?.outcome === 'unavailable' && (options.idempotent || !doubtOf(error))
       throw isUnset && couldWait && !options.signal?.aborted && !isClientClosed(error) ? withOutageRemedy(error) : error

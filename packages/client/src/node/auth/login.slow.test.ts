@@ -288,15 +288,15 @@ describe('a pending login is named', () => {
 
 describe("an ended wrapper's child that makes the next run fail", () => {
   /** Like a browser login with its callback port, only the first run can start. */
-  const exclusiveWrapper: UserOf = (script) => {
-    const child = JSON.stringify(`${script}; if (run > 1) process.exit(1)`)
+  const exclusiveWrapper = (script: string, exitCode: number) => {
+    const child = JSON.stringify(`${script}; if (run > 1) process.exit(${exitCode})`)
     return execUser(
       `child_process.spawn(process.execPath, ['-e', ${child}], { stdio: 'inherit' }).on('exit', process.exit)`,
     )
   }
 
-  async function failSecondRun() {
-    const plugin = waitingPlugin(exclusiveWrapper)
+  async function failSecondRun(exitCode = 1) {
+    const plugin = waitingPlugin((script) => exclusiveWrapper(script, exitCode))
     await (await plugin.join(1)).kube.close()
     await vi.advanceTimersByTimeAsync(10_000)
     const timers = vi.spyOn(globalThis, 'setTimeout')
@@ -306,8 +306,8 @@ describe("an ended wrapper's child that makes the next run fail", () => {
     return { plugin, ...second }
   }
 
-  it('supplies the credential', async () => {
-    const { plugin, result } = await failSecondRun()
+  it.each([1, 0])('supplies the credential, after the exit code %d', async (exitCode) => {
+    const { plugin, result } = await failSecondRun(exitCode)
     await vi.advanceTimersByTimeAsync(29_000)
     plugin.finish()
     await result

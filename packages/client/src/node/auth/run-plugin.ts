@@ -48,9 +48,10 @@ export async function runPlugin(
     const [[code, signal], output] = await abortable(finished, ended)
     // Deliver the last text, but do not wait for stderr to close. A browser that the command has started may keep it open.
     if (child.stderr) await pollNetwork()
-    if (code === 0) return output
+    // A pipeline such as `login | jq` hides the failure's exit code, but prints nothing.
+    if (code === 0 && output.trim()) return output
     const earlierOutput = await endedRuns.takeOutput(ended)
-    if (earlierOutput) return earlierOutput
+    if (earlierOutput || code === 0) return earlierOutput
     throw new Error(signal ? `signal ${signal}` : `exit code ${code}`)
   } finally {
     running.delete(child)

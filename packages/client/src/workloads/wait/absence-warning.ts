@@ -20,7 +20,7 @@ export function monitorAbsence<T extends KubeObject>(wait: TrackedObject<T>): (o
     enter('done')
     const message =
       `FreshRead: ${wait.diagnosis.subject} was deleted ten seconds ago, and waitForCondition keeps waiting for ` +
-      'a new object of that name. To limit the wait, pass "timeoutMs" or a signal'
+      'a new object of that name, until its "timeoutMs" or signal ends the wait'
     logWarning(session, 'wait', message)
   }
   onAbort(wait.ended, () => enter('done'))

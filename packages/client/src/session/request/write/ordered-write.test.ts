@@ -3,7 +3,13 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { PAUSES } from '../../../../test/support/pausable-clock.ts'
 import { BASE, LIST, OBJECT } from '../../../../test/support/stubs/scripted-session.ts'
 import { THROTTLED, outcomeOf, startSwitchable } from '../../../../test/support/stubs/switchable-server.ts'
-import { FreshReadSession, type SessionOptions, attachDebugLog, mayHaveBeenApplied } from '../../../index.ts'
+import {
+  FreshReadSession,
+  KubeClient,
+  type SessionOptions,
+  attachDebugLog,
+  mayHaveBeenApplied,
+} from '../../../index.ts'
 
 const NAMED = JSON.stringify({ metadata: { name: 'a' } })
 const WEB = `${BASE}/apis/apps/v1/namespaces/default/deployments/web`
@@ -165,7 +171,41 @@ it.each(PAUSES)('does not send a write after a %s beyond its limit', async (kind
   for (const call of calls) expect(mayHaveBeenApplied(await call)).toBe(false)
 })
 
+it('sends none of a burst whose signals time out together', async () => {
+  const { clock, server, fetch } = start()
+  server.always = THROTTLED
+  for (const ms of [500, 505, 510]) {
+    const controller = new AbortController()
+    clock.setTimeout(() => controller.abort(new DOMException('Ended', 'TimeoutError')), ms)
+    void outcomeOf(fetch(OBJECT, { ...PUT, signal: controller.signal }))
+  }
+  await clock.step(1000)
+  expect(server.writes).toEqual(['PUT'])
+})
+
 describe('a KubeClient', () => {
+  it.each([200, 401])(
+    'keeps the place of a write that it resends after a 401, and frees it after a %d',
+    async (status) => {
+      const { clock, server, session, fetch } = start()
+      const kube = new KubeClient({ baseURL: BASE, session, fetch, headers: () => ({}) })
+      server.next.push({ status: 401 }, { status, body: {}, after: 100 })
+      for (const method of ['PUT', 'DELETE']) void outcomeOf(kube.request({ method, path: new URL(OBJECT).pathname }))
+      await clock.step(100)
+      expect(server.writes).toEqual(['PUT', 'PUT', 'DELETE'])
+    },
+  )
+
+  it('frees the place at a timeout, even if its fetch ignores the signal', async () => {
+    const { clock, server, session, fetch } = start()
+    const kube = new KubeClient({ baseURL: BASE, session, fetch: () => new Promise(() => {}) })
+    void outcomeOf(kube.request({ ...PUT, path: new URL(OBJECT).pathname }, { timeoutMs: 1000 }))
+    await clock.step(500)
+    void fetch(OBJECT, DELETE)
+    await clock.step(500)
+    expect(server.writes).toEqual(['DELETE'])
+  })
+
   it('names the option in a timeout, and sends none of a burst that times out together', async () => {
     const { clock, server, configMaps } = start()
     server.always = { after: 5000 }

@@ -3,10 +3,11 @@
 //
 // A create's name is in its body, which takes a moment to read from a `Request` or a stream. Until then, the create
 // waits in the queue of its collection. Later writes pass through that queue too, so that they cannot overtake it.
-import { abortable, withDeadline } from '../../../lib/deadline.ts'
+import { abortable, hasHiddenDeadline, withDeadline } from '../../../lib/deadline.ts'
 import { Fifo } from '../../../lib/fifo.ts'
 import { elapsedMs, instantNow } from '../../../lib/instant.ts'
 import { jsonOf } from '../../../lib/platform.ts'
+import { isTimeout } from '../../../retry/classify.ts'
 import type { Answered } from '../../exchange.ts'
 import { metadataOf } from '../../observe-stream.ts'
 import type { Call } from '../call.ts'
@@ -28,7 +29,8 @@ export class OrderedWrite {
   readonly #pendingName: Promise<string | undefined> | undefined
   #key = ''
   #isWaiting = false
-  #wake: (() => void) | undefined
+  /** Receives whether the previous write has timed out. */
+  #wake: ((followsTimeout: boolean) => void) | undefined
 
   /**
    * Queues a write, or returns `undefined` if it is exempt. Call it as the write starts, while its async context is the
@@ -78,10 +80,11 @@ export class OrderedWrite {
     }
   }
 
+  /** Gives up the place. A second call has no effect. */
   leave(): void {
     this.#queues.get(this.#key)?.delete(this)
     const next = this.#first
-    if (next) next.#wake?.()
+    if (next) next.#wake?.(isTimeout(this.#write.signal?.reason))
     else this.#queues.delete(this.#key)
   }
 
@@ -95,7 +98,8 @@ export class OrderedWrite {
 
   /** The latest failure of the write at the head of the queue. */
   get obstacle(): Error | undefined {
-    return this.#first!.#write.failureSummary
+    const first = this.#first
+    return first && first.#write.failureSummary
   }
 
   async #waitWithinLimit(): Promise<boolean> {
@@ -103,20 +107,25 @@ export class OrderedWrite {
     const limitMs = Math.max(time.initial.maxWaitMs, time.serverWaitMs)
     // If the caller's timeout ends the wait, it also supplies the error.
     const timeoutMs = limitMs < time.initial.timeoutMs ? limitMs - time.elapsedMs : undefined
+    let followsTimeout: boolean
     try {
-      await withDeadline(settings.clock, { signal, timeoutMs }, (limited) => abortable(this.#untilFirst(), limited))
+      followsTimeout = await withDeadline(settings.clock, { signal, timeoutMs }, (limited) =>
+        abortable(this.#untilFirst(), limited),
+      )
     } catch {
       signal?.throwIfAborted()
       return false
     }
-    if (isAboutToTimeOut(signal)) await awaitTimeout(settings.clock, signal)
+    // The deadline of an `AbortSignal.timeout()` is hidden, but is probably close to that of the previous write.
+    if (isAboutToTimeOut(signal) || (followsTimeout && hasHiddenDeadline(signal)))
+      await awaitTimeout(settings.clock, signal)
     // The timer does not fire in time if the page was frozen, or the machine was asleep.
     return elapsedMs(time.start, instantNow(settings.clock)) <= limitMs
   }
 
-  #untilFirst(): Promise<void> {
+  #untilFirst(): Promise<boolean> {
     return new Promise((resolve) => {
-      if (this.#first === this) resolve()
+      if (this.#first === this) resolve(false)
       else this.#wake = resolve
     })
   }

@@ -31,7 +31,7 @@ import { hadNoEffect, hidesEffect, isResumableDeletion, refusalOf } from './writ
 
 const QUEUED_TOO_LONG =
   'Timed out waiting for an earlier write to the same object, because of "orderWrites". This write was not sent; ' +
-  'abort the earlier call, raise "maxWaitMs", or pass "orderWrites: false"'
+  'abort the earlier call, or raise "maxWaitMs"'
 const HELD_TOO_LONG =
   'The write was not sent, because it was held for longer than "waitForServerMs", as happens in a suspended page or ' +
   'process. Read the object before you repeat the write'
@@ -73,6 +73,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
     })
     try {
       this.#ordered = OrderedWrite.of(this, this.context.objectQueues)
+      if (this.#ordered) this.exchange.keepPlace?.(() => this.#ordered!.leave())
       if (this.#ordered?.mustWait) this.#isOverdue = !(await this.#ordered.waitForTurn())
       // Yield once, as reads do, so that requests are sent in the order of their calls.
       if (!this.exchange.sendImmediately) await undefined
@@ -81,7 +82,8 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       return this.withHistory(last)
     } finally {
       removeAbortListener()
-      this.#ordered?.leave()
+      const mayBeResent = this.exchange.keepPlace && this.lastAttempt?.status === 401 && !this.signal?.aborted
+      if (!mayBeResent) this.#ordered?.leave()
       // Record the write even after an exception: a custom clock, budget or adapter may throw after it was applied.
       this.#recordEffect()
       this.log.settle(resultOf(this.lastAttempt, this.signal))
