@@ -86,10 +86,11 @@ export interface Settings {
   readonly share?: boolean
   readonly resilient?: boolean
   readonly fallback?: 'wait'
+  readonly orderWrites?: boolean
 }
 
 /** The session that the README recommends. */
-export const RECOMMENDED: Settings = { resilient: true, fallback: 'wait' }
+export const RECOMMENDED: Settings = { resilient: true, fallback: 'wait', orderWrites: true }
 
 /**
  * The settings to test. Their order matters, because a run with `waitForServerMs` is compared with an earlier run

@@ -67,10 +67,10 @@ function errorsIn(error: unknown): Error[] {
 }
 
 const losesNoResult: Rule = (run, _, others) => {
-  const { waitForServerMs, resilient, fallback, ...settings } = run.settings
+  const { waitForServerMs, resilient, fallback, orderWrites, ...settings } = run.settings
   const without = others.find((other) => isDeepStrictEqual(other.settings, settings))
-  if (!(waitForServerMs || resilient || fallback) || without?.result !== 'succeeded' || run.result === 'succeeded')
-    return undefined
+  const waits = waitForServerMs || resilient || fallback || orderWrites
+  if (!waits || without?.result !== 'succeeded' || run.result === 'succeeded') return undefined
   return `succeeds without the wait, but ${describeResult(run)}`
 }
 

@@ -2,6 +2,7 @@
 import { FreshReadSession, type SessionOptions } from '@freshread/client'
 import type { AxiosError } from 'axios'
 import axiosRetry, { type IAxiosRetryConfig, exponentialDelay, isNetworkOrIdempotentRequestError } from 'axios-retry'
+import { RECOMMENDED } from '../wiring/recommended.ts'
 import { type Client, type Target, axiosFor, connectTo, overAxios, overClientNode, overKubeClient } from './clients.ts'
 
 export interface Contender {
@@ -19,7 +20,7 @@ export interface Contender {
 export const RESILIENT = 'FreshRead, resilient'
 
 export const SESSIONS: Readonly<Record<string, SessionOptions>> = {
-  [RESILIENT]: { resilient: true, fallback: 'wait' },
+  [RESILIENT]: RECOMMENDED,
   'FreshRead, defaults': {},
 }
 

@@ -3,7 +3,7 @@
 import './slow-real-timers.ts'
 import { openSync, writeSync } from 'node:fs'
 import { FreshReadSession } from '@freshread/client'
-import { RECOMMENDED, type Settings } from '../interruptions.ts'
+import type { Settings } from '../interruptions.ts'
 import { OPERATIONS } from '../operations.ts'
 import { type Case, IO_STEP_MS, type Operation, type Run, prepare } from '../run.ts'
 import { casesOf } from './cases.ts'
@@ -20,6 +20,8 @@ for (const method of ['log', 'info', 'warn', 'error'] as const) console[method] 
 Error.stackTraceLimit = 0
 Math.random = () => 0.5
 
+/** It lacks `orderWrites`, which 0.9.0 rejects. Both sides of a comparison must have the same options. */
+const RECOMMENDED: Settings = { resilient: true, fallback: 'wait' }
 const SETTINGS: readonly Settings[] = [{}, { resilient: true }, RECOMMENDED].filter(isSupported)
 const observer = new Observer()
 
