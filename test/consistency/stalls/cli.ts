@@ -3,12 +3,14 @@
 // `--resilient` gives the sessions `resilient: true`. `--steady-lag` adds long lags and another writer, to cause 429s.
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer, defaultPort } from '../../support/real-server/real-server.ts'
+import { BALANCING } from './balancer.ts'
 import { playCrowd, playLateCrowd } from './crowd.ts'
 import { GATE_429 } from './gate.ts'
 import { describe, isLost, isSlow, violationsOf } from './judge.ts'
 import { type Pair, play } from './play.ts'
 import { type Program, programOf, resilientProgramOf, withSteadyLag } from './program.ts'
 import { mockServer, realServer } from './servers.ts'
+import { playStalledReplica } from './stalled-replica.ts'
 
 const REAL_NOISE_MS = 500
 
@@ -45,6 +47,8 @@ try {
   for (let seed = from; seed < from + seeds; seed++) {
     const { pairs, ofCrowd } = await playSeed(seed)
     const violations = [...ofCrowd, ...violationsOf(pairs, noiseMs)]
+    if (!real && generate(seed).fallback === 'wait')
+      for (const by of BALANCING) violations.push(...(await playStalledReplica(by, seed)))
     if (seeds === 1) console.log({ ...generate(seed), episodes: undefined })
     if (seeds === 1) for (const pair of pairs) console.log(describe(pair))
     for (const violation of violations) console.log(`seed ${seed}: ${violation}`)

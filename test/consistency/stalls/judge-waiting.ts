@@ -7,6 +7,8 @@ import type { Pair } from './play.ts'
 const LAST_READS_MS = 8000
 /** The longest delay of one retry, and the interval of the cache's progress requests. */
 const RETRY_MS = 1500 + 100
+/** A read that drops a missed pin after this time must warn. */
+const LASTING_STALL_MS = 15_000
 
 /** Returns the reads that break each rule. */
 export function failedToWait(pinned: readonly Pair[], noiseMs: number): Record<string, readonly Pair[]> {
@@ -19,7 +21,17 @@ export function failedToWait(pinned: readonly Pair[], noiseMs: number): Record<s
     'a waiting read failed although it could fall back': pinned.filter(
       (pair) => pair.session.outcome !== 'fresh' && canFallBack(pair),
     ),
+    'a lasting stall was silent': pinned.filter((pair) => mustWarn(pair, noiseMs) && pair.stallWarnings.after === 0),
+    'a stall was reported early or twice': pinned.filter(
+      ({ stallWarnings: { before, after }, session }) => after > before && (after > 1 || session.ms < LASTING_STALL_MS),
+    ),
   }
+}
+
+function mustWarn({ exchanges, step }: Pair, noiseMs: number): boolean {
+  const lastPinned = exchanges[exchanges.findIndex(({ version }) => version !== 'pin') - 1]?.response
+  // Without a write, the pin may be a list's version, which needs no warning.
+  return step.writes.length > 0 && lastPinned?.status === 504 && lastPinned.ms >= LASTING_STALL_MS + noiseMs
 }
 
 /** The timeout that the session knows. */

@@ -1,6 +1,7 @@
 import type { SessionOptions } from '@freshread/client'
 import fc from 'fast-check'
 import { type ServerVersion, serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
+import { RECOMMENDED } from '../wiring/recommended.ts'
 import { gatedVersionOf } from './gate.ts'
 
 /** The state of the server during one episode. */
@@ -89,7 +90,8 @@ export interface Program {
 }
 
 export function sessionOptionsOf({ isResilient, pinTimeoutMs, fallback, random }: Program): SessionOptions {
-  return { ...(isResilient ? { resilient: true } : { pinTimeoutMs }), fallback, random: () => random }
+  const resilient = fallback === 'wait' ? RECOMMENDED : { resilient: true }
+  return { ...(isResilient ? resilient : { pinTimeoutMs }), fallback, random: () => random }
 }
 
 const { array, constant, constantFrom, oneof, option, record } = fc

@@ -59,6 +59,8 @@ export interface Results {
   readonly exchanges: readonly Exchange[]
   /** The session has logged a warning that suggests `pinTimeoutMs`. */
   readonly hasWarned: boolean
+  /** How many warnings of a lasting stall the sessions had logged before and after the read. */
+  readonly stallWarnings: { readonly before: number; readonly after: number }
   /**
    * Whether the session's token records a change without a version. That forces consistent reads, even from a healthy
    * server.
@@ -102,10 +104,14 @@ export class User {
   #writes = 0
   readonly #writePairs: WritePair[] = []
   #hasWarned = false
+  #stallWarnings = 0
 
   constructor(name: ClientName, server: Server, program: Program, prefix: string) {
     const { isResilient, isPerRequest } = program
-    const warn = (message: string): void => void (this.#hasWarned ||= message.includes('pinTimeoutMs'))
+    const warn = (message: string): void => {
+      this.#hasWarned ||= message.includes('pinTimeoutMs')
+      if (/did not reach the version.*freshread doctor/.test(message)) this.#stallWarnings++
+    }
     this.#name = name
     this.#server = server
     this.#isResilient = isResilient
@@ -216,6 +222,7 @@ export class User {
     const request: ApiRequest = { method: 'GET', path, limit }
     const hasMarkedToken = !!this.#middleware && JSON.stringify(this.#session.exportPins()).includes('!')
     const sinceWriteMs = clock.now() - this.#lastWrite.at
+    const before = this.#stallWarnings
     const measure = (client: Client): Promise<ReadResult> => this.#measure(client(request), name)
     const overlap = async (ms: number): Promise<ReadResult> => {
       await delay(clock, ms)
@@ -245,6 +252,7 @@ export class User {
       writes: this.#writePairs.splice(0),
       exchanges: network.exchangesOf(this.#name),
       hasWarned: this.#hasWarned,
+      stallWarnings: { before, after: this.#stallWarnings },
       hasMarkedToken,
     }
   }

@@ -44,6 +44,25 @@ it("the checker finds that another read's 504 ends a wait", async () => {
   expect(await crowdOnMock(programOf(4), 4)).toContainEqual(expect.stringContaining('left the cache'))
 })
 
+it('the checker requires the warning of a lasting stall', async () => {
+  const program = resilientProgramOf(4)
+  const step = {
+    writes: ['create'],
+    pauseMs: 0,
+    read: 'cached list',
+    limit: undefined,
+    fault: undefined,
+    replica: 0,
+  } as const
+  const episode = { condition: { kind: 'frozen', ms: Infinity }, steps: [step, step], isRested: false } as const
+  const pairs = await playOnMock({ ...program, episodes: [episode] })
+  expect(violationsOf(pairs)).toEqual([])
+  const withWarnings = (after: number) =>
+    violationsOf(pairs.map((pair) => ({ ...pair, stallWarnings: { before: 0, after } })))
+  expect(withWarnings(0)).toContainEqual(expect.stringContaining('a lasting stall was silent'))
+  expect(withWarnings(2)).toContainEqual(expect.stringContaining('reported early or twice'))
+})
+
 it('the checker finds that the default mode does not wait', async () => {
   const program = withSteadyLag(programOf(4), 4)
   const pairs = await playOnMock({ ...program, fallback: 'unpin' })
