@@ -276,7 +276,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    *
    * A signal, a `timeoutMs` or `close()` ends the wait. So does the larger of `maxWaitMs` and `waitForServerMs`, with the
    * code `ETIMEDOUT`. The write then fails unsent. A `maxWaitMs` that you set also limits `waitForServerMs`, and the
-   * default one restarts after the wait.
+   * default one restarts after the wait. `waitForServerMs` does not restart.
    *
    * These writes neither wait nor make others wait:
    * - Those that `maxConcurrentWrites` exempts, dry runs, and requests for an application's own routes.

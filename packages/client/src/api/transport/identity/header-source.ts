@@ -65,23 +65,27 @@ export class HeaderSource {
   ): Promise<T> {
     const source = this.#source
     const send = (given: Record<string, string>): Promise<T> => sendRequest(this.#withImpersonation(given))
-    const failUnsent = (error: unknown, earlierDoubt: boolean | undefined): never => {
+    const asUnsent = (error: unknown, earlierDoubt: boolean | undefined): unknown => {
       // An abort's reason can also end other requests, which were sent.
       if (isWrite && !signal?.aborted) rememberDoubt(error, earlierDoubt)
-      throw error
+      return error
     }
-    const headers =
-      typeof source === 'function'
-        ? await this.#load(source, signal).catch((error: unknown) => failUnsent(error, false))
-        : this.#normalize(source)
+    let headers: Record<string, string>
+    try {
+      headers = typeof source === 'function' ? await this.#load(source, signal) : this.#normalize(source)
+    } catch (error) {
+      throw asUnsent(error, false)
+    }
     try {
       return await send(headers)
     } catch (error) {
       if (!(mayRefresh && error instanceof KubeError && error.code === 401)) throw error
       this.#refreshTransport?.()
       if (typeof source === 'function') {
-        const refreshed = abortable(this.#refresh(source, headers), signal)
-        return send(toRecord(await refreshed.catch((failure: unknown) => failUnsent(failure, doubtOf(error)))))
+        const refreshed = await abortable(this.#refresh(source, headers), signal).catch((failure: unknown) => {
+          throw asUnsent(failure, doubtOf(error))
+        })
+        return send(toRecord(refreshed))
       }
       if (!this.#refreshTransport || 'authorization' in headers) throw error
       return send(headers)
