@@ -88,7 +88,9 @@ export class ProbeQueue {
 
   #admitWaiting(releases = 0): void {
     const now = monotonicNow(this.#clock)
-    if (now >= this.#roundEndsAt) this.#startRound(now)
+    // The clock steps back when a test installs or removes fake timers.
+    const hasSteppedBack = now + this.#roundMs < this.#roundEndsAt
+    if (now >= this.#roundEndsAt || hasSteppedBack) this.#startRound(now)
     this.#permits.release += releases
     for (const [name, flow] of this.#flows) {
       const kind = this.#permits.probe > 0 ? 'probe' : 'release'

@@ -69,7 +69,10 @@ export class WriteQueue {
 
   /** Reserves a place in the next batch that has room, and returns the delay until that batch is sent. */
   reserve(now: number): number {
-    if (now - this.#ramp.lastAt > RAMP_RESET_MS) this.#ramp = { startedAt: now, lastAt: now, released: 0 }
+    // The clock steps back when a test installs or removes fake timers.
+    const hasSteppedBack = now < this.#ramp.startedAt
+    if (now - this.#ramp.lastAt > RAMP_RESET_MS || hasSteppedBack)
+      this.#ramp = { startedAt: now, lastAt: now, released: 0 }
     const ramp = this.#ramp
     const step = Math.floor(Math.log2(1 + ramp.released++ / FIRST_BATCH))
     ramp.lastAt = ramp.startedAt + step * STEP_MS

@@ -68,3 +68,22 @@ it.each([
   await clock.step(100)
   expect(server.writes).toHaveLength(sent)
 })
+
+it('sends held writes after the clock has stepped back, as it does between tests with fake timers', async () => {
+  const { clock, pause, server, fetch } = await duringOutage()
+  const write = async (ms: number) => {
+    let status: number | undefined
+    void fetch(OBJECT, { method: 'PUT' }).then((response) => (status = response.status))
+    await clock.step(ms)
+    return status
+  }
+  expect(await write(70_000)).toBe(502)
+  server.always = undefined
+  expect(await write(1000)).toBe(200)
+  server.always = BAD_GATEWAY
+  for (const _ of ['sent', 'held']) expect(await write(70_000)).toBe(502)
+
+  pause('freeze', -clock.now())
+  server.always = undefined
+  expect(await write(1000)).toBe(200)
+})
