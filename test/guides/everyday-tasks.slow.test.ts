@@ -79,6 +79,12 @@ function checksFor(server: KubeServer, printed: readonly string[]): Record<strin
     async 'List with selectors'() {
       expect(printed.at(-1)).toBe('3')
     },
+    async 'Resize a pod'() {
+      expect((await pods())[0]?.spec?.containers[0]?.resources?.requests).toEqual({ cpu: '200m' })
+    },
+    async 'Add a debug container'() {
+      expect((await pods())[0]?.spec?.ephemeralContainers).toMatchObject([{ name: 'debug' }])
+    },
     async 'Wait for a state'() {
       expect((await web()).status?.readyReplicas).toBe(3)
     },
@@ -87,7 +93,8 @@ function checksFor(server: KubeServer, printed: readonly string[]): Record<strin
     },
     async 'Run a Job from a CronJob'() {
       expect(server.journal.writes({ verb: 'create', resource: 'jobs' })).toMatchObject([{ status: 201 }])
-      expect(await pods('job-name')).toEqual([])
+      await server.cluster.settled()
+      expect(await server.dump('cronjobs')).toMatchObject([{ status: { lastSuccessfulTime: expect.any(String) } }])
       before.uid = (await web()).metadata!.uid!
     },
     async 'Delete and recreate'() {

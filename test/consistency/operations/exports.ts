@@ -27,7 +27,7 @@ export const SENDS_NO_REQUEST: readonly string[] = [
   ...members('Informer', 'hasReached on stop'),
   ...members('KubeCache', 'close of stats'),
   ...members('KubeClient', 'close resource with'),
-  ...members('ResourceClient', 'in'),
+  ...members('ResourceClient', 'in subresource'),
   ...members('RetryBudget', 'queueFor refill trySpend'),
 ]
 

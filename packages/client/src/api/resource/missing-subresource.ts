@@ -8,7 +8,8 @@ import { groupOf } from './object-type.ts'
 import type { Collection } from './observe-listing.ts'
 import { isNoSuchRoute } from './wrong-address.ts'
 
-export type Subresource = 'status' | 'scale'
+/** The only subresources that a CRD can enable, and whose fields can otherwise be written through the object. */
+const EXPLAINED: readonly string[] = ['status', 'scale']
 
 /**
  * Explains a 404 if the CRD does not enable the subresource. The server sends the same 404 for a missing object, so
@@ -20,10 +21,10 @@ export type Subresource = 'status' | 'scale'
 export async function explainMissingSubresource(
   error: unknown,
   { client, apiVersion, name }: Collection,
-  subresource: Subresource,
+  subresource: string,
   options: CallOptions,
 ): Promise<unknown> {
-  if (!(error instanceof KubeError && isNotFound(error))) return error
+  if (!EXPLAINED.includes(subresource) || !(error instanceof KubeError && isNotFound(error))) return error
   const { details } = error.status ?? {}
   const mayBeCustom = groupOf({ apiVersion })?.includes('.')
   // Ask discovery only if the 404 looks like the API server's. Any other 404 may come from a test stub, which expects

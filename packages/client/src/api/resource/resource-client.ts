@@ -10,12 +10,12 @@ import { deleteShard } from './delete-shard.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import { observeListing } from './observe-listing.ts'
 import { statusIn, warnOfIgnoredStatus } from './ignored-status.ts'
-import { type Subresource, explainMissingSubresource } from './missing-subresource.ts'
+import { explainMissingSubresource } from './missing-subresource.ts'
 import { namespaceSourceOf, withNamespaceSource } from '../../registries/namespace-source.ts'
 import { otherNamespacesCheck } from './other-namespaces.ts'
 import { isOfAnotherKind } from './object-type.ts'
 import { type Listing, paginate, withItemTypes } from './pager.ts'
-import { collectionPath, objectPath } from '../transport/paths.ts'
+import { collectionPath, objectPath, pathSegment } from '../transport/paths.ts'
 import { readStream } from '../transport/read-stream.ts'
 import { watchEvents } from '../transport/reply.ts'
 import { findTransport } from '../transport/transport.ts'
@@ -168,8 +168,8 @@ export interface Scale extends KubeObject {
 /**
  * A subresource that is read and written like an object.
  *
- * If the resource lacks it, calls fail with a 404 that says so, and the client warns once. The server reports the same
- * 404 for a missing custom object, so the client asks discovery which case it is.
+ * If the resource lacks `status` or `scale`, calls fail with a 404 that says so, and the client warns once. The server
+ * reports the same 404 for a missing custom object, so the client asks discovery which case it is.
  */
 export interface SubresourceClient<T, Input = never> {
   get(name: string, options?: GetOptions): Promise<T>
@@ -533,6 +533,24 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     return Promise.resolve(deleted).then((list) => list && withItemTypes(list))
   }
 
+  /**
+   * Returns a client for a subresource, such as a pod's `resize` or `ephemeralcontainers`. Pass a type argument if the
+   * subresource has another type than its object.
+   *
+   * @throws TypeError unless `name` is one path segment
+   * @example
+   * ```ts
+   * const containers = [{ name: 'web', resources: { requests: { cpu: '200m' } } }]
+   * await pods.subresource('resize').patch('web', { spec: { containers } }, 'strategic')
+   * ```
+   */
+  subresource(name: string): SubresourceClient<T, Input>
+  /** The overload for a subresource with its own type. An object for `update` then needs its `apiVersion` and `kind`. */
+  subresource<S extends KubeObject>(name: string): SubresourceClient<S>
+  subresource(name: string): SubresourceClient<KubeObject> {
+    return this.#subresource(pathSegment('subresource', name))
+  }
+
   #applyStatus(
     object: KubeObject & { readonly status?: unknown },
     { fieldManager = FIELD_MANAGER, ...options }: WriteOptions = {},
@@ -550,7 +568,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     return this.#checkSubresource('status', options, applied)
   }
 
-  #subresource<S extends KubeObject>(subresource: Subresource): SubresourceClient<S, KubeObject> {
+  #subresource<S extends KubeObject>(subresource: string): SubresourceClient<S, KubeObject> {
     const checked = (options: CallOptions, sent: Promise<S>): Promise<S> =>
       this.#checkSubresource(subresource, options, sent)
     return {
@@ -643,7 +661,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     })
   }
 
-  #checkSubresource<R>(subresource: Subresource, options: CallOptions, sent: Promise<R>): Promise<R> {
+  #checkSubresource<R>(subresource: string, options: CallOptions, sent: Promise<R>): Promise<R> {
     return Promise.resolve(sent).catch(async (error: unknown) => {
       throw await explainMissingSubresource(error, this, subresource, options)
     })
