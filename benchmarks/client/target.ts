@@ -14,8 +14,8 @@ export interface Target {
 }
 
 /** The server must be running on the default ports. */
-export function targetOf({ secureBase: url }: RealServer): Target {
+export function targetOf({ secureBase: url }: RealServer, token: string = adminToken): Target {
   const ca = readFileSync(join(runFolder(defaultPort), 'certs/apiserver.crt'), 'utf8')
-  const access = { url, ca, token: adminToken }
+  const access = { url, ca, token }
   return { ...access, kubeconfig: kubeconfigFor(access) }
 }

@@ -1,6 +1,7 @@
 export const namespace = 'default'
 export const name = 'settings'
 export const COLLECTION: string = `/api/v1/namespaces/${namespace}/configmaps`
+export const MERGE_PATCH = 'application/merge-patch+json'
 
 export interface ConfigMap {
   readonly metadata?: { readonly name?: string; readonly resourceVersion?: string }
@@ -14,6 +15,8 @@ export interface Cache extends AsyncDisposable {
 /** Writes and reads the namespace's only ConfigMap. */
 export interface Client {
   readonly replace: (body: ConfigMap) => Promise<ConfigMap>
+  /** Sends a merge patch to any ConfigMap. */
+  readonly patch: (object: string, body: ConfigMap) => Promise<unknown>
   readonly get: () => Promise<ConfigMap>
   readonly list: () => Promise<readonly ConfigMap[]>
   readonly listAtVersion0: () => Promise<readonly ConfigMap[]>

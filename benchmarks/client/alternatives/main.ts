@@ -1,36 +1,55 @@
 // Compares connect(), client-node and axios with axios-retry on a real kube-apiserver: start-up, CPU per GET, stale reads,
-// etcd's lists during a stall, and failed lists under a steady lag.
-//   pnpm build && pnpm oracle build && node benchmarks/client/alternatives/main.ts
+// etcd's lists during a stall, failed lists under a steady lag, and writes that a retry undoes.
+//   pnpm build && pnpm oracle build && node benchmarks/client/alternatives/main.ts [--only-writes]
 import { KubeClient } from '@freshread/client'
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer } from '../../../test/support/real-server/real-server.ts'
 import { type Target, targetOf } from '../target.ts'
 import { namespace, nextConfigMap } from './client.ts'
+import { CONTENDERS } from './contenders.ts'
 import { measureCosts } from './cost.ts'
 import { measureStaleReads } from './stale-reads.ts'
 import { measureStalledLists } from './stalled-lists.ts'
 import { measureFailedLists } from './steady-lag.ts'
+import { measureUndoneWrites } from './undone-writes.ts'
 
 const LAGS_MS = [0, 20]
 /** This lag exceeds the three seconds for which the server waits for its cache. */
 const STEADY_LAG_MS = 4000
 
-readOptions({})
-await withServer({}, async (server, target) => {
-  console.log('Fresh lists during a stall')
-  console.table(await measureStalledLists(server, target))
-  console.table(await measureCosts(target))
-  for (const lagMs of LAGS_MS) {
-    await server.control('lag', { ms: String(lagMs) })
-    console.log(`Stale reads and median latency, with ${lagMs} ms of injected lag`)
-    console.table(await measureStaleReads(target))
+const { values } = readOptions({ options: { 'only-writes': { type: 'boolean', default: false } } })
+if (!values['only-writes']) await compareReads()
+await compareWrites()
+
+async function compareReads(): Promise<void> {
+  await withServer({}, async (server, target) => {
+    console.log('Fresh lists during a stall')
+    console.table(await measureStalledLists(server, target))
+    console.table(await measureCosts(target))
+    for (const lagMs of LAGS_MS) {
+      await server.control('lag', { ms: String(lagMs) })
+      console.log(`Stale reads and median latency, with ${lagMs} ms of injected lag`)
+      console.table(await measureStaleReads(target))
+    }
+  })
+  await withServer({ ConsistentListFromCacheSkipTimeoutFallback: true }, async (server, target) => {
+    await server.control('lag', { ms: String(STEADY_LAG_MS) })
+    console.log(`Lists with the 429 gate and ${STEADY_LAG_MS} ms of injected lag`)
+    console.table(await measureFailedLists(target))
+  })
+}
+
+async function compareWrites(): Promise<void> {
+  const rows: Record<string, object> = {}
+  for (const [title, createClient] of Object.entries(CONTENDERS)) {
+    // The server's Retry-After grows with its recent rejections, so each client gets a new server.
+    await withServer({}, async (server) => {
+      rows[title] = await measureUndoneWrites(server, createClient)
+    })
   }
-})
-await withServer({ ConsistentListFromCacheSkipTimeoutFallback: true }, async (server, target) => {
-  await server.control('lag', { ms: String(STEADY_LAG_MS) })
-  console.log(`Lists with the 429 gate and ${STEADY_LAG_MS} ms of injected lag`)
-  console.table(await measureFailedLists(target))
-})
+  console.log('Overlapping patches under throttling')
+  console.table(rows)
+}
 
 /** Runs `measure` on a new server that holds the ConfigMap. */
 async function withServer(

@@ -7,27 +7,10 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
 import { KubeClient } from '@freshread/client'
 import { RealServer } from '../../../test/support/real-server/real-server.ts'
+import { SMALL_PRIORITY_LEVEL } from '../small-priority-level.ts'
 import { CALLS, CLIENTS } from './clients.ts'
 
 const BURSTS = 3
-const PRIORITY_LEVEL = `
-apiVersion: flowcontrol.apiserver.k8s.io/v1
-kind: PriorityLevelConfiguration
-metadata: { name: small }
-spec:
-  type: Limited
-  limited: { nominalConcurrencyShares: 2, borrowingLimitPercent: 0, limitResponse: { type: Reject } }
----
-apiVersion: flowcontrol.apiserver.k8s.io/v1
-kind: FlowSchema
-metadata: { name: small }
-spec:
-  priorityLevelConfiguration: { name: small }
-  matchingPrecedence: 500
-  rules:
-    - subjects: [{ kind: User, user: { name: jane } }]
-      resourceRules: [{ verbs: ['*'], apiGroups: ['*'], resources: ['*'], namespaces: ['*'] }]
-`
 
 const known = Object.keys(CLIENTS)
 const titles = process.argv.length > 2 ? process.argv.slice(2) : known
@@ -46,7 +29,7 @@ async function measure(title: string): Promise<void> {
   // The server's Retry-After grows with its recent rejections, so each client gets a new server.
   await server.start()
   const admin = new KubeClient({ baseURL: server.base })
-  await admin.apply(PRIORITY_LEVEL)
+  await admin.apply(SMALL_PRIORITY_LEVEL)
   await sleep(2000)
   const target = { url: server.secureBase, token: 'jane' }
   const sendBurst = CLIENTS[title]!(target, folder.path)

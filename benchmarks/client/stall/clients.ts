@@ -13,7 +13,10 @@ export interface Client {
 }
 
 /** The README's set-up. */
-const RECOMMENDED = { session: { resilient: true, fallback: 'wait' }, attemptTimeoutMs: 10_000 } as const
+const RECOMMENDED = {
+  session: { resilient: true, fallback: 'wait', orderWrites: true },
+  attemptTimeoutMs: 10_000,
+} as const
 
 /** Factories of new clients, by title. */
 export const clients: Readonly<Record<string, (baseURL: string) => Client>> = {

@@ -52,7 +52,7 @@ function duringStall<T>(intervalMs: number, call: (index: number) => Promise<T>)
   return Promise.all(Array.from({ length }, (_, index) => sleep(index * intervalMs).then(() => call(index))))
 }
 
-async function poll(client: Client, name: string): Promise<Poll> {
+export async function poll(client: Pick<Client, 'create' | 'list'>, name: string): Promise<Poll> {
   const write = await timed(client.create(name))
   if (write.failure) return { write }
   const hasWrite = client.list().then(({ items }) => items.some(({ metadata }) => metadata?.name === name))

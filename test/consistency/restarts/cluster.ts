@@ -1,8 +1,5 @@
 // Two real replicas on one etcd. The scenarios interrupt `primary`, and observe the storage through `standby`.
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { KubeClient } from '@freshread/client'
-import { runFolder } from '../../support/real-server/files.ts'
 import { RealServer, defaultPort } from '../../support/real-server/real-server.ts'
 import { type Balancer, startBalancer } from './balancer.ts'
 import type { ConfigMap } from './clients.ts'
@@ -62,8 +59,7 @@ export class Cluster {
 
   /** A replica's certificate for 127.0.0.1, followed by its CA. The gateways and the webhook use it too. */
   get certificate(): Certificate {
-    const read = (name: string): string => readFileSync(join(runFolder(PORTS.standby), 'certs', name), 'utf8')
-    return { cert: read('apiserver.crt'), key: read('apiserver.key') }
+    return this.standby.certificate
   }
 
   pause(name: 'primary' | 'etcd'): void {

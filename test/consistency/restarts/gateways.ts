@@ -35,15 +35,15 @@ export function findProgram(name: Program): string | undefined {
 /** Starts a gateway, and returns a function that stops it. */
 export async function startGateway(
   gateway: Gateway,
-  [primary, standby]: readonly [string, string],
+  [primary, ...standbys]: readonly [string, ...string[]],
   { cert, key }: Certificate,
 ): Promise<() => Promise<void>> {
-  const urls = gateway.standby ? [primary, standby] : [primary]
+  const urls = gateway.standby ? [primary, ...standbys] : [primary]
   const name = programOf(gateway)
   if (!name) return (await startBalancer(PORTS.gateway, urls)).stop
 
   const servers = urls.map(
-    (url) => new URL(url).host + (url === standby && gateway.standby === 'backup' ? ' backup' : ''),
+    (url) => new URL(url).host + (url !== primary && gateway.standby === 'backup' ? ' backup' : ''),
   )
   const folder = mkdtempSync(join(tmpdir(), `freshread-${name}-`))
   const started = { folder, name }

@@ -161,6 +161,12 @@ export class RealServer {
     for (const name of ['plain-http', 'kube-apiserver', 'lagproxy', 'etcd'] as const) await stop(this.#process(name))
   }
 
+  /** The started server's certificate for 127.0.0.1, followed by its CA, and its key. */
+  get certificate(): { readonly cert: string; readonly key: string } {
+    const read = (name: string): string => readFileSync(join(this.#folder, 'certs', name), 'utf8')
+    return { cert: read('apiserver.crt'), key: read('apiserver.key') }
+  }
+
   /** Returns the PIDs of kube-apiserver and etcd. The proxies are omitted, because a real cluster has none. */
   processIds(): number[] {
     return ['kube-apiserver', 'etcd'].flatMap((name) => runningPid(this.#process(name)) ?? [])

@@ -1,6 +1,6 @@
-import { CoreV1Api, KubeConfig, type RequestContext, makeInformer } from '@kubernetes/client-node'
+import { CoreV1Api, KubeConfig, type RequestContext, makeInformer, setHeaderOptions } from '@kubernetes/client-node'
 import type { Target } from '../../target.ts'
-import { COLLECTION, type Client, name, namespace } from '../client.ts'
+import { COLLECTION, type Client, MERGE_PATCH, name, namespace } from '../client.ts'
 
 /** `KubeConfig` creates an undici agent, and thus a TLS connection, for each request. This one keeps the first agent. */
 class KeepAliveConfig extends KubeConfig {
@@ -19,6 +19,8 @@ export function createClient({ kubeconfig }: Target, options: { reuseConnection?
   const api = config.makeApiClient(CoreV1Api)
   return {
     replace: (body) => api.replaceNamespacedConfigMap({ namespace, name, body }),
+    patch: (object, body) =>
+      api.patchNamespacedConfigMap({ namespace, name: object, body }, setHeaderOptions('Content-Type', MERGE_PATCH)),
     get: () => api.readNamespacedConfigMap({ namespace, name }),
     list: async () => (await api.listNamespacedConfigMap({ namespace })).items,
     listAtVersion0: async () => (await api.listNamespacedConfigMap({ namespace, resourceVersion: '0' })).items,

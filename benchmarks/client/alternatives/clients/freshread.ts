@@ -13,6 +13,7 @@ export function createClient(
   const configMaps = connect({ config: kubeconfig, session }).resource('v1', 'configmaps', { namespace })
   return {
     replace: (body) => configMaps.update(body),
+    patch: (object, body) => configMaps.patch(object, body),
     get: () => configMaps.get(name, { consistent }),
     list: async () => (await configMaps.list().all()).items,
     listAtVersion0: async () => (await configMaps.list({ resourceVersion: '0' }).all()).items,
