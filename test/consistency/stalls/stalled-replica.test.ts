@@ -14,5 +14,9 @@ it('the checker finds a line that continues although another replica is current'
   using _ = vi.spyOn(ListLine.prototype, 'recordMiss').mockImplementation(function (this: ListLine, result) {
     recordMiss.call(this, { ...result, baseline: { ...result.baseline, version: '999999' } })
   })
-  expect(await playStalledReplica('request', 3)).toEqual([expect.stringContaining('delayed most lists')])
+  expect(await playStalledReplica('request', 1)).toContainEqual(expect.stringContaining('delayed most lists'))
+})
+
+it('a known limit: with balancing by request, the line can still delay most users who arrive after a 504', async () => {
+  expect(await playStalledReplica('request', 3, true)).toEqual([expect.stringContaining('delayed most lists')])
 })

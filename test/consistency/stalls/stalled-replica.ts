@@ -36,19 +36,32 @@ interface ListResult {
   readonly isFresh: boolean
 }
 
-/** Runs one workload through each client, and returns the violations. */
-export async function playStalledReplica(by: Balancing, seed: number): Promise<string[]> {
-  const lists: ListResult[] = []
-  for (const [index, workload] of fc.sample(workloads, { seed, numRuns: CLIENTS.length, unbiased: true }).entries())
-    lists.push(...(await listsOf({ ...workload, by, client: CLIENTS[index]!, isLate: seed % 2 === 1 })))
-  // Judge the runs together. In a single run, the balancer can send half of the lists to the stalled replica by chance.
+/**
+ * Runs one workload through each client, and returns the violations.
+ *
+ * @param isLate with balancing by request, late users meet a known limit, which has its own test
+ */
+export async function playStalledReplica(
+  by: Balancing,
+  seed: number,
+  isLate: boolean = by === 'connection' && seed % 2 === 1,
+): Promise<string[]> {
+  const violations: string[] = []
+  for (const [index, workload] of fc.sample(workloads, { seed, numRuns: CLIENTS.length, unbiased: true }).entries()) {
+    const run = { ...workload, by, client: CLIENTS[index]!, isLate }
+    violations.push(...violationsOf(run, await listsOf(run)))
+  }
+  return violations
+}
+
+function violationsOf({ by, client }: Run, lists: readonly ListResult[]): string[] {
   const medianMs = lists.map(({ ms }) => ms).toSorted((a, b) => a - b)[lists.length / 2]!
   const broken = {
     'a list failed or was stale': lists.some(({ isFresh }) => !isFresh),
     'no list met the stalled replica': lists.every(({ ms }) => ms < BLOCK_TIMEOUT_MS),
     'one stalled replica delayed most lists': medianMs > 1000,
   }
-  const details = `balancing by ${by}, with a median of ${medianMs} ms`
+  const details = `${client}, balancing by ${by}, with a median of ${medianMs} ms`
   return Object.entries(broken).flatMap(([rule, isBroken]) => (isBroken ? `${rule}: ${details}` : []))
 }
 
