@@ -23,3 +23,9 @@ it.each(rows.filter(([, value]) => value!.startsWith('`')))(
     }
   },
 )
+
+it('names every request option under "For one request"', () => {
+  const [declaration] = /^export interface RequestOptions .*?^}/ms.exec(read('packages/client/src/session/options.ts'))!
+  const [, section] = read('docs/client/session-options.md').split('## For one request')
+  for (const name of declaration.match(/(?<=^  readonly )\w+/gm)!) expect(section).toMatch(new RegExp(`\`${name}\\b`))
+})

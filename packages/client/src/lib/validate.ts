@@ -1,4 +1,5 @@
 import { ownError } from './caller-stack.ts'
+import { placeRemedy } from './option-places.ts'
 
 /** The values that an option accepts. */
 export interface Rule {
@@ -120,38 +121,10 @@ const LOOKALIKES: ReadonlyMap<string, string> = /* @__PURE__ */ new Map([
   ['timeoutMs', 'use the timeout of your HTTP client or a signal, or pass it to a KubeClient as "timeoutMs"'],
 ])
 
-const SESSION_OPTIONS: readonly string[] = [
-  'plainReads',
-  'retryBudget',
-  'maxConcurrentWrites',
-  'pinWindowMs',
-  'rv0',
-  'unpinned',
-]
-/** These names could mean something else, so they count as a session's only where a session is accepted. */
-const GENERIC_SESSION_OPTIONS: readonly string[] = [
-  'maxWaitMs',
-  'maxObjects',
-  'servers',
-  'share',
-  'clock',
-  'random',
-  'warn',
-]
-
 /** Returns advice for an unknown option: where it belongs, the closest valid name, or the list of valid names. */
 export function suggest(unknown: string, names: readonly string[]): string {
-  if (unknown === 'idempotent') return 'pass it to each write that is safe to repeat'
-  if (SESSION_OPTIONS.includes(unknown)) return 'pass it to new FreshReadSession()'
-  if (names.includes('session')) {
-    if (GENERIC_SESSION_OPTIONS.includes(unknown))
-      return 'pass it to new FreshReadSession(), and pass that as "session"'
-    if (unknown === 'consistent' || unknown === 'pin') return 'pass it to each read'
-  }
-  if (unknown === 'waitForVersion' || unknown === 'fallback')
-    return 'pass it to new FreshReadSession() or a read; informers and views ignore it'
-  if (unknown === 'orderWrites') return 'pass it to new FreshReadSession() or a write'
-  if (unknown === 'resilient') return 'pass it to connect(), new KubeClient() or new FreshReadSession()'
+  const remedy = placeRemedy(unknown, names)
+  if (remedy) return remedy
   const closest = closestName(unknown, names)
   // A name such as `timeout` is close to `pinTimeoutMs`, but means the whole call's timeout.
   const meant = closest === 'pinTimeoutMs' && !/^p/i.test(unknown) ? 'timeoutMs' : unknown

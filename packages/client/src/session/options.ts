@@ -1,5 +1,6 @@
 import type { DeprecatedRequestOptions, DeprecatedSessionOptions } from '../compat/deprecated-members.ts'
 import { type Clock, systemClock } from '../lib/clock.ts'
+import { optionsWith } from '../lib/option-places.ts'
 import { BUILD_ID } from '../lib/shared-state.ts'
 import { type Rules, atLeast, duration, ofType, oneOf, validateOptions, withMethods } from '../lib/validate.ts'
 import { CONSOLE } from '../lib/warnings.ts'
@@ -475,20 +476,7 @@ export function isRequestOption(name: string): boolean {
   return Object.hasOwn(CALL_RULES, name)
 }
 
-/** This omits names such as `background`, which an application may use for its own interceptors. */
-const DISTINCTIVE_OPTIONS = [
-  'consistent',
-  'pin',
-  'fallback',
-  'idempotent',
-  'resilient',
-  'maxWaitMs',
-  'pinTimeoutMs',
-  'waitForServerMs',
-  'waitForVersion',
-  'orderWrites',
-  'retryBudget',
-] as const
+const DISTINCTIVE_OPTIONS = /* @__PURE__ */ optionsWith('warnsInConfig') as (keyof CallOverrides)[]
 
 /** Returns a warning if an axios config or a fetch init has a request option outside `freshRead`. */
 export function misplacedOptionWarning(config: object): string | undefined {

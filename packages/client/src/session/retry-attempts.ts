@@ -37,6 +37,9 @@ export interface Attempts<T extends Result>
   readonly forMs?: number | undefined
 }
 
+/** Requires every member that the loop does not add, so that a new one for `Call` cannot be forgotten in this file. */
+type CompleteState = Required<Omit<RequestState, 'isOutOfBudget'>>
+
 const NO_RESOURCE = {
   verb: 'get',
   group: '',
@@ -85,13 +88,16 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
     },
     ...(onDelay && { onDelay }),
     ...(attempts.overrideStep && { overrideStep: attempts.overrideStep }),
-    describeFailure: ({ facts, refusal }, earlier) => ({
+    describeFailure: ({ facts, refusal }, earlier): CompleteState => ({
       verb: hasEffect ? 'create' : 'get',
       replayable: true,
       earlier,
       refusal,
       isWidelyTransient: settings.resilient && isWidelyTransient(facts),
       isLasting: forMs !== undefined,
+      // A stream's handshake is never safe to repeat, and an operation has its own limit for a lagging cache.
+      idempotent: undefined,
+      waitsForVersion: undefined,
     }),
     onFailure(failed, step) {
       last = failed

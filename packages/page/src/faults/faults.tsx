@@ -1,3 +1,4 @@
+import type { ThrottleOptions } from '@freshread/mock-server'
 import { useSignal } from '@preact/signals'
 import type { ComponentChildren, JSX } from 'preact'
 import { usePage } from '../page.ts'
@@ -15,6 +16,9 @@ const STATUSES = [
 ] as const
 
 const VERBS = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete']
+
+/** A new option of the throttle must get a field in the form, or be excluded here. */
+type ThrottleForm = Record<Exclude<keyof ThrottleOptions, 'retryAfterSeconds'>, unknown>
 
 /** Injects errors, latency, throttling and lost connections. */
 export function Faults(): JSX.Element {
@@ -72,7 +76,11 @@ export function Faults(): JSX.Element {
         title="Throttle requests"
         button="Throttle"
         onApply={({ concurrency, serviceMs, ...match }) =>
-          apply('throttle', { concurrency, serviceMs, match }, 'Matching requests get 429 if no seat is free.')
+          apply(
+            'throttle',
+            { concurrency, serviceMs, match } satisfies ThrottleForm,
+            'Matching requests get 429 if no seat is free.',
+          )
         }
       >
         <label>

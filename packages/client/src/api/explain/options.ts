@@ -1,22 +1,10 @@
 // Remedies for an option that a call does not accept.
+import { optionsWith } from '../../lib/option-places.ts'
 import { closestName, suggest } from '../../lib/validate.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import { namespaceOptionRemedy } from './namespaces.ts'
 
-const ANY_CALL = [
-  'signal',
-  'timeoutMs',
-  'consistent',
-  'pin',
-  'share',
-  'maxWaitMs',
-  'pinTimeoutMs',
-  'fallback',
-  'waitForServerMs',
-  'waitForVersion',
-  'idempotent',
-  'orderWrites',
-]
+const ANY_CALL = /* @__PURE__ */ (() => ['signal', 'timeoutMs', ...optionsWith('isForCalls')])()
 const SELECTORS = ['labelSelector', 'fieldSelector', 'shardSelector']
 const GET = ['resourceVersion', 'metadataOnly']
 const WRITE = ['dryRun', 'fieldManager', 'fieldValidation']

@@ -25,6 +25,13 @@ export interface ThrottleArgument extends Omit<ThrottleOptions, 'retryAfterSecon
   readonly retryAfterSeconds?: number | 'adaptive' | undefined
 }
 
+const OPTIONS: Record<keyof ThrottleOptions, true> = {
+  concurrency: true,
+  serviceMs: true,
+  retryAfterSeconds: true,
+  match: true,
+}
+
 /** A limit on concurrent requests, like a priority level of API Priority and Fairness that has no queue. */
 export class Throttle {
   readonly concurrency: number
@@ -34,7 +41,7 @@ export class Throttle {
 
   /** @throws TypeError if an option is invalid */
   constructor(options: ThrottleArgument) {
-    checkFields('throttle', options, ['concurrency', 'serviceMs', 'retryAfterSeconds', 'match'])
+    checkFields('throttle', options, Object.keys(OPTIONS))
     const { concurrency, serviceMs = 50, retryAfterSeconds = 1 } = { ...options }
     checkWholeNumber('concurrency', concurrency)
     if (retryAfterSeconds !== 'adaptive')

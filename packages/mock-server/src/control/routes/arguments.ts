@@ -67,7 +67,7 @@ export class Arguments {
   }
 
   /** Returns the options of a throttle. They include any unknown arguments, so that the method can reject them. */
-  throttle(): ThrottleArgument {
+  throttle(): Required<ThrottleArgument> {
     return {
       ...Object.fromEntries(Object.entries(this.#given).filter(([name]) => !MATCH_FIELDS.includes(name))),
       concurrency: this.needed('concurrency'),
