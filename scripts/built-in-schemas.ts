@@ -1,13 +1,17 @@
 // Prints the structural schemas that `builtIn()` embeds in a CRD. As in controller-gen, the schemas omit enums, and
 // only list keys have defaults. The server applies enums and defaults when an operator creates the real object.
 import type { GoField, GoType } from '../packages/mock-server/src/lib/go/types.ts'
-import { builtInSchemas } from '../packages/mock-server/src/lib/schema/built-in.ts'
 
-type Schema = Record<string, unknown>
+export interface Schema {
+  readonly properties?: Readonly<Record<string, Schema>>
+  readonly required?: readonly string[]
+  readonly [keyword: string]: unknown
+}
 
 interface Struct {
   readonly type: GoType
   readonly name: string
+  readonly openApi: Schema
   readonly required: readonly string[]
 }
 
@@ -56,13 +60,18 @@ const CONSTRAINTS: Readonly<Record<string, Schema>> = {
 /** The ObjectMeta fields that an embedded object keeps. The server sets the other fields on real objects. */
 const METADATA = new Set(['name', 'generateName', 'namespace', 'labels', 'annotations', 'finalizers'])
 
-/** Returns the declarations of the generated file. No struct may be recursive. */
-export function printSchemas(structs: readonly Struct[]): string[] {
+/** Returns the schema of each struct, by name. No struct may be recursive. */
+export function embeddableSchemas(structs: readonly Struct[]): Record<string, Schema> {
   const names = new Map(structs.map(({ type, name }) => [type.id, name]))
   const listKeys = listKeysOf(structs)
+  return Object.fromEntries(structs.map((struct) => [struct.name, structSchema(struct, names, listKeys)]))
+}
+
+/** Returns the declarations of the generated file. */
+export function printSchemas(structs: Readonly<Record<string, Schema>>): string[] {
   const entries = [
     ...Object.entries(EXTRAS),
-    ...structs.map((struct) => [struct.name, [`k8s.${struct.name}`, structSchema(struct, names, listKeys)]] as const),
+    ...Object.entries(structs).map(([name, schema]) => [name, [`k8s.${name}`, schema]] as const),
   ]
   const schemas = JSON.stringify(Object.fromEntries(entries.map(([name, [, schema]]) => [name, schema])))
   return [
@@ -72,34 +81,26 @@ export function printSchemas(structs: readonly Struct[]): string[] {
   ]
 }
 
-function openApiOf({ id }: GoType): Schema {
-  return builtInSchemas()[`io.k8s.${id}`] ?? {}
-}
-
-function openApiOfField(struct: GoType, field: string): Schema {
-  return (openApiOf(struct)['properties'] as Record<string, Schema> | undefined)?.[field] ?? {}
-}
-
 /** Returns every field that is a key of a map-type list, as `<Go type ID>.<field name>`. */
 function listKeysOf(structs: readonly Struct[]): ReadonlySet<string> {
   return new Set(
-    structs.flatMap(({ type: struct }) =>
+    structs.flatMap(({ type: struct, openApi }) =>
       [...struct.fields.values()].flatMap(({ name, type }) => {
-        const keys = (openApiOfField(struct, name)['x-kubernetes-list-map-keys'] ?? []) as string[]
+        const keys = (openApi.properties?.[name]?.['x-kubernetes-list-map-keys'] ?? []) as string[]
         return keys.map((key) => `${type.element!.id}.${key}`)
       }),
     ),
   )
 }
 
-function structSchema({ type, name, required }: Struct, names: Names, listKeys: ReadonlySet<string>): Schema {
+function structSchema({ type, name, openApi, required }: Struct, names: Names, listKeys: ReadonlySet<string>): Schema {
   const fields = [...type.fields.values()].filter((field) => name !== 'ObjectMeta' || METADATA.has(field.name))
   const optionalKeys = fields.filter(
     (field) => listKeys.has(`${type.id}.${field.name}`) && !required.includes(field.name),
   )
   // The server rejects a CRD unless each list key is required or has a default.
   const defaultOf = (field: GoField): unknown =>
-    optionalKeys.includes(field) ? openApiOfField(type, field.name)['default'] : undefined
+    optionalKeys.includes(field) ? openApi.properties?.[field.name]?.['default'] : undefined
   const allRequired = [
     ...required,
     ...optionalKeys.filter((key) => defaultOf(key) === undefined).map((key) => key.name),
@@ -109,7 +110,7 @@ function structSchema({ type, name, required }: Struct, names: Names, listKeys: 
     {
       ...schemaOf(field.type, names),
       // Omit the list markers of a `[]byte` field, because it is a string in JSON.
-      ...(field.type.kind !== 'bytes' && mergeTypes(openApiOfField(type, field.name))),
+      ...(field.type.kind !== 'bytes' && mergeTypes(openApi.properties?.[field.name] ?? {})),
       ...CONSTRAINTS[`${name}.${field.name}`],
       default: defaultOf(field),
     },
@@ -118,7 +119,7 @@ function structSchema({ type, name, required }: Struct, names: Names, listKeys: 
     type: 'object',
     properties: Object.fromEntries(properties),
     ...(allRequired.length > 0 && { required: allRequired }),
-    ...mergeTypes(openApiOf(type)),
+    ...mergeTypes(openApi),
   }
 }
 

@@ -3,10 +3,11 @@ import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
+import { compatibleModel } from './built-in-released.ts'
 import { builtInTypeFiles } from './built-in-types.ts'
 import { ROOT } from './packaging/workspace.ts'
 
-const files = builtInTypeFiles()
+const files = builtInTypeFiles(compatibleModel())
 const LOOKUP = 'packages/client/src/api/types/built-in.generated.ts'
 const OBJECTS = 'packages/client/src/api/types/objects.generated.ts'
 

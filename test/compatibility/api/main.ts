@@ -1,11 +1,12 @@
 // Checks the built packages against the committed reports and against every release.
 // --update rewrites the reports; a released name that is missing fails either way.
-// --release NAME creates the folder of a new release, and adds today's names to the released ones, if the checks pass.
+// --release NAME creates a new release's folder, and records today's names and built-in types as released, if the checks pass.
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { createProgram, type Commands } from '../../../packages/mock-server/src/cli/program.ts'
 import { controlRoutes } from '../../../packages/mock-server/src/control/routes/http.ts'
+import { RELEASED_MODEL, compatibleModel, printModel } from '../../../scripts/built-in-released.ts'
 import { commitOf, releaseFile, releases } from '../releases.ts'
 import { cliFlags } from './cli-flags.ts'
 import { entryPoints } from './entry-points.ts'
@@ -63,6 +64,7 @@ function checkNewRelease(release: string): void {
 
 function recordRelease(release: string): void {
   mkdirSync(releaseFile(release, '.'))
+  writeFileSync(RELEASED_MODEL, printModel(compatibleModel()))
   for (const [file, lines] of new Map([['api.txt', surface.paths()], ...snapshots])) {
     const union = new Set([...releasedNames(file), ...lines])
     writeFileSync(join(namesFolder, file), toText([...union].sort()))
