@@ -1,5 +1,8 @@
 // Usage: node scripts/run-task.ts GROUP [--no-build] [TASK [ARGUMENT]...]
 // Runs a task or a set from tasks.ts, and stops at the first failure. It builds before the first task that needs it.
+import { mkdtempSync, rmSync } from 'node:fs'
+import { tmpdir } from 'node:os'
+import { join } from 'node:path'
 import spawn from 'cross-spawn'
 import { ROOT } from './packaging/workspace.ts'
 import { groups, type Task } from './tasks.ts'
@@ -27,6 +30,12 @@ else {
 }
 
 function runSet(names: readonly string[]): void {
+  // The tasks share one set of tarballs.
+  if (!process.env['FRESHREAD_PACK_CACHE']) {
+    const cache = mkdtempSync(join(tmpdir(), 'freshread-tarballs-'))
+    process.env['FRESHREAD_PACK_CACHE'] = cache
+    process.on('exit', () => rmSync(cache, { recursive: true, force: true }))
+  }
   for (const member of names) {
     const start = performance.now()
     runTask(tasks.get(member)!, [])
