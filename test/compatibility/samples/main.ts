@@ -1,12 +1,13 @@
 // Runs the examples and documentation samples of each release, unchanged, against today's tarballs. Needs a build.
 //   node test/compatibility/samples/main.ts [--recipes] [--languages python,go,…] [--recent | RELEASE…]
-import { existsSync, globSync, mkdtempSync, rmSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
-import { run, treeOf } from '../project.ts'
+import { run } from '../project.ts'
 import { recentReleases, releases } from '../releases.ts'
+import { SAMPLE_RUNNER, exampleFingerprints, sampleFingerprints } from './fingerprints.ts'
 import { createProject } from './project.ts'
 
 /**
@@ -30,32 +31,37 @@ const byDefault = values.recent ? recentReleases : releases
 
 const folder = mkdtempSync(join(tmpdir(), 'freshread-releases-'))
 const tarballs = packTarballs(folder)
-/** The content hashes of the example folders that have run. Releases share many of them. */
-const testedExamples = new Set<string | undefined>()
+/** The release in which each example and sample first passed on these tarballs, by fingerprint. */
+const passedIn = new Map<string, string>()
 for (const release of positionals.length > 0 ? positionals : byDefault) {
   const project = join(folder, release)
   createProject(project, release, tarballs)
-  for (const command of commandsFor(project, claimExamples(project, release))) {
+  const examples = [...exampleFingerprints(project)]
+  const samples = [...(await sampleFingerprints(project))]
+  const newExamples = examples.filter(([, hash]) => !passedIn.has(hash)).map(([path]) => path)
+  const knownSamples = samples.filter(([, hash]) => passedIn.has(hash)).map(([title]) => title)
+  for (const [path, hash] of examples) {
+    if (passedIn.has(hash)) console.log(`skipped: ${release}: ${path} is identical in ${passedIn.get(hash)}`)
+  }
+  if (knownSamples.length > 0) {
+    console.log(
+      `skipped: ${release}: the programs among ${knownSamples.length} of ${samples.length} samples, which have already passed`,
+    )
+  }
+  const results = commandsFor(project, newExamples, knownSamples).map((command) => {
     // Each attempt is a new process: with --retry, a test would find the objects of its first attempt.
     const attempts = command.some((argument) => argument in RACING_TESTS) ? 3 : 1
     const passed = Array.from({ length: attempts }).some(() => run(project, command))
     console.log(`${passed ? 'passed' : 'FAILED'}: ${release}: ${command.join(' ')}`)
-    if (!passed) process.exitCode = 1
-  }
+    return passed
+  })
+  if (results.includes(false)) process.exitCode = 1
+  else for (const [, hash] of [...examples, ...samples]) passedIn.set(hash, passedIn.get(hash) ?? release)
 }
 if (process.exitCode === 1) console.error(`The projects are kept in ${folder}`)
 else rmSync(folder, { recursive: true })
 
-/** Returns the release's example folders whose contents have not been tested yet, and marks them as tested. */
-function claimExamples(project: string, release: string): string[] {
-  const examples = globSync('examples/*/', { cwd: project }).filter(
-    (path) => !testedExamples.has(treeOf(release, path)),
-  )
-  for (const path of examples) testedExamples.add(treeOf(release, path))
-  return examples.map((path) => `${path}/`)
-}
-
-function commandsFor(project: string, examples: readonly string[]): string[][] {
+function commandsFor(project: string, examples: readonly string[], skippedTitles: readonly string[]): string[][] {
   const [demo, recipes, languages] = [
     'examples/demo/main.ts',
     'examples/recipes/main.ts',
@@ -66,9 +72,10 @@ function commandsFor(project: string, examples: readonly string[]): string[][] {
   const vitest = ['vitest', 'run', '--maxWorkers=1', '--reporter=minimal']
   const racingFiles = Object.keys(RACING_TESTS).filter(isSelected)
   const racingTitles = Object.values(RACING_TESTS).join('|')
+  const excluded = [racingTitles, ...skippedTitles.map((title) => `${title}$`)].join('|')
   return [
     ['tsc'],
-    [...vitest, '-t', `^(?!.*(${racingTitles}))`, ...examples, 'scripts/readme.test.ts'],
+    [...vitest, '-t', `^(?!.*(${excluded}))`, ...examples, SAMPLE_RUNNER],
     ...racingFiles.map((file) => [...vitest, '-t', racingTitles, file]),
     ...(isSelected(demo) ? [['node', demo]] : []),
     ...(values.recipes && has(recipes) ? [['node', recipes]] : []),
