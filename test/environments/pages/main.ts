@@ -10,17 +10,25 @@ import { packTarballs } from '../../../scripts/packaging/tarballs.ts'
 import { ROOT } from '../../../scripts/packaging/workspace.ts'
 import { Project } from '../installs/project.ts'
 
-/** Packages that replace those in the example's package.json. */
+/** Arguments of `npm install`. The packages replace those in the example's package.json. */
 const VERSIONS: Readonly<Record<string, readonly string[]>> = {
   oldest: [
     'react@18.0.0',
     'react-dom@18.0.0',
-    '@types/react@18',
-    '@types/react-dom@18',
     '@tanstack/react-query@5.0.0',
     '@playwright/test@1.39.0',
+    '@types/node@24.19.5',
+    '@types/react@18.3.33',
+    '@types/react-dom@18.3.7',
+    'jsdom@31.3.0',
+    'typescript@5.9.3',
+    'vite@8.4.6',
+    'vitest@5.1.2',
+    // This fixes the indirect dependencies too, so that no new release can fail the check. If FreshRead needs a later
+    // version of a dependency, npm fails with ETARGET. Move the date forward then.
+    '--before=2027-01-02',
   ],
-  newest: [],
+  newest: ['vitest', 'jsdom'],
 }
 
 const { positionals } = readOptions({ allowPositionals: true })
@@ -39,7 +47,7 @@ try {
       join(ROOT, 'packages/client/test/integrations/react.jsdom.test.ts'),
       join(project.directory, 'react.test.ts'),
     )
-    project.run('npm', 'install', '--save-exact', ...tarballs, ...versions, 'vitest', 'jsdom')
+    project.run('npm', 'install', '--save-exact', ...tarballs, ...versions)
     project.run('tsc')
     project.run('vitest', 'run', 'react.test.ts', '--testTimeout=60000')
     project.run('playwright', 'test', '--workers=2', '--timeout=120000')
