@@ -3,7 +3,7 @@ import { join } from 'node:path'
 
 const folder = join(import.meta.dirname, 'releases')
 
-/** The commit of each versioned release, oldest first. The checks use commits, because a clone may have no tags. */
+/** The commit of each versioned release. The checks use commits, because a clone may have no tags. */
 const COMMITS: Readonly<Record<string, string>> = {
   'v0.1.0': '524b3b8625a624430eaf72be8b758f42b4868fa4',
   'v0.2.0': 'c8c0f13adcb0755b2f6d9071d4e13c4c7e2c00e0',
@@ -16,11 +16,16 @@ const COMMITS: Readonly<Record<string, string>> = {
   'v0.9.0': 'c12a824be919eb2e0cb513efb43528dbbf20ed90',
 }
 
+/** Sorts the abbreviated commits first, and then the versions from the oldest: v0.9.0 comes before v0.10.0. */
+export function sortReleases(names: readonly string[]): string[] {
+  return names.toSorted(new Intl.Collator('en', { numeric: true }).compare)
+}
+
 /** Every release, by the name of its folder: a version or an abbreviated commit. */
-export const releases: readonly string[] = readdirSync(folder).filter((name) => !name.startsWith('.'))
+export const releases: readonly string[] = sortReleases(readdirSync(folder).filter((name) => !name.startsWith('.')))
 
 /** The last two releases, whose samples run on each change. */
-export const recentReleases: readonly string[] = Object.keys(COMMITS).slice(-2)
+export const recentReleases: readonly string[] = sortReleases(Object.keys(COMMITS)).slice(-2)
 
 export const lastRelease: string = recentReleases.at(-1)!
 
