@@ -4,7 +4,7 @@ import { FreshReadSession, KubeClient, RetryBudget, freshReadToken } from '@fres
 export function orderPage(baseURL: string): (request: Request) => Promise<Response> {
   const retryBudget = new RetryBudget()
   const token = freshReadToken({
-    session: () => new FreshReadSession({ resilient: true, fallback: 'wait', retryBudget }),
+    session: () => new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true, retryBudget }),
   })
   return (request) =>
     token(request, async (session) => {

@@ -15,7 +15,8 @@ const ordersOf = ({ freshRead: session }: Request): ReturnType<typeof KubeClient
 
 const retryBudget = new RetryBudget()
 // The sessions share one retry budget, so when one request detects an outage, the others also wait for the server.
-const session = (): FreshReadSession => new FreshReadSession({ resilient: true, fallback: 'wait', retryBudget })
+const session = (): FreshReadSession =>
+  new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true, retryBudget })
 
 const app = express()
 app.use(express.json(), freshReadToken({ session }))

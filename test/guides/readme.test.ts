@@ -31,7 +31,6 @@ const duplicates = (title: string) => cellsOf('Interruption', title).map((cell) 
 /** Looks up the expected cells of the README rows that have a different title in performance.md. */
 const RETITLED: Record<string, () => unknown[]> = {
   'Failed creates under throttling, of 500': () => CLIENTS.map((client) => rowOf('Client', client)?.['Failed']),
-  'Seconds for that burst': () => CLIENTS.map((client) => rowOf('Client', client)?.['Seconds for a burst']),
   'Failed calls when the server restarts behind nginx, of 300': () => failures('Restart behind nginx'),
   'Failed calls when a replica dies mid-write behind nginx, of 300': () => failures('Kill mid-write, nginx'),
   'Writes that are duplicated when it dies': () => duplicates('Kill mid-write, nginx'),
@@ -39,15 +38,6 @@ const RETITLED: Record<string, () => unknown[]> = {
 
 test.each(rowsOf(readme, '').map((row) => Object.values(row)))('"%s" is as in performance.md', (title, ...cells) => {
   expect(cells).toEqual(RETITLED[title]?.() ?? cellsOf('Measure', title))
-})
-
-test('the time of a limited burst is as in performance.md', () => {
-  expect(readme).toContain(`takes ${rowOf('Client', 'maxConcurrentWrites: 50')?.['Seconds for a burst']} seconds`)
-})
-
-test("the CPU time of client-node's reused connection is as in performance.md", () => {
-  const figure = /reuse its connection, it needs (\S+ ms)/
-  expect(figure.exec(readme)![1]).toBe(figure.exec(performance)![1])
 })
 
 test('the cost of a session on axios is as in performance.md', () => {

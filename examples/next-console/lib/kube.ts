@@ -20,7 +20,7 @@ export async function userClient(): Promise<KubeClient | undefined> {
   const jar = await cookies()
   const [token, writes] = [jar.get('token')?.value, jar.get('writes')?.value]
   if (!token) return undefined
-  const session = new FreshReadSession()
+  const session = new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true })
   try {
     if (writes) session.fromToken(writes, { mayBeOutdated: true })
   } catch (error) {

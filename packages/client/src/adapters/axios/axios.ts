@@ -38,7 +38,8 @@ const registrations = sharedState('axiosRegistrations', () => new WeakMap<object
  * @example
  * ```ts
  * const http = axios.create({ baseURL: 'https://my.cluster', timeout: 10_000 })
- * const detach = attachFreshRead(http, new FreshReadSession({ resilient: true, fallback: 'wait' }))
+ * const session = new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true })
+ * const detach = attachFreshRead(http, session)
  * ```
  * @remarks
  * - `response.config` and `error.config` lack the pin and the adapter's headers, so an interceptor can resend them.

@@ -26,7 +26,8 @@ const attached = sharedState('attachedKubeConfigs', () => new WeakMap<KubeConfig
  *
  * @example
  * ```ts
- * attachKubeConfig(kubeConfig, new FreshReadSession())
+ * const session = new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true })
+ * attachKubeConfig(kubeConfig, session)
  * const core = kubeConfig.makeApiClient(CoreV1Api)
  * ```
  */
@@ -53,7 +54,8 @@ export function attachKubeConfig(kubeConfig: KubeConfig, session: Requester): ()
  *
  * @example
  * ```ts
- * const core = makeApi(kubeConfig, CoreV1Api, new FreshReadSession())
+ * const session = new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true })
+ * const core = makeApi(kubeConfig, CoreV1Api, session)
  * const { items } = await core.listNamespacedPod({ namespace: 'default' })
  * ```
  */

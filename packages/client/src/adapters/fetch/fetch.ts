@@ -75,7 +75,8 @@ export const globalFetch: Fetch = (input, init) => {
  *
  * @example
  * ```ts
- * const freshFetch = wrapFetch(fetch, new FreshReadSession({ resilient: true, fallback: 'wait' }))
+ * const session = new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true })
+ * const freshFetch = wrapFetch(fetch, session)
  * await freshFetch('https://my.cluster/api/v1/pods?resourceVersion=0')
  * ```
  */

@@ -43,6 +43,7 @@ export type UndiciInterceptor = <D extends (options: never, handler: never) => b
  * function to call `compose` as in the example.
  *
  * @example
+ * const session = new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true })
  * const dispatcher = new Agent().compose(freshReadInterceptor(session))
  */
 export function freshReadInterceptor(session: Requester): UndiciInterceptor {

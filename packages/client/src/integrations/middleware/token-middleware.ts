@@ -12,7 +12,10 @@ export type { NodeResponse }
 
 /** Options of {@link freshReadToken}. */
 export interface TokenOptions {
-  /** Creates the session of a request. Default: sessions with default options and one shared retry budget. */
+  /**
+   * Creates the session of a request. Give all of them one `retryBudget`. With `orderWrites`, each session orders only
+   * its own request's writes. Default: sessions with default options and one shared retry budget.
+   */
   readonly session?: () => FreshReadSession
   /** The header that carries the token between services. Default `freshread-token`. */
   readonly header?: string
@@ -80,7 +83,10 @@ const RULES: Rules<TokenOptions> = { session: ofType('function'), header: httpNa
  *
  * @example
  * ```ts
- * const withSession = freshReadToken()
+ * const retryBudget = new RetryBudget()
+ * const withSession = freshReadToken({
+ *   session: () => new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true, retryBudget }),
+ * })
  * const handle = (request: Request) =>
  *   withSession(request, async (session) => Response.json(await cache.of(pods).list({ session })))
  * ```
