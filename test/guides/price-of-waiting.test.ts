@@ -1,6 +1,6 @@
-// Checks the advice under "The price of waiting" in docs/client/retries.md.
-import { expect, it } from 'vitest'
-import { KubeClient, type SessionOptions } from '../../packages/client/src/index.ts'
+// Checks the advice under "The price of waiting" in docs/client/retries.md, and on `waitMs` in cache.md.
+import { expect, it, onTestFinished } from 'vitest'
+import { KubeCache, KubeClient, type SessionOptions } from '../../packages/client/src/index.ts'
 import { BASE } from '../../packages/client/test/support/clusters/cluster.ts'
 import { GENERATED, startLagging } from '../../packages/client/test/support/clusters/lagging-cluster.ts'
 
@@ -52,6 +52,30 @@ it.each([
     await mapsIn(namespace).get('settings')
   }
   expect(await countScans()).toBe(scans)
+})
+
+it.each([
+  [{}, 8],
+  [{ waitMs: 30_000 }, 0],
+])('under a lag of 8 s, 20 lists from a view with %o scan etcd %i times', async (options, count) => {
+  const { server, clock, maps, timed } = await setup()
+  const cache = new KubeCache(options)
+  onTestFinished(() => cache.close())
+  const view = cache.of(maps)
+  await timed(view.list())
+  server.control.lag(8000)
+
+  const lists = []
+  for (let user = 0; user < 20; user++) {
+    await maps.create(GENERATED)
+    lists.push(view.list())
+    await clock.step(1000)
+  }
+  const { value } = await timed(Promise.all(lists))
+
+  expect(value?.at(-1)).toHaveLength(20)
+  const scans = server.journal.reads().filter(({ verb, source }) => verb === 'list' && source === 'storage')
+  expect(scans).toHaveLength(count)
 })
 
 it.each(['a delete', 'a 404', 'a plain list'])(

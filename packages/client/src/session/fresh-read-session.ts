@@ -125,7 +125,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
    * A token is not encrypted. It contains cluster URLs, resource types, versions, and hashes of the names and labels of
    * recent objects.
    *
-   * A cached read with the `as` option adds only versions, and the objects that the user may read, to the token. It adds
+   * A read from a view with `as` adds only versions, and the objects that the user may read, to the token. It adds
    * nothing about Namespaces, so a lagging replica may still include a Namespace that has left the view.
    */
   toToken(): string {

@@ -39,7 +39,7 @@ class FailedAttempt extends Error {}
 
 /**
  * Retries a read-modify-write function while it fails with a conflict. After a conflict, a session reads that object
- * consistently, because a cached read could return the same stale object forever. Without a session, `fn` must request
+ * consistently, because a pinned read could return the same stale object forever. Without a session, `fn` must request
  * a consistent read itself.
  *
  * @example

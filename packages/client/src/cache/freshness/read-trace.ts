@@ -1,7 +1,7 @@
-/** Why a cached read uses the server. `KubeCacheEvents` explains each reason. */
+/** Why a read from a view uses the server. `KubeCacheEvents` explains each reason. */
 export type FallbackReason = 'lookup' | 'timeout' | 'stalled' | 'loading' | 'disconnected' | 'refused' | 'unversioned'
 
-/** Records whether one cached read waited or went to the server, for statistics and events. */
+/** Records whether one read from a view waited or went to the server, for statistics and events. */
 export interface ReadTrace {
   recordWait(waitedMs: number): void
   recordFallback(reason: FallbackReason): void

@@ -22,7 +22,7 @@ import { VIEW_RULES, type ViewOptions } from './view-options.ts'
 /**
  * Options of a {@link KubeCache}.
  *
- * **What a read costs.** After a write, a delete or a `KubeClient` read, a cached read waits for the watch event. It
+ * **What a read costs.** After a write, a delete or a `KubeClient` read, a view waits for the watch event. A read
  * returns at once if that object is not in the view and does not match its selectors. These cases need a request:
  *
  * - After a 409, an eviction or a lost response, a read that covers the object sends one GET.
@@ -59,7 +59,8 @@ export interface KubeCacheOptions {
    * - The watch is reconnecting.
    * - An earlier change is already overdue by this long, and the watch has not advanced since.
    *
-   * If the API server's own watch cache has stalled, a list that goes to the server takes three seconds.
+   * If the API server's own watch cache has stalled, a list that goes to the server takes three seconds, and
+   * then reaches etcd. To spare etcd, set this option above the lag.
    *
    * @default 1000
    */

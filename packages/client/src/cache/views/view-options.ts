@@ -62,7 +62,7 @@ export interface ViewOptions<T> extends Omit<InformerOptions<T>, 'signal'> {
 }
 
 /**
- * Options of a cached read.
+ * Options of a read from a view.
  *
  * **Costs of `session`.** A token describes 5 to 10 recent objects. It summarizes older writes as one version for each
  * of about five namespaces, and one for the rest. A session that comes from a token therefore costs more in these
@@ -126,7 +126,7 @@ export interface CachedReadOptions extends CallLimits {
   readonly as?: KubeSender
 }
 
-/** Options of a cached list. */
+/** Options of a list from a view. */
 export interface CachedListOptions extends CachedReadOptions {
   /**
    * Narrows the view's selection in memory.
@@ -207,7 +207,7 @@ export function namespaceRequired({ resource }: ViewScope, name: string): TypeEr
   return new TypeError(`A namespace is required for ${resource.name}: call get(${describeValue(name)}, { namespace })`)
 }
 
-/** Describes the API request that is equivalent to a cached read, for an access review. */
+/** Describes the API request that is equivalent to a read from a view, for an access review. */
 export function readAttributes(
   { resource, options }: { readonly resource: { apiVersion: string; name: string }; readonly options: Selectors },
   scope: ReadScope,

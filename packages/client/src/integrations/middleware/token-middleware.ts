@@ -23,10 +23,10 @@ export interface TokenOptions {
    * The cookie that carries the token to a browser's next request. Default `freshread`.
    *
    * If two of a browser's writes overlap, the slower response overwrites the cookie of the faster one. A token may
-   * therefore lack the caller's latest write, so it is imported with `mayBeOutdated`. Cached reads wait for the token's
-   * versions, and reads without a `resourceVersion` stay consistent.
+   * therefore lack the caller's latest write, so it is imported with `mayBeOutdated`. Cached reads and views wait
+   * for the token's versions, and reads without a `resourceVersion` stay consistent.
    *
-   * To make cached reads reflect both writes, send back the token headers of both responses, joined with a comma. If a
+   * To make all reads reflect both writes, send back the token headers of both responses, joined with a comma. If a
    * request has more than eight different tokens, its reads go to the server. So do the reads of any later request that
    * sends the token from that request's response.
    */

@@ -29,7 +29,7 @@ export interface ExportedPins {
 export interface ImportOptions {
   /**
    * Set this if the token may lack its sender's latest write, for example because overlapping responses overwrite one
-   * cookie. Cached reads still wait for the token's versions. Reads without a resourceVersion stay consistent, because
+   * cookie. Cached reads and views still wait for the token's versions. Plain reads stay consistent, because
    * an outdated pin could make them miss that write.
    * @default false
    */
