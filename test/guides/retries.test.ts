@@ -1,6 +1,7 @@
 // Runs each row of the manual's tables of retries and of a pin's timing.
 import { readFileSync } from 'node:fs'
-import { expect, it } from 'vitest'
+import { describe, expect, it } from 'vitest'
+import type { SessionOptions } from '../../packages/client/src/index.ts'
 import { withDeadline } from '../../packages/client/src/lib/deadline.ts'
 import { LIST, OBJECT, setup, write } from '../../packages/client/test/support/stubs/scripted-session.ts'
 import {
@@ -50,8 +51,9 @@ const RESULTS: Record<string, Scripted[][]> = {
     [retryAfter(503, 5)],
     [{ ...retryAfter(503, 5), body: failure('error trying to reach service: apiserver is shutting down') }],
   ],
-  "Any other 4xx or 500, or the API server's 504 for a request timeout": [
-    ...[400, 403, 404, 409, 500].map((status) => [{ status }]),
+  'Any other 4xx, or 501': [400, 403, 404, 409, 501].map((status) => [{ status }]),
+  "408, any other 500, or the API server's 504 for a request timeout": [
+    ...[408, 500].map((status) => [{ status }]),
     [{ status: 500, body: failure('etcdserver: request is too large') }],
     [{ status: 504, body: failure('request did not complete within the allotted timeout') }],
   ],
@@ -67,30 +69,52 @@ const [pinnedRow, ...retryRows] = rowsOf('reference/retry-rules.md', ['Request',
 const delaysOf = (times: number[], { after = 0 }: Scripted) =>
   times.slice(1).map((time, index) => (time - times[index]! - after) / 1000)
 
-it.each([pinnedRow!])('%s: %s', async (_request, _result, reason, delays) => {
-  const respond = ({ searchParams }: URL) => (searchParams.has('resourceVersion') ? NOT_YET : configMap('a', '7'))
-  const { fetch, clock, session, times } = setup([respond])
-  const reasons = new Set<string>()
-  session.on('wait', (event) => reasons.add(`\`${event.reason}\``))
-  await fetch(LIST, write)
-  const [response] = await Promise.all([fetch(LIST), clock.step(300_000)])
-  const pinnedTimes = times().slice(1, -1)
-  expect(`${delaysOf(pinnedTimes, NOT_YET).join(', ')}, then it drops the pin`).toBe(delays)
-  expect([...reasons].join()).toBe(reason)
-  expect(response.status).toBe(200)
-})
+/** Expands a cell such as "0.5, then every 1 s for 60 s" to its delays. The last one ends at that time. */
+function expand(cell: string): string {
+  const match = /^(?:(.*), then )?every (\d+) s for (\d+) s$/i.exec(cell)
+  if (!match) return cell
+  const delays = match[1]?.split(', ').map(Number) ?? []
+  const interval = Number(match[2])
+  const remaining = delays.reduce((time, delay) => time - delay, Number(match[3]))
+  for (let left = remaining; left > 0; left -= interval) delays.push(Math.min(interval, left))
+  return delays.join(', ')
+}
 
-it.each(retryRows)('%s: %s', async (request, result, reason, delays) => {
-  for (const init of REQUESTS[request]!) {
-    for (const script of RESULTS[result]!) {
-      const { fetch, clock, session, times } = setup(script)
-      const reasons = new Set<string>()
-      session.on('wait', (event) => reasons.add(`\`${event.reason}\``))
-      await Promise.allSettled([fetch(LIST, init), clock.step(300_000)])
-      expect(delaysOf(times(), script[0]!).join(', ') || 'None').toBe(delays)
-      expect([...reasons].join()).toBe(reason)
+const RECOMMENDED: SessionOptions = { resilient: true, fallback: 'wait', orderWrites: true, warn: () => {} }
+
+describe.each([
+  ['the default session', {}],
+  ['the recommended session', RECOMMENDED],
+])('%s', (_name, options) => {
+  const expectedDelays = (byDefault: string, recommended: string) =>
+    options === RECOMMENDED && recommended !== 'Same' ? expand(recommended) : byDefault
+
+  it.each([pinnedRow!])('%s: %s', async (_request, _result, reason, byDefault, recommended) => {
+    const respond = ({ searchParams }: URL) => (searchParams.has('resourceVersion') ? NOT_YET : configMap('a', '7'))
+    const { fetch, clock, session, times } = setup([respond], options)
+    const reasons = new Set<string>()
+    session.on('wait', (event) => reasons.add(`\`${event.reason}\``))
+    await fetch(LIST, write)
+    const [response] = await Promise.all([fetch(`${LIST}?resourceVersion=0`), clock.step(300_000)])
+    const delays = delaysOf(times().slice(1, -1), NOT_YET)
+    expect(`${delays.join(', ')}, then it drops the pin`).toBe(expectedDelays(byDefault, recommended))
+    expect([...reasons].join()).toBe(reason)
+    expect(response.status).toBe(200)
+  })
+
+  it.each(retryRows)('%s: %s', async (request, result, reason, byDefault, recommended) => {
+    const delays = expectedDelays(byDefault, recommended)
+    for (const init of REQUESTS[request]!) {
+      for (const script of RESULTS[result]!) {
+        const { fetch, clock, session, times } = setup(script, options)
+        const reasons = new Set<string>()
+        session.on('wait', (event) => reasons.add(`\`${event.reason}\``))
+        await Promise.allSettled([fetch(LIST, init), clock.step(300_000)])
+        expect(delaysOf(times(), script[0]!).join(', ') || 'None').toBe(delays)
+        expect([...reasons].join()).toBe(delays === 'None' ? '' : reason)
+      }
     }
-  }
+  })
 })
 
 it('a resilient read retries a 503 with Retry-After for 90 seconds', async () => {
