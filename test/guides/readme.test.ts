@@ -45,7 +45,7 @@ test('the cost of a session on axios is as in performance.md', () => {
 })
 
 test("the operators' ratios are as in performance.md", () => {
-  const rows = rowsOf(performance, 'Children')
+  const rows = rowsOf(performance, 'Operator')
   const ratios = (column: string) =>
     rows.flatMap((row, index) => {
       if (!row['Operator']!.startsWith('FreshRead')) return []

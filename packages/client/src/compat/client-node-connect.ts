@@ -5,7 +5,8 @@ import { clientNodeProfile } from './client-node-profile.ts'
 
 /**
  * Connects with client-node's defaults: it ignores `HTTPS_PROXY` and `POD_NAMESPACE`, and uses the pod's service account
- * only if there is no kubeconfig.
+ * only if there is no kubeconfig. It also keeps client-node's User-Agent, whereas its replacement sends `freshread`,
+ * which changes the default field manager.
  *
  * @deprecated Use `connect` from `@freshread/client/node`, which follows kubectl.
  * @throws Error if there is no configuration, or it cannot be loaded or lacks the context

@@ -37,6 +37,8 @@ import type { ServerOptions } from './server-credentials.ts'
  * have the same settings, and `process.env` must not have changed. With `provideClusterInfo`, their clusters must be
  * the same too. A process remembers the 1,000 most recently used credentials.
  *
+ * A successful login uses none of the time for retries, and neither drops a pin nor suggests an outage.
+ *
  * A timeout never ends a plugin, because a person may still be typing. Once every client that awaited a plugin has
  * closed, the plugin is ended as soon as it has run for ten seconds. A client that has joined it since then starts a new
  * one. Each ended plugin doubles that time for the next, until a login succeeds. Closing a client from `with()` does not

@@ -53,7 +53,7 @@ export interface SessionEvents {
   pin: (event: { readonly server: string; readonly name: string; readonly resourceVersion: string }) => void
   /** A write was applied, or may have been. `resourceVersion` is empty if it is unknown. */
   write: (event: { readonly request: RequestInfo; readonly resourceVersion: string }) => void
-  /** The first attempt is being sent. */
+  /** The first attempt is being sent. An informer's `error` ends a request, so its next attempt is a first one. */
   try: (event: AttemptEvent) => void
   /** A later attempt is being sent. */
   retry: (event: AttemptEvent) => void

@@ -22,7 +22,10 @@ import { ManifestCollection, type ManifestObject } from './manifest-collection.t
 import type { ObjectWithStatus } from './ready-goal.ts'
 import { LIMIT_RULES, validateLimits } from './wait-for.ts'
 
-/** Options of {@link waitForManifests}. `timeoutMs` applies to the whole wait, and has no default. */
+/**
+ * Options of {@link waitForManifests}. `timeoutMs` applies to the whole wait, and has no default. After a timeout, the
+ * search for causes takes at most two seconds, and the error says how many it has left out.
+ */
 export interface WaitForManifestsOptions extends CallLimits {
   /** The namespace for objects that have none. Default: the client's namespace, or `default`. */
   readonly namespace?: string | undefined
@@ -33,6 +36,17 @@ export interface WaitForManifestsOptions extends CallLimits {
    *
    * The function is not called for a missing or terminating object, or while `status.observedGeneration` is outdated.
    * Without that field, the `observedGeneration` of the `Ready`, `Reconciling` or `Stalled` condition is used.
+   *
+   * @example
+   * ```ts
+   * await waitForManifests(kube, applied, {
+   *   isReady({ kind, status }) {
+   *     if (kind !== 'Backup') return undefined // the built-in verdict
+   *     if (status?.phase === 'Failed') throw new Error('The backup has failed')
+   *     return status?.phase === 'Completed'
+   *   },
+   * })
+   * ```
    */
   readonly isReady?: ((object: ObjectWithStatus) => boolean | undefined) | undefined
   /**
