@@ -50,7 +50,7 @@ async function read(path: string): Promise<Buffer> {
 
 function parse(path: string, bytes: Buffer): Fields {
   try {
-    return Object(parseDocuments(bytes)[0]?.value) as Fields
+    return Object(parseDocuments(bytes, 'kubeconfig')[0]?.value) as Fields
   } catch {
     // The parser's message could quote a credential.
     throw new Error(`cannot load the kubeconfig ${path}: invalid YAML; check its indentation and quotes`)

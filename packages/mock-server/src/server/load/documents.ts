@@ -29,11 +29,14 @@ const HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
 /**
  * Parses a YAML or JSON stream. If the input is bytes from a file, syntax errors do not quote the file, because it may
  * contain secrets.
+ *
+ * @param type kubectl adds a missing final newline to a manifest, but not to a kubeconfig. A block scalar includes it
  */
-export function parseDocuments(input: string | Uint8Array): Document[] {
+export function parseDocuments(input: string | Uint8Array, type: 'manifest' | 'kubeconfig'): Document[] {
   const text = typeof input === 'string' ? input : decode(input)
+  const yaml = type === 'manifest' && typeof text === 'string' && !text.endsWith('\n') ? `${text}\n` : text
   try {
-    return parseJSONStream(text) ?? [...readDocuments(text, false, { allowOverrides: true })]
+    return parseJSONStream(text) ?? [...readDocuments(yaml, false, { allowOverrides: true })]
   } catch (cause) {
     if (!(cause instanceof YAMLSyntaxError)) throw cause
     const message = typeof input === 'string' ? cause.message : withoutContents(cause.message)

@@ -83,7 +83,8 @@ async function matchGlob(node: NodeModules, pattern: string): Promise<string[]> 
 async function glob({ fs }: NodeModules, pattern: string, cwd: string): Promise<AsyncIterable<string>> {
   if (fs.glob) return fs.glob(pattern, { cwd })
   const { globIterate } = (await importUnbundled('glob')) as typeof Glob
-  return globIterate(pattern, { cwd, windowsPathsNoEscape: true })
+  // A leading `**` enters no symlink, not even `cwd` itself.
+  return globIterate(pattern, { cwd: await fs.realpath(cwd), windowsPathsNoEscape: true })
 }
 
 /** Bundlers cannot follow a name in a variable, so the package stays out of browser bundles. */

@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises'
+import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises'
 import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
@@ -120,6 +120,16 @@ describe('files', () => {
       await write('[id]/.github/ci.yaml', 'on: push')
       expect(await namesOf(new URL(`./${pattern}`, await write('[id]/a.yaml', configMap('a'))))).toEqual(names)
     })
+
+    test.each([
+      ['link/**/*.yaml', ['a', 'b']],
+      ['link/**/sub/*.yaml', ['b']],
+    ])('loads "%s" through a symlinked directory', async (pattern, names) => {
+      await write('store/chart/a.yaml', configMap('a'))
+      await write('store/chart/sub/b.yaml', configMap('b'))
+      await symlink(join(folder, 'store/chart'), join(folder, 'link'), 'junction')
+      expect(await namesOf(pathToFileURL(join(folder, pattern)))).toEqual(names)
+    })
   })
 
   test.each([
@@ -196,6 +206,26 @@ const containers = [{ name: 'c', image: 'a' }]
 const pod = (metadata: object, spec = {}) => ({ ...basePod('a', spec), metadata })
 const stored = { uid: 'u', resourceVersion: '9', creationTimestamp: '2026-01-02T03:04:05Z' }
 const widget = { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'a', ...stored }, size: 1 }
+
+describe.each<[string, (text: string) => LoadInput]>([
+  ['a string', (text) => text],
+  ['UTF-8', (text) => new Blob([text])],
+  ['UTF-16 with CRLF', (text) => new Blob([Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le')])],
+])('the last value of %s', (_, encode) => {
+  test.each([
+    ['|\n    x', 'x\n'],
+    ['>\n    x', 'x\n'],
+    ['|+\n    x', 'x\n'],
+    ['|+\n    x\n', 'x\n'],
+    ['|+\n    x\r', 'x\n'],
+    ['|-\n    x', 'x'],
+    ['x', 'x'],
+  ])('is read as by kubectl, which ends the last line: %j', async (scalar, value) => {
+    expect(await kube.load(encode(`${configMap('a')}data:\n  key: ${scalar}`))).toMatchObject([
+      { data: { key: value } },
+    ])
+  })
+})
 
 describe('dumps', () => {
   test('dump() waits for the server to start', async () => {

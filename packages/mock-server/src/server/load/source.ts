@@ -91,7 +91,7 @@ class SourceReader {
   #addText(text: string | Uint8Array, file: string | undefined): void {
     if (file !== undefined && text.length === 0) this.emptyFiles.push(file)
     try {
-      const documents = parseDocuments(text)
+      const documents = parseDocuments(text, 'manifest')
       for (const [index, { value, duplicates }] of documents.entries()) {
         this.#warnings = duplicates
         if (value !== null)
