@@ -1,4 +1,5 @@
 import type { KubeRequest } from '../../apiserver/wire/message.ts'
+import { LOST_RESPONSE } from '../../control/faults/lost-response.ts'
 import type { RequestHandler } from '../fetch.ts'
 import { webSocketSession, withProtocolToken, type WebSocketSession } from '../websocket.ts'
 
@@ -6,19 +7,9 @@ import { webSocketSession, withProtocolToken, type WebSocketSession } from '../w
 export interface Connection {
   /** Response bytes that the client has not read yet. */
   readonly unreadBytes: () => number
-  /**
-   * Whether an earlier request on this socket passed through. MSW then keeps the socket tied to the real server's
-   * connection.
-   */
-  hasPassedThrough(): boolean
-  /**
-   * Keeps the real server from closing the client's socket. A reset still reaches the client, because MSW cannot hold
-   * it back. No later request on the socket may pass through.
-   */
-  ignoreRealServer(): void
   /** Closes the client's socket with this error. */
   destroy(error: Error): void
-  /** Takes the socket away from MSW and runs a WebSocket session on it. */
+  /** Takes the socket away from MSW and runs a WebSocket session on it. Resolves when the socket has closed. */
   upgrade(headers: KubeRequest['headers'], session: WebSocketSession): Promise<void>
 }
 
@@ -44,9 +35,7 @@ export function upgrading(server: RequestHandler, connection: Connection): Reque
       const session = webSocketSession(headers, response)
       if (session === undefined) return response
       await connection.upgrade(headers, session)
-      // Return a promise that never settles, so that MSW neither responds nor sends the request to the network. MSW
-      // discards the request when the socket closes.
-      return new Promise(() => undefined)
+      return LOST_RESPONSE
     },
   }
 }

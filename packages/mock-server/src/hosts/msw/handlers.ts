@@ -141,30 +141,24 @@ function warnIfMswCannotRun(): void {
 /** Handles a request, and allows CORS from any origin, because jsdom and happy-dom enforce CORS as a browser does. */
 async function handleRequest(server: KubeServer, request: Request, url: URL, path: string): Promise<Response> {
   const connection = connections.get(request)
-  // A real server closes its idle connection after a few seconds, which would break a mocked request on the same socket.
-  // Ignore that server from now on, and make this response the socket's last. Sending `Connection: close` to the real
-  // server instead would cost every real request its connection, and MSW would rewrite the request's other headers.
-  const isShared = connection?.hasPassedThrough() === true
-  if (isShared) connection.ignoreRealServer()
-  const headersFor: typeof corsOf = isShared ? (headers) => ({ ...corsOf(headers), connection: 'close' }) : corsOf
   // Yield to the event loop, so that the client's previous connection can become reusable. Otherwise a client that
   // sends requests in a tight loop would open a new connection for each one.
   await yieldMacrotask()
   if (request.method === 'OPTIONS') {
     const headers = Object.fromEntries(request.headers)
-    if (corsOf(headers) !== undefined) return new Response(null, { status: 204, headers: { ...headersFor(headers) } })
+    if (corsOf(headers) !== undefined) return new Response(null, { status: 204, headers: { ...corsOf(headers) } })
   }
   const isUpgrade = request.headers.get('upgrade')?.toLowerCase() === 'websocket'
   const host = {
     url,
     path,
-    headersFor,
+    headersFor: corsOf,
     rawHeaders,
     Response: MswResponse,
     unreadBytes: connection?.unreadBytes,
     holdsHeaders: () => isOverSocket(request),
   }
-  const asNetworkError = (error: unknown): Response | Promise<never> => breakConnection(request, error)
+  const asNetworkError = (error: unknown): Response => breakConnection(request, error)
   if (!isUpgrade) return fetchThrough(withBufferingWarning(server, request), request, host).catch(asNetworkError)
   if (connection !== undefined) return fetchThrough(upgrading(server, connection), request, host).catch(asNetworkError)
   const message = 'kubeHandlers() serves only the global WebSocket class. For other clients use setupKubeServer().'

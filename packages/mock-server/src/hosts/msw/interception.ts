@@ -2,7 +2,7 @@ import type { AnyHandler, RequestHandler } from 'msw'
 import type * as experimental from 'msw/experimental'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import type { KubeServer } from '../../server/kube-server.ts'
-import { beforePassthrough, bypassedRequests, type RequestRouter, type Route } from './router.ts'
+import { beforePassthrough, bypassedRequests, isPending, type RequestRouter, type Route } from './router.ts'
 import { useWrapper } from './socket-guard.ts'
 import { checkUnhandledSocket, type Frame, type UnhandledPolicy } from './unhandled.ts'
 import { releaseHandlers } from './websocket-handler.ts'
@@ -54,10 +54,10 @@ interface RequestSources {
   /** Interceptors for traffic other than HTTP, such as a page's WebSockets. */
   readonly interceptors?: Interceptors
   /**
-   * Called with each WebSocket handshake before the HTTP handlers run. If it takes over the socket, its promise never
-   * settles.
+   * Called with each WebSocket handshake before the HTTP handlers run. If it takes over the socket, it resolves to
+   * true when that socket has closed.
    */
-  readonly onUpgrade?: (request: Request, handlers: readonly AnyHandler[]) => Promise<void>
+  readonly onUpgrade?: (request: Request, handlers: readonly AnyHandler[]) => Promise<boolean>
 }
 
 /** The number of event loop turns that a client needs to write a request to its socket. */
@@ -106,8 +106,12 @@ export async function interceptWith(
       matches,
       async handle(event) {
         const { request } = event
-        if (request.headers.get('upgrade')?.toLowerCase() === 'websocket')
-          await onUpgrade?.(request, network.listHandlers())
+        const isUpgrade = request.headers.get('upgrade')?.toLowerCase() === 'websocket'
+        if (isUpgrade && (await onUpgrade?.(request, network.listHandlers()))) {
+          // MSW would send a pending request to the network.
+          if (isPending(event)) event.controller.respondWith(Response.error())
+          return
+        }
         await relay.forward(event)
         const frame = unhandledFrames.get(request)
         if (frame === undefined || unhandled === undefined) return

@@ -9,7 +9,7 @@ import { rawHeaders } from './raw-headers.ts'
  * an ordinary error into a 500. `HttpResponse.error()` is only a fallback, because its error lacks a code such as
  * `ECONNRESET`, which clients need in order to retry.
  */
-export function breakConnection(request: Request, error: unknown): Response | Promise<never> {
+export function breakConnection(request: Request, error: unknown): Response {
   if (isOutageError(error)) return failWith(request, error)
   if (!isConnectionLost(error)) throw error
   if (!isOverSocket(request) || request.method === 'HEAD') return msw.HttpResponse.error()
@@ -20,15 +20,14 @@ export function breakConnection(request: Request, error: unknown): Response | Pr
   })
 }
 
-function failWith(request: Request, error: OutageError): Response | Promise<never> {
+function failWith(request: Request, error: OutageError): Response {
   const { cause } = error
   if (cause === undefined) return msw.HttpResponse.error()
   const connection = connections.get(request)
   if (connection !== undefined) {
     connection.destroy(cause)
-    // Return a promise that never settles, so that MSW neither responds nor sends the request to the network. MSW
-    // discards the request when the socket closes.
-    return new Promise(() => undefined)
+    // The socket is closed, so this response only keeps MSW from sending the request to the network.
+    return msw.HttpResponse.error()
   }
   // In the user's own MSW set-up, the socket is not accessible. Throw the socket error instead, because MSW passes an
   // error that has `code` and `errno` on to the client.

@@ -96,7 +96,7 @@ export class RequestRouter {
  */
 const PENDING = 0
 
-function isPending({ controller }: HttpRequestEvent): boolean {
+export function isPending({ controller }: HttpRequestEvent): boolean {
   return controller.readyState === PENDING
 }
 

@@ -5,6 +5,7 @@ import { text } from 'node:stream/consumers'
 import { setImmediate } from 'node:timers/promises'
 import { FakeClock } from '@freshread/core/testing'
 import axios from 'axios'
+import { http as mock, HttpResponse, passthrough, type RequestHandler } from 'msw'
 import { setupServer } from 'msw/node'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket as WsWebSocket, WebSocketServer } from 'ws'
@@ -58,13 +59,13 @@ function createServer(): { server: KubeServer; clock: FakeClock } {
   return { server, clock }
 }
 
-async function intercept(server: KubeServer): Promise<void> {
-  const kube = await setupKubeServer({ server })
+async function intercept(server: KubeServer, handlers: RequestHandler[] = []): Promise<void> {
+  const kube = await setupKubeServer({ server, handlers })
   onTestFinished(() => kube.close())
 }
 
-async function interceptInOwnServer(server: KubeServer): Promise<void> {
-  const network = setupServer(...kubeHandlers(server))
+async function interceptInOwnServer(server: KubeServer, handlers: RequestHandler[]): Promise<void> {
+  const network = setupServer(...handlers, ...kubeHandlers(server))
   network.listen({ onUnhandledFrame: 'bypass' })
   onTestFinished(() => network.close())
   onTestFinished(await blockRealClusters())
@@ -77,10 +78,10 @@ describe.each([
   ['kubeHandlers() and blockRealClusters()', interceptInOwnServer],
 ])('with %s', (_, start) => {
   describe.each(Object.entries(clients))('after a request from %s passes through', (_, createClient) => {
-    async function passThrough() {
+    async function passThrough(respond?: (hangUp: () => Promise<void>) => Response | Promise<Response>) {
       const { server, clock } = createServer()
       const real = await startRealServer()
-      await start(server)
+      await start(server, [mock.get(`${real.url}/own`, () => respond?.(real.hangUp))])
       const get = createClient()
       expect(await get(real.url)).toBe('real')
       return { server, clock, real, get }
@@ -105,6 +106,30 @@ describe.each([
       await server.load(MAP)
       await server.close()
       expect(await events).toContain('ADDED')
+    })
+
+    it.each([
+      ['a body', () => HttpResponse.json('own'), '"own"'],
+      ['a Content-Length', () => new Response('own', { headers: { 'content-length': '3' } }), 'own'],
+      ['keep-alive', () => HttpResponse.text('own', { headers: { Connection: 'keep-alive' } }), 'own'],
+      ['no body', () => new Response(null, { status: 204 }), ''],
+      ['immutable headers', () => fetch('data:,own'), 'own'],
+    ])("the test's own slow response with %s outlasts the real server's connection", async (_, respond, body) => {
+      const { real, get } = await passThrough((hangUp) => hangUp().then<Response>(respond))
+      expect(await get(`${real.url}/own`)).toBe(body)
+      expect(await get(real.url)).toBe('real')
+    })
+
+    it("the test's own handler can fail a request", async () => {
+      const { real, get } = await passThrough((hangUp) => hangUp().then(() => Response.error()))
+      await expect(get(`${real.url}/own`)).rejects.toThrow(/fetch failed|Network error/)
+      expect(await get(real.url)).toBe('real')
+    })
+
+    it('a request that passes through to a closed connection fails, instead of hanging', async () => {
+      const { real, get } = await passThrough((hangUp) => hangUp().then(passthrough))
+      await expect(get(`${real.url}/own`)).rejects.toThrow(/fetch failed|socket hang up/)
+      expect(await get(real.url)).toBe('real')
     })
 
     it('a mocked request can be aborted', async () => {

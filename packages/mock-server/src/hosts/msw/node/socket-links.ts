@@ -25,11 +25,11 @@ export function hasLink(handlers: readonly AnyHandler[], url: string): boolean {
 
 /**
  * If one of the user's WebSocket handlers matches the request, accepts the handshake and runs the handlers on the
- * socket. The returned promise then never settles. For any other request, it resolves at once.
+ * socket. It then resolves to true when the socket has closed. For any other request, it resolves to false at once.
  */
-export async function serveLinks(request: Request, handlers: readonly AnyHandler[]): Promise<void> {
+export async function serveLinks(request: Request, handlers: readonly AnyHandler[]): Promise<boolean> {
   const connection = connections.get(request)
-  if (connection === undefined || !hasLink(handlers, request.url)) return
+  if (connection === undefined || !hasLink(handlers, request.url)) return false
   const headers = Object.fromEntries(request.headers)
   const protocols = [...offeredProtocols(headers)]
   const socket = new LinkedSocket(request.url.replace(/^http/, 'ws'), protocols[0])
@@ -48,9 +48,7 @@ export async function serveLinks(request: Request, handlers: readonly AnyHandler
     })
   }
   await connection.upgrade(headers, socket)
-  // Return a promise that never settles, so that MSW neither responds nor sends the request to the network. MSW
-  // discards the request when the socket closes.
-  return new Promise(() => undefined)
+  return true
 }
 
 function webSocketHandlers(handlers: readonly AnyHandler[]): WebSocketHandler[] {

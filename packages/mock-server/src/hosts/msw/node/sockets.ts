@@ -6,6 +6,7 @@ import type { Connection } from '../connection.ts'
 import type { HttpClients, SocketAddress } from './http-clients.ts'
 import { onConnectionFirst, type ConnectionEvent } from './interceptors-internals.ts'
 import { resourcesOf } from './node-internals.ts'
+import { ignoreRealServer } from './shared-connection.ts'
 
 interface SocketConnection extends Connection {
   /**
@@ -75,9 +76,8 @@ function track({ socket, controller }: ConnectionEvent, socketPath: () => Socket
     onRequest(request) {
       hasPassedThrough ||= latest?.readyState === RequestController.PASSTHROUGH
       latest = request
+      if (hasPassedThrough) ignoreRealServer(controller, request)
     },
-    hasPassedThrough: () => hasPassedThrough,
-    ignoreRealServer: () => controller.corkReads(),
     address: () => ({ ...controller.connectionOptions, path: socketPath() }),
     unreadBytes: () => socket.readableLength,
     destroy: (error) => void socket.destroy(error),
@@ -85,7 +85,9 @@ function track({ socket, controller }: ConnectionEvent, socketPath: () => Socket
       const { upgradeSocket } = await import('../../node/websocket-upgrade.ts')
       if (socket.destroyed) return session.onClose()
       controller.claim()
+      const closed = new Promise((resolve) => socket.once('close', resolve))
       upgradeSocket({ method: 'GET', headers }, serverEnd(socket), Buffer.alloc(0), session)
+      await closed
     },
   }
   socket.prependListener('data', () => {
