@@ -1,5 +1,5 @@
 import { pause, setBackgroundTimer, systemClock, type Clock, type TimerHandle } from '../clock.ts'
-import { KVError, type KV, type KVWatch } from './kv.ts'
+import { KVError, type KV } from './kv.ts'
 import { StoredValue } from './value.ts'
 
 /** The key that servers sharing a KV use to decide which of them runs each compaction. */
@@ -46,7 +46,7 @@ export class Compactor {
   readonly #onError: (error: unknown) => void
   readonly #stopped = new AbortController()
   #timer: TimerHandle | undefined
-  #watch: KVWatch | undefined
+  #endWatch: (() => void) | undefined
   /**
    * The compaction key's `version` (its write count) when this compactor last saw it. If the key now has a different
    * version, another compactor has run since.
@@ -90,7 +90,7 @@ export class Compactor {
   close(): void {
     this.#stopped.abort()
     if (this.#timer !== undefined) this.#clock.clearTimeout(this.#timer)
-    this.#watch?.cancel()
+    this.#endWatch?.()
   }
 
   #arm(): void {
@@ -164,7 +164,7 @@ export class Compactor {
   #watchFrom(startRevision: number): Promise<void> {
     return new Promise((resolve) => {
       if (this.#stopped.signal.aborted) return resolve()
-      this.#watch = this.#kv.watch({
+      const watch = this.#kv.watch({
         key: compactRevisionKey,
         startRevision,
         onResponse: (response) => {
@@ -173,6 +173,10 @@ export class Compactor {
           for (const { kv } of response.events) this.#updateCompactRevision(Number(kv.value.text))
         },
       })
+      this.#endWatch = () => {
+        watch.cancel()
+        resolve()
+      }
     })
   }
 }

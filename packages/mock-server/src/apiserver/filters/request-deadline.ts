@@ -16,8 +16,8 @@ const WRITES: ReadonlySet<string> = new Set(['create', 'update', 'patch', 'delet
  */
 export class RequestDeadline {
   readonly #clock: Clock
-  #timer: TimerHandle
-  readonly #late: Promise<KubeResponse>
+  readonly #timer: TimerHandle
+  readonly #response = Promise.withResolvers<KubeResponse>()
   readonly #abort = new AbortController()
 
   /**
@@ -32,16 +32,14 @@ export class RequestDeadline {
     const ms = timeoutOf(call)
     this.#clock = clock
     const isWrite = WRITES.has(info.verb) && WRITE_TIMEOUT_MS < ms
-    this.#late = new Promise((resolve) => {
-      this.#timer = clock.setTimeout(
-        () => {
-          if (!isWrite) refusedByTimeoutFilter.add(request.signal)
-          resolve(isWrite ? respondError(context, writeTimeout()) : respondTimeout(context))
-          this.#abort.abort(new Error('context deadline exceeded'))
-        },
-        isWrite ? WRITE_TIMEOUT_MS : ms,
-      )
-    })
+    this.#timer = clock.setTimeout(
+      () => {
+        if (!isWrite) refusedByTimeoutFilter.add(request.signal)
+        this.#response.resolve(isWrite ? respondError(context, writeTimeout()) : respondTimeout(context))
+        this.#abort.abort(new Error('context deadline exceeded'))
+      },
+      isWrite ? WRITE_TIMEOUT_MS : ms,
+    )
     if (signal.aborted) this.#abort.abort(signal.reason)
     signal.addEventListener('abort', () => this.#abort.abort(signal.reason), { signal: this.#abort.signal })
   }
@@ -51,9 +49,10 @@ export class RequestDeadline {
   }
 
   /** Returns the result of `work`, or the 504 response if the deadline expires first. */
-  async enforce<T>(work: Promise<T>): Promise<T | KubeResponse> {
+  async enforce(work: Promise<KubeResponse>): Promise<KubeResponse> {
+    work.then(this.#response.resolve, this.#response.reject)
     try {
-      return await Promise.race([this.#late, work])
+      return await this.#response.promise
     } finally {
       this.#clock.clearTimeout(this.#timer)
     }

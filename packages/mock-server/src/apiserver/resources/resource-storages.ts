@@ -85,6 +85,8 @@ export class ResourceStorages {
       entry = this.#create(resource, beginning, () => fail())
       this.#storages.set(resource.storageKey, entry)
       const started = Promise.race([entry.ready(), failed]).finally(() => {
+        // Leak detectors report a promise that never settles.
+        fail()
         if (this.#starting.get(resource.storageKey) === started) this.#starting.delete(resource.storageKey)
       })
       // Avoid an unhandled rejection if the storage is closed before it is ready.

@@ -40,15 +40,16 @@ export async function callWebhook(
   const ended = new AbortController()
   const deadlineExceeded = new Error('context deadline exceeded')
   let stop: () => void = () => undefined
-  const timeout = new Promise<never>((_resolve, reject) => {
+  const response = new Promise((resolve, reject) => {
     const expire = (): void => {
       ended.abort(deadlineExceeded)
       reject(deadlineExceeded)
     }
     stop = startTimer(clock, expire, seconds * 1000)
+    send(target, address, { client, review }, { clock, signal: ended.signal }).then(resolve, reject)
   })
   try {
-    return await Promise.race([send(target, address, { client, review }, { clock, signal: ended.signal }), timeout])
+    return await response
   } catch (error) {
     if (error instanceof WebhookFailure) throw error
     // Build the URL for the error message by hand. Go prints a Service's port even if it is 443, which `URL` omits.

@@ -15,10 +15,13 @@ export async function sh(process: Process, args: readonly string[]): Promise<num
   // SIGTERM, because a trap may keep the shell running.
   const children = new AbortController()
   const shell = createShell({ ...process, signal: children.signal }, process.signal, executeList)
-  const terminated = Promise.withResolvers<number>()
-  const unsubscribe = onAbort(process.signal, () => void handleSigterm(shell).catch(terminated.reject))
+  const ended = Promise.withResolvers<number>()
+  const unsubscribe = onAbort(process.signal, () => void handleSigterm(shell).catch(ended.reject))
   try {
-    const running = runUntilExit(shell, () => Promise.race([runScript(shell, args), terminated.promise]))
+    const running = runUntilExit(shell, () => {
+      runScript(shell, args).then(ended.resolve, ended.reject)
+      return ended.promise
+    })
     return await raceAbort(running, process.killed, EXIT_TERMINATED)
   } finally {
     unsubscribe()
