@@ -126,9 +126,11 @@ describe('a slow login', () => {
   })
 
   it('leaves the caller a 429 whose Retry-After no longer fits the timeout', async () => {
+    const kube = clientWith()
+    skipDelays(kube)
     logins.push(taking(2500))
     server.replies.push(reply(429, {}, { 'retry-after': '2' }))
-    await expect(settle(clock, poll(clientWith(), { timeoutMs: 4000 }), 5)).rejects.toMatchObject({ code: 429 })
+    await expect(poll(kube, { timeoutMs: 4000 })).rejects.toMatchObject({ code: 429 })
   })
 
   it('is not repeated for the read that replaces a slow pin', async () => {
@@ -185,7 +187,8 @@ describe('a call that ends during its login', () => {
   it('does not suggest an outage', async () => {
     const kube = clientWith({ resilient: true })
     await timeOut(() => write(kube, { timeoutMs: 5000 }))
-    await settle(clock, write(kube), 1)
+    skipDelays(kube)
+    await write(kube)
     expect(events).not.toContain('wait')
   })
 
@@ -201,7 +204,8 @@ describe('a call that ends during its login', () => {
     const restarted = hangNextLogin()
     await clock.step(400)
     await Promise.all([first, restarted])
-    await settle(clock, write(kube), 1)
+    skipDelays(kube)
+    await write(kube)
     await clock.step(100)
     await second
     expect(events).not.toContain('wait')

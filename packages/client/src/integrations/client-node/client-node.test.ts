@@ -20,7 +20,6 @@ let cluster: Cluster
 let front: Awaited<ReturnType<typeof listen>>
 let kubeConfig: KubeConfig
 let session: FreshReadSession
-const run = <T>(promise: Promise<T>): Promise<T> => settle(cluster.clock, promise, 2)
 
 function configFor(server: string): KubeConfig {
   const config = new KubeConfig()
@@ -39,7 +38,8 @@ beforeEach(async () => {
   headers = []
   front = await listen((request) => {
     headers.push(request.headers)
-    return cluster.fetch(request)
+    // Advance the clock only while the server has the request, so that a slow socket takes no fake time.
+    return settle(cluster.clock, cluster.fetch(request))
   })
   kubeConfig = configFor(front.url)
   session = new FreshReadSession({ clock: cluster.clock, random: () => 0 })
@@ -53,17 +53,17 @@ describe('makeApi', () => {
   it('makes any generated API read what it wrote', async () => {
     cluster.kube.control.lag(500)
     const core = makeApi(kubeConfig, CoreV1Api, session)
-    await run(core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'a' } } }))
-    const { items } = await run(core.listNamespacedConfigMap({ namespace, resourceVersion: '0' }))
+    await core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'a' } } })
+    const { items } = await core.listNamespacedConfigMap({ namespace, resourceVersion: '0' })
     expect(items.map(({ metadata }) => metadata?.name)).toContain('a')
-    expect((await run(core.readNamespacedConfigMap({ namespace, name: 'a' }))).metadata?.name).toBe('a')
+    expect((await core.readNamespacedConfigMap({ namespace, name: 'a' })).metadata?.name).toBe('a')
     expect(cluster.sent.at(-1)).toMatch(/configmaps\/a\?resourceVersion=\d+$/)
     const apps = makeApi(kubeConfig, AppsV1Api, session)
-    expect((await run(apps.listNamespacedDeployment({ namespace }))).items).toEqual([])
+    expect((await apps.listNamespacedDeployment({ namespace })).items).toEqual([])
   })
 
   it('keeps the credentials and the user agent', async () => {
-    await run(makeApi(kubeConfig, CoreV1Api, session).listNamespacedConfigMap({ namespace }))
+    await makeApi(kubeConfig, CoreV1Api, session).listNamespacedConfigMap({ namespace })
     expect(headers.at(-1)!.get('authorization')).toBe('Bearer secret')
     expect(headers.at(-1)!.get('user-agent')).toContain('kubernetes')
   })
@@ -71,15 +71,14 @@ describe('makeApi', () => {
   it('throws client-node’s ApiException, with the history of tries', async () => {
     cluster.kube.control.freeze()
     const strict = new FreshReadSession({ clock: cluster.clock, random: () => 0, fallback: 'error' })
+    strict.on('wait', ({ delayMs }) => void cluster.clock.step(delayMs))
     const core = makeApi(kubeConfig, CoreV1Api, strict)
-    await run(core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'a' } } }))
-    const error: unknown = await run(
-      core.readNamespacedConfigMap({ namespace, name: 'a' }).catch((error: unknown) => error),
-    )
+    await core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'a' } } })
+    const error: unknown = await core.readNamespacedConfigMap({ namespace, name: 'a' }).catch((error: unknown) => error)
     expect(error).toBeInstanceOf(ApiException)
     expect(error).toMatchObject({ code: 504 })
     expect(triesOf(error)).toHaveLength(2)
-    await expect(run(core.readNamespacedConfigMap({ namespace, name: 'nope' }))).rejects.toMatchObject({
+    await expect(core.readNamespacedConfigMap({ namespace, name: 'nope' })).rejects.toMatchObject({
       code: expect.any(Number) as number,
     })
   })
@@ -87,24 +86,19 @@ describe('makeApi', () => {
   it('works with retryOnConflict', async () => {
     const core = makeApi(kubeConfig, CoreV1Api, session)
     const other = makeApi(kubeConfig, CoreV1Api, new FreshReadSession({ clock: cluster.clock }))
-    await run(core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'a' }, data: { n: '0' } } }))
+    await core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'a' }, data: { n: '0' } } })
     cluster.kube.control.freeze()
-    const mine = await run(core.readNamespacedConfigMap({ namespace, name: 'a' }))
-    await run(other.replaceNamespacedConfigMap({ namespace, name: 'a', body: { ...mine, data: { n: '10' } } }))
+    const mine = await core.readNamespacedConfigMap({ namespace, name: 'a' })
+    await other.replaceNamespacedConfigMap({ namespace, name: 'a', body: { ...mine, data: { n: '10' } } })
     let read = mine
-    const result = await run(
-      retryOnConflict(
-        async (attempt) => {
-          if (attempt > 1) read = await core.readNamespacedConfigMap({ namespace, name: 'a' })
-          return core.replaceNamespacedConfigMap({
-            namespace,
-            name: 'a',
-            body: { ...read, data: { n: `${read.data!['n']}+1` } },
-          })
-        },
-        { clock: cluster.clock },
-      ),
-    )
+    const result = await retryOnConflict(async (attempt) => {
+      if (attempt > 1) read = await core.readNamespacedConfigMap({ namespace, name: 'a' })
+      return core.replaceNamespacedConfigMap({
+        namespace,
+        name: 'a',
+        body: { ...read, data: { n: `${read.data!['n']}+1` } },
+      })
+    })
     expect(result.data).toEqual({ n: '10+1' })
   })
 
@@ -121,9 +115,10 @@ describe('freshReadHttpLibrary', () => {
       httpApi: freshReadHttpLibrary(session),
     })
     const core = new CoreV1Api(configuration)
-    const [a, b] = await run(
-      Promise.all([core.listNamespacedConfigMap({ namespace }), core.listNamespacedConfigMap({ namespace })]),
-    )
+    const [a, b] = await Promise.all([
+      core.listNamespacedConfigMap({ namespace }),
+      core.listNamespacedConfigMap({ namespace }),
+    ])
     expect(a).toEqual(b)
     expect(session.stats()).toMatchObject({ sent: 1, shared: 1 })
   })
@@ -133,25 +128,20 @@ describe('makeKubeClient', () => {
   it('makes a KubeClient for the current context', async () => {
     cluster.kube.control.lag(500)
     const maps = makeKubeClient(kubeConfig, { session }).resource<ConfigMap>('v1', 'configmaps', { namespace })
-    await run(maps.create({ metadata: { name: 'a' } }))
-    expect((await run(maps.get('a', { resourceVersion: '0' }))).metadata.name).toBe('a')
+    await maps.create({ metadata: { name: 'a' } })
+    expect((await maps.get('a', { resourceVersion: '0' })).metadata.name).toBe('a')
     expect(headers.at(-1)!.get('authorization')).toBe('Bearer secret')
   })
 
   it('watches, and lets go of the connection', async () => {
     const maps = makeKubeClient(kubeConfig, { session }).resource<ConfigMap>('v1', 'configmaps', { namespace })
-    await run(maps.create({ metadata: { name: 'a' } }))
+    await maps.create({ metadata: { name: 'a' } })
     const seen: string[] = []
-    const watching = (async () => {
-      for await (const event of maps.watch({ resourceVersion: '0' })) {
-        seen.push(event.type)
-        if (event.type === 'ADDED' && (event.object as ConfigMap).metadata.name === 'a') break
-      }
-    })()
-    await run(watching)
+    for await (const event of maps.watch({ resourceVersion: '0' })) {
+      seen.push(event.type)
+      if (event.type === 'ADDED' && (event.object as ConfigMap).metadata.name === 'a') break
+    }
     expect(seen).toContain('ADDED')
-    for (let i = 0; i < 50 && (await run(cluster.kube.control.state())).watches; i++)
-      await new Promise((resolve) => setTimeout(resolve, 2))
-    expect((await run(cluster.kube.control.state())).watches).toBe(0)
+    await expect.poll(() => cluster.kube.control.state()).toMatchObject({ watches: 0 })
   })
 })

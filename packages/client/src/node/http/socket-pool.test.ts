@@ -295,7 +295,7 @@ it.each([
     ),
   )
   for (let hang = 0; hang < hangs; hang++) {
-    await deliver()
+    await expect.poll(() => connections).toBe(hang + 1)
     await clock.step(10_000)
   }
   expect(await Promise.all(results)).toEqual(expected)
