@@ -3,7 +3,10 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { followGuide } from './follow-guide.ts'
-import { updateIncludes } from './includes.ts'
+import { updateIncludes, withoutIncludes } from './includes.ts'
+
+const MARKER = /<!--\s*(include|excerpt)\b/
+const COPIED_EXAMPLE = /^tar .*\/(examples\/[\w-]+)/m
 
 const root = join(import.meta.dirname, '..')
 const generated = ['**/{node_modules,dist,test-results}', '**/{package-lock.json,crds.ts}']
@@ -14,30 +17,36 @@ function filesOf(directory: string): Record<string, string> {
   return Object.fromEntries(files.map((file) => [file, readFileSync(join(directory, file), 'utf8')]))
 }
 
-describe.each([
-  ['service.md', 'examples/service'],
-  ['live-page.md', 'examples/react-query'],
-  ['next.md', 'examples/next-console'],
-  ['operator.md', 'examples/controller'],
-  ['cronjob.md', 'examples/cronjob'],
-  ['replace-mocks.md', 'examples/replace-mocks'],
-])('%s', (guide, example) => {
+const guides = globSync('*.md', { cwd: join(root, 'docs/guides') }).map((name) => ({
+  name,
+  markdown: readFileSync(join(root, 'docs/guides', name), 'utf8'),
+}))
+const withCode = guides.filter(({ markdown }) => MARKER.test(markdown))
+const withProject = guides.flatMap(({ name, markdown }) => {
+  const example = COPIED_EXAMPLE.exec(markdown)?.[1]
+  return example === undefined ? [] : [{ name, example }]
+})
+
+test('finds guides that include code, and guides that copy an example', () => {
+  expect(withCode).not.toEqual([])
+  expect(withProject).not.toEqual([])
+})
+
+describe.each(withCode)('$name', ({ markdown }) => {
   test('shows the current code of its example (update it with `pnpm generate guides`)', () => {
-    const markdown = readFileSync(join(root, 'docs/guides', guide), 'utf8')
     expect(markdown).toBe(updateIncludes(markdown, root))
   })
 
-  test('copies or shows every file of its example', () => {
-    const directory = mkdtempSync(join(tmpdir(), 'freshread-guide-'))
-    onTestFinished(() => rmSync(directory, { recursive: true }))
-    followGuide(guide, directory)
-    expect(filesOf(directory)).toEqual(filesOf(join(root, example)))
+  test('has no malformed marker, whose code would never be updated', () => {
+    expect(withoutIncludes(markdown)).not.toMatch(MARKER)
   })
 })
 
-test('upgrades.md shows the current code of its example', () => {
-  const markdown = readFileSync(join(root, 'docs/guides/upgrades.md'), 'utf8')
-  expect(markdown).toBe(updateIncludes(markdown, root))
+test.each(withProject)('$name copies or shows every file of $example', ({ name, example }) => {
+  const directory = mkdtempSync(join(tmpdir(), 'freshread-guide-'))
+  onTestFinished(() => rmSync(directory, { recursive: true }))
+  followGuide(name, directory)
+  expect(filesOf(directory)).toEqual(filesOf(join(root, example)))
 })
 
 test('an excerpt that matches no statement is an error', () => {
