@@ -49,6 +49,7 @@ function isRunning(pid: number): boolean {
 type UserOf = (script: string) => object
 const direct = (script: string) => ({ command: process.execPath, args: ['-e', script] })
 const execUser: UserOf = (script) => ({ exec: direct(script) })
+const cloudUser: UserOf = (script) => ({ 'auth-provider': { name: 'gcp', config: { 'cmd-path': nodeScript(script) } } })
 
 /** A plugin that waits for `finish()`, or for the end of the test. Its token is the number of its run. */
 function waitingPlugin(userOf: UserOf = execUser) {
@@ -86,6 +87,13 @@ function waitingPlugin(userOf: UserOf = execUser) {
 describe('a plugin whose clients have closed', () => {
   it.each<[string, UserOf]>([
     ['alone', execUser],
+    // Without `exec`, a shell such as dash stays the plugin's parent, and only that shell is ended.
+    [
+      'as a "cmd-path"',
+      (script) => ({
+        'auth-provider': { name: 'gcp', config: { 'cmd-path': 'exec', 'cmd-args': `"${nodeScript(script)}"` } },
+      }),
+    ],
     ['beside a password', (script) => ({ ...execUser(script), username: 'me' })],
     ['behind an empty token file', (script) => ({ ...execUser(script), tokenFile: temporaryFile('token', '') })],
   ])('is ended after ten seconds, without a warning (%s)', async (_, userOf) => {
@@ -120,7 +128,7 @@ describe('a plugin whose clients have closed', () => {
 
   it.each<[string, UserOf]>([
     ['a plugin', execUser],
-    ['a "cmd-path"', (script) => ({ 'auth-provider': { name: 'gcp', config: { 'cmd-path': nodeScript(script) } } })],
+    ['a "cmd-path"', cloudUser],
     [
       'a wrapper whose child keeps its output open',
       (script) =>
