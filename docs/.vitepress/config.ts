@@ -154,6 +154,7 @@ const manualSidebar = [
     items: [
       { text: 'Our own HTTP client', link: '/decisions/http-client' },
       { text: 'The inspector', link: '/decisions/inspector' },
+      { text: 'Private members of MSW', link: '/decisions/msw-internals' },
       { text: 'The default for plain reads', link: '/decisions/plain-reads' },
       { text: 'One function drops a pin', link: '/decisions/pin-state-machine' },
       { text: 'Retrying a consistent read', link: '/decisions/consistent-retry' },
