@@ -38,8 +38,10 @@ export class Reconciles {
     if (own) recordDeadline(own.signal, this.#clock, timeoutMs, context.signal)
     let hasTimedOut = false
     let cancelTimer!: () => void
+    let settleTimeout!: (value?: undefined) => void
     // Stop waiting for the reconcile only on a timeout. After any other abort, wait for it to finish.
-    const timeout = new Promise<never>((_, reject) => {
+    const timeout = new Promise<undefined>((resolve, reject) => {
+      settleTimeout = resolve
       const onTimeout = (): void => {
         const error = timeoutError(timeoutMs, `the reconcile of ${key}`)
         hasTimedOut = true
@@ -62,6 +64,8 @@ export class Reconciles {
       return { ending, durationMs: durationMs(), requeueAfterMs: Infinity, error }
     } finally {
       cancelTimer()
+      // Leak detectors report a promise that never settles.
+      settleTimeout()
       unfollow()
     }
   }

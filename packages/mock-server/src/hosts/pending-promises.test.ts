@@ -9,7 +9,7 @@ import { setupKubeServer } from './msw.ts'
 
 const MAPS = 'https://cluster.test/api/v1/namespaces/default/configmaps'
 const MAP = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }
-const OWN_SOURCE = /packages.(core|mock-server).src/
+const OWN_SOURCE = /packages.(client|core|mock-server).src/
 
 /** Returns a function that lists the places where our code has since created a promise that is still pending. */
 function trackPromises(): () => string[] {

@@ -19,7 +19,7 @@ export async function cloudCredential(
     // Copy `process.env` now, because it could change before the command starts. The token's cache key includes the
     // current environment, so the command must run with the same values.
     const output = jsonOf(
-      await runPlugin(`"${command}" ${args}`, [], { shell: true, env: { ...process.env }, ...controls }),
+      await runPlugin(commandLine(command, args), [], { shell: true, env: { ...process.env }, ...controls }),
     )
     const token = select(output, config['token-key'] ?? '{.access_token}')
     if (!token) throw new Error(`the output of "cmd-path" has no value at "token-key"`)
@@ -33,6 +33,15 @@ export async function cloudCredential(
       },
     )
   }
+}
+
+/**
+ * Ending a shell does not end its child, so the program replaces the shell where possible. `exec` cannot run a builtin,
+ * and would skip any further commands in `args`.
+ */
+function commandLine(command: string, args: string): string {
+  const canExec = process.platform !== 'win32' && command.includes('/') && !/[;&|\n]/.test(args)
+  return `${canExec ? 'exec ' : ''}"${command}" ${args}`
 }
 
 /** Evaluates a path of field names and indexes, such as `{.credential.access_token}`. */

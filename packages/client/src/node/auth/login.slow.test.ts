@@ -87,13 +87,7 @@ function waitingPlugin(userOf: UserOf = execUser) {
 describe('a plugin whose clients have closed', () => {
   it.each<[string, UserOf]>([
     ['alone', execUser],
-    // Without `exec`, a shell such as dash stays the plugin's parent, and only that shell is ended.
-    [
-      'as a "cmd-path"',
-      (script) => ({
-        'auth-provider': { name: 'gcp', config: { 'cmd-path': 'exec', 'cmd-args': `"${nodeScript(script)}"` } },
-      }),
-    ],
+    ['as a "cmd-path"', cloudUser],
     ['beside a password', (script) => ({ ...execUser(script), username: 'me' })],
     ['behind an empty token file', (script) => ({ ...execUser(script), tokenFile: temporaryFile('token', '') })],
   ])('is ended after ten seconds, without a warning (%s)', async (_, userOf) => {
