@@ -41,6 +41,9 @@ export function createProject(project: string, tarballs: Versions, covered: Read
   const tests = find('packages/**/*.test.ts').filter((file) => !(file in excludedFiles))
   const publicTests = tests.filter((file) => !importsInternals(join(project, file), sources, api))
   const typedTests = publicTests.filter((file) => !untypedFiles.some((pattern) => pattern.test(file)))
+  const typeTests = find('packages/**/*.test-d.ts').filter(
+    (file) => !importsInternals(join(project, file), sources, api),
+  )
   const selected = [...new Set([...publicTests, ...skippedTests.map(([file]) => file)])]
   const include = selected.filter((file) => !covered.has(codeOf(join(project, file))))
   const testFiles: TestFiles = {
@@ -68,7 +71,7 @@ export function createProject(project: string, tarballs: Versions, covered: Read
     'tsconfig.json': JSON.stringify({
       extends: './tsconfig.base.json',
       compilerOptions: { types: ['node'] },
-      files: [...find('packages/**/*.test-d.ts'), ...typedTests],
+      files: [...typeTests, ...typedTests],
     }),
   })
   install(project, dependencies)
