@@ -27,7 +27,7 @@ import type { StatusError } from './status.ts'
 const pods = { group: '', resource: 'pods' }
 const deployments = { group: 'apps', resource: 'deployments' }
 
-/** The Status as it goes over the wire, without what all of them have. */
+/** Returns the Status as JSON, without the fields that every failure shares. */
 function wire(error: StatusError): string {
   const text = JSON.stringify(error.status)
   const start = '{"kind":"Status","apiVersion":"v1","metadata":{},"status":"Failure",'

@@ -14,7 +14,7 @@ import {
 } from './json.ts'
 
 const int64s = fc.bigInt({ min: -(2n ** 63n), max: 2n ** 63n - 1n }).map((value) => int64(value)!)
-/** Values as Go's decoder makes them, with names that mean something to JavaScript. */
+/** Arbitrary values that Go's decoder can produce, including keys that JavaScript treats specially. */
 const values = fc.letrec((tie) => ({
   value: fc.oneof(
     { maxDepth: 4 },

@@ -27,7 +27,10 @@ const watch = (rv: string, options = {}) => at.delegator.watch('/configmaps/t1',
 const list = (rv = '', match = '', selector = {}) =>
   at.delegator.getList('/configmaps/t1', listOptions(rv, match, selector))
 
-/** Objects a (2), b (3), c (4), another namespace's d (5) and another resource's write (6), which the cache has heard of. */
+/**
+ * Creates a, b and c at versions 2 to 4, and d in another namespace at 5. Then writes to another resource at 6, and
+ * requests a progress notification for the cache.
+ */
 async function populated(options: Parameters<typeof setup>[0] = {}): Promise<void> {
   at = await setup(options)
   for (const name of ['a', 'b', 'c']) await at.create(name)

@@ -251,7 +251,7 @@ describe('Dispatcher', () => {
 })
 
 describe('Dispatcher, blocked by a watcher', () => {
-  /** A dispatcher with a full budget, whose only watcher has room once `room.isFree`. */
+  /** Creates a dispatcher with a full time budget. Its only watcher blocks until `makeRoom` is called. */
   async function blocked() {
     const clock = new FakeClock()
     const room = { isFree: false }

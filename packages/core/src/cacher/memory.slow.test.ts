@@ -19,7 +19,7 @@ async function heapUsed(): Promise<number> {
   return process.memoryUsage().heapUsed
 }
 
-/** A cache that is told what happens, with nothing behind it that would keep anything. */
+/** Creates a cache on a stub storage that retains no objects. The test supplies the watch events. */
 async function newCache(capacity: number) {
   const clock = new FakeClock()
   const source = new StoreWatch<WatchEvent, never>(
@@ -48,7 +48,7 @@ async function newCache(capacity: number) {
   return {
     cacher,
     clock,
-    /** Changes one of a hundred objects; answers its new state. */
+    /** Changes one of 100 objects, and returns its new state. */
     change: (): StoredObject => {
       rv++
       const object = stored(`o${rv % 100}`, rv, { data: 'x'.repeat(100) })

@@ -6,7 +6,7 @@ import { element } from '../../test/cacher-setup.ts'
 const keys = (snapshot: Snapshot | undefined): string[] | undefined =>
   snapshot?.toArray().map(({ key }) => key.slice(key.lastIndexOf('/') + 1))
 
-/** Adds an element that is the only one. */
+/** Adds a snapshot that contains a single element. */
 function addState(snapshots: Snapshots, resourceVersion: number, name: string): void {
   const only = element(name, resourceVersion)
   snapshots.add(resourceVersion, only, () => OrderedMap.from([only]))

@@ -7,7 +7,7 @@ import { brief, keyOf, listOptions, names, setup, watchOptions, type Setup } fro
 let at: Setup
 afterEach(() => at.close())
 
-/** Follows a promise without waiting for it. */
+/** Returns an object that receives the promise's value or error, and the elapsed time, when the promise settles. */
 function follow<R>(promise: Promise<R>): { value?: R; error?: StatusError; at?: number } {
   const result: { value?: R; error?: StatusError; at?: number } = {}
   const start = at.clock.now()

@@ -22,7 +22,7 @@ function setUp() {
     watchers.add(watcher, { scope: { namespace, name }, triggerValue, selection: '' })
     return watcher
   })
-  /** The members of each group that an event is offered to. */
+  /** Returns the watcher ids of each group that is a candidate for an event. */
   const concerned = (fields: Record<string, string>, node: string) => {
     const event = new WatchCacheEvent('ADDED', { ...element('a', 2, { labels: { node } }), fields }, undefined, 2, 0, 0)
     return [...watchers.concerned(event)].map((group) =>

@@ -23,7 +23,7 @@ const list = (rv = '', match = '', selector = {}) =>
 
 const skipFallback = { ConsistentListFromCacheSkipTimeoutFallback: true }
 
-/** Counts the lists and version reads that the storage under a cache is asked for. */
+/** Sets up a cache, and records the list and get calls that reach its KV. */
 async function counted(options: Parameters<typeof setup>[0] = {}): Promise<{ calls: string[] }> {
   at = await setup(options)
   const calls: string[] = []

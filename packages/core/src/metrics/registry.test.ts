@@ -6,7 +6,10 @@ import { MetricsRegistry } from './registry.ts'
 import { observeObjects, storageObserver } from '../storage/metrics.ts'
 import { formatFloat } from './text.ts'
 
-/** Every sample on its own: the parser folds a histogram's series into one, whatever their labels. */
+/**
+ * Parses the samples by metric name. Histograms are parsed as untyped, because the parser would otherwise merge series
+ * with different labels.
+ */
 function samples(text: string): Record<string, Readonly<Record<string, string>>[]> {
   const families = parsePrometheusTextFormat(text.replaceAll(/^(# TYPE .*) histogram$/gm, '$1 untyped'))
   return Object.fromEntries(

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { compareUtf8, orderKey } from '../apimachinery/utf8-order.ts'
 import { hasPathPrefix, prefixEnd, prepareKey } from './key.ts'
 
-/** Strings that have many characters around the borders where UTF-16 and UTF-8 disagree. */
+/** Arbitrary strings with characters that sort differently in UTF-16 and UTF-8. */
 const text = fc.string({
   unit: fc.constantFrom('a', 'b', '/', '\0', '\u007f', 'é', '\ud7ff', '\ue000', '\uffff', '\u{10000}', '\u{10ffff}'),
   maxLength: 6,

@@ -16,12 +16,12 @@ async function connect(options: EtcdKVOptions): Promise<EtcdKV> {
   return kv
 }
 
-/** Creates a key, and answers its revision. */
+/** Creates a key, and returns its revision. */
 async function create(kv: KV, key: string): Promise<number> {
   return (await kv.txn({ key, expectedRevision: 0, put: StoredValue.fromObject({ metadata: {} }) })).revision
 }
 
-/** Creates keys one after the other, until it is told to stop, and notes which creations were acknowledged. */
+/** Creates keys sequentially until `stop` is called, and records the acknowledged writes. */
 function writeAll(kv: KV, prefix: string) {
   const acknowledged = new Map<string, number>()
   const errors: unknown[] = []
@@ -41,7 +41,7 @@ function writeAll(kv: KV, prefix: string) {
   return {
     acknowledged,
     errors,
-    /** Resolves when that many more were acknowledged. */
+    /** Resolves after `count` more writes are acknowledged. */
     more: async (count: number): Promise<void> => {
       const wanted = acknowledged.size + count
       while (acknowledged.size < wanted) await new Promise<void>((resolve) => (wake = resolve))

@@ -14,7 +14,7 @@ async function put(kv: KV, key: string): Promise<number> {
   return (await kv.txn({ key, expectedRevision, put: StoredValue.fromObject({ metadata: {} }) })).revision
 }
 
-/** Watches, and lets a test wait until something was told. */
+/** Starts a watch and records its responses, so that a test can wait for them. */
 function record(kv: KV, key: string, startRevision: number) {
   const responses: KVWatchResponse[] = []
   let wake: (() => void) | undefined

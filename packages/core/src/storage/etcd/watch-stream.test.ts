@@ -7,7 +7,6 @@ import type { WatchResponse } from './proto.ts'
 import { WatchPool } from './watch-pool.ts'
 import { WatchStream } from './watch-stream.ts'
 
-/** A stream that does what the test says. */
 class FakeStream extends EventEmitter {
   readonly sent: Record<string, Record<string, unknown>>[] = []
   canceled = false

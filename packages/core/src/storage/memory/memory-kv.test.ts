@@ -241,7 +241,7 @@ describe('MemoryKV', () => {
 
   describe('a large write', () => {
     const key = '/registry/e.io/bigs/default/aaaaaab'
-    /** JSON of so many bytes. */
+    /** Returns a value whose JSON has the given size. */
     const sized = (bytes: number): StoredValue => {
       const frame = JSON.stringify({ metadata: { name: '' } }).length
       return StoredValue.fromObject({ metadata: { name: 'x'.repeat(bytes - frame) } })

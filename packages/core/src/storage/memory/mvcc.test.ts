@@ -15,7 +15,7 @@ interface ModelVersion {
   version: number
 }
 
-/** What an MVCC store is: a whole map for each revision. */
+/** A reference model of an MVCC store, which keeps a full map for each revision. */
 class Model {
   revisions: Map<string, ModelVersion>[] = [new Map(), new Map()]
   log: { revision: number; key: string; put: boolean }[] = []
@@ -107,7 +107,7 @@ function check(mvcc: Mvcc, model: Model): void {
   }
 }
 
-/** Takes a step in both. Answers how the store refused to, and how it should have. */
+/** Applies a step to the store and the model. Returns the actual and the expected error code. */
 function take(step: Step, mvcc: Mvcc, model: Model): [actual: string | undefined, expected: string | undefined] {
   if (step.kind === 'commit') {
     model.commit(step.changes)
