@@ -18,7 +18,7 @@ function cluster() {
   return server
 }
 
-/** Creates a request for jane, decides on it, and returns its status, its certificate and the key. */
+/** Creates a CertificateSigningRequest for jane, and applies `decision`. Returns its status, certificate and key. */
 async function submit(server, { spec = {}, decision = 'Approved', algorithm = ECDSA, ...contents } = {}) {
   const keys = await crypto.subtle.generateKey(algorithm, true, ['sign', 'verify'])
   const pkcs10 = await x509.Pkcs10CertificateRequestGenerator.create({

@@ -1,7 +1,7 @@
 import { Socket } from 'node:net'
 import { vi } from 'vitest'
 
-/** How often a server on this port has written since: each is a system call. Until `vi.restoreAllMocks()`. */
+/** Counts the socket writes of the server on `port`, until `vi.restoreAllMocks()`. Each write is a system call. */
 export function countWrites(port: number): () => number {
   let count = 0
   for (const name of ['_write', '_writev']) {

@@ -232,7 +232,7 @@ const json = fc.oneof(
   },
 )
 
-/** Texts that are no Latin-1, no Unicode, or end a line, a quote or a number's range. */
+/** Edge-case strings: non-Latin-1 or invalid Unicode, control characters, quotes, extreme numbers and long values. */
 const hostileTexts = [
   '\u0100',
   '\ud800',
@@ -246,7 +246,7 @@ const hostileTexts = [
   'a'.repeat(100_000),
   'a.'.repeat(50_000),
 ]
-/** Numbers that JavaScript would bend, and keys that it has of its own or puts in another order. */
+/** Numbers that JavaScript does not round-trip, and keys that it treats specially or reorders. */
 const hostileNumbers = [
   '9007199254740993',
   '-9223372036854775808',
@@ -260,7 +260,7 @@ const hostileNumbers = [
 const hostileKeys = ['__proto__', 'constructor', 'toString', 'hasOwnProperty', '10', '9', 'then', 'toJSON']
 
 const RAW = '\u0001'
-/** Of JSON in which a text is marked: that text as it is, where JSON.stringify could not write it. */
+/** Unquotes the strings that start with `RAW`, to produce number literals that `JSON.stringify` cannot write. */
 const unmark = (text: string): string => text.replaceAll(/"\\u0001([^"]*)"/g, '$1')
 
 const hostile = fc.oneof(
@@ -385,7 +385,7 @@ const request = fc.record({
   body: fc.option(body, { nil: undefined }),
 })
 
-/** 5xx that a real API server gives for such requests too. */
+/** Messages of the 5xx errors that a real API server also returns for such requests. */
 const expected500 = [
   /^resourceVersion: Invalid value/,
   /strconv\.Parse/,
@@ -430,18 +430,17 @@ const STATUSES = new Set([
   200, 201, 202, 204, 301, 304, 400, 403, 404, 405, 406, 409, 410, 413, 415, 422, 429, 500, 503, 504,
 ])
 
-/** Whether anything was written since, but for the note that the storage's own compaction takes every five minutes. */
+/** Whether storage has changed since revision `before`, ignoring the compactor's periodic write to its own key. */
 async function hasChanged(before: number): Promise<boolean> {
   if (kv.revision === before) return false
   const note = (await kv.get('compact_rev_key')).kv
   return kv.revision - before > (note !== undefined && note.modRevision > before ? 1 : 0)
 }
 
-/** Refusals of the form that an answer was asked for in. */
+/** Errors about the requested response format. They occur after the write has been stored. */
 const SHOWN_AFTERWARDS =
   /Unable to convert to Table as requested: includeObject|you requested PartialObjectMetadata(List)?, but the requested object is/
 
-/** What is wrong with an answer. */
 function problemsOf(
   given: { readonly method: string; readonly query: string },
   { status }: KubeResponse,
@@ -474,7 +473,7 @@ beforeAll(async () => {
 
 afterAll(() => server.close())
 
-/** The least heap in use in each tenth of the time, in MB: what is still needed when garbage has just been collected. */
+/** Records the minimum heap usage in each tenth of the run, in MB, which approximates the retained memory. */
 class HeapWatch {
   readonly #began = Date.now()
   readonly tenths: number[] = []

@@ -10,7 +10,7 @@ export const POD = '/api/v1/namespaces/default/pods/a'
 
 interface TestSocket {
   socket: WebSocket
-  /** One character per byte. */
+  /** The received messages, decoded as Latin-1 so that each character is one byte. */
   messages: string[]
   closed: Promise<number>
   send: (channel: number, text: string) => void

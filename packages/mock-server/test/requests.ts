@@ -17,10 +17,10 @@ export function send(
   })
 }
 
-/** The object that a request is answered with, be it a Status, and the HTTP status as `code`. */
+/** A response body, which is an object or a Status, with the HTTP status as `code`. */
 export type Answer = Status & KubeObject & { readonly code: number }
 
-/** Sends a request, and reads its answer. */
+/** Sends a request, and parses its JSON response. */
 export async function ask(...request: Parameters<typeof send>): Promise<Answer> {
   const response = await send(...request)
   return { ...((await response.json()) as Answer), code: response.status }

@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest'
 import { createKubeServer } from '../src/index.ts'
 
-/** `METHOD path`, a body, headers. `{ns}` stands for a namespace of the rule's own, wherever it is. */
+/** `METHOD path`, a body and headers. Every `{ns}` is replaced with the test's own namespace. */
 export type Request = readonly [line: string, body?: unknown, headers?: Readonly<Record<string, string>>]
 
-/** One rule of the API, as its users meet it. */
+/** A test case for one API rule: setup requests, the request under test and its expected response. */
 export interface Rule {
   readonly rule: string
   readonly given?: readonly Request[]
   readonly when: Request
-  /** What the answer must have, besides more. */
+  /** The expected response, matched as a subset. */
   readonly answer: {
     readonly status: number
     readonly message?: string
@@ -18,12 +18,14 @@ export interface Rule {
   }
 }
 
-/** `KUBE_API=http://127.0.0.1:18080` holds the rules against a real server (see `test/conformance/oracle/README.md`). */
+/**
+ * Set `KUBE_API=http://127.0.0.1:18080` to run the rules against a real server. See
+ * `test/conformance/oracle/README.md`.
+ */
 const real = process.env['KUBE_API']
 const server = createKubeServer()
 let namespaces = 0
 
-/** A test for each rule. */
 export function describeRules(name: string, rules: readonly Rule[]): void {
   describe(`${name}`, () => {
     it.each(rules.map((rule) => [rule.rule, rule] as const))('%s', async (_, { given = [], when, answer }) => {

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http'
 import { listenOnLoopback } from '../../../test/support/net/listen.ts'
 
-/** A loopback server that plays the developer's real cluster, and records what reaches it. */
+/** Starts a loopback server that stands in for the developer's real cluster, and records its requests. */
 export async function startStandIn(): Promise<{ url: string; maps: string; received: string[]; close(): void }> {
   const received: string[] = []
   const server = createServer((request, response) => {

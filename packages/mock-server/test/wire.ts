@@ -6,7 +6,6 @@ import type { BodySink, BodyStream, KubeResponse } from '../src/apiserver/wire/m
 import { parseQuery } from '../src/apiserver/wire/query.ts'
 import type { ResponseContext } from '../src/apiserver/wire/response-context.ts'
 
-/** Creates a ResponseContext for tests. */
 export function contextOf(
   headers: Readonly<Record<string, string>> = {},
   query = '',

@@ -30,7 +30,10 @@ function fileWith(content: string | Buffer): string {
   return path
 }
 
-/** The writer is another process, and removes the pipe, so that a synchronous or second read cannot block the test. */
+/**
+ * Creates a named pipe. Another process writes to it and removes it, so that a synchronous or second read cannot block
+ * the test.
+ */
 function pipeWith(content: string): string {
   const path = newPath()
   execFileSync('mkfifo', [path])

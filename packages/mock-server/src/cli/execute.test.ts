@@ -11,7 +11,7 @@ const JOB = `
   const socket = require('node:net').connect(process.env.PORT, '127.0.0.1')
   socket.on('data', () => socket.end('alive'))`
 
-/** Starts its first argument as a script with the others, as npm starts a shell. */
+/** Returns a script that spawns its first argument as a script and passes on the rest, as npm spawns a shell. */
 const wrapper = (options = '{}'): string =>
   `require('node:child_process').spawn(process.execPath, ['-e', ...process.argv.slice(1)], ${options})`
 

@@ -6,7 +6,7 @@ import { exploreCommand, type ExploreFlags } from './explore-command.ts'
 
 const pods = "process.env.FRESHREAD_URL + '/api/v1/namespaces/default/pods'"
 
-/** Makes a pod when it sees none. */
+/** A script that creates a pod if a cached list is empty. */
 const naive = `
   const pods = ${pods}
   const { items } = await (await fetch(pods + '?resourceVersion=0')).json()

@@ -4,7 +4,7 @@ import { exposureWarning } from './serve-command.ts'
 import type { ExploreFlags } from './explore-command.ts'
 import { portOptions, type ServerFlags } from './server-flags.ts'
 
-/** Reads a command line: the flags that its command is given, or what is printed instead. */
+/** Parses a command line. Returns the flags that the command receives, or the printed output if no command runs. */
 async function read(...args: string[]): Promise<ServerFlags | ExploreFlags | string> {
   let flags: ServerFlags | ExploreFlags | undefined
   let printed = ''

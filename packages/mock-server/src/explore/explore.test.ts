@@ -20,7 +20,7 @@ async function send(fetch: RunContext['fetch'], method: string, url: string, bod
   return fetch(url, { method, ...init })
 }
 
-/** Wants one pod, and looks for it in the cache. */
+/** Creates a pod with a generated name if a cached list is empty. */
 async function naive({ fetch }: RunContext): Promise<void> {
   const response = await fetch(`${PODS}?resourceVersion=0`)
   if (!response.ok) throw new Error(`list: ${response.status}`)
@@ -28,7 +28,7 @@ async function naive({ fetch }: RunContext): Promise<void> {
   if (items.length === 0) await send(fetch, 'POST', PODS, GENERATED_POD)
 }
 
-/** The same, with a name that can exist once only. */
+/** Creates a pod with a fixed name, so that a repeated create cannot duplicate it. */
 async function careful({ fetch }: Pick<RunContext, 'fetch'>): Promise<void> {
   const response = await send(fetch, 'POST', PODS, pod('web'))
   if (!response.ok && response.status !== 409) throw new Error(`create: ${response.status}`)

@@ -4,7 +4,7 @@ import { explore } from './explore.ts'
 
 const EVENTS = '/api/v1/namespaces/default/events'
 
-/** Replays a schedule on a marked read and a plain one, which must succeed. */
+/** Replays a schedule on two reads. The first has the `freshread` query parameter, and the second must succeed. */
 function replay(only: string, marker: string): Promise<unknown> {
   return explore({
     run: async ({ fetch }) => {

@@ -183,7 +183,9 @@ describe('a program with periodic heartbeat writes', () => {
   const beat = (fetch: Fetch, count: number) =>
     write(fetch, 'PUT', `${MAPS}/beat`, { metadata: { name: 'beat' }, data: { count: String(count) } })
 
-  /** Beats every two seconds, and does its other work at the tenth beat. Cheap requests shorten the fault-free run. */
+  /**
+   * Writes a heartbeat every two seconds, and calls `work` after the tenth. Cheap requests shorten the fault-free run.
+   */
   const beating =
     (work: (fetch: Fetch) => Promise<unknown>) =>
     async ({ fetch, server, signal }: RunContext): Promise<void> => {

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process'
 import { promisify } from 'node:util'
 import { expect, it } from 'vitest'
 
-/** A program that uses a server in every way and closes it; it must come to its end without being told. */
+/** A program that closes its servers while requests are in flight. It must then exit by itself. */
 const PROGRAM = `
   import { serve } from './http.ts'
   import { setupKubeServer } from './msw.ts'

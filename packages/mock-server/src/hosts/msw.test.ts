@@ -24,7 +24,7 @@ async function start(options?: SetupKubeServerOptions): Promise<InterceptedKubeS
   return kube
 }
 
-/** A server on the real network, and how often it was asked for more than permission. */
+/** Starts a real HTTP server. `asked` counts its GET requests, which excludes CORS preflights. */
 async function outside(): Promise<{ url: string; asked(): number; close(): void }> {
   let asked = 0
   const server = createServer(({ method }, response) => {

@@ -40,7 +40,7 @@ async function send(method: string, target: string, body?: object, accept?: stri
   return response
 }
 
-/** How often JSON was read, and how many bytes were made of texts. */
+/** Counts the `JSON.parse` calls and the bytes that `TextEncoder` produces during `run`. */
 async function costOf(run: () => Promise<unknown>): Promise<{ parses: number; bytes: number }> {
   const parse = vi.spyOn(JSON, 'parse')
   const encode = vi.spyOn(TextEncoder.prototype, 'encode')

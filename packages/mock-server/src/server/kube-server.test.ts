@@ -23,7 +23,7 @@ async function json<T = KubeObject>(response: Promise<Response> | Response): Pro
 
 const configMap = (name: string, data: Record<string, string> = { k: 'v' }) => baseConfigMap(name, {}, data)
 
-/** Lines of a watch as they come. */
+/** Collects the lines of a watch response as they arrive. */
 function readLines(response: Response): { lines: string[]; ended: Promise<string> } {
   const lines: string[] = []
   const decoder = new TextDecoder()

@@ -15,13 +15,13 @@ function start(options?: KubeServerOptions): KubeServer {
 const settings = configMap('settings', { namespace: 'team' }, { level: 'info' })
 const onlyAlice: KubeServerOptions = { authorize: ({ user }) => user.username === 'alice' }
 
-/** Names of the ConfigMaps of a namespace, as the storage knows them. */
+/** Returns the names of a namespace's ConfigMaps, read directly from storage. */
 async function configMaps(namespace: string): Promise<(string | undefined)[]> {
   const all = await server.dump('configmaps')
   return all.filter(({ metadata }) => metadata.namespace === namespace).map(({ metadata }) => metadata.name)
 }
 
-/** Whether a namespace is still there, as the storage knows. */
+/** Whether a namespace exists in storage. */
 async function exists(name: string): Promise<boolean> {
   return (await server.dump('namespaces')).some(({ metadata }) => metadata.name === name)
 }

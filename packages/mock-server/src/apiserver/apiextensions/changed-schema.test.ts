@@ -4,7 +4,7 @@ import { expect, it } from 'vitest'
 import { send } from '../../../test/requests.ts'
 import { createKubeServer, type KubeServer } from '../../index.ts'
 
-/** A storage that knows nothing of what others made of its values. */
+/** A KV that returns a new copy of each value, so that no read can reuse an earlier decoding. */
 class ReadAnew extends MemoryKV {
   override async get(...args: Parameters<KV['get']>): ReturnType<KV['get']> {
     const found = await super.get(...args)
@@ -68,7 +68,7 @@ async function textOf(...request: Parameters<typeof send>): Promise<string> {
   return text
 }
 
-/** All that clients can see of the objects. */
+/** Reads the objects in both API versions: by get, plain list, cached list, table and watch. */
 async function seen(kube: KubeServer): Promise<unknown> {
   const read = async (version: string): Promise<string[]> => {
     const path = things(version)

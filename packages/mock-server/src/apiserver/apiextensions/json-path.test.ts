@@ -12,7 +12,7 @@ const data = {
   nothing: null,
 }
 
-/** The class of what a function throws. */
+/** Returns the name of the error that `run` throws, or `none`. */
 function failureOf(run: () => unknown): string {
   try {
     run()

@@ -19,9 +19,9 @@ interface Example {
   readonly version: string
   readonly good: Record<string, unknown>
   readonly bad: Record<string, unknown>
-  /** What is wrong with the bad one. */
+  /** The expected validation errors for `bad`. */
   readonly causes: readonly string[]
-  /** Something that defaults give. */
+  /** A field that defaulting sets, and its expected value. */
   readonly defaulted?: readonly [path: readonly (string | number)[], value: unknown]
 }
 

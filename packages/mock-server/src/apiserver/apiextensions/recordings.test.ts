@@ -39,7 +39,7 @@ const textsOf = (errors: readonly FieldError[]): string[] =>
   errors.map((error) => `${error.field}: ${error.body}`).sort()
 const plain = (texts: readonly string[]): string[] => texts.map((text) => text.replaceAll(/selfType\w+/g, 'selfType'))
 
-/** Causes that the verbs find: they look at the metadata of every object. */
+/** Whether a cause comes from the generic metadata validation, which the request handlers apply to every kind. */
 const isMetadata = (text: string): boolean =>
   /^metadata\.(labels|name|namespace)\b/.test(text) && !text.includes('spec.names.plural')
 

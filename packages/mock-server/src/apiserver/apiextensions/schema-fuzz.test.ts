@@ -46,7 +46,7 @@ const leafKeywords = {
   ),
 }
 
-/** Schemas with any keywords in any places, no deeper than that. */
+/** Arbitrary schemas with any combination of keywords, nested up to `depth` levels. */
 function schemas(depth: number): fc.Arbitrary<JsonSchemaProps> {
   if (depth === 0) return fc.record(leafKeywords, { requiredKeys: [] }) as fc.Arbitrary<JsonSchemaProps>
   const below = schemas(depth - 1)
@@ -71,7 +71,7 @@ function definition(root: JsonSchemaProps): CustomResourceDefinition {
   return crd
 }
 
-/** An object with these fields, as it is read; `undefined` for metadata that nobody can read, which is refused. */
+/** Returns a coerced Widget with the given fields, or `undefined` if coercion rejects malformed metadata. */
 function coerced({ coerce }: Strategy, given: object): KubeObject | undefined {
   const object = {
     ...copyJSON(given),

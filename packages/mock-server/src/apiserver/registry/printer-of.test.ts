@@ -5,7 +5,7 @@ import type { TablePrinter } from '../resources/resource.ts'
 import { builtInResources } from './catalogue.ts'
 import { printerOf } from './printer-of.ts'
 
-/** Objects of a real server with the cells that it showed for them at that time. */
+/** An object recorded from a real server, with the table cells that the server returned at time `now`. */
 interface RecordedRow {
   readonly group: string
   readonly version: string
@@ -20,7 +20,7 @@ const recorded = JSON.parse(
   readFileSync(new URL('../../../test/fixtures/recorded-rows.json', import.meta.url), 'utf8'),
 ) as readonly RecordedRow[]
 
-/** Ages differ by the milliseconds that the recording took. */
+/** Masks ages, which vary with the time that the recording took. */
 const withoutAges = (cells: readonly unknown[]): readonly unknown[] =>
   cells.map((cell) =>
     typeof cell === 'string' ? cell.replace(/\b(\d+[smhdy]){1,2}$|\((\d+[smhdy])+ ago\)/g, '$age') : cell,

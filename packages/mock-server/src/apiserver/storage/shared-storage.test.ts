@@ -3,9 +3,9 @@ import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { createKubeServer, type KubeServer } from '../../index.ts'
 
-/** A storage as an etcd is one: it holds bytes that others have written, and can be away. */
+/** Simulates a shared etcd, which can hold other clients' raw values and become unavailable. */
 class SharedKV extends MemoryKV {
-  /** Requests wait until their signal aborts, or this is off again. */
+  /** While true, requests block unless their signal aborts. */
   away = false
   readonly #foreign = new Map<string, StoredValue>()
 
@@ -28,7 +28,7 @@ class SharedKV extends MemoryKV {
     return this.#when(args[0].signal, () => super.txn(...args))
   }
 
-  /** Somebody else writes bytes. */
+  /** Stores raw bytes, as another etcd client would. */
   async write(key: string, bytes: string): Promise<void> {
     this.#foreign.set(key, StoredValue.fromBytes(new TextEncoder().encode(bytes)))
     await super.txn({ key, expectedRevision: 0, put: StoredValue.fromText('{}') })
@@ -68,7 +68,7 @@ function send(kube: KubeServer, method: string, path: string, body?: object): Pr
   })
 }
 
-/** Answers a request's status and text, with time passing until it is there. */
+/** Advances the clock by `ms`, and returns the response's status and body. Fails if the response arrives earlier. */
 async function after(clock: FakeClock, ms: number, asked: Promise<Response>): Promise<[status: number, text: string]> {
   let early = true
   const answered = asked.then(async (response): Promise<[number, string]> => {

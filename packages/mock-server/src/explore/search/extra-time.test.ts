@@ -18,7 +18,7 @@ const create = (fetch: RunContext['fetch'], name: string): Promise<Response> =>
 const eventually = async (server: KubeServer): Promise<void> =>
   expect((await server.dump('configmaps')).map(({ metadata }) => metadata.name)).toContain('done')
 
-/** Ignores a failed create, so only its next round repairs that. */
+/** A program that ignores a failed create, and retries it only in its next iteration, after `ms`. */
 const requeuesAfter = (ms: number): ExploreOptions => ({
   async run({ fetch }) {
     for (;;) await create(fetch, 'done').then(() => wait(ms))

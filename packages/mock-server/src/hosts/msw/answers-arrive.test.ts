@@ -13,7 +13,7 @@ interface Answer {
   readonly body: string
 }
 
-/** By hand: fetch refuses some headers that can be sent. */
+/** Uses node:http, because fetch rejects some valid headers. */
 function send(url: string, method: string, body: string, headers: Record<string, string> = {}): Promise<Answer> {
   return new Promise((resolve, reject) => {
     const sent = request(url, { method, headers: { 'content-type': 'application/json', ...headers } }, (response) => {

@@ -45,7 +45,7 @@ interface Answer {
   }
   readonly items?: readonly Answer[]
 }
-/** A generated API, its methods by name. */
+/** The methods of a generated API class, by name. */
 type Methods = Readonly<Record<string, (parameters: Body, options?: object) => Promise<Answer>>>
 
 const pod = { containers: [{ name: 'a', image: 'nginx:1' }] }
@@ -63,7 +63,7 @@ const batch = config.makeApiClient(BatchV1Api)
 const rbac = config.makeApiClient(RbacAuthorizationV1Api)
 const coordination = config.makeApiClient(CoordinationV1Api)
 
-/** Kinds by API: what an object needs beyond its name. */
+/** Each kind with its API class, its scope and the fields that it requires besides a name. */
 const kinds: readonly (readonly [kind: string, api: object, namespaced: boolean, fields: Body])[] = [
   ['ConfigMap', core, true, { data: { k: 'v' } }],
   ['Endpoints', core, true, { subsets: [{ addresses: [{ ip: '192.0.2.1' }], ports: [{ port: 80 }] }] }],
@@ -99,7 +99,7 @@ const kinds: readonly (readonly [kind: string, api: object, namespaced: boolean,
   ['Lease', coordination, true, { spec: { holderIdentity: 'me', leaseDurationSeconds: 15 } }],
 ]
 
-/** Kinds that are not gone at once: a namespace waits for its content, a claim and a volume for their protection. */
+/** Kinds whose deletion waits for a finalizer. */
 const FINALIZED = new Set(['Namespace', 'PersistentVolume', 'PersistentVolumeClaim'])
 
 describe('the generated APIs of client-node', () => {

@@ -56,7 +56,7 @@ describe('HTTP/2', () => {
     return same(status, rest, await text(stream))
   }
 
-  /** What of an answer does not differ from time to time, nor by how it is sent. */
+  /** Normalizes a response for comparison, by removing values that vary between requests or HTTP versions. */
   function same(status: number | undefined, headers: IncomingHttpHeaders, body: string): object {
     const { date, connection: _, 'keep-alive': _1, 'transfer-encoding': _2, 'audit-id': id, ...rest } = headers
     const lasting = body.replaceAll(/"(uid|creationTimestamp|time)":"[^"]*"/g, '')

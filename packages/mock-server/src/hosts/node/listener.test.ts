@@ -18,7 +18,7 @@ interface Answer {
   readonly body: string
 }
 
-/** Reads the first answer off a text; undefined while it is not whole. */
+/** Parses the first HTTP response in `text`. Returns `undefined` if it is incomplete. */
 function readAnswer(text: string): { answer: Answer; rest: string } | undefined {
   const end = text.indexOf('\r\n\r\n')
   if (end < 0) return undefined
@@ -33,7 +33,7 @@ function readAnswer(text: string): { answer: Answer; rest: string } | undefined 
   return { answer: { status, headers, body: text.slice(start, stop) }, rest: text.slice(stop) }
 }
 
-/** Sends these pieces, each in a packet of its own, over one connection, and reads so many answers. */
+/** Sends each piece in a separate packet over one connection, and reads `count` responses. */
 async function talk(port: number, pieces: readonly string[], count = 1): Promise<Answer[]> {
   const socket = connect({ port, host: '127.0.0.1', noDelay: true })
   const answers: Answer[] = []
@@ -176,7 +176,7 @@ describe('a connection', () => {
 })
 
 describe('a burst of requests', () => {
-  /** Puts a server on a port that notes how many requests it was given in a turn of the event loop, at most. */
+  /** Starts a stub server. `most` returns the peak number of requests that it received in one event loop iteration. */
   async function counting(options: Pick<ServeOptions, 'tls'>): Promise<{ port: number; most: () => number }> {
     let [now, most] = [0, 0]
     const fake: Pick<KubeServer, 'handle' | 'onRestart'> = {

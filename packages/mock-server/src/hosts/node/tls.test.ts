@@ -39,7 +39,7 @@ function ask(session: ClientHttp2Session, path: string, method = 'GET', body?: s
   })
 }
 
-/** A certificate that is its own authority, of jane among the developers. */
+/** Creates a self-signed CA and client certificate for the user jane, in the groups developers and testers. */
 async function janesCertificate(): Promise<{ readonly cert: string; readonly key: string }> {
   await import('reflect-metadata')
   const x509 = await import('@peculiar/x509')

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { JSONNumber } from '@freshread/core/apiserver'
 import { duplicateFields, parseGoJson, readGoJson } from './json.ts'
 
-/** What Go's `json.Unmarshal` says of these texts. */
+/** Invalid inputs, with the error messages of Go's `json.Unmarshal`. */
 const errors: readonly [text: string, message: string][] = [
   ['', 'unexpected end of JSON input'],
   ['{"a":', 'unexpected end of JSON input'],

@@ -4,7 +4,6 @@ import { describe, expect, it } from 'vitest'
 import { inGoOrder } from './order.ts'
 import { goType } from './types.ts'
 
-/** An object that holds the entries in any order. */
 const shuffled = <T>(entries: Readonly<Record<string, T>>): fc.Arbitrary<Record<string, T>> =>
   fc
     .shuffledSubarray(Object.entries(entries), { minLength: Object.keys(entries).length })

@@ -60,7 +60,7 @@ const conditionsOf = (crd: Answer): string[] => {
   return conditions.map(({ type, status, reason }) => `${type} ${status} ${reason}`)
 }
 
-/** Creates the definition of things and waits until they are served. */
+/** Creates the CRD for `things`, and waits until the resource is served. */
 async function define(server: KubeServer): Promise<Answer> {
   const created = await call(server, 'POST', definitionsPath, definition())
   expect(created.status).toBe(201)

@@ -9,7 +9,7 @@ afterAll(() => server.close())
 
 const FLOWS = '/apis/flowcontrol.apiserver.k8s.io/v1'
 
-/** Which schema and level answers to this request name. */
+/** Sends a request, and returns the names of the FlowSchema and priority level that its response headers identify. */
 async function classified(path: string, headers: Record<string, string> = {}): Promise<readonly string[]> {
   const names = new Map<string | null, string>([[null, 'none']])
   for (const resource of ['flowschemas', 'prioritylevelconfigurations']) {

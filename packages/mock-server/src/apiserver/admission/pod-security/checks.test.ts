@@ -7,7 +7,7 @@ import fixtures from '../../../../test/fixtures/recorded-pod-security.json' with
 
 const pods = builtInResources().find(({ group, resource }) => group === '' && resource === 'pods')!
 
-/** Minor versions in a text such as `0-18,20`. */
+/** Expands ranges such as `0-18,20` into a list of minor versions. */
 function minorsOf(ranges: string): number[] {
   return ranges.split(',').flatMap((range) => {
     const [first = 0, last = first] = range.split('-').map(Number)

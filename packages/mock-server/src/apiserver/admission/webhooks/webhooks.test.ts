@@ -61,7 +61,7 @@ const patch = (...operations: readonly object[]): Partial<AdmissionResponse> => 
   patch: btoa(JSON.stringify(operations)),
 })
 
-/** Answers by path: status, body and where to go on. */
+/** The webhook's response for each path: status, body and redirect location. */
 const answers: Readonly<Record<string, (review: AdmissionReview) => readonly [number, string, string?]>> = {
   '/fine': (review) => [200, JSON.stringify(answer(review, {}))],
   '/redirects': () => [307, '', '/fine'],
@@ -84,7 +84,7 @@ const answering: RequestListener = (request, response) => {
   })
 }
 
-/** Where a webhook listens. */
+/** Starts the webhook on a loopback port, and returns its URL. */
 async function listen(webhook: Server): Promise<string> {
   listening = webhook
   const port = await listenOnLoopback(webhook)
@@ -92,7 +92,7 @@ async function listen(webhook: Server): Promise<string> {
   return `${scheme}://127.0.0.1:${port}`
 }
 
-/** A webhook is asked only about what is labelled for it. */
+/** Restricts a webhook to objects with the label `for=<name>`. */
 const only = (name: string): object => ({ objectSelector: { matchLabels: { for: name } } })
 
 const createFor = (name: string): Promise<Answer> => send('POST', MAPS, { metadata: { name, labels: { for: name } } })

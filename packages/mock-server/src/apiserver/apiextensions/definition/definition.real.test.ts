@@ -25,7 +25,7 @@ function definition({ metadata, spec, version, ...rest }: Change): object {
 
 const props = (properties: object): object => ({ type: 'object', properties })
 
-/** What a definition is like, one that is not, and what is said of it. */
+/** Each row has a CRD validation rule, a change that violates it, and the expected error message. */
 const rules: readonly (readonly [rule: string, wrong: Change, message: string])[] = [
   [
     'is called by its plural and its group',

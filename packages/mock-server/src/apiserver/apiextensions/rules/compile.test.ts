@@ -4,7 +4,6 @@ import { compileRules, type CompilationResult } from './compile.ts'
 import { schemaDeclType } from './schema-type.ts'
 import recorded from '../../../../test/fixtures/recorded-cel-errors.json' with { type: 'json' }
 
-/** Schema that the recorded rules are about. */
 const schema = recorded.schema as JsonSchemaProps
 
 function compileRule(rule: string, node: JsonSchemaProps = schema, preexisting = new Set<string>()): CompilationResult {

@@ -60,7 +60,7 @@ const object = fc.record({
   l: fc.array(fc.integer({ min: 0, max: 4 }), { maxLength: 4 }),
 })
 
-/** `true`, `false` or `'error'`. */
+/** Evaluates a rule with the mock's CEL validator. Returns `true`, `false` or `'error'`. */
 function own(rule: string, value: unknown): unknown {
   const validator = newCelValidator({ ...schema, 'x-kubernetes-validations': [{ rule, message: 'no' }] }, false)!
   const [error] = validator.validate(nilPath, value, undefined, runtimeCelCostBudget).errors

@@ -6,7 +6,6 @@ import recorded from '../../../../test/fixtures/recorded-cel-values.json' with {
 
 const text: JsonSchemaProps = { type: 'string' }
 
-/** Schema and object that the recorded expressions are about. */
 const schema = recorded.schema as JsonSchemaProps
 const { object } = recorded
 

@@ -43,7 +43,7 @@ const atom = fc.constantFrom(
   'optional.none()',
   'type(1)',
 )
-/** Expressions that are put together by CEL's grammar, right or wrong by its types. */
+/** Arbitrary expressions that follow CEL's grammar, but may have type errors. */
 const { expression } = fc.letrec<{ expression: string }>((tie) => ({
   expression: fc.oneof(
     { maxDepth: 5, withCrossShrink: true },

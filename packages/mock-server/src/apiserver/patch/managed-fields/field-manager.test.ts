@@ -69,7 +69,7 @@ function apply(manager: string, live: KubeObject | undefined, spec: Spec, force 
   return { ...made, metadata: { ...made.metadata, uid: 'u' } }
 }
 
-/** What each manager owns, as `manager/operation: paths`. */
+/** Returns the owned field paths, keyed by `manager/operation`. */
 function owners(object: KubeObject): Record<string, string[]> {
   const entries = object.metadata.managedFields ?? []
   return Object.fromEntries(
@@ -462,7 +462,7 @@ const anySpec = fc.record(
   { requiredKeys: [] },
 )
 
-/** With the same fields, and items that go by other keys. */
+/** Arbitrary specs that have the same fields, and differ only in the keys of their list items. */
 const alike = fc.record({
   tags: fc.tuple(fc.constantFrom('t', 'u')),
   ports: fc.tuple(fc.record({ port: fc.constantFrom(80, 81) })),

@@ -13,12 +13,12 @@ const element: fc.Arbitrary<PathElement> = fc.oneof(
 const path = fc.array(element, { minLength: 1, maxLength: 4 })
 const set = fc.array(path, { maxLength: 12 }).map((paths) => FieldSet.of(...paths))
 
-/** The members of a set as text, which is a set that JavaScript knows. */
+/** Converts a FieldSet to a native Set of path strings. */
 function members(fields: FieldSet): Set<string> {
   return new Set([...fields.paths()].map((one) => one.join('\n')))
 }
 
-/** The same set with its elements in the order in which fieldsV1 has them. */
+/** Sorts a set's elements recursively into fieldsV1 order. */
 function inOrder(fields: FieldSet): FieldSet {
   const children = new Map(fields.sortedChildren().map(([at, child]) => [at, inOrder(child)]))
   return fields.children === undefined ? fields : new FieldSet(fields.member, children)

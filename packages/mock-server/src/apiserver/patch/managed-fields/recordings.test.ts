@@ -37,7 +37,7 @@ for (const resource of builtInResources()) {
 
 interface Target {
   readonly resource: ManagedResource
-  /** Path of the object itself, without its name for a create. */
+  /** The object's path without any subresource. For a create, it is the collection's path. */
   readonly path: string
   readonly name: string | undefined
   readonly subresource: string
@@ -59,7 +59,7 @@ function timeless(object: KubeObject): unknown {
   return object.metadata.managedFields?.map((entry) => ({ ...entry, time: undefined }))
 }
 
-/** The recorded times are gone; what they say is only the order. */
+/** Sets a fixed timestamp on the managedFields entries, because recordings do not keep the real ones. */
 function withTimes(object: KubeObject, seconds: number): KubeObject {
   const managedFields = object.metadata.managedFields?.map((entry) =>
     entry.time === undefined ? entry : { ...entry, time: new Date(seconds * 1000).toISOString() },
@@ -67,7 +67,7 @@ function withTimes(object: KubeObject, seconds: number): KubeObject {
   return { ...object, metadata: { ...object.metadata, ...(managedFields && { managedFields }) } }
 }
 
-/** Kinds that get fields after their managers were noted, when they are created. */
+/** Kinds to which the server adds fields on create, after it has computed managedFields. */
 const completedByServer: ReadonlySet<string> = new Set([
   'Job',
   'Namespace',
@@ -78,8 +78,9 @@ const completedByServer: ReadonlySet<string> = new Set([
 ])
 
 /**
- * Recordings that need more than the objects: managed fields or empty lists that come with a request, uids, other
- * versions, what the server itself writes between two steps. The whole server is held to them all the same.
+ * Recordings that cannot be replayed from their objects alone. They depend on managedFields or empty lists in a
+ * request, UIDs, other API versions, or the server's own writes between steps. The conformance tests still replay them
+ * against the whole server.
  */
 const unfit: ReadonlySet<string> = new Set([
   'apply-built-in-lists.json',
@@ -95,7 +96,7 @@ interface Replay {
   readonly want: unknown[]
 }
 
-/** Does the writes of a recording; what came of each one beside what was recorded. */
+/** Replays a recording's writes, and returns the actual and the recorded results. */
 function replay(steps: readonly Step[], answers: readonly Answer[]): Replay {
   const live = new Map<string, KubeObject>()
   const out: Replay = { got: [], want: [] }
@@ -122,7 +123,7 @@ function isConflict(body: KubeObject): boolean {
   return String(body['message']).startsWith('Apply failed')
 }
 
-/** The write of a step, as far as it can be told from the objects before and after it. */
+/** Reconstructs a step's write from the object before and after it. Returns `undefined` if that is not possible. */
 function writeOf(
   step: Step,
   url: URL,

@@ -11,7 +11,7 @@ import {
 import recorded from '../../../../test/fixtures/recorded-protobuf.json' with { type: 'json' }
 
 const bytes = (base64: string): Uint8Array => Uint8Array.from(Buffer.from(base64, 'base64'))
-/** Go prints an empty list of items as `[]`; protobuf does not know it from none. */
+/** Defaults a list's `items` to `[]`, as Go's JSON does. Protobuf cannot distinguish empty from absent. */
 const withItems = (object: Record<string, unknown>): object =>
   String(object['kind']).endsWith('List') ? { ...object, items: object['items'] ?? [] } : object
 /** A list without rules is `null` in JSON and absent in protobuf. */
