@@ -1,8 +1,8 @@
 #!/bin/sh
-# Holds back what a real kube-controller-manager (1.37) hears of its pods for longer than it expects to see them, and tells how
-# many pods it makes for a ReplicaSet that wants one. Takes six minutes, for this much time is real here.
+# Freezes the pod cache until the expectations of a real kube-controller-manager (1.37) expire, then prints how many pods
+# it has created for a ReplicaSet with one replica. It runs in real time, and takes six minutes.
 #   ./kube-controller-manager.sh /path/to/kube-controller-manager [true|false]
-# false takes its check out: it then makes two.
+# Pass false to disable the controller's consistency check. It then creates two pods.
 set -e
 folder=$(mktemp -d)
 root=$(dirname "$0")/../..
@@ -25,6 +25,6 @@ spec:
   template: { metadata: { labels: { app: web } }, spec: { containers: [{ name: web, image: nginx }] } }'
 sleep 310
 curl -sSX PATCH "$sets/web" -o /dev/null -H 'content-type: application/merge-patch+json' \
-  -d '{"metadata":{"annotations":{"note":"look again"}}}'
+  -d '{"metadata":{"annotations":{"note":"resync"}}}'
 sleep 5
 echo "$(curl -sS "$url/api/v1/namespaces/default/pods" | grep -c '"generateName"') pods"

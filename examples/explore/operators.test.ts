@@ -6,62 +6,62 @@ import {
   reconcileSetting,
   reconcileSize,
   reconcileVolume,
-  user,
-  type Thing,
+  userActions,
+  type ConfigMap,
   type Variant,
 } from './operators.ts'
 
-async function things(server: KubeServer): Promise<readonly Thing[]> {
-  return (await server.dump('configmaps')) as readonly Thing[]
+async function storedConfigMaps(server: KubeServer): Promise<readonly ConfigMap[]> {
+  return (await server.dump('configmaps')) as readonly ConfigMap[]
 }
 
-const thing = (name: string, data: Thing['data']): Thing => ({
+const configMap = (name: string, data: ConfigMap['data']): ConfigMap => ({
   apiVersion: 'v1',
   kind: 'ConfigMap',
   metadata: { name },
   ...(data && { data }),
 })
 
-async function dataOf(server: KubeServer, name: string): Promise<Thing['data']> {
-  return (await things(server)).find(({ metadata }) => metadata.name === name)?.data
+async function dataOf(server: KubeServer, name: string): Promise<ConfigMap['data']> {
+  return (await storedConfigMaps(server)).find(({ metadata }) => metadata.name === name)?.data
 }
 
-describe('an operator that removes the volumes of deleted clusters', () => {
-  const play = (variant: Variant): Promise<unknown> =>
+describe('an operator that cleans up the volumes of deleted clusters', () => {
+  const exploreOperator = (variant: Variant): Promise<unknown> =>
     explore({
       setup: (server) => server.load(cluster),
       run: (context) => reconcileVolume(context, variant),
       always: async (server) => {
-        const all = await things(server)
-        const living = all.filter(
+        const all = await storedConfigMaps(server)
+        const activeClusters = all.filter(
           ({ metadata, data }) => metadata.deletionTimestamp === undefined && data?.['provisioned'],
         )
-        for (const { metadata } of living) {
+        for (const { metadata } of activeClusters) {
           expect(all.map((volume) => volume.metadata.labels?.['owner'])).toContain(metadata.uid)
         }
       },
-      others: user,
+      others: userActions,
       schedules: { upTo: 8, faults: ['replica'], limit: 1000 },
     })
 
-  test('removes the volume of a living one when a replica shows it the deletion of the former', async () => {
-    const story =
-      /the user deletes the cluster[^]*the user makes it again[^]*another replica answers[^]*DELETE configmaps/
-    await expect(play({ mended: false })).rejects.toThrow(story)
+  test('deletes the volume of a recreated cluster when a stale replica returns the old, terminating cluster', async () => {
+    const expectedTrace =
+      /the user deletes the cluster[^]*the user recreates the cluster[^]*another replica answers[^]*DELETE configmaps/
+    await expect(exploreOperator({ fixed: false })).rejects.toThrow(expectedTrace)
   })
 
-  test('never does when it looks for the UID', async () => {
-    expect(await play({ mended: true })).toMatchObject({ complete: true })
+  test('keeps the new volume when it selects volumes by UID', async () => {
+    expect(await exploreOperator({ fixed: true })).toMatchObject({ complete: true })
   })
 })
 
-describe('an operator that lets volumes grow', () => {
-  const play = (variant: Variant): Promise<unknown> =>
+describe('an operator that resizes volumes', () => {
+  const exploreOperator = (variant: Variant): Promise<unknown> =>
     explore({
       setup: (server) =>
         server.load(
-          Object.entries({ db: '15Gi', 'db-set': '10Gi', 'db-volume': '10Gi' }).map(([name, size]) =>
-            thing(name, { size }),
+          Object.entries({ db: '15Gi', 'db-statefulset': '10Gi', 'db-volume': '10Gi' }).map(([name, size]) =>
+            configMap(name, { size }),
           ),
         ),
       run: (context) => reconcileSize(context, variant),
@@ -69,34 +69,34 @@ describe('an operator that lets volumes grow', () => {
       schedules: { faults: ['crash'] },
     })
 
-  test('forgets the volume when it is killed in between', async () => {
-    await expect(play({ mended: false })).rejects.toThrow("under the schedule '4 crash'")
+  test('skips the resize when it crashes after deleting the StatefulSet', async () => {
+    await expect(exploreOperator({ fixed: false })).rejects.toThrow("under the schedule '4 crash'")
   })
 
-  test('never does when it looks at the volume itself', async () => {
-    expect(await play({ mended: true })).toMatchObject({ complete: true })
+  test('resizes the volume despite a crash when it checks the size of the volume', async () => {
+    expect(await exploreOperator({ fixed: true })).toMatchObject({ complete: true })
   })
 })
 
-describe('an operator that restarts a program for a new setting', () => {
-  const play = (variant: Variant): Promise<unknown> =>
+describe('an operator that restarts a pod to apply a new setting', () => {
+  const exploreOperator = (variant: Variant): Promise<unknown> =>
     explore({
       setup: (server) =>
         server.load(
-          Object.entries({ db: 'new', 'db-file': 'old', 'db-program': 'old' }).map(([name, setting]) =>
-            thing(name, { setting }),
+          Object.entries({ db: 'new', 'db-file': 'old', 'db-pod': 'old' }).map(([name, setting]) =>
+            configMap(name, { setting }),
           ),
         ),
       run: (context) => reconcileSetting(context, variant),
-      eventually: async (server) => expect(await dataOf(server, 'db-program')).toEqual({ setting: 'new' }),
+      eventually: async (server) => expect(await dataOf(server, 'db-pod')).toEqual({ setting: 'new' }),
       schedules: { faults: ['crash'], upTo: 8 },
     })
 
-  test('forgets to when it is killed before it has noted that', async () => {
-    await expect(play({ mended: false })).rejects.toThrow("under the schedule '4 crash'")
+  test('skips the restart when it crashes before setting needsRestart', async () => {
+    await expect(exploreOperator({ fixed: false })).rejects.toThrow("under the schedule '4 crash'")
   })
 
-  test('never does when it looks at what the program was started with', async () => {
-    expect(await play({ mended: true })).toMatchObject({ complete: true })
+  test('restarts the pod despite a crash when it checks the setting of the running pod', async () => {
+    expect(await exploreOperator({ fixed: true })).toMatchObject({ complete: true })
   })
 })

@@ -1,4 +1,4 @@
-// The ReplicaSet controller of kube-controller-manager 1.37, as far as it makes and deletes pods. Names and rules are those of
+// Models how the ReplicaSet controller of kube-controller-manager 1.37 creates and deletes pods. Names and logic follow
 // pkg/controller/replicaset/replica_set.go, pkg/controller/controller_utils.go and pkg/controller/util/consistency.
 import type { KubeObject } from '@freshread/mock-server'
 import type { OtherActor, RunContext } from '@freshread/mock-server/explore'
@@ -6,14 +6,13 @@ import type { OtherActor, RunContext } from '@freshread/mock-server/explore'
 const replicaSets = '/apis/apps/v1/namespaces/default/replicasets'
 const pods = '/api/v1/namespaces/default/pods'
 
-/** After so long it no longer expects to see the pods that it made (`ExpectationsTimeout`). */
+/** How long the controller waits to observe the pods that it has created (`ExpectationsTimeout`). */
 const expectationsTimeoutMs = 5 * 60_000
 
 interface ReplicaSet extends KubeObject {
   readonly spec: { readonly replicas: number; readonly selector: object; readonly template: object }
 }
 
-/** The ReplicaSet, which wants one pod. */
 export const replicaSet: ReplicaSet = {
   apiVersion: 'apps/v1',
   kind: 'ReplicaSet',
@@ -25,7 +24,7 @@ export const replicaSet: ReplicaSet = {
   },
 }
 
-/** A change that has the controller look at the ReplicaSet again. */
+/** An update that triggers another sync of the ReplicaSet. */
 export const annotator: Readonly<Record<string, OtherActor>> = {
   'a user annotates it': (server) =>
     server.fetch(`${replicaSets}/web`, {
@@ -35,35 +34,36 @@ export const annotator: Readonly<Record<string, OtherActor>> = {
     }),
 }
 
-/** A copy of what the server has, as client-go's informers keep it. */
+/** A minimal version of client-go's informer, which keeps a local store up to date through a watch. */
 class Informer {
   readonly objects = new Map<string, KubeObject>()
-  /** Up to where the copy is complete (`LastStoreSyncResourceVersion`). */
+  /** The version that the store has synced to (`LastStoreSyncResourceVersion`). */
   resourceVersion = ''
 
-  /** @param onChange told once when the copy is complete, and then of each change */
+  /** @param onChange called once after the initial sync, and then for each change */
   async run({ fetch, signal }: RunContext, url: string, onChange: (type: string) => void): Promise<void> {
     for (let backoffMs = 800; !signal.aborted; backoffMs = Math.min(backoffMs * 2, 30_000)) {
       const timeout = Math.round(300 * (1 + Math.random()))
-      const from = this.resourceVersion === '' ? '&sendInitialEvents=true&resourceVersionMatch=NotOlderThan' : ''
+      const initialEvents =
+        this.resourceVersion === '' ? '&sendInitialEvents=true&resourceVersionMatch=NotOlderThan' : ''
       const query = `watch=true&allowWatchBookmarks=true&timeoutSeconds=${timeout}&resourceVersion=${this.resourceVersion}`
-      const { body } = await fetch(`${url}?${query}${from}`)
+      const { body } = await fetch(`${url}?${query}${initialEvents}`)
       let text = ''
       for await (const chunk of body!.pipeThrough(new TextDecoderStream())) {
         const lines = (text + chunk).split('\n')
         text = lines.pop()!
-        for (const line of lines) this.#take(JSON.parse(line) as { type: string; object: KubeObject }, onChange)
+        for (const line of lines) this.#handleEvent(JSON.parse(line) as { type: string; object: KubeObject }, onChange)
       }
       if (this.resourceVersion === '') await new Promise((resolve) => setTimeout(resolve, backoffMs))
     }
   }
 
-  #take({ type, object }: { type: string; object: KubeObject }, onChange: (type: string) => void): void {
+  #handleEvent({ type, object }: { type: string; object: KubeObject }, onChange: (type: string) => void): void {
     if (type === 'ERROR') return
     const { name = '', resourceVersion = '' } = object.metadata
     if (type === 'DELETED') this.objects.delete(name)
     else if (type !== 'BOOKMARK') this.objects.set(name, object)
-    // The first bookmark ends the objects that were there before.
+    // The first bookmark marks the end of the initial events.
     const isSynced = this.resourceVersion !== ''
     if (isSynced || type === 'BOOKMARK') this.resourceVersion = resourceVersion
     if (isSynced !== (type === 'BOOKMARK')) onChange(type)
@@ -73,8 +73,8 @@ class Informer {
 /**
  * Runs the controller.
  *
- * @param isConsistent as with the feature gate `StaleControllerConsistencyReplicaSet`, which is on by default: it does
- *   nothing before its copies show what it wrote last
+ * @param isConsistent whether to postpone a sync until the pod informer includes the controller's last write, like the
+ *   feature gate `StaleControllerConsistencyReplicaSet`, which is on by default
  */
 export async function runReplicaSetController(context: RunContext, isConsistent: boolean): Promise<void> {
   const { fetch, signal } = context
@@ -95,13 +95,13 @@ export async function runReplicaSetController(context: RunContext, isConsistent:
     expectations = { add: replicas - names.length, timestamp: Date.now() }
     for (let i = names.length; i < replicas; i++) {
       const body = JSON.stringify({ ...template, metadata: { generateName: 'web-', labels: { app: 'web' } } })
-      const made = await fetch(pods, { method: 'POST', headers: { 'content-type': 'application/json' }, body })
-      wroteRV = ((await made.json()) as KubeObject).metadata.resourceVersion!
+      const response = await fetch(pods, { method: 'POST', headers: { 'content-type': 'application/json' }, body })
+      wroteRV = ((await response.json()) as KubeObject).metadata.resourceVersion!
     }
     for (const name of names.slice(replicas)) await fetch(`${pods}/${name}`, { method: 'DELETE' })
   }
 
-  // The work queue, for its one key: what fails comes again, each time later.
+  // A work queue with a single key. A failed sync is retried with exponential backoff.
   let failures = 0
   let worker = Promise.resolve()
   const enqueue = (): void => {
