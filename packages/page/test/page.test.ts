@@ -474,23 +474,23 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
       const timedOut = page.waitForResponse((response) => response.status() === 504)
       await page.route(/\/thaw/, (route) => timedOut.then(() => route.continue()))
       await button('Run').click()
-      await page.getByRole('region', { name: 'session' }).getByText('found ["settings"]').waitFor()
+      await page.getByRole('region', { name: 'With a session' }).getByText('found ["settings"]').waitFor()
       await button('Run').waitFor()
       expect(await page.getByRole('combobox', { name: 'Scenario' }).inputValue()).toBe('timeout-then-retry')
-      expect(await labResponses(page, 'Plain')).toEqual(['201', '200 stale'])
-      expect(await labResponses(page, 'session')).toEqual(['201', '504', '200'])
+      expect(await labResponses(page, 'Without a session')).toEqual(['201', '200 stale'])
+      expect(await labResponses(page, 'With a session')).toEqual(['201', '504', '200'])
     })
 
-    it('runs the same code side by side, plain and through a session', async () => {
+    it('runs the same code side by side, with and without a session', async () => {
       const { url, server } = await startServer({ tuning: { blockTimeout: TIMEOUT_MS } })
       const { page, button, followLink, violations } = await openDashboard(url)
-      // The test thaws the cache, because a timer could fire before the plain side has read.
+      // The test thaws the cache, because a timer could fire before the side without a session has read.
       await followLink(labLink('write-then-list/axios', { meanwhile: '0 freeze?resource=configmaps' }))
       await page.getByText('This code came from a link').waitFor()
       await button('Run').click()
-      await page.getByRole('region', { name: 'Plain' }).getByText('found []').waitFor()
+      await page.getByRole('region', { name: 'Without a session' }).getByText('found []').waitFor()
       server.control.thaw({ resource: 'configmaps' })
-      await page.getByRole('region', { name: 'session' }).getByText('found ["settings"]').waitFor()
+      await page.getByRole('region', { name: 'With a session' }).getByText('found ["settings"]').waitFor()
       await button('Run').waitFor()
       expect(await violations('#panel')).toEqual([])
     })
@@ -499,22 +499,22 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
       const { url, server } = await startServer({ tuning: { blockTimeout: TIMEOUT_MS } })
       const { page, button, followLink } = await openDashboard(url, { hash: 'lab' })
       await page.getByRole('textbox', { name: 'Timed controls' }).waitFor()
-      // The test thaws the replica, because a timer could fire before the plain side has read.
+      // The test thaws the replica, because a timer could fire before the side without a session has read.
       await followLink(labLink('replicas/client-node', { meanwhile: '0 replica freeze?resource=configmaps' }))
       await page.getByText('This code came from a link').waitFor()
       await button('Run').click()
-      await page.getByRole('region', { name: 'Plain' }).getByText('read 4').waitFor()
-      expect(await loggedLines(page, 'Plain')).toEqual([
+      await page.getByRole('region', { name: 'Without a session' }).getByText('read 4').waitFor()
+      expect(await loggedLines(page, 'Without a session')).toEqual([
         'read 1 []',
         'read 2 ["settings"]',
         'read 3 []',
         'read 4 ["settings"]',
       ])
       await server.fetch('/_freshread/replica/_freshread/thaw?resource=configmaps', { method: 'POST' })
-      await page.getByRole('region', { name: 'session' }).getByText('read 4').waitFor()
-      expect(await loggedLines(page, 'session')).toEqual([1, 2, 3, 4].map((read) => `read ${read} ["settings"]`))
+      await page.getByRole('region', { name: 'With a session' }).getByText('read 4').waitFor()
+      expect(await loggedLines(page, 'With a session')).toEqual([1, 2, 3, 4].map((read) => `read ${read} ["settings"]`))
       await button('Run').waitFor()
-      expect(await labResponses(page, 'Plain')).toEqual(['201', '200 stale', '200', '200 stale', '200'])
+      expect(await labResponses(page, 'Without a session')).toEqual(['201', '200 stale', '200', '200 stale', '200'])
     })
 
     it('plays the schedule of a link on each side, and leaves the caches as they were', async () => {
@@ -529,21 +529,25 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
         ),
       )
       await schedule.fill('2 stale')
-      // Only the session pins a list. Thawing then, instead of on a timer, keeps the plain side stale at any speed.
+      // Only the session pins a list. Thawing then, instead of on a timer, keeps the other side stale at any speed.
       const pinnedList = page.waitForRequest(/lab-session\/pods\?.*resourceVersion=[1-9]/)
       await button('Run').click()
       await pinnedList
       server.control.thaw()
-      await page.getByRole('region', { name: 'session' }).getByText('pod exists').waitFor()
-      expect(await loggedLines(page, 'session')).toEqual(['schedule: 2 stale', 'created a pod', 'pod exists'])
-      expect(await loggedLines(page, 'Plain')).toEqual(['schedule: 2 stale', 'created a pod', 'created a pod'])
+      await page.getByRole('region', { name: 'With a session' }).getByText('pod exists').waitFor()
+      expect(await loggedLines(page, 'With a session')).toEqual(['schedule: 2 stale', 'created a pod', 'pod exists'])
+      expect(await loggedLines(page, 'Without a session')).toEqual([
+        'schedule: 2 stale',
+        'created a pod',
+        'created a pod',
+      ])
       await button('Run').waitFor()
-      expect(await labResponses(page, 'Plain')).toEqual(['200', '201', '200 stale', '201'])
+      expect(await labResponses(page, 'Without a session')).toEqual(['200', '201', '200 stale', '201'])
       // The crash restarts the code.
       await schedule.fill('2 crash')
       await button('Run').click()
-      await page.getByRole('region', { name: 'Plain' }).getByText('pod exists').waitFor()
-      expect(await loggedLines(page, 'Plain')).toEqual(['schedule: 2 crash', 'created a pod', 'pod exists'])
+      await page.getByRole('region', { name: 'Without a session' }).getByText('pod exists').waitFor()
+      expect(await loggedLines(page, 'Without a session')).toEqual(['schedule: 2 crash', 'created a pod', 'pod exists'])
       await button('Run').waitFor()
       expect(await server.control.state()).toMatchObject({ frozen: false })
     })
@@ -658,8 +662,8 @@ describe.skipIf(!launchOptions)('the page of the kind preset, where the browser 
     const { page, button, followLink } = await openDashboard(url)
     await followLink(labLink('replicas/fetch', { meanwhile: '0 replica lag?ms=0' }))
     await button('Run').click()
-    await page.getByRole('region', { name: 'session' }).getByText('read 4').waitFor()
-    expect(await loggedLines(page, 'session')).toEqual([1, 2, 3, 4].map((read) => `read ${read} ["settings"]`))
+    await page.getByRole('region', { name: 'With a session' }).getByText('read 4').waitFor()
+    expect(await loggedLines(page, 'With a session')).toEqual([1, 2, 3, 4].map((read) => `read ${read} ["settings"]`))
     await button('Run').waitFor()
   })
 
@@ -831,7 +835,7 @@ describe.skipIf(!launchOptions)('the page of a server with a path prefix and no 
     expect(entered).toEqual([])
     await page.getByRole('textbox', { name: 'Schedule' }).fill('')
     await page.getByRole('button', { name: 'Run', exact: true }).click()
-    await page.getByRole('region', { name: 'session' }).getByText('pod exists').waitFor()
+    await page.getByRole('region', { name: 'With a session' }).getByText('pod exists').waitFor()
     expect(requested.filter((one) => !one.startsWith(`${url}/`))).toEqual([])
   })
 })

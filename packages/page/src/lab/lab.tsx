@@ -92,7 +92,7 @@ export function Lab(): JSX.Element {
           />
         </label>
         <button type="button" class="primary" disabled={isRunning.value} onClick={start}>
-          {isRunning.value ? 'Runs…' : 'Run'}
+          {isRunning.value ? 'Running…' : 'Run'}
         </button>
         <CopyLink />
         {linkError !== undefined && <p role="alert">{linkError}</p>}

@@ -46,20 +46,21 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
   'timeout-then-retry': {
     title: 'A 504, then a retry',
     about:
-      'The cache is frozen for five seconds. The plain list is stale. The session’s list gets 504 after three seconds, and its retry finds the write.',
+      'The cache is frozen for five seconds. Without a session, the cached list is stale. With one, it gets a 504 after three seconds, and the retry includes the write.',
     code: WRITE_THEN_LIST,
     meanwhile: `0 freeze?resource=configmaps
 5 thaw?resource=configmaps`,
   },
   'write-then-list': {
     title: 'Write, then list',
-    about: 'The cache is frozen for two seconds, so a cached list misses the preceding write.',
+    about: 'The cache is frozen for two seconds. Without a session, a cached list misses the preceding write.',
     code: WRITE_THEN_LIST,
     meanwhile: STALLED,
   },
   'get-or-create': {
     title: 'Get or create',
-    about: 'Create a ConfigMap if it is missing, twice. With a frozen cache, the second attempt fails.',
+    about:
+      'The code creates a ConfigMap if a cached list lacks it, twice. Without a session, the second list is stale, so the second create fails with 409.',
     code: {
       axios: `for (const time of ['first', 'second']) {
   const { data } = await axios.get(maps, { params: { resourceVersion: 0 } })
@@ -83,9 +84,9 @@ export const SCENARIOS: Readonly<Record<string, Scenario>> = {
     meanwhile: STALLED,
   },
   controller: {
-    title: 'A controller under a schedule',
+    title: 'A duplicate pod',
     about:
-      'The controller should create one pod. The caches freeze for a second at its second request, so it creates two. explore() finds such schedules.',
+      'A controller should create one pod, but the caches freeze for one second at its second request. Without a session, it creates two. explore() finds such schedules.',
     code: {
       axios: `const pod = { metadata: { generateName: 'web-' }, spec: { containers: [{ name: 'web', image: 'nginx' }] } }
 async function reconcile() {
@@ -120,7 +121,8 @@ await reconcile()`,
   },
   replicas: {
     title: 'Two replicas',
-    about: 'Reads alternate between two API servers. One lags, so the object appears and disappears.',
+    about:
+      'Cached lists alternate between two API servers, and one lags. Without a session, the object appears and disappears.',
     code: {
       axios: `await axios.post(maps, { metadata: { name: 'settings' } })
 for (let read = 1; read <= 4; read++) {

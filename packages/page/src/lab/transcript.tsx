@@ -4,7 +4,7 @@ import { duration } from '../ui/format.ts'
 import { ServedMark } from '../ui/served-mark.tsx'
 import type { Transcript, Transcripts, OutputLine, SentRequest, Side } from './run.ts'
 
-const TITLES: Readonly<Record<Side, string>> = { plain: 'Plain', session: 'Through a FreshRead session' }
+const TITLES: Readonly<Record<Side, string>> = { plain: 'Without a session', session: 'With a session' }
 
 /** How long one side's code has run, in milliseconds. */
 const elapsed = ({ start = Infinity, end = performance.now() - start }: Transcript): number => end
