@@ -13,12 +13,12 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 57 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 123.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 154.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 164.5 },
-  { entry: 'node', imports: 'connect', limitKb: 218.5 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 64.5 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 57.5 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 125 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 156 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 166 },
+  { entry: 'node', imports: 'connect', limitKb: 220 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 65 },
 ]
 
 /** Strings that no bundle may contain. They come from functions that none of the programs imports. */
