@@ -91,8 +91,8 @@ export interface OwnExchange<A extends Answered> extends Exchange<A> {
   /** Reads a copy of a request body that `body` does not provide yet. Returns `undefined` for any other request. */
   loadBody?(): Promise<unknown> | undefined
   /**
-   * Receives the function that frees a write's place under `orderWrites`, and must call it when its own call ends. The
-   * session then keeps the place after a 401, so that no later write can pass the one that is resent with new credentials.
+   * Receives the function that frees a write's place under `orderWrites`, and must call it when its own call ends. No
+   * later write can then pass one that is resent with new credentials.
    */
   readonly keepPlace?: ((leave: () => void) => void) | undefined
   /** Gives one of the session's own errors the class with which the HTTP client reports a request without a response. */

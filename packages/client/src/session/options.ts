@@ -292,7 +292,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * - A resource client looks up a missing `kind`, once: for an apply, or in an API group with a dot. It also reads the
    *   object before a write with a rounded 64-bit integer.
    * - An asynchronous `headers` function, authenticator or axios interceptor takes longer for the earlier call. The
-   *   login of `connect()` keeps the order. So does a `KubeClient`'s resend after a 401, unless the session is a subclass.
+   *   login of `connect()` keeps the order. So does a `KubeClient`'s resend after a 401, unless the session is a subclass,
+   *   has a replaced method, or comes from another copy of this package.
    * - The calls use different HTTP clients, and start in the same tick.
    * - The later call is the first request of an undici dispatcher that hides its origin.
    *

@@ -13,6 +13,7 @@ import { triesOf } from '../../session/history.ts'
 import { type FreshReadSession, isCustomized } from '../../session/fresh-read-session.ts'
 import { rememberServer } from '../../session/known-servers.ts'
 import { type RequestOptions, type Settings, overrideSettings } from '../../session/options.ts'
+import { expectNestedRequests } from '../../session/request/nested-requests.ts'
 import { doubtOf } from '../../session/write-outcome.ts'
 import { sessionOptions } from './call-options.ts'
 import { trackStream } from './connection-limit.ts'
@@ -234,6 +235,8 @@ export class Transport {
           isStarting: () => isStarting(this, signal),
           errorOf: (failed) => failed.buffered && errorOfBuffered(failed, target),
         })
+        // A write that refreshes the credentials must not wait for the place that this call keeps.
+        if (leavePlace && reply.response.status === 401) expectNestedRequests()
         if (!isOk(reply)) throw this.#explain(await errorOf(reply, target), request)
         leavePlace?.()
         return read(reply)

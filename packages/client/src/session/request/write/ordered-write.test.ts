@@ -10,6 +10,8 @@ import {
   attachDebugLog,
   mayHaveBeenApplied,
 } from '../../../index.ts'
+import { delay } from '../../../lib/clock.ts'
+import { sharedState } from '../../../lib/shared-state.ts'
 
 const NAMED = JSON.stringify({ metadata: { name: 'a' } })
 const WEB = `${BASE}/apis/apps/v1/namespaces/default/deployments/web`
@@ -195,6 +197,41 @@ describe('a KubeClient', () => {
       expect(server.writes).toEqual(['PUT', 'PUT', 'DELETE'])
     },
   )
+
+  it("lets a refresh of the credentials write the rejected write's object", async () => {
+    const { clock, server, session } = start()
+    // A custom transport would already have started the tracking of nested requests.
+    const tracking = sharedState<{ storage?: unknown }>('nestedRequests', () => ({}))
+    const { storage } = tracking
+    delete tracking.storage
+    onTestFinished(() => void (tracking.storage = storage))
+    using _ = vi
+      .spyOn(globalThis, 'fetch')
+      .mockImplementation(async (_url, init) =>
+        Response.json({}, { status: server.writes.push(init!.method!) === 1 ? 401 : 200 }),
+      )
+    const send = (method: string) => kube.request({ method, path: new URL(OBJECT).pathname })
+    const headers = async ({ refresh }: { refresh: boolean }) => (refresh ? send('PATCH').then(() => ({})) : {})
+    const kube: KubeClient = new KubeClient({ baseURL: BASE, session, headers })
+    void outcomeOf(send('PUT'))
+    await clock.step(1000)
+    expect(server.writes).toEqual(['PUT', 'PATCH', 'PUT'])
+  })
+
+  it('keeps the place if its transport throws the 401, as a login through another client does', async () => {
+    const { clock, server, session, configMaps, fetch } = start()
+    server.next.push({ status: 401 })
+    const errors = [await outcomeOf(configMaps.get('token'))]
+    const kube = new KubeClient({
+      baseURL: BASE,
+      session,
+      fetch: (url, init) => (errors.length > 0 ? Promise.reject(errors.pop()) : fetch(url, init)),
+      headers: ({ refresh }) => delay(clock, refresh ? 100 : 0).then(() => ({})),
+    })
+    for (const method of ['PUT', 'DELETE']) void kube.request({ method, path: new URL(OBJECT).pathname })
+    await clock.step(1000)
+    expect(server.writes).toEqual(['PUT', 'DELETE'])
+  })
 
   it('frees the place at a timeout, even if its fetch ignores the signal', async () => {
     const { clock, server, session, fetch } = start()

@@ -82,8 +82,8 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       return this.withHistory(last)
     } finally {
       removeAbortListener()
-      const mayBeResent = this.exchange.keepPlace && this.lastAttempt?.status === 401 && !this.signal?.aborted
-      if (!mayBeResent) this.#ordered?.leave()
+      // An aborted caller may have ended before it received the place.
+      if (!this.exchange.keepPlace || this.signal?.aborted) this.#ordered?.leave()
       // Record the write even after an exception: a custom clock, budget or adapter may throw after it was applied.
       this.#recordEffect()
       this.log.settle(resultOf(this.lastAttempt, this.signal))
