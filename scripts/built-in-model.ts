@@ -102,9 +102,11 @@ export function modelOf({ resources, subresourceKinds, schemas, definitions }: U
     .filter(({ kind }) => kind === 'struct')
     .sort((a, b) => (a.id < b.id ? -1 : 1))
   const names = new Map([...releasedNames, ...Object.entries(TYPE_NAMES)])
-  // A type that has moved to another Go package, such as from v1alpha3 to v1, inherits the name that became free.
-  const taken = new Set(types.flatMap(({ id }) => names.get(id) ?? []))
   const unnamed = types.filter(({ id }) => !names.has(id))
+  // A type that has moved within its group, such as from v1alpha3 to v1, inherits the name that became free.
+  const hasMoved = (old: string): boolean =>
+    !types.some(({ id }) => id === old) && unnamed.some(({ id }) => withoutVersion(id) === withoutVersion(old))
+  const taken = new Set([...names].flatMap(([id, name]) => (hasMoved(id) ? [] : name)))
   for (const type of unnamed) names.set(type.id, uniqueName(type, unnamed, kinds, taken))
 
   const structs = types.map((type) => {
@@ -132,6 +134,10 @@ export function modelOf({ resources, subresourceKinds, schemas, definitions }: U
       structs.filter(({ type }) => resourceParts.includes(type) && !type.id.startsWith('apiextensions')),
     ),
   }
+}
+
+function withoutVersion(id: string): string {
+  return id.replace(/\.v\d\w*\./, '.')
 }
 
 function builtInResources(): Resource<GoType>[] {

@@ -124,8 +124,13 @@ test('a released field keeps its type, and its comment names the new one', () =>
   expect(schemas['Pod']!.properties!['alpha']).toEqual({ $ref: 'Alpha' })
 })
 
-test('a type that moves to another Go package keeps its name, and gains fields', () => {
-  const alpha = struct('Alpha', { size: quantity, unit: string }, 'core')
+test('a type that moves to another version keeps its name, and gains fields', () => {
+  const alpha = { ...struct('Alpha', { size: quantity, unit: string }), id: 'api.apps.v2.Alpha' }
   const { code } = generate([before], upstream([struct('Pod', { alpha })]))
   expect(code).toContain('} export type Alpha = { size?: string unit?: string }')
+})
+
+test("another group's type does not inherit the name of a removed one", () => {
+  const { code } = generate([before], upstream([struct('Pod', { link: struct('Alpha', { url: string }, 'batch') })]))
+  expect(code).toContain('link?: BatchV1Alpha')
 })
