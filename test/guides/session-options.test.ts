@@ -9,9 +9,14 @@ const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta
 const rows = readTable(read('docs/client/session-options.md'), ['Option', 'Default'])
 const codeOf = (cell = '') => cell.slice(1, -1)
 
+function optionsOf(type: string): string[] {
+  const source = read('packages/client/src/session/options.ts')
+  const [declaration] = new RegExp(`^export interface ${type} .*?^}`, 'ms').exec(source)!
+  return declaration.match(/(?<=^  readonly )\w+/gm)!
+}
+
 it('lists every option', () => {
-  const [declaration] = /^export interface SessionOptions .*?^}/ms.exec(read('packages/client/src/session/options.ts'))!
-  expect(new Set(rows.map(([name]) => codeOf(name)))).toEqual(new Set(declaration.match(/(?<=^  readonly )\w+/gm)))
+  expect(new Set(rows.map(([name]) => codeOf(name)))).toEqual(new Set(optionsOf('SessionOptions')))
 })
 
 it.each(rows.filter(([, value]) => value!.startsWith('`')))(
@@ -25,7 +30,15 @@ it.each(rows.filter(([, value]) => value!.startsWith('`')))(
 )
 
 it('names every request option under "For one request"', () => {
-  const [declaration] = /^export interface RequestOptions .*?^}/ms.exec(read('packages/client/src/session/options.ts'))!
   const [, section] = read('docs/client/session-options.md').split('## For one request')
-  for (const name of declaration.match(/(?<=^  readonly )\w+/gm)!) expect(section).toMatch(new RegExp(`\`${name}\\b`))
+  for (const name of optionsOf('RequestOptions')) expect(section).toMatch(new RegExp(`\`${name}\\b`))
+})
+
+it('a session rejects the options that only a request has', () => {
+  // Earlier releases accept these as defaults for every request.
+  const accepted = new Set(['pin', 'consistent', 'background', ...optionsOf('SessionOptions')])
+  const requestOnly = optionsOf('RequestOptions').filter((name) => !accepted.has(name))
+  expect(requestOnly).toContain('idempotent')
+  for (const name of requestOnly)
+    expect(() => new FreshReadSession({ [name]: true }), `omit ${name} in resolveSettings`).toThrow('unknown option')
 })
