@@ -194,10 +194,10 @@ export class OperatorMetrics {
 
   #addCacheMetrics(): void {
     const labelNames = ['resource', 'outcome', 'reason']
-    const reads = this.#counter('freshread_cache_reads_total', 'Cached reads.', labelNames)
+    const reads = this.#counter('freshread_cache_reads_total', 'Reads from views.', labelNames)
     const waits = this.#histogram(
       'freshread_cache_wait_duration_seconds',
-      'Time that cached reads waited for a watch.',
+      'Time that reads from views waited for a watch.',
       ['resource'],
       WAIT_BUCKETS,
     )

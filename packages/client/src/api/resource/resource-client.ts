@@ -545,7 +545,7 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
    * ```
    */
   subresource(name: string): SubresourceClient<T, Input>
-  /** The overload for a subresource with its own type. An object for `update` then needs its `apiVersion` and `kind`. */
+  /** The overload for a subresource with its own type, which needs `metadata`. `update` also needs `apiVersion` and `kind`. */
   subresource<S extends KubeObject>(name: string): SubresourceClient<S>
   subresource(name: string): SubresourceClient<KubeObject> {
     return this.#subresource(pathSegment('subresource', name))

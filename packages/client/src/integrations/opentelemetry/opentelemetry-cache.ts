@@ -26,11 +26,11 @@ export function attachCacheMetrics(
     meterProvider: withMethods('getMeter'),
   })
   const meter = meterProvider.getMeter(SCOPE)
-  const reads = meter.createCounter('freshread.cache.reads', { unit: '{read}', description: 'Cached reads.' })
+  const reads = meter.createCounter('freshread.cache.reads', { unit: '{read}', description: 'Reads from views.' })
   const waits = meter.createHistogram('freshread.cache.wait.duration', {
     unit: 's',
     advice: { explicitBucketBoundaries: DURATION_BUCKETS },
-    description: 'Time that cached reads waited for a watch.',
+    description: 'Time that reads from views waited for a watch.',
   })
   const record = ({ view, outcome, reason, waitedMs }: ReadOutcome): void => {
     const attributes = {
