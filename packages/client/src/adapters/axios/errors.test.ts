@@ -85,12 +85,11 @@ it("passes on the application's own CanceledError unchanged", async () => {
   expect(reason.cause).toBeUndefined()
 })
 
-it('keeps the cause under axios-retry', async () => {
+it('lets axios-retry repeat a cancelled read with a new signal', async () => {
   const { http, server, call, abortAfter } = start()
-  axiosRetry(http)
-  server.always = THROTTLED
-  const writing = call('PUT')
+  axiosRetry(http, { onRetry: (_count, _error, config) => void (config.signal = new AbortController().signal) })
+  server.next.push(THROTTLED, { body: {} })
+  const reading = call('GET')
   await abortAfter(500)
-  expect((await writing).cause.response.status).toBe(429)
-  expect(mayHaveBeenApplied(await writing)).toBe(false)
+  expect((await reading).status).toBe(200)
 })

@@ -88,10 +88,6 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
   const linked = cancellation && anySignal([callerSignal, cancellation.signal])
   const progress =
     config.onDownloadProgress && isStreamUrl(url) ? new StreamProgress(config.onDownloadProgress) : undefined
-  const stopAxiosRetry = (): void => {
-    // An instance that the application has not attached keeps its own retry rules.
-    if (!isResent) config['axios-retry'] = { ...retry, retries: 0 }
-  }
   let lastError: unknown
   try {
     const exchange: OwnExchange<AxiosResult> = {
@@ -105,7 +101,10 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
       hasTimeout: config.timeout! > 0,
       keepalive: (config.fetchOptions as RequestInit | undefined)?.keepalive && !usesXhr(config),
       earlierRetries: retry?.sessionRetries,
-      onUnrepeatable: stopAxiosRetry,
+      onUnrepeatable() {
+        // An instance that the application has not attached keeps its own retry rules.
+        if (!isResent) config['axios-retry'] = { ...retry, retries: 0 }
+      },
       onAborted: (error) => void (lastError = error),
       errorOf: ({ error }) => withoutCredentials(error, false),
       options: config.freshRead || undefined,
@@ -135,8 +134,6 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
     // axios passes on the application's own CanceledError, such as a cancel token's.
     const isOwnCancellation = !!cancelToken?.reason || fieldsOf(callerSignal?.reason).code === 'ERR_CANCELED'
     if (!lastError || !signal?.aborted || isOwnCancellation) throw error
-    // axios-retry would resend the aborted config, and so replace this error.
-    if (retry) stopAxiosRetry()
     throw await canceledAfter(lastError, error, config, bare)
   } finally {
     cancelToken?.unsubscribe(abort)
