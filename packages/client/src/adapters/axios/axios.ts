@@ -43,8 +43,6 @@ const registrations = sharedState('axiosRegistrations', () => new WeakMap<object
  * ```
  * @remarks
  * - `response.config` and `error.config` lack the pin and the adapter's headers, so an interceptor can resend them.
- * - If a signal ends a call that is waiting or retrying, the `CanceledError` has the last failure as its `cause`, unless
- *   the call is a write that may have been applied. If axios-retry resends the aborted config, its new error has no cause.
  * - An interceptor that sets `config.adapter` must run before FreshRead's, or call the previous adapter.
  *   Otherwise the request bypasses the session. A GET then warns, unless that interceptor also replaces `transformRequest`.
  * - A resent config stays in its session, unless you replace its `adapter` or `transformRequest`. If the instance that
