@@ -1,7 +1,7 @@
 import { type HttpMethod, RequestContext, ResponseContext, wrapHttpLibrary } from '@kubernetes/client-node'
 import { create } from 'axios'
 import * as undici from 'undici'
-import { beforeEach, describe, expect, it, onTestFinished } from 'vitest'
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import {
   POD,
   PODS,
@@ -162,4 +162,14 @@ it.each([
   server.replies.push(throttled)
   await wrapFetch(transport, session)(server.url + PODS, { method: 'POST', body: '{}' })
   expect(session.stats()).toMatchObject({ write: 2, retry: 1 })
+})
+
+it('tells a wrapped global fetch to pass a request on, even if axios lists other adapters first', async () => {
+  const session = instantSession()
+  const send = vi.spyOn(globalThis, 'fetch')
+  onTestFinished(() => send.mockRestore())
+  const http = create({ adapter: ['xhr', 'fetch'] })
+  attachFreshRead(http, session)
+  await http.put(`${server.url}${PODS}/a`, {})
+  expect(send).toHaveBeenCalledExactlyOnceWith(expect.anything(), expect.objectContaining({ freshRead: false }))
 })

@@ -48,7 +48,7 @@ export async function callAxios(config: Config, bare: BareInstance, transform?: 
   const attempt = { ...config, headers: plainHeaders(config), transformRequest: [], transformResponse: [] }
   // fetch may be wrapped by another session, so pass `freshRead: false` to bypass that session. Browsers need this
   // flag: axios awaits before it calls fetch, and there a session cannot detect nesting across an `await`.
-  if ([config.adapter].flat()[0] === 'fetch') attempt.fetchOptions = { ...config.fetchOptions, freshRead: false }
+  if ([config.adapter].flat().includes('fetch')) attempt.fetchOptions = { ...config.fetchOptions, freshRead: false }
   // `request` copies its argument deeply, which overflows the stack if an interceptor has added a cyclic value. Pass only
   // the fields that axios uses before the transforms, and add the others in a transform. `params` must be copied,
   // because a custom adapter may change them.
