@@ -56,7 +56,7 @@ export function axiosTransport(
     let guard: Guard | undefined
     if (isWrite(method) && !request.mayBecomeGet) guard = methodGuard(method)
     else if (resource?.verb === 'list' && method !== 'HEAD') guard = lengthGuard(limit)
-    const transforms = [guard?.transformRequest, bypass && skippingHttpCache(url, bypass)].filter(Boolean)
+    const transforms = [guard?.transformRequest, bypass && skippingHttpCache(bypass)].filter(Boolean)
     // Give axios a new signal per request, so that its listeners do not pile up on a signal that many calls share.
     // Streams use the caller's signal directly, because they must stay abortable after this function returns.
     const own = signal && !isStreamed ? new AbortController() : undefined

@@ -81,9 +81,12 @@ function plainHeaders({ headers }: Config): object {
   return { ...headers.toJSON?.(), ...headers }
 }
 
+/** The adapter behind the wrapper of each GET on an attached instance, through which a `KubeClient` can also send. */
+export const wrappedAdapters: WeakMap<object, Config['adapter']> = /* @__PURE__ */ new WeakMap()
+
 /** Whether axios sends the request with XMLHttpRequest, which ignores `fetchOptions`. */
 export function usesXhr({ adapter }: Pick<Config, 'adapter'>): boolean {
-  const chosen = [adapter].flat().find((each) => each !== 'http')
+  const chosen = [wrappedAdapters.get(adapter as object) ?? adapter].flat().find((each) => each !== 'http')
   return chosen === 'xhr' && 'XMLHttpRequest' in globalThis
 }
 

@@ -1,26 +1,66 @@
 import { FakeClock } from '@freshread/core/testing'
-import axios, { type CreateAxiosDefaults } from 'axios'
+import axios, { type AxiosAdapter, AxiosError, type AxiosInstance, type CreateAxiosDefaults } from 'axios'
 import { describe, expect, it, vi } from 'vitest'
 import { simulatePage } from '../../../test/browsers/simulated-page.ts'
-import { BASE, LIST } from '../../../test/support/stubs/scripted-session.ts'
+import { BASE } from '../../../test/support/stubs/scripted-session.ts'
 import { KubeClient } from '../../api/kube-client.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
-import type { Config } from './attempt.ts'
 import { attachFreshRead } from './axios.ts'
-import { skippingHttpCache } from './http-cache.ts'
 
-describe('with XMLHttpRequest', () => {
-  it.each([
-    ["the page's origin", LIST, true, 'no-cache'],
-    ['a relative URL', '/api/v1/pods', true, 'no-cache'],
-    ['another origin', 'https://other/api/v1/pods', true, undefined],
-    ['an attempt after a network error', LIST, false, undefined],
-  ])('chooses the Cache-Control header for %s', (_, url, mayUseHeader, expected) => {
+const CACHED = '/api/v1/pods?resourceVersion=0'
+
+describe.each(['an attached instance', 'a KubeClient'])('with the XHR adapter of %s', (client) => {
+  /** Lists at version 0 without retries. Returns the result, and the Cache-Control header of each request. */
+  async function list(http: AxiosInstance, failure?: (header: string | undefined) => string | undefined) {
     simulatePage(BASE)
     vi.stubGlobal('XMLHttpRequest', vi.fn())
-    const config: Config = { adapter: axios.defaults.adapter!, headers: new axios.AxiosHeaders() }
-    skippingHttpCache(url, { mayUseHeader }).call(config, undefined, config.headers)
-    expect(config.headers.get('cache-control')).toBe(expected)
+    const sent: (string | undefined)[] = []
+    // axios has already looked for XMLHttpRequest, so it uses the adapter after "xhr".
+    const adapter: AxiosAdapter = async (config) => {
+      sent.push(config.headers.get('cache-control') as string | undefined)
+      const code = failure?.(sent.at(-1))
+      if (code) throw new AxiosError('Failed', code, config)
+      return { config, status: 200, statusText: '', headers: {}, data: '{"items":[]}' }
+    }
+    http.defaults.adapter = ['xhr', adapter]
+    const session = new FreshReadSession({ clock: new FakeClock(), maxWaitMs: 0, retryBudget: { capacity: 0 } })
+    attachFreshRead(http, session)
+    const listing =
+      client === 'a KubeClient'
+        ? new KubeClient({ axios: http, session }).request({ method: 'GET', path: CACHED })
+        : http.get(CACHED)
+    const result = await listing.then(
+      () => 'ok',
+      ({ code }) => code,
+    )
+    return { result, sent }
+  }
+
+  it.each([
+    ["the page's origin", BASE, 'no-cache'],
+    ['a relative URL', '/kube', 'no-cache'],
+    ['another origin', 'https://other', undefined],
+  ])('chooses the Cache-Control header for %s', async (_, baseURL, header) => {
+    expect(await list(axios.create({ baseURL }))).toEqual({ result: 'ok', sent: [header] })
+  })
+
+  it('omits the header if an interceptor chooses another origin', async () => {
+    const http = axios.create({ baseURL: BASE })
+    http.interceptors.request.use((config) => ({ ...config, baseURL: 'https://other' }))
+    expect(await list(http)).toEqual({ result: 'ok', sent: [undefined] })
+  })
+
+  it('resends a read whose header fails a preflight, although it has no retries', async () => {
+    const outcome = await list(axios.create({ baseURL: BASE }), (header) => header && 'ERR_NETWORK')
+    expect(outcome).toEqual({ result: 'ok', sent: ['no-cache', undefined] })
+  })
+
+  it.each([
+    ['an outage', BASE, 'ERR_NETWORK', ['no-cache', undefined]],
+    ['an outage without the header', 'https://other', 'ERR_NETWORK', [undefined]],
+    ['a timeout', BASE, 'ECONNABORTED', ['no-cache']],
+  ])('sends no further request in %s', async (_, baseURL, code, sent) => {
+    expect(await list(axios.create({ baseURL }), () => code)).toEqual({ result: code, sent })
   })
 })
 
@@ -31,12 +71,11 @@ describe.each(['an attached instance', 'a KubeClient'])('with the fetch adapter 
     const fetch = vi.fn<typeof globalThis.fetch>(async () => Response.json({ items: [] }))
     const http = axios.create({ baseURL: BASE, adapter: 'fetch', env: { fetch }, ...defaults })
     const session = new FreshReadSession({ clock: new FakeClock() })
-    const path = '/api/v1/pods?resourceVersion=0'
     if (client === 'a KubeClient') {
-      await new KubeClient({ axios: http, session }).request({ method: 'GET', path })
+      await new KubeClient({ axios: http, session }).request({ method: 'GET', path: CACHED })
     } else {
       attachFreshRead(http, session)
-      await http.get(path)
+      await http.get(CACHED)
     }
     return new Request(...fetch.mock.calls[0]!)
   }

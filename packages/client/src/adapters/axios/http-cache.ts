@@ -3,16 +3,22 @@ import type { CacheBypass } from '../../session/exchange.ts'
 import { type Config, type Transform, usesXhr } from './attempt.ts'
 
 /**
- * Returns a request transform that makes an attempt skip the browser's HTTP cache. Only a transform sees the cache mode,
- * header and adapter that the instance's defaults and interceptors have chosen.
+ * Returns a request transform that makes an attempt skip the browser's HTTP cache. Only a transform sees the URL, cache
+ * mode, header and adapter that the instance's defaults and interceptors have chosen.
  */
-export function skippingHttpCache(url: string, { mayUseHeader }: CacheBypass): Transform {
+export function skippingHttpCache({ mayUseHeader, onHeader }: CacheBypass): Transform {
   return function (this: Config, data, headers) {
     if (headers.has('cache-control') || (this.fetchOptions as RequestInit | undefined)?.cache) return data
     if (!usesXhr(this)) this.fetchOptions = { ...this.fetchOptions, cache: 'no-store' }
     // Across origins, the API server's preflight refuses this header.
-    else if (mayUseHeader && new URL(url, baseUrl()).origin === globalThis.origin)
+    else if (mayUseHeader && originOf(this) === globalThis.origin) {
       headers.set('Cache-Control', 'no-cache')
+      onHeader?.()
+    }
     return data
   }
+}
+
+function originOf({ baseURL, url }: Config): string {
+  return new URL(url ?? '', new URL(baseURL ?? '', baseUrl())).origin
 }

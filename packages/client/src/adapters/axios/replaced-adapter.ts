@@ -3,7 +3,7 @@
 import type { AxiosAdapter } from 'axios'
 import { type WarningSession, warnOnce } from '../../lib/warnings.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
-import { type BareInstance, type Config, urlOf } from './attempt.ts'
+import { type BareInstance, type Config, urlOf, wrappedAdapters } from './attempt.ts'
 import { withRejoin, withoutRejoin } from './rejoin.ts'
 
 type Interceptor = (config: Config) => Config
@@ -34,12 +34,14 @@ export function guardAdapter(join: Interceptor, bare: BareInstance, logger: Warn
   return (config) => {
     // The check replaces a transform. An interceptor may look for that transform, in order to serialize a body differently.
     if (config.method !== 'get') return join(config)
+    const original = config.adapter
     const joined = join(config).adapter as AxiosAdapter
     let isReplaced = false
     const ours: AxiosAdapter = (config.adapter = (own) => {
       hasWrapper ||= isReplaced
       return joined(own)
     })
+    wrappedAdapters.set(ours, original)
     config.transformRequest = withCheck(config.transformRequest, (final) => {
       final.transformRequest = withoutRejoin(final.transformRequest!)
       const adapters = [final.adapter].flat()

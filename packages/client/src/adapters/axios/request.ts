@@ -116,7 +116,7 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
         const attempt = target === url ? { ...config } : withUrl(config, target, bare)
         if (replacement) attempt.signal = replacement
         if (progress) attempt.onDownloadProgress = progress.listenerFor(target)
-        return callAxios(attempt, bare, bypass && skippingHttpCache(target, bypass))
+        return callAxios(attempt, bare, bypass && skippingHttpCache(bypass))
       }),
       sendGet: (target, ended) => callAxios(asGet(config, target, ended), bare),
       read: readBody,

@@ -6,16 +6,20 @@
 //
 // Skipping the cache for every read would cost a preflight each time, and lose a gateway's ETags.
 import { isBrowser, nodeModule } from '../../../lib/platform.ts'
+import { fieldsOf } from '../../../lib/thrown.ts'
 import { isObjectRead } from '../../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable } from '../../../protocol/resource-version.ts'
 import type { Answered, CacheBypass } from '../../exchange.ts'
 import { type Plan, pinOf } from '../../pin/read-planner.ts'
+import type { Attempt } from '../attempt.ts'
 import type { Call } from '../call.ts'
 
 const CACHE_HEADERS = ['cache-control', 'pragma']
 
 /** The pinned URLs that await a response through the HTTP cache, which all sessions of a page share. */
 const urlsInFlight = /* @__PURE__ */ new Set<string>()
+/** The attempts that XHR has sent with `Cache-Control`. */
+const plansWithHeader = /* @__PURE__ */ new WeakSet<Plan>()
 
 /** Calls `send` for one attempt, and passes it a bypass if the attempt must skip the HTTP cache. */
 export function withCacheBypass<A>(
@@ -25,10 +29,15 @@ export function withCacheBypass<A>(
 ): Promise<A> {
   if (!hasHttpCache() || !controlsFreshness(read, plan)) return send()
   if (!isComparable(pinOf(plan)) || urlsInFlight.has(plan.url))
-    return send({ mayUseHeader: !followsNetworkError(read) })
+    return send({ mayUseHeader: !followsNetworkError(read), onHeader: () => void plansWithHeader.add(plan) })
   const reply = send()
   urlsInFlight.add(plan.url)
   return reply.finally(() => urlsInFlight.delete(plan.url))
+}
+
+/** Whether the session's own header may have caused a failure. The read must then be resent, even without retries. */
+export function mayHaveFailedPreflight({ plan, error }: Attempt<Answered>): boolean {
+  return plansWithHeader.has(plan) && fieldsOf(error).code === 'ERR_NETWORK'
 }
 
 function hasHttpCache(): boolean {
