@@ -61,6 +61,14 @@ describe.each([
     expect(printed([error, events])).not.toContain('hunter')
   })
 
+  it("a KubeClient's error omits the instance's params", async () => {
+    const { axios, session } = await start()
+    axios.defaults.params = { access_token: 'hunter-query' }
+    const kube = new KubeClient({ axios, session })
+    const error = await kube.request<never>({ method: 'POST', path: PATH }).catch((thrown) => thrown)
+    expect(printed(error)).not.toContain('hunter')
+  })
+
   it("an interceptor's error keeps its private members", async () => {
     const { axios, session } = await start()
     axios.interceptors.response.use(null, (cause) =>
