@@ -35,20 +35,36 @@ it('such an apply is still retried in a group that a CRD could have', async () =
   expect(mayHaveBeenApplied(error)).toBe(false)
 })
 
-it.each([
-  ['Deployment', 'strategy', 'Recreate', { maxSurge: '25%', maxUnavailable: '25%' }],
-  ['StatefulSet', 'updateStrategy', 'OnDelete', { partition: 0 }],
-])("the remedy for a %s's defaulted %s leads to %s", async (kind, field, type, rollingUpdate) => {
+async function workloadOf(kind: string, field: string) {
   const resource = await server.client().kind('apps/v1', kind, { namespace: 'default' })
   const labels = { app: 'web' }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'web' }] } }
   const base = { metadata: metadata(), spec: { selector: { matchLabels: labels }, template } }
   const apply = (strategy?: object) =>
     outcomeOf(resource.apply({ ...base, spec: { ...base.spec, [field]: strategy } } as typeof base, { force: true }))
+  return { resource, base, apply }
+}
+
+it.each([
+  ['Deployment', 'strategy', 'Recreate', { maxSurge: '25%', maxUnavailable: '25%' }],
+  ['StatefulSet', 'updateStrategy', 'OnDelete', { partition: 0 }],
+])("the remedy for a %s's defaulted %s leads to %s", async (kind, field, type, rollingUpdate) => {
+  const { apply } = await workloadOf(kind, field)
   await apply()
   expect((await apply({ type })).message).toContain('Apply once with "type: RollingUpdate"')
   expect((await apply({ type, rollingUpdate })).message).not.toContain('Apply once')
   await apply({ type: 'RollingUpdate', rollingUpdate })
   expect((await apply({ type })).spec[field]).toEqual({ type })
   expect((await apply()).spec[field].type).toBe('RollingUpdate')
+})
+
+it.each([
+  ['Deployment', 'strategy', 'Recreate', { maxSurge: 1, maxUnavailable: 0 }],
+  ['StatefulSet', 'updateStrategy', 'OnDelete', { partition: 1, maxUnavailable: 2 }],
+])('the remedy also covers a %s whose creator owns its %s', async (kind, field, type, rollingUpdate) => {
+  const { resource, base, apply } = await workloadOf(kind, field)
+  await resource.create(base, { fieldManager: 'creator' })
+  expect((await apply({ type })).message).toContain('pass "force" and change each of its stored values')
+  await apply({ type: 'RollingUpdate', rollingUpdate })
+  expect((await apply({ type })).spec[field]).toEqual({ type })
 })

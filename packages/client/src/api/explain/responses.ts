@@ -79,7 +79,7 @@ function strategyRemedy(
   if (!field || group !== 'apps' || !contentType?.includes('apply-patch')) return undefined
   if (fieldsOf(fieldsOf(fieldsOf(body).spec)[field]).rollingUpdate) return undefined
   const example = field === 'strategy' ? 'maxSurge: "25%", maxUnavailable: "25%"' : 'partition: 0'
-  return `The stored object has a "rollingUpdate" that your field manager does not own, such as the server's default. Apply once with "type: RollingUpdate" and an explicit "rollingUpdate", such as { ${example} }, and then apply this change`
+  return `The stored object has a "rollingUpdate" that your field manager does not own, such as the server's default. Apply once with "type: RollingUpdate" and an explicit "rollingUpdate", such as { ${example} }, and then apply this change. If another manager owns it, that first apply must pass "force" and change each of its stored values`
 }
 
 function valueRemedy(
