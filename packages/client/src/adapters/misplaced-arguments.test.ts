@@ -20,6 +20,7 @@ describe.each(Object.entries(GETS))('%s', (_, create) => {
   it.each([
     ['pods', { consistent: true }, 'consistent'],
     ['pods', { maxWaitMs: 0, freshRead: { pin: false } }, 'maxWaitMs'],
+    ['pods', { freshread: { consistent: true } }, 'consistent'],
     ['pods', { consistent: true, freshRead: { consistent: true } }, undefined],
     ['pods', { background: true, fallback: [] }, undefined],
     ['users', { consistent: true }, undefined],

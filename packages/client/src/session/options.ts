@@ -277,7 +277,11 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    *
    * A signal, a `timeoutMs` or `close()` ends the wait. So does the larger of `maxWaitMs` and `waitForServerMs`, with the
    * code `ETIMEDOUT`. The write then fails unsent. A `maxWaitMs` that you set also limits `waitForServerMs`, and the
-   * default one restarts after the wait. `waitForServerMs` does not restart.
+   * default one restarts after the wait. `waitForServerMs` does not restart. With `maxWaitMs: 0`, a write that would
+   * have to wait fails at once.
+   *
+   * A write must not depend on a later write to its object, such as one that a mock's responder sends. That also happens
+   * if this session is in two stacked adapters that do not recognize each other. Both writes would wait until that limit.
    *
    * These writes neither wait nor make others wait:
    * - Those that `maxConcurrentWrites` exempts, dry runs, and requests for an application's own routes.
@@ -479,11 +483,11 @@ export function isRequestOption(name: string): boolean {
 
 const DISTINCTIVE_OPTIONS = /* @__PURE__ */ optionsWith('warnsInConfig') as (keyof CallOverrides)[]
 
-/** Returns a warning if an axios config or a fetch init has a request option outside `freshRead`. */
+/** Returns a warning if an axios config or a fetch init has a request option outside `freshRead`, or in `freshread`. */
 export function misplacedOptionWarning(config: object): string | undefined {
-  const given = config as CallOverrides & { readonly freshRead?: CallOverrides }
+  const given = config as CallOverrides & Partial<Record<'freshRead' | 'freshread', CallOverrides>>
   const name = DISTINCTIVE_OPTIONS.find(
-    (each) => CALL_RULES[each].test(given[each]) && given.freshRead?.[each] === undefined,
+    (each) => CALL_RULES[each].test(given[each] ?? given.freshread?.[each]) && given.freshRead?.[each] === undefined,
   )
   return name && `FreshRead: ignoring the request option "${name}"; pass it as { freshRead: { ${name}: … } }`
 }

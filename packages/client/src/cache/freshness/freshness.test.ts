@@ -508,6 +508,7 @@ it('names the method that received a wrong option', async () => {
     [() => view.get('a', typo), 'CacheView.get: unknown option'],
     [() => view.list(kube.with({ token: 'alice' })), 'pass it as { as: client }'],
     [() => view.list(typo), 'CacheView.list: unknown option'],
+    [() => view.list({ maxWaitMs: 1 } as never), 'pass "waitMs" to new KubeCache()'],
     [() => view.list({ namespace: 'a/b' }), 'Invalid namespace'],
     [() => view.byIndex('app', 'a', typo), 'CacheView.byIndex: unknown option'],
     [() => view.byIndex('app', 'a'), 'add it to the "indexes" option of cache.of()'],

@@ -2,6 +2,7 @@ import type { ReadAttributes } from '../../api/access/access-review.ts'
 import type { KubeSender } from '../../api/transport/kube-request.ts'
 import { findTransport } from '../../api/transport/transport.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
 import { type Rules, atLeast, describeValue, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { parseLabelSelector } from '../../protocol/label-selector.ts'
@@ -173,6 +174,11 @@ export function validateRead<O extends CachedReadOptions>(owner: string, options
   const [ofView] = Object.entries(options ?? {}).find(isOfView) ?? []
   if (ofView)
     throw new TypeError(`${owner}: unknown option "${ofView}"; it applies to a whole view, so pass it to cache.of()`)
+  // The usual remedy names the session, whose `maxWaitMs` does not limit a view's wait.
+  if (fieldsOf({ ...options }).maxWaitMs !== undefined)
+    throw new TypeError(
+      `${owner}: unknown option "maxWaitMs"; to limit a view's wait, pass "waitMs" to new KubeCache()`,
+    )
   const checked = validateOptions(owner, options, rules)
   if (options && 'as' in options && !checked.as) {
     throw new TypeError(

@@ -4,6 +4,7 @@ import { explaining } from '../../api/explain/remedy.ts'
 import { warnOfUnknownOptions } from '../../api/transport/call-options.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { Deployment, Job } from '../../api/types/objects.generated.ts'
+import { checkResource } from '../../cache/informer-options.ts'
 import { isInstance, markInstances } from '../../lib/across-copies.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
@@ -82,6 +83,7 @@ export function waitFor<T extends KubeObject>(
   limits: CallLimits = {},
 ): Promise<T | undefined> {
   if (typeof condition !== 'function') throw new TypeError('waitFor: condition must be a function')
+  checkResource('waitFor', resource)
   const { session } = resource.client
   const warning = ignoredLimitsWarning('waitFor', limits)
   if (warning) warnOnce(session, 'wait argument', warning)
@@ -130,6 +132,7 @@ export async function waitForCondition<T extends KubeObject>(
 ): Promise<T> {
   if (typeof type !== 'string' || !type)
     throw new TypeError('waitForCondition: expected a condition type, such as "Ready"')
+  checkResource('waitForCondition', resource)
   const { status = 'True', ...limits } = validateLimits('waitForCondition', resource, options, {
     ...LIMIT_RULES,
     status: ofType('string'),
@@ -181,6 +184,7 @@ export async function waitForDeletion(
     readonly uid?: string | undefined
   } = {},
 ): Promise<void> {
+  checkResource('waitForDeletion', resource)
   let { uid } = validateLimits('waitForDeletion', resource, options, { ...LIMIT_RULES, uid: ofType('string') })
   const isMet = (object: KubeObject | undefined): boolean => {
     uid ??= object?.metadata?.uid
@@ -223,6 +227,7 @@ export async function waitForRollout<T extends KubeObject>(
   name: string,
   limits: CallLimits = {},
 ): Promise<T> {
+  checkResource('waitForRollout', resource)
   validateLimits('waitForRollout', resource, limits, LIMIT_RULES)
   const goal = rolloutGoal<T>(resource, limits.timeoutMs, rolloutStatusOf(resource.name))
   const wait = new ObjectWait(resource, name, { ...goal, failFast: true })

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { shell, startSimulatedCluster } from '../../../test/support/clusters/simulated-cluster.ts'
-import { waitForCondition, waitForRollout } from './wait-for.ts'
+import { waitFor, waitForCondition, waitForDeletion, waitForRollout } from './wait-for.ts'
 
 const HELD = { metadata: { finalizers: ['example.com/hold'] } }
 
@@ -87,4 +87,14 @@ describe('a condition that will never be true', () => {
     await run(waits)
     expect(warnings).toEqual([expect.stringContaining('will never have Complete=True')])
   })
+})
+
+it.each<[string, Function, unknown?]>([
+  ['waitFor', waitFor, Boolean],
+  ['waitForCondition', waitForCondition, 'Ready'],
+  ['waitForDeletion', waitForDeletion],
+  ['waitForRollout', waitForRollout],
+])('%s names a missing await', async (name, wait, argument) => {
+  const call = async () => wait(Promise.resolve(), 'a', argument)
+  await expect(call()).rejects.toThrow(new RegExp(`^${name}: .* await kube.kind`))
 })

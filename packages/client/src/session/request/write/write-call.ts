@@ -33,8 +33,8 @@ const QUEUED_TOO_LONG =
   'Timed out waiting for an earlier write to the same object, because of "orderWrites". This write was not sent; ' +
   'abort the earlier call, or raise "maxWaitMs"'
 const HELD_TOO_LONG =
-  'The write was not sent, because it was held for longer than "waitForServerMs", as happens in a suspended page or ' +
-  'process. Read the object before you repeat the write'
+  'The write was not sent, because it was held for longer than "waitForServerMs" or your "maxWaitMs", as happens in a ' +
+  'suspended page or process. Read the object before you repeat the write'
 const STILL_HELD = 'The write was still held back, because the API server had stopped responding'
 
 export interface WriteContext extends CallContext {
