@@ -2,6 +2,8 @@
 import { createHook } from 'node:async_hooks'
 import { once } from 'node:events'
 import { setImmediate } from 'node:timers/promises'
+import { FreshReadSession, KubeClient } from '@freshread/client'
+import { FakeClock } from '@freshread/core/testing'
 import { ws } from 'msw'
 import { expect, it, onTestFinished } from 'vitest'
 import { createKubeServer, type KubeServer, type KubeServerOptions } from '../index.ts'
@@ -60,6 +62,21 @@ it.each<[string, KubeServerOptions, (server: KubeServer) => Promise<unknown>]>([
   const pending = trackPromises()
   const server = createKubeServer(options)
   await use(server).finally(() => server.close())
+  await setImmediate()
+  expect(pending()).toEqual([])
+})
+
+it('a write that outlasts an outage leaves no promise pending', async () => {
+  const pending = trackPromises()
+  const clock = new FakeClock()
+  const server = createKubeServer({ clock })
+  const session = new FreshReadSession({ clock, resilient: true, orderWrites: true })
+  const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session })
+  const end = server.control.outage()
+  const write = kube.resource('v1', 'configmaps', { namespace: 'default' }).create(MAP)
+  await clock.step(2000)
+  await Promise.all([end(), clock.step(5000), write])
+  await Promise.all([kube.close(), server.close()])
   await setImmediate()
   expect(pending()).toEqual([])
 })

@@ -65,7 +65,12 @@ export class Probes<A extends Answered> {
     })
     let cancelList: (() => void) | undefined
     const proof = new Promise<AttemptResponse<A>>((resolve) => {
-      cancelList = startTimer(settings.clock, () => void this.#list(scope, resolve), LIST_AFTER_MS)
+      const cancelTimer = startTimer(settings.clock, () => void this.#list(scope, resolve), LIST_AFTER_MS)
+      cancelList = () => {
+        cancelTimer()
+        // Leak detectors report a promise that never settles.
+        resolve(silence())
+      }
     })
     const first = Promise.race([...this.#pending.add(probe), proof])
     const limits = { signal, timeoutMs: PROBE_INTERVAL_MS }
