@@ -21,4 +21,10 @@ export const expectedDifferences: readonly ExpectedDifference[] = [
     before: '[3999, 1],\n    [1, 2],\n    [5999, 3],',
     after: '[2749, 1],\n    [1, 2],\n    [5499, 3],',
   },
+  ...['freshness/freshness', 'views/kube-cache', 'views/namespace-selector-view'].map((name) => ({
+    file: `packages/client/src/cache/${name}.test.ts`,
+    reason: 'A message is reworded, because a cached read is a read at version 0.',
+    before: 'waiting for a cached read of',
+    after: 'waiting for a read from a view of',
+  })),
 ]

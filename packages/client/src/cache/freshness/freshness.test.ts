@@ -260,7 +260,7 @@ describe('a waiting read', () => {
     await clock.step(5)
     expect(reads).toEqual([
       { state: 'left' },
-      { state: 'Timed out after 5 ms waiting for a cached read of configmaps' },
+      { state: 'Timed out after 5 ms waiting for a read from a view of configmaps' },
     ])
     await expect(view.get('b', { signal: stop.signal })).rejects.toThrow('left')
     expect(takeRequests()).toEqual([])

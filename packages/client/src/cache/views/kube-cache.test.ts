@@ -150,7 +150,7 @@ describe('a lagging watch', () => {
     controller.abort('enough')
     expect(await run(results)).toMatchObject([
       { reason: 'enough' },
-      { reason: { message: 'Timed out after 1500 ms waiting for a cached read of configmaps' } },
+      { reason: { message: 'Timed out after 1500 ms waiting for a read from a view of configmaps' } },
       { value: [labelled('a')] },
     ])
   })

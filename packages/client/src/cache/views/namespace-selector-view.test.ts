@@ -217,7 +217,7 @@ describe('namespaceSelector', () => {
     await run(view.waitForSession())
     control.freeze()
     await label('c', 'yes')
-    await expect(run(view.list({ timeoutMs: 500 }))).rejects.toThrow('waiting for a cached read of configmaps')
+    await expect(run(view.list({ timeoutMs: 500 }))).rejects.toThrow('waiting for a read from a view of configmaps')
     await expect(run(view.waitForSession({ timeoutMs: 500 }))).rejects.toMatchObject({ name: 'TimeoutError' })
     await expect(view.list({ signal: AbortSignal.abort('gone') })).rejects.toBe('gone')
   })

@@ -182,7 +182,7 @@ export class NamespaceSelectorView<T extends KubeObject> implements CacheView<T>
     }
     const limits = { signal: callerSignal, timeoutMs, isParallel: true }
     const result = await showingCaller(
-      withDeadline(client.session.options.clock, limits, run, () => `a cached read of ${this.resource.name}`),
+      withDeadline(client.session.options.clock, limits, run, () => `a read from a view of ${this.resource.name}`),
       limits.signal,
     )
     trace.finish()

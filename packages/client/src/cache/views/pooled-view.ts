@@ -204,7 +204,7 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
     }
     const limits = { signal: options.signal, timeoutMs: options.timeoutMs, isParallel: true }
     const results = await showingCaller(
-      withDeadline(client.session.options.clock, limits, run, () => `a cached read of ${name}`),
+      withDeadline(client.session.options.clock, limits, run, () => `a read from a view of ${name}`),
       options.signal,
     )
     trace.finish()
