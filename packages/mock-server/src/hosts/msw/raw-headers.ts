@@ -2,8 +2,8 @@
 // code is separate from node/interceptors-internals.ts, because it must also load in browsers. Browsers never repeat a
 // header, so an empty result is correct there.
 
-/** The headers of a request that MSW intercepted in Node, as alternating names and values. */
-export function rawHeaders({ headers }: Request): readonly string[] {
+/** The headers that MSW has recorded in Node, as alternating names and values. */
+export function rawHeaders({ headers }: Request | Response): readonly string[] {
   const key = Object.getOwnPropertySymbols(headers).find(({ description }) => description === 'kRawHeaders')
   return key ? (Reflect.get(headers, key) as string[][]).flat() : []
 }

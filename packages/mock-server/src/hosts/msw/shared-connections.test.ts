@@ -163,6 +163,40 @@ describe.each([
   })
 })
 
+describe("the test's own response keeps its headers after a request has passed through", () => {
+  // MSW records no raw headers for a response that was created before the interception.
+  const early = HttpResponse.json('own', { headers: { 'x-total': '5' } })
+
+  it.each([
+    [
+      'inferred from the body',
+      () => new HttpResponse(new Blob(['own'], { type: 'image/png' })),
+      ['content-type', 'image/png'],
+    ],
+    ['set before the interception', () => early, ['x-total', '5']],
+    [
+      'repeated',
+      () =>
+        new Response('own', {
+          headers: [
+            ['Link', 'a'],
+            ['Link', 'b'],
+          ],
+        }),
+      ['Link', 'a', 'Link', 'b'],
+    ],
+  ])('%s', async (_, respond, expected) => {
+    const real = await startRealServer()
+    await intercept(createServer().server, [mock.get(`${real.url}/own`, respond)])
+    const agent = new http.Agent({ keepAlive: true, maxSockets: 1 })
+    onTestFinished(() => agent.destroy())
+    await axios.get(real.url, { httpAgent: agent })
+    const [response] = await once(http.get(`${real.url}/own`, { agent }), 'response')
+    expect(response.headers.connection).toBe('close')
+    expect(response.rawHeaders.join()).toContain(expected.join())
+  })
+})
+
 it("a mocked WebSocket outlasts the real server's connection", async () => {
   const { server } = createServer()
   const real = await startRealServer()

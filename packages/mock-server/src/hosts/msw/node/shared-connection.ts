@@ -1,4 +1,5 @@
 import { FetchResponse, type RequestController } from '@mswjs/interceptors'
+import { rawHeaders } from '../raw-headers.ts'
 import type { ConnectionEvent } from './interceptors-internals.ts'
 
 /**
@@ -24,8 +25,10 @@ export function ignoreRealServer(socket: ConnectionEvent['controller'], request:
 function asLastResponse(response: Response): Response {
   // Leave a network error and a protocol upgrade as they are.
   if (response.status < 200) return response
-  // The headers of a redirect or a fetched response are immutable.
-  const last = FetchResponse.from(response)
-  last.headers.set('connection', 'close')
-  return last
+  // Copy the headers, which can be immutable. MSW sends only their raw form if they have one, and `set` would start one.
+  const raw = rawHeaders(response)
+  const headers = FetchResponse.parseRawHeaders(raw.length > 0 ? [...raw] : [...response.headers].flat())
+  headers.set('connection', 'close')
+  const { body, status, statusText, url } = response
+  return new FetchResponse(body, { status, statusText, url, headers })
 }
