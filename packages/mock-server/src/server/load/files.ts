@@ -83,8 +83,9 @@ async function matchGlob(node: NodeModules, pattern: string): Promise<string[]> 
 async function glob({ fs }: NodeModules, pattern: string, cwd: string): Promise<AsyncIterable<string>> {
   if (fs.glob) return fs.glob(pattern, { cwd })
   const { globIterate } = (await importUnbundled('glob')) as typeof Glob
-  // A leading `**` enters no symlink, not even `cwd` itself.
-  return globIterate(pattern, { cwd: await fs.realpath(cwd), windowsPathsNoEscape: true })
+  // A leading `**` enters no symlink, not even `cwd` itself. `..` must lead to the link's parent, not to its target's.
+  const root = pattern.includes('..') ? cwd : await fs.realpath(cwd)
+  return globIterate(pattern, { cwd: root, windowsPathsNoEscape: true })
 }
 
 /** Bundlers cannot follow a name in a variable, so the package stays out of browser bundles. */

@@ -124,9 +124,11 @@ describe('files', () => {
     test.each([
       ['link/**/*.yaml', ['a', 'b']],
       ['link/**/sub/*.yaml', ['b']],
+      ['link/{sub,../beside}/*.yaml', ['c', 'b']],
     ])('loads "%s" through a symlinked directory', async (pattern, names) => {
       await write('store/chart/a.yaml', configMap('a'))
       await write('store/chart/sub/b.yaml', configMap('b'))
+      await write('beside/c.yaml', configMap('c'))
       await symlink(join(folder, 'store/chart'), join(folder, 'link'), 'junction')
       expect(await namesOf(pathToFileURL(join(folder, pattern)))).toEqual(names)
     })
