@@ -25,6 +25,12 @@ it('patches, gets and updates a subresource', async () => {
   expect((await pods.get(name)).spec!.ephemeralContainers).toMatchObject([{ name: 'debug' }])
 })
 
+it('cannot change the resizePolicy through resize', async () => {
+  const containers = [{ name: 'web', resizePolicy: [{ resourceName: 'cpu', restartPolicy: 'RestartContainer' }] }]
+  const resized = pods.subresource('resize').patch(await createPod(), { spec: { containers } }, 'strategic')
+  await expect(resized).rejects.toThrow('spec: Forbidden: only cpu and memory resources are mutable')
+})
+
 it.each(['', '.', '..', 'a/b', undefined])('rejects the name %j', (name) => {
   expect(() => pods.subresource(name!)).toThrow(/^Invalid subresource/)
 })

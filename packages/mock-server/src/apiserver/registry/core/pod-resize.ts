@@ -74,13 +74,12 @@ function sameContainers(list: string, spec: Fields, before: Fields): FieldError[
   })
 }
 
-/** Returns the container without the fields that a resize may change: CPU, memory and `resizePolicy`. */
+/** Returns the container without the fields that a resize may change, which are CPU and memory. */
 function withoutCompute(container: Fields): Fields {
   const resources = { ...fieldsAt(container, 'resources') }
   for (const kind of ['requests', 'limits']) {
     const { cpu: _cpu, memory: _memory, ...rest } = mapAt(resources, kind)
     assign(resources, kind, Object.keys(rest).length > 0 ? rest : undefined)
   }
-  const { resizePolicy: _policy, ...own } = container
-  return { ...own, resources }
+  return { ...container, resources }
 }
