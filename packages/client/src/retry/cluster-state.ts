@@ -70,6 +70,8 @@ export class ClusterState {
    * other times, `ask` is called to check with the server.
    */
   async isStarting(now: number, ask: (() => Promise<boolean>) | undefined): Promise<boolean> {
+    // The clock steps back when a test installs or removes fake timers.
+    if (now < this.#returnedAt) this.#returnedAt = -Infinity
     if (now - this.#returnedAt >= START_UP_MS && (await ask?.())) this.#returnedAt = now
     return now - this.#returnedAt < START_UP_MS
   }

@@ -4,6 +4,8 @@ import { OBJECT } from '../../../../test/support/stubs/scripted-session.ts'
 import { BAD_GATEWAY, outcomeOf, startSwitchable } from '../../../../test/support/stubs/switchable-server.ts'
 import { mayHaveBeenApplied } from '../../../index.ts'
 
+const FORBIDDEN = 'configmaps "a" is forbidden: User "jane" cannot get resource "configmaps"'
+
 /** Returns clients whose session has noticed an outage. */
 async function duringOutage() {
   const setup = startSwitchable({ resilient: true })
@@ -86,4 +88,17 @@ it('sends held writes after the clock has stepped back, as it does between tests
   pause('freeze', -clock.now())
   server.always = undefined
   expect(await write(1000)).toBe(200)
+})
+
+it('does not take the server for restarted after the clock has stepped back', async () => {
+  const { clock, pause, server, session, fetch } = await duringOutage()
+  server.always = undefined
+  await clock.step(10_000)
+  await Promise.all([fetch(OBJECT, { method: 'PUT' }), clock.step(20_000)])
+
+  pause('freeze', -clock.now())
+  server.always = { status: 403, body: { kind: 'Status', code: 403, reason: 'Forbidden', message: FORBIDDEN } }
+  const before = session.stats().retry
+  await Promise.all([fetch(OBJECT), clock.step(15_000)])
+  expect(session.stats().retry).toBe(before)
 })
