@@ -102,7 +102,10 @@ export interface AttemptResponse<A = unknown> extends Failure {
   /** The unparsed body of a list that the session has buffered. */
   readonly listContent?: unknown
   readonly error?: unknown
-  /** The write was held back and never sent. This is the result of its probe request, which is already recorded. */
+  /**
+   * The failure is no new evidence about the server. A held write was never sent, and its probe is already recorded. A
+   * read may have failed its preflight because of the session's own header.
+   */
   readonly isUnsent?: boolean
 }
 

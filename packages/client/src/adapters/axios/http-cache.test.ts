@@ -55,6 +55,22 @@ describe.each(['an attached instance', 'a KubeClient'])('with the XHR adapter of
     expect(outcome).toEqual({ result: 'ok', sent: ['no-cache', undefined] })
   })
 
+  it('resends it if an interceptor replaces the error', async () => {
+    const http = axios.create({ baseURL: BASE })
+    http.interceptors.response.use(null, () => Promise.reject(new Error('Offline')))
+    expect(await list(http, (header) => header && 'ERR_NETWORK')).toEqual({
+      result: 'ok',
+      sent: ['no-cache', undefined],
+    })
+  })
+
+  it('sends the header from a worker with a blob URL', async () => {
+    vi.stubGlobal('document', { baseURI: `blob:${BASE}/1` })
+    const http = axios.create({ baseURL: BASE })
+    http.interceptors.request.use((config) => ({ ...config, baseURL: '', url: BASE + CACHED }))
+    expect(await list(http)).toEqual({ result: 'ok', sent: ['no-cache'] })
+  })
+
   it.each([
     ['an outage', BASE, 'ERR_NETWORK', ['no-cache', undefined]],
     ['an outage without the header', 'https://other', 'ERR_NETWORK', [undefined]],

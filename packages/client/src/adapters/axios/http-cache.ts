@@ -1,3 +1,4 @@
+import { tryRead } from '../../lib/thrown.ts'
 import { baseUrl } from '../../protocol/request-path.ts'
 import type { CacheBypass } from '../../session/exchange.ts'
 import { type Config, type Transform, usesXhr } from './attempt.ts'
@@ -19,6 +20,7 @@ export function skippingHttpCache({ mayUseHeader, onHeader }: CacheBypass): Tran
   }
 }
 
-function originOf({ baseURL, url }: Config): string {
-  return new URL(url ?? '', new URL(baseURL ?? '', baseUrl())).origin
+function originOf({ baseURL, url = '' }: Config): string | undefined {
+  // A relative URL is invalid in a worker that has a `blob:` URL.
+  return tryRead(() => new URL(url, baseURL ? new URL(baseURL, baseUrl()) : baseUrl()).origin)
 }

@@ -9,9 +9,10 @@ import { isBrowser, nodeModule } from '../../../lib/platform.ts'
 import { fieldsOf } from '../../../lib/thrown.ts'
 import { isObjectRead } from '../../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable } from '../../../protocol/resource-version.ts'
+import { type AttemptResponse, isTimeout } from '../../../retry/classify.ts'
 import type { Answered, CacheBypass } from '../../exchange.ts'
+import type { Try } from '../../history.ts'
 import { type Plan, pinOf } from '../../pin/read-planner.ts'
-import type { Attempt } from '../attempt.ts'
 import type { Call } from '../call.ts'
 
 const CACHE_HEADERS = ['cache-control', 'pragma']
@@ -35,9 +36,11 @@ export function withCacheBypass<A>(
   return reply.finally(() => urlsInFlight.delete(plan.url))
 }
 
-/** Whether the session's own header may have caused a failure. The read must then be resent, even without retries. */
-export function mayHaveFailedPreflight({ plan, error }: Attempt<Answered>): boolean {
-  return plansWithHeader.has(plan) && fieldsOf(error).code === 'ERR_NETWORK'
+/** Whether the session's own header may have caused a failure, which then says nothing about the server. */
+export function mayHaveFailedPreflight(plan: Plan, { status, outcome, error }: AttemptResponse): boolean {
+  // An interceptor may have replaced the network error, so exclude only axios's timeout and cancellation.
+  const hasEnded = isTimeout(error) || /^(ECONNABORTED|ERR_CANCELED)$/.test(String(fieldsOf(error).code))
+  return plansWithHeader.has(plan) && isNetworkError({ status, outcome: outcome.kind }) && !hasEnded
 }
 
 function hasHttpCache(): boolean {
@@ -54,7 +57,10 @@ function controlsFreshness({ request, settings, exchange, isApplicationRoute }: 
 
 /** A header fails the preflight after a redirect to another origin, which looks like any other network error. */
 function followsNetworkError({ log }: Call<Answered>): boolean {
-  const last = log.tries.at(-1)
+  return isNetworkError(log.tries.at(-1))
+}
+
+function isNetworkError(attempt: Pick<Try, 'status' | 'outcome'> | undefined): boolean {
   // An attempt that the session has abandoned also has the status 0.
-  return last?.status === 0 && last.outcome !== 'behind'
+  return attempt?.status === 0 && attempt.outcome !== 'behind'
 }
