@@ -98,11 +98,6 @@ await describeBrowsers(['chromium'], (tab) => {
 
     expect(await open(site, { client })).toBe('remote')
     expect(site.requests.map(skippedCache)).toEqual([true, false])
-
-    // That failure is no outage, so a write needs no probe.
-    site.respond = site.server.fetch
-    await tab().evaluate(() => page.create('new'))
-    expect(site.requests.slice(2).map(({ method }) => method)).toEqual(['POST'])
   })
 
   it.each<[RequestInit, unknown]>([

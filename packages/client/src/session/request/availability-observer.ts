@@ -47,7 +47,7 @@ export class AvailabilityObserver {
       // Ignore the timeout of a read with a resourceVersion, which may have been waiting for the watch cache.
       const isLate = result.status === 0 && isTimeout(result.error) && result.plan.resourceVersion === undefined
       let evidence: Evidence = 'none'
-      if (isInterruption(result) && !result.isUnsent) evidence = 'failure'
+      if (isInterruption(result)) evidence = 'failure'
       else if (result.status === 0 && (isLate || this.#cluster.isSilent(sendTime, this.#call.time.now)))
         evidence = 'timeout'
       // A pinned attempt that won a race was served by the watch cache, so it does not prove that storage is up.

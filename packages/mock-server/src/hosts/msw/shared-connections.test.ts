@@ -173,6 +173,7 @@ describe("the test's own response keeps its headers after a request has passed t
       () => new HttpResponse(new Blob(['own'], { type: 'image/png' })),
       ['content-type', 'image/png'],
     ],
+    ['inferred beside another', () => new Response('own', { headers: { a: 'b' } }), ['content-type', 'text/plain']],
     ['set before the interception', () => early, ['x-total', '5']],
     [
       'repeated',

@@ -25,9 +25,9 @@ export function ignoreRealServer(socket: ConnectionEvent['controller'], request:
 function asLastResponse(response: Response): Response {
   // Leave a network error and a protocol upgrade as they are.
   if (response.status < 200) return response
-  // Copy the headers, which can be immutable. MSW sends only their raw form if they have one, and `set` would start one.
-  const raw = rawHeaders(response)
-  const headers = FetchResponse.parseRawHeaders(raw.length > 0 ? [...raw] : [...response.headers].flat())
+  // Copy the headers, which can be immutable. Their raw form keeps repeated ones apart, but can be incomplete.
+  const headers = FetchResponse.parseRawHeaders([...rawHeaders(response)])
+  for (const [name, value] of [...response.headers].filter(([each]) => !headers.has(each))) headers.append(name, value)
   headers.set('connection', 'close')
   const { body, status, statusText, url } = response
   return new FetchResponse(body, { status, statusText, url, headers })
