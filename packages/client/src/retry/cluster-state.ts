@@ -61,7 +61,9 @@ export class ClusterState {
 
   /** Records whether an attempt reached the API server, as opposed to getting a network error or a gateway's error. */
   recordContact(isReachable: boolean, now: number): void {
-    if (isReachable && now - this.#unreachableAt <= MAX_GAP_MS) this.#returnedAt = now
+    // The gap is negative if the clock has stepped back.
+    const gapMs = now - this.#unreachableAt
+    if (isReachable && gapMs >= 0 && gapMs <= MAX_GAP_MS) this.#returnedAt = now
     this.#unreachableAt = isReachable ? -Infinity : now
   }
 

@@ -90,11 +90,11 @@ it('sends held writes after the clock has stepped back, as it does between tests
   expect(await write(1000)).toBe(200)
 })
 
-it('does not take the server for restarted after the clock has stepped back', async () => {
+it.each(['after', 'during'])('forgets a restart if the clock steps back %s its outage', async (when) => {
   const { clock, pause, server, session, fetch } = await duringOutage()
-  server.always = undefined
+  if (when === 'after') server.always = undefined
   await clock.step(10_000)
-  await Promise.all([fetch(OBJECT, { method: 'PUT' }), clock.step(20_000)])
+  await Promise.all([fetch(OBJECT, { method: 'PUT' }), clock.step(70_000)])
 
   pause('freeze', -clock.now())
   server.always = { status: 403, body: { kind: 'Status', code: 403, reason: 'Forbidden', message: FORBIDDEN } }
