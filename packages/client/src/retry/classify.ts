@@ -103,7 +103,7 @@ export interface AttemptResponse<A = unknown> extends Failure {
   readonly listContent?: unknown
   readonly error?: unknown
   /**
-   * The failure is no new evidence about the server. A held write was never sent, and its probe is already recorded. A
+   * The failure must not count as a lost contact. A held write was never sent, and its probe is already recorded. A
    * read may have failed its preflight because of the session's own header.
    */
   readonly isUnsent?: boolean

@@ -117,8 +117,8 @@ export interface OwnExchange<A extends Answered> extends Exchange<A> {
 export interface CacheBypass {
   /** Whether XHR, which has no cache mode, may send `Cache-Control` instead. */
   readonly mayUseHeader: boolean
-  /** The adapter calls this if it sends that header. */
-  readonly onHeader?: () => void
+  /** The adapter calls this if it sends that header. `wasEnded` returns whether the request was aborted or timed out. */
+  readonly onHeader?: (wasEnded: () => boolean) => void
 }
 
 /** A `send` whose second argument replaces the caller's signal for one attempt. */

@@ -72,12 +72,41 @@ describe.each(['an attached instance', 'a KubeClient'])('with the XHR adapter of
   })
 
   it.each([
-    ['an outage', BASE, 'ERR_NETWORK', ['no-cache', undefined]],
-    ['an outage without the header', 'https://other', 'ERR_NETWORK', [undefined]],
-    ['a timeout', BASE, 'ECONNABORTED', ['no-cache']],
-  ])('sends no further request in %s', async (_, baseURL, code, sent) => {
-    expect(await list(axios.create({ baseURL }), () => code)).toEqual({ result: code, sent })
+    ['with the header', BASE, ['no-cache', undefined]],
+    ['without the header', 'https://other', [undefined]],
+  ])('sends no further request in an outage, %s', async (_, baseURL, sent) => {
+    expect(await list(axios.create({ baseURL }), () => 'ERR_NETWORK')).toEqual({ result: 'ERR_NETWORK', sent })
   })
+
+  it.each(['timeout', 'signal'])("does not resend after the config's %s, whatever the error is", async (cause) => {
+    using now = vi.spyOn(performance, 'now').mockReturnValue(0)
+    const controller = new AbortController()
+    const http = axios.create({ baseURL: BASE, timeout: 10_000 })
+    http.interceptors.request.use((config) => ({ ...config, signal: controller.signal }))
+    http.interceptors.response.use(null, () => Promise.reject(new Error('Failed')))
+    const { sent } = await list(http, () => {
+      if (cause === 'signal') controller.abort()
+      else now.mockReturnValue(10_000)
+      return 'OTHER'
+    })
+    expect(sent).toEqual(['no-cache'])
+  })
+})
+
+it('does not retry a 403 after a failed preflight, as it would after a restart', async () => {
+  simulatePage(BASE)
+  vi.stubGlobal('XMLHttpRequest', vi.fn())
+  const data = { kind: 'Status', message: 'User "jane" cannot list resource "pods"' }
+  const adapter: AxiosAdapter = async (config) => {
+    if (config.headers.has('cache-control')) throw new AxiosError('Network Error', 'ERR_NETWORK', config)
+    return { config, status: 403, statusText: '', headers: {}, data }
+  }
+  const http = axios.create({ baseURL: BASE, adapter: ['xhr', adapter] })
+  const clock = new FakeClock()
+  const session = new FreshReadSession({ clock, resilient: true, warn() {} })
+  attachFreshRead(http, session)
+  await Promise.all([http.get(CACHED), clock.step(15_000)])
+  expect(session.stats().retry).toBe(1)
 })
 
 describe.each(['an attached instance', 'a KubeClient'])('with the fetch adapter of %s', (client) => {

@@ -14,7 +14,9 @@ export function skippingHttpCache({ mayUseHeader, onHeader }: CacheBypass): Tran
     // Across origins, the API server's preflight refuses this header.
     else if (mayUseHeader && originOf(this) === globalThis.origin) {
       headers.set('Cache-Control', 'no-cache')
-      onHeader?.()
+      // Check the config instead of the error, which an interceptor may replace.
+      const timesOutAt = performance.now() + (this.timeout || Infinity)
+      onHeader?.(() => !!(this.signal?.aborted || this.cancelToken?.reason) || performance.now() >= timesOutAt)
     }
     return data
   }

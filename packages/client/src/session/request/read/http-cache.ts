@@ -6,10 +6,9 @@
 //
 // Skipping the cache for every read would cost a preflight each time, and lose a gateway's ETags.
 import { isBrowser, nodeModule } from '../../../lib/platform.ts'
-import { fieldsOf } from '../../../lib/thrown.ts'
 import { isObjectRead } from '../../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable } from '../../../protocol/resource-version.ts'
-import { type AttemptResponse, isTimeout } from '../../../retry/classify.ts'
+import type { AttemptResponse } from '../../../retry/classify.ts'
 import type { Answered, CacheBypass } from '../../exchange.ts'
 import type { Try } from '../../history.ts'
 import { type Plan, pinOf } from '../../pin/read-planner.ts'
@@ -19,8 +18,8 @@ const CACHE_HEADERS = ['cache-control', 'pragma']
 
 /** The pinned URLs that await a response through the HTTP cache, which all sessions of a page share. */
 const urlsInFlight = /* @__PURE__ */ new Set<string>()
-/** The attempts that XHR has sent with `Cache-Control`. */
-const plansWithHeader = /* @__PURE__ */ new WeakSet<Plan>()
+/** The attempts that XHR has sent with `Cache-Control`, and whether each was aborted or timed out. */
+const plansWithHeader = /* @__PURE__ */ new WeakMap<Plan, () => boolean>()
 
 /** Calls `send` for one attempt, and passes it a bypass if the attempt must skip the HTTP cache. */
 export function withCacheBypass<A>(
@@ -30,17 +29,18 @@ export function withCacheBypass<A>(
 ): Promise<A> {
   if (!hasHttpCache() || !controlsFreshness(read, plan)) return send()
   if (!isComparable(pinOf(plan)) || urlsInFlight.has(plan.url))
-    return send({ mayUseHeader: !followsNetworkError(read), onHeader: () => void plansWithHeader.add(plan) })
+    return send({
+      mayUseHeader: !followsNetworkError(read),
+      onHeader: (wasEnded) => void plansWithHeader.set(plan, wasEnded),
+    })
   const reply = send()
   urlsInFlight.add(plan.url)
   return reply.finally(() => urlsInFlight.delete(plan.url))
 }
 
 /** Whether the session's own header may have caused a failure, which then says nothing about the server. */
-export function mayHaveFailedPreflight(plan: Plan, { status, outcome, error }: AttemptResponse): boolean {
-  // An interceptor may have replaced the network error, so exclude only axios's timeout and cancellation.
-  const hasEnded = isTimeout(error) || /^(ECONNABORTED|ERR_CANCELED)$/.test(String(fieldsOf(error).code))
-  return plansWithHeader.has(plan) && isNetworkError({ status, outcome: outcome.kind }) && !hasEnded
+export function mayHaveFailedPreflight(plan: Plan, { status, outcome }: AttemptResponse): boolean {
+  return isNetworkError({ status, outcome: outcome.kind }) && plansWithHeader.get(plan)?.() === false
 }
 
 function hasHttpCache(): boolean {
