@@ -20,8 +20,8 @@ for (const method of ['log', 'info', 'warn', 'error'] as const) console[method] 
 Error.stackTraceLimit = 0
 Math.random = () => 0.5
 
-/** It lacks `orderWrites`, which 0.9.0 rejects. Both sides of a comparison must have the same options. */
-const RECOMMENDED: Settings = { resilient: true, fallback: 'wait' }
+/** Add an option only once the last release accepts it, because both sides of a comparison need the same options. */
+const RECOMMENDED: Settings = { resilient: true, fallback: 'wait', orderWrites: true }
 const SETTINGS: readonly Settings[] = [{}, { resilient: true }, RECOMMENDED].filter(isSupported)
 const observer = new Observer()
 
