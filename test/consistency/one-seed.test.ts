@@ -33,7 +33,7 @@ it(`a stall costs a session at most one read with seed ${SEED}`, async () => {
   expect(pairs.length).toBeGreaterThan(50)
 })
 
-it(`cached reads keep their guarantees and cost rules with seed ${MULTI_NAMESPACE_SEED}`, async () => {
+it(`reads from views keep their guarantees and cost rules with seed ${MULTI_NAMESPACE_SEED}`, async () => {
   const { log } = await playCache(cacheScriptOf(MULTI_NAMESPACE_SEED, 200))
   expect(describeViolations(MULTI_NAMESPACE_SEED, log).join('\n\n')).toBe('')
   expect(log.counts.reads).toBeGreaterThan(50)

@@ -9,7 +9,7 @@ const scripts = Array.from({ length: serverVersions.length }, (_, seed) => cache
 
 // `pnpm suite cached-reads --steps 200 --seed N` prints the history of a seed.
 it.each(scripts)(
-  'cached reads keep their guarantees and cost rules with seed $seed: $profile, on $emulatedVersion, resilient: $resilient',
+  'reads from views keep their guarantees and cost rules with seed $seed: $profile, on $emulatedVersion, resilient: $resilient',
   async (script) => {
     const { log } = await playCache(script)
     expect(describeViolations(script.seed, log).join('\n\n')).toBe('')
@@ -26,7 +26,7 @@ describe.each([false, true])('with resilient: %s', (resilient) => {
   })
 
   // These use Kubernetes 1.37 and 1.38. Replay a seed with `--steady-lag --steps 200`.
-  it.each([0, 3])('cached reads outlast a steady lag with seed %i', async (seed) => {
+  it.each([0, 3])('reads from views outlast a steady lag with seed %i', async (seed) => {
     const { log } = await playCache({ ...steadyLagScriptOf(seed, 200), resilient })
     expect(describeViolations(seed, log).join('\n\n')).toBe('')
     expect(log.lines).toContainEqual(expect.stringMatching(/GET .* → 429$/))

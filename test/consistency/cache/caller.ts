@@ -23,7 +23,7 @@ export interface Ticket {
   readonly forgery?: Forgery
 }
 
-/** The part of a replica that a cached read uses. */
+/** The part of a replica that a read from a view uses. */
 interface CacheOwner {
   readonly name: string
   readonly caller: Caller

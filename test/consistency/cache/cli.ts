@@ -1,4 +1,4 @@
-// Checks random histories of cached reads against the cache's guarantees and cost rules.
+// Checks random histories of reads from views against the cache's guarantees and cost rules.
 //   pnpm suite cached-reads [--seconds 60] [--from SEED] [--steps 300] [--profile calm]
 //   pnpm suite cached-reads --seed 17     prints that whole history
 //   pnpm suite cached-reads --without exclusions     plants that bug of without.ts

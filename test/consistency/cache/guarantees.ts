@@ -22,7 +22,7 @@ interface Bound {
    * later read does return it, the version must still be at least `revision`.
    */
   readonly allowsAbsence: boolean
-  /** If set, the bound applies only to the cached reads of this replica. */
+  /** If set, the bound applies only to reads from this replica's views. */
   readonly process?: string
   readonly source: Operation
 }
@@ -160,7 +160,7 @@ class ReadCheck {
   }
 }
 
-/** Whether a call returned the object `key`. A Namespace counts too if a cached read returned an object in it. */
+/** Whether a call returned the object `key`. A Namespace counts too if a read from a view returned an object in it. */
 function hasShown(call: Operation, key: string): boolean {
   const keys = objectsShownBy(call).map(({ metadata }) => keyOf(metadata))
   return keys.includes(key) || (call.kind === 'cached' && keys.map(namespaceKeyOf).includes(key))

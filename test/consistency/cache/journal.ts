@@ -5,7 +5,7 @@ import { type Subset, type Subject, covers } from './objects.ts'
 import type { WriteStep } from './step.ts'
 
 interface Call {
-  /** The replica that made the call. For a cached read, this is the replica that served it. */
+  /** The replica that made the call. For a read from a view, this is the replica that served it. */
   readonly process: string
   /** The line of the run's log at which the call began. */
   readonly line: number
@@ -40,7 +40,7 @@ export interface Read extends Call {
   readonly items: readonly Subject[] | undefined
   /** The finished calls that the read must reflect. */
   readonly known: readonly Operation[]
-  /** Present for a cached read. */
+  /** Present for a read from a view. */
   readonly cache?: CacheUse
 }
 

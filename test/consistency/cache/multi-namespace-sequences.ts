@@ -5,7 +5,7 @@ import type { CallerName, ReadStep, Step } from './step.ts'
 
 /** The index of the view that has one watch. */
 const SINGLE_WATCH_VIEW = 2
-/** Slightly longer than the default `waitMs`, after which a cached read falls back to the server. */
+/** Slightly longer than the default `waitMs`, after which a read from a view falls back to the server. */
 const FALLBACK_MS = 1100
 /** Slightly longer than the three seconds that a server waits for its cache to reach a version. */
 const PIN_TIMEOUT_MS = 3500
@@ -69,7 +69,7 @@ export const largeToken: Sequence = (choices) => {
 }
 
 /**
- * A visitor lists from the server, which puts its token ahead of the watches. It then repeats a cached list with a
+ * A visitor lists from the server, which puts its token ahead of the watches. It then repeats a list from a view with a
  * selector.
  */
 export const listsAfterLiveList: Sequence = (choices) => {

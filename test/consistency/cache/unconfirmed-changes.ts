@@ -1,5 +1,5 @@
-// Finds the changes for which a cached read may query the server. A change is "unconfirmed" if the session knows of it,
-// but cannot count on a watch event to confirm it. An example is a write whose response was lost.
+// Finds the changes for which a read from a view may query the server. A change is "unconfirmed" if the session knows
+// of it, but cannot count on a watch event to confirm it. An example is a write whose response was lost.
 //
 // Cost rule 3 allows one request per unconfirmed change in each affected namespace. docs/internals/freshness.md must
 // list every kind of unconfirmed change.
@@ -59,8 +59,8 @@ export function isLostDetail({ source }: UnconfirmedChange): boolean {
 }
 
 /**
- * Whether a call may force a later cached read to query the server. That is true of live lists, 404s, conflicts, lost
- * responses and writes that return no resourceVersion.
+ * Whether a call may force a later read from a view to query the server. That is true of live lists, 404s, conflicts,
+ * lost responses and writes that return no resourceVersion.
  */
 export function isUnconfirmedCall(call: Operation): boolean {
   if (call.kind !== 'write') return call.kind === 'live' && (call.keys.length > 1 || call.items?.length === 0)

@@ -267,7 +267,7 @@ function observe(w: World, see: (data: unknown) => void, query: (queries: QueryC
 
 /** Starts interruptions only at the list that `waitForServer()` sends after the informer or view has loaded. */
 const LOADED = { only: /^(?!.*watch=true)/, isCached: true, ...OWN_LIMITS }
-/** Marks a cached read, which falls back to the server until its view has loaded. */
+/** Marks a read from a view, which falls back to the server until its view has loaded. */
 const FALLS_BACK = { isCached: true }
 
 const STREAMS = [

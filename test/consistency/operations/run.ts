@@ -55,7 +55,7 @@ export interface Operation {
   readonly hasClientTimeout?: boolean | RegExp
   /** Whether the operation keeps retrying a permanent 403, as an informer does. */
   readonly outlastsDenial?: boolean
-  /** Marks a cached read. Its watch may still supply the result after the read's own retries have ended. */
+  /** Marks a read from a view. Its watch may still supply the result after the read's own retries have ended. */
   readonly isCached?: boolean
   /**
    * Whether the operation waits for a file, a port or WebCrypto before its first request, or before each request. The

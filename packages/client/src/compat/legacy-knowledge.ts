@@ -143,7 +143,7 @@ export class LegacyKnowledge {
 }
 
 function copyScope({ children, version, uid, pin, newestObjectVersion }: Scope & Partial<ResourceScope>): Known {
-  // Skip keys that contain a slash. They hold data for cached reads, and do not name a namespace or object.
+  // Skip keys that contain a slash. They hold data for reads from views, and do not name a namespace or object.
   const named = [...children].filter(([key]) => !key.includes('/'))
   const parts = new Map(named.map(([key, child]) => [key, copyScope(child)]))
   return { parts, version, uid, pin, written: newestObjectVersion }

@@ -24,7 +24,7 @@ describe.each(versions)('on Kubernetes %s', (emulatedVersion) => {
     return { ...setup, view }
   }
 
-  describe('a cached read', () => {
+  describe('a read from a view', () => {
     it.each([{}, WEB, { fieldSelector: 'metadata.name!=b' }])(
       'reflects each write without a request, with %j',
       async (selection) => {

@@ -53,7 +53,7 @@ interface Read extends ReadContext {
 
 const TIMED_OUT = new Error('The watch is behind')
 
-/** The cached reads of one informer. Each waits for the watch for a limited time, and then falls back to the server. */
+/** The reads from one informer's views. Each waits for the watch for a limited time, and then goes to the server. */
 export class CachedReads<T extends KubeObject> {
   readonly #parts: Parts<T>
   readonly #clock: Clock

@@ -23,7 +23,7 @@ interface FallbackRequest {
 
 const WARN_AT_FALLBACKS = 10
 
-/** Sends a cached read to the server when the store cannot serve it. Warns if that keeps happening. */
+/** Sends a read from a view to the server when the store cannot serve it. Warns if that keeps happening. */
 export class Fallbacks<T extends KubeObject> {
   readonly #parts: Parts<T>
   readonly #resultUses = new WeakMap<object, ResultUse<T>>()

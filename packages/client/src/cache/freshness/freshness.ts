@@ -1,4 +1,4 @@
-// Decides when an informer's store is fresh enough. `read` serves a cached read, and `wait` makes the store itself
+// Decides when an informer's store is fresh enough. `read` serves a read from a view, and `wait` makes the store itself
 // catch up. Both collect the facts that they must reflect, and run the loop in reach-goal.ts.
 // cache/freshness/README.md defines the terms and explains each rule.
 //
@@ -7,10 +7,11 @@
 // - 100 ms (`GRACE_MS`): if a write's event is likely but not certain, and has not arrived, the server is queried.
 // - 200 ms (`SLOW_MS`), and then at growing intervals: each wait checks for a stalled watch, and `waitForFresh()` lists
 //   the collection's metadata.
-// - 1 s (`waitMs`): a cached read stops waiting and goes to the server. So do later ones, until the watch advances.
+// - 1 s (`waitMs`): a read from a view stops waiting and goes to the server. So do later ones, until the watch
+//   advances.
 // - 3 s (`STALLED_MS`), or 1 ms per stored object if that is longer: the informer reloads if a wait still lacks an
 //   expected event, or an excluded object's removal has not arrived.
-// - 5 s (`REPLACE_MS`), or `waitMs` if that is longer: the watch is replaced if an event that a cached read expected
+// - 5 s (`REPLACE_MS`), or `waitMs` if that is longer: the watch is replaced if an event that a read expected
 //   has not arrived. Reads already go to the server, so they need no reload.
 // - 10 s (`maxDisconnectedMs`): while the watch is down, every read goes to the server, even if it expects no event.
 // - 3 min (`IDLE_MS`): a silent watch causes a probe. It is replaced if storage has advanced, or if the probe fails.
@@ -33,7 +34,7 @@ import { ServerReads } from './server-reads.ts'
 import { SessionFeed } from './session-feed.ts'
 import { StoreProgress } from './store-progress.ts'
 
-/** Ensures that an informer's store reflects a session's reads and writes, for cached reads, controllers and UIs. */
+/** Ensures that an informer's store reflects a session's reads and writes, for views, controllers and UIs. */
 export class Freshness<T extends KubeObject> {
   /** Receives the informer's lists and watch events. */
   readonly progress: StoreProgress<T>

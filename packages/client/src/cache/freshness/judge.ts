@@ -19,10 +19,10 @@
 // Each item of a `KubeClient` list is judged like an `object` fact. The store may also hold an object that matches the
 // list's selectors but is not in the list. That object must have changed after the store's position, so the fact is `due`.
 //
-// A cached read records a listing without items, so that its cost does not depend on the size of the view. It has only
-// the number of objects and the version of the store's last change. It does not use the version of a bookmark, because
-// another replica's watch is certain to receive the change, but not the bookmark. A plain `Informer` and a view with
-// subscribers record such a listing after each event, because a caller can see their stores without a read.
+// A read from a view records a listing without items, so that its cost does not depend on the size of the view. It has
+// only the number of objects and the version of the store's last change. It does not use the version of a bookmark,
+// because another replica's watch is certain to receive the change, but not the bookmark. A plain `Informer` and a view
+// with subscribers record such a listing after each event, because a caller can see their stores without a read.
 //
 // A listing without items is judged as follows:
 //
@@ -88,7 +88,7 @@ export class Judge {
   history: ViewHistory
   readonly #options: JudgeOptions
   readonly #differences = new WeakMap<ListingState, SelectorDifference>()
-  /** The namespaces and selectors of recent cached lists, keyed by hash, because session tokens carry only hashes. */
+  /** The namespaces and selectors of recent lists from views, keyed by hash, because tokens carry only hashes. */
   readonly #readScopes = new LruMap<ReadScope>(MAX_READ_SCOPES)
   /** Caches the results of store scans until the store changes. */
   #scanned = { revision: -1, listings: new WeakMap<ListingState, Verdict>(), histories: new WeakMap<object, string>() }
@@ -225,7 +225,7 @@ export class Judge {
     return dueIf(theirs?.isEmpty || theirs?.matches(subject, this.describe(stored), stored.metadata?.uid))
   }
 
-  /** Judges a list whose items were not recorded. Cached reads, session tokens and very large lists omit them. */
+  /** Judges a list whose items were not recorded. Reads from views, session tokens and very large lists omit them. */
   #judgeSummary(fact: Fact, state: ListingState, scope: Subject): Verdict {
     if (state.source === this.history) return 'met'
     if (state.page) return 'undecided'

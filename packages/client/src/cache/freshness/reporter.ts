@@ -8,7 +8,7 @@ import type { SessionFeed } from './session-feed.ts'
 export class Reporter<T extends KubeObject> {
   readonly #feed: SessionFeed<T>
   readonly #selectors: Selectors
-  /** The number of callers, such as subscribers, that see the store's changes without a cached read. */
+  /** The number of callers, such as subscribers, that see the store's changes without a read. */
   #observers = 0
   /** The last summary of the store's contents that was recorded in the informer's session. */
   #reported: Fact | undefined
@@ -29,7 +29,7 @@ export class Reporter<T extends KubeObject> {
     if (this.#observers > 0) this.#reportLatest()
   }
 
-  /** Records a cached read's result in the reader's session, so that later reads cannot return an older state. */
+  /** Records the result of a read in the reader's session, so that later reads cannot return an older state. */
   onRead({ scope, tracker, guest }: Goal, findings: readonly Finding[]): void {
     const feed = this.#feed
     const { judge } = feed

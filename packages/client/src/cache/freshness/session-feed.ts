@@ -125,7 +125,7 @@ export class SessionFeed<T extends KubeObject> implements Sibling {
     this.pending.add(createFact({}, CHANGED, { isWrite: true }))
   }
 
-  /** Records a cached read's result in a session, so that the session's later reads are not older. */
+  /** Records the result of a read from a view in a session, so that the session's later reads are not older. */
   report(tracker: VersionTracker, fact: Fact, objects?: readonly T[]): void {
     const address = { ...this.address, namespace: fact.namespace, name: fact.name }
     // If the reader has its own session, raise that session's minimum resourceVersion. The informer's session needs no

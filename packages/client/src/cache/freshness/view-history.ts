@@ -27,8 +27,8 @@ const MAX_ENTRIES = 10_000
 const MAX_FORMER_OBJECTS = 1000
 
 /**
- * The recent events and lists of one store, ordered by version. A cached read records only a short summary (`latest`)
- * in its session. Other views look up the details in this history, to check that they are at least as fresh.
+ * The recent events and lists of one store, ordered by version. A read from a view records only a short summary
+ * (`latest`) in its session. Other views look up the details in this history, to check that they are at least as fresh.
  */
 export class ViewHistory {
   /** A summary of the store's current contents, or `undefined` before the first load. */

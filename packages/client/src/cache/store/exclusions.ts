@@ -18,7 +18,7 @@ interface Exclusion {
  * Suppose that a write leaves an object outside the watch's selector, and the store does not have that object. The wait
  * resolves, because no event may ever come. Yet an event for an older, matching version may still be in flight.
  *
- * If such an event arrives, the store hides the object until the watch delivers its removal. Cached reads of the object
+ * If such an event arrives, the store hides the object until the watch delivers its removal. Reads of the object
  * wait for the removal, unless they began before the session learned of the change. If the removal is overdue, the
  * exclusion was wrong, and the informer reloads.
  */

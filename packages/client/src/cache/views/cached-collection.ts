@@ -12,7 +12,7 @@ import { inServerOrder } from '../store/object-key.ts'
 import type { Store } from '../store/store.ts'
 import { isPermanent } from '../../retry/classify.ts'
 
-/** The filters of a cached list, other than its namespace. */
+/** The filters of a list from a view, other than its namespace. */
 export interface ListQuery {
   readonly requirements: readonly LabelRequirement[]
   readonly indexed?: { readonly index: string; readonly value: string } | undefined

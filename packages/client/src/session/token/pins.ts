@@ -43,7 +43,7 @@ export interface Pin {
   readonly version?: string | undefined
   readonly needsConsistentRead: boolean
   readonly writtenAt?: number | undefined
-  /** The facts that cached reads must reflect. Only tokens carry them. If absent, any object may have changed. */
+  /** The facts that reads from views must reflect. Only tokens carry them. If absent, any object may have changed. */
   readonly facts?: readonly Fact[] | undefined
 }
 
@@ -84,8 +84,8 @@ function withUnknownChange(pins: readonly Pin[], { cluster, resource }: Address)
 
 /** Merges pins into a tracker, keeping the newer version of each. */
 export function mergePins(tracker: VersionTracker, pins: readonly Pin[], now: Instant, options?: ImportOptions): void {
-  // Without pins, mark all clusters as changed, but only for reads from the server. Cached reads need no check, because
-  // the exporting session has seen nothing that they could contradict.
+  // Without pins, mark all clusters as changed, but only for reads from the server. Reads from views need no check,
+  // because the exporting session has seen nothing that they could contradict.
   if (pins.length === 0) return tracker.scopes.markClustersChanged(new Set())
   const named = coveredClusters(pins)
   const isIncomplete = named.has(EVERYTHING_CHANGED.cluster)

@@ -70,8 +70,8 @@ export function encodeFacts(facts: readonly Fact[], kept: number): string {
 /**
  * Summarizes facts by namespace. The `count` most recent namespaces get their own summaries, and the rest share one.
  *
- * Each summary lists fingerprints of the changed objects, so that cached reads of other objects can ignore it. Without
- * fingerprints, those reads would need a request, because an idle watch never reaches the summary's version.
+ * Each summary lists fingerprints of the changed objects, so that a view's reads of other objects can ignore it.
+ * Without fingerprints, those reads would need a request, because an idle watch never reaches the summary's version.
  */
 function foldByNamespace(facts: readonly Fact[], count: number): Fact[] {
   const separate = [...new Set(facts.map(({ namespace }) => namespace).toReversed())].filter(Boolean).slice(0, count)

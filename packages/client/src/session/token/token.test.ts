@@ -73,7 +73,7 @@ describe('the token of any session', () => {
     )
   })
 
-  it('makes cached reads reflect every write', () => {
+  it('makes reads from views reflect every write', () => {
     assert(
       property(history, (given) => {
         const { session, writes } = play(given)

@@ -1,4 +1,4 @@
-// A fact is something that a session has learned and that cached reads must reflect. See cache/freshness/README.md.
+// A fact is something that a session has learned and that reads from views must reflect. See cache/freshness/README.md.
 import { digest } from '../../lib/digest.ts'
 import { nextSequence } from '../../lib/sequence.ts'
 import { isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
@@ -48,7 +48,7 @@ export interface ChangedState {
   readonly isAddition?: boolean | undefined
 }
 
-/** A list, or a cached read, showed which objects matched its selectors at `version`. */
+/** A list, or a read from a view, showed which objects matched its selectors at `version`. */
 export interface ListingState {
   readonly kind: 'listing'
   readonly version: string
@@ -62,7 +62,7 @@ export interface ListingState {
   readonly newest?: string | undefined
   /** A page covers only the keys above `after`, up to and including `until`. */
   readonly page?: { readonly after: string; readonly until: string | undefined } | undefined
-  /** For a cached read, the history object of the view that served it. */
+  /** For a read from a view, that view's history object. */
   readonly source?: object | undefined
 }
 

@@ -1,5 +1,5 @@
 // Limits the memory of the items in listing facts, which can take megabytes each. Only the newest listings that fit the
-// budget keep their items. A cached read that would have needed the dropped items sends a request instead.
+// budget keep their items. A read from a view that would have needed the dropped items sends a request instead.
 import type { Fact, ListingState } from './facts.ts'
 
 type Items = NonNullable<ListingState['items']>

@@ -130,7 +130,7 @@ export class VersionTracker {
     }
   }
 
-  /** Records the state in a response as a fact that cached reads must reflect. */
+  /** Records the state in a response as a fact that reads from views must reflect. */
   recordResponse(address: Address, state: State, { baseline, isWrite, objects }: ResponseSource): void {
     const sentAt = baseline.isConsistent ? baseline.tick : undefined
     const isUsable = !wasReset(this.scopes.resolve(address), baseline.tick)
@@ -145,7 +145,7 @@ export class VersionTracker {
     }
   }
 
-  /** When the session last learned anything that cached reads of the resource must reflect. */
+  /** When the session last learned anything that views of the resource must reflect. */
   lastFactAt(address: Address): number {
     return this.scopes.resolve(address).resource.factTick
   }

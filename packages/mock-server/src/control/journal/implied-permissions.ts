@@ -1,6 +1,6 @@
 /*
- * A test exercises only some branches of a client: a cached read falls back to `get` only when the cache lags, and an
- * Event is patched only when it repeats. This module infers the permissions for such untested branches from the
+ * A test exercises only some branches of a client: a read from a view falls back to `get` only when the cache lags, and
+ * an Event is patched only when it repeats. This module infers the permissions for such untested branches from the
  * requests in the journal. It mirrors the table under "Permissions" in docs/client/operators.md.
  */
 import { accessOf } from './entry.ts'
