@@ -4,6 +4,8 @@ import { deadlineOf } from '../lib/deadline.ts'
 export const SERVER_WAIT_MS = 3000
 /** How long any attempt may take while the cache is stalled, with a second for the network and other work. */
 export const STALLED_ATTEMPT_MS: number = SERVER_WAIT_MS + 1000
+/** A read without headers for this long may be on a stalled replica. There is time to leave it before the retry. */
+export const SLOW_READ_MS: number = SERVER_WAIT_MS - 500
 /** A watch cache that takes this long counts as slow. Keep it below a second, as some reads cannot wait longer. */
 export const SLOW_MS = 800
 /** A request with no response for this long may be stuck. An abort before then counts as an ordinary cancellation. */

@@ -6,6 +6,7 @@ import type { Exchanges } from '../control/journal/exchanges.ts'
 import { discard, type Handling } from '../control/faults/fate.ts'
 import type { Faults } from '../control/faults/faults.ts'
 import { dropOnHalfClose } from '../control/faults/half-close.ts'
+import { isReplicaCheck } from '../control/faults/optional-reads.ts'
 import { noteEffect } from '../control/journal/format.ts'
 import type { FlowControl } from './controllers/flow-control.ts'
 import type { Journal, JournalEntry } from '../control/journal/journal.ts'
@@ -86,6 +87,7 @@ export class HandlerChain {
     if (outages.isDown) return REFUSED_RESPONSE
     const call = this.#reader.read(request)
     if (!('info' in call)) return call
+    if (isReplicaCheck(call)) return this.#serveUnrecorded(call, request.signal)
     const startedAt = monotonicNow(clock)
     const entry = beginEntry(journal, clock, call)
     const refuse = (error: unknown): KubeResponse => {
@@ -223,12 +225,16 @@ export class HandlerChain {
     const read = this.#reader.read({ ...request, signal: dropped })
     if (!('info' in read)) return read
     // Share the trace, from which `rbacRules` learns the permissions that the request needed.
-    const copy = { ...read, trace }
-    const response = await this.#serveDetached(copy, dropped).catch((error: unknown) => {
-      if (copy.audit !== undefined) auditError(copy.audit, error)
-      return respondError(copy.context, error)
+    return this.#serveUnrecorded({ ...read, trace }, dropped)
+  }
+
+  /** Serves and audits a request, without the journal, faults and throttles. Never rejects. */
+  async #serveUnrecorded(call: RequestContext, dropped: AbortSignal): Promise<KubeResponse> {
+    const response = await this.#serveDetached(call, dropped).catch((error: unknown) => {
+      if (call.audit !== undefined) auditError(call.audit, error)
+      return respondError(call.context, error)
     })
-    this.#parts.auditor?.end(copy, response)
+    this.#parts.auditor?.end(call, response)
     return response
   }
 

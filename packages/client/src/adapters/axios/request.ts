@@ -17,6 +17,7 @@ import { skippingHttpCache } from './http-cache.ts'
 import { StreamProgress } from './progress.ts'
 import { type AxiosResult, copyResult, observeBody, readBody } from './response.ts'
 import { withSessionRetries } from './retry.ts'
+import { closeAfterTimeout, isPinned } from './stalled-replica.ts'
 import { isNetworkFailure, ownIfFromNetwork } from '../network-error.ts'
 import { isStream } from '../streams.ts'
 
@@ -116,7 +117,8 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
         const attempt = target === url ? { ...config } : withUrl(config, target, bare)
         if (replacement) attempt.signal = replacement
         if (progress) attempt.onDownloadProgress = progress.listenerFor(target)
-        return callAxios(attempt, bare, bypass && skippingHttpCache(bypass))
+        const result = callAxios(attempt, bare, bypass && skippingHttpCache(bypass))
+        return isPinned(url, target) ? result.then((each) => closeAfterTimeout(each, config)) : result
       }),
       sendGet: (target, ended) => callAxios(asGet(config, target, ended), bare),
       read: readBody,

@@ -2,6 +2,7 @@ import { getEventListeners } from 'node:events'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { INITIAL_EVENTS_END, bookmark, item, manualServer, track } from '../../../test/support/stubs/manual-server.ts'
 import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
+import { abortable } from '../../lib/deadline.ts'
 import { Informer } from '../informer.ts'
 
 const failure = (code: number) => ({ kind: 'Status', code, message: `failed with ${code}` })
@@ -206,6 +207,50 @@ describe('a watch', () => {
     await Promise.all([server.send('ADDED', item('a', 11)), server.send('ERROR', failure(500))])
     expect(waiting.state).toBe('resolved')
   })
+})
+
+describe('the probe of a resumed watch', () => {
+  /** Returns the signal of each probe. The server never responds to one. */
+  async function startProbe() {
+    const server = manualServer()
+    const { informer } = await server.follow()
+    const probes: AbortSignal[] = []
+    server.overrides.set('probe', ({ signal }) => {
+      probes.push(signal)
+      return abortable(new Promise<Response>(() => {}), signal)
+    })
+    await server.endWatch()
+    await server.clock.step(6000)
+    return { server, informer, probes }
+  }
+
+  it('outlives that watch, until stop()', async () => {
+    const { server, informer, probes } = await startProbe()
+    await server.endWatch()
+    await server.clock.step(4000)
+    expect(probes.map(({ aborted }) => aborted)).toEqual([false])
+    informer.stop()
+    await server.clock.step(0)
+    expect(probes.map(({ aborted }) => aborted)).toEqual([true])
+    expect(server.clock.pendingTimers).toBe(0)
+  })
+
+  it('replaces an earlier probe that is stuck', async () => {
+    const { server, probes } = await startProbe()
+    await server.endWatch()
+    await server.clock.step(6000)
+    expect(probes.map(({ aborted }) => aborted)).toEqual([true, false])
+  })
+})
+
+it('a watch that repeats its bookmark is not probed, because a healthy cache repeats it too', async () => {
+  const server = manualServer()
+  await server.follow()
+  for (let minute = 0; minute < 5; minute++) {
+    await server.clock.step(60_000)
+    await server.send('BOOKMARK', bookmark(10))
+  }
+  expect(server.takeRequests()).toEqual([])
 })
 
 it('retryNow() ends the backoff, and stop() leaves no timer during one', async () => {

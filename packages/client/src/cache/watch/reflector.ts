@@ -144,6 +144,8 @@ export class Reflector<T extends KubeObject> {
   #emptyWatches = 0
   /** Aborts the list or watch in flight. */
   #connection: AbortController | undefined
+  /** Aborts the probe of the last resumed watch. */
+  #resumeCheck: AbortController | undefined
   /** Ends the delay before the next connection. It is set only during that delay. */
   #backoff: AbortController | undefined
   /**
@@ -186,6 +188,7 @@ export class Reflector<T extends KubeObject> {
     this.#stopped.abort()
     this.#endPending?.()
     this.#connection?.abort()
+    this.#resumeCheck?.abort()
     this.skipBackoff()
   }
 
@@ -426,8 +429,7 @@ export class Reflector<T extends KubeObject> {
     const timeoutSeconds = Math.round(MIN_TIMEOUT_SECONDS * (1 + random()))
     const onOverdue = (): void => connection.abort(new Error(`The watch outlasted its timeout of ${timeoutSeconds} s`))
     const cancelOverdue = startTimer(clock, onOverdue, timeoutSeconds * 1000 + WATCH_GRACE_MS)
-    const checkResumed = (): void => void this.#probe(connection).catch(() => {})
-    const cancelResumeCheck = isResumed ? startTimer(clock, checkResumed, RESUME_CHECK_MS) : undefined
+    const cancelResumeCheck = isResumed ? startTimer(clock, () => this.#checkResumed(), RESUME_CHECK_MS) : undefined
     const idle = new IdleTimer(clock, IDLE_MS, () => void this.#onIdle(connection))
     const initialIdle = sendInitialEvents ? this.#startWatchListTimeout(connection) : undefined
     this.#setPending(true)
@@ -530,6 +532,17 @@ export class Reflector<T extends KubeObject> {
       this.#options.onSynced()
     }
     this.#options.onProgress()
+  }
+
+  /**
+   * The probe outlives its watch, because only a slow read makes `connect()` leave a stalled replica. It replaces an
+   * earlier probe, which may be stuck on a dead connection and would then hide a restored backup.
+   */
+  #checkResumed(): void {
+    if (this.#stopped.signal.aborted) return
+    this.#resumeCheck?.abort()
+    this.#resumeCheck = new AbortController()
+    this.#probe(this.#resumeCheck).catch(() => {})
   }
 
   /** Checks a silent watch. If the server's version has advanced, the connection may be dead, so this reconnects. */

@@ -4,11 +4,14 @@ import { ownError } from '../../lib/caller-stack.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { copyError } from '../../lib/copy-error.ts'
 import { abortable } from '../../lib/deadline.ts'
+import { startReplyTimer } from '../../lib/reply-timer.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { isWrite } from '../../protocol/redirect.ts'
 import { asksForStream } from '../../protocol/request-path.ts'
+import { SLOW_READ_MS } from '../../retry/time-left.ts'
 import { markUnsent } from '../../retry/unsent.ts'
 import { BodyReader, closedEarly } from './body-reader.ts'
+import { networkClock } from './event-loop.ts'
 import { HEADER_OVERHEAD_BYTES, type HeaderSize, SAFE_SIZE, exceeds, raiseLimit, sizeOf } from './header-size.ts'
 import { Http2Health } from './http2-health.ts'
 import { announceHttp2Request } from './interception.ts'
@@ -41,6 +44,8 @@ const HTTP1_HEADERS = new Set(['connection', 'host', 'keep-alive', 'proxy-connec
 interface ConnectionListener {
   /** A caller has given up on a response, possibly because the connection is dead. */
   onAbandoned(): void
+  /** A GET is still waiting for its headers, possibly because this replica of the server has stalled. */
+  onSlowRead(request: HttpRequest): void
   onClose(): void
 }
 
@@ -53,6 +58,7 @@ export class Http2Connection {
   readonly #session: ClientHttp2Session
   readonly #listener: ConnectionListener
   readonly #streams = new Set<ClientHttp2Stream>()
+  readonly #closing = new AbortController()
   /**
    * The server's limit on concurrent streams. It is 0 until the server's SETTINGS frame arrives, so only the request
    * that opened the connection can be sent before then.
@@ -66,7 +72,6 @@ export class Http2Connection {
   #reservation: HeaderSize | undefined
   #goaway: { readonly code: number; readonly lastStreamId: number } | undefined
   #hasWaitingWrite = false
-  #isClosing = false
   #wasUsedSinceCheck = false
 
   constructor(origin: URL, socket: Socket, listener: ConnectionListener) {
@@ -97,6 +102,8 @@ export class Http2Connection {
       session.once('remoteSettings', () => (this.#maxStreams > 0 ? resolve() : reject(streamLimitError(0))))
       session.once('error', reject).once('close', () => reject(closedEarly()))
     })
+    // Nothing waits for a connection that was opened only for a comparison.
+    this.ready.catch(() => {})
     session.on('goaway', (code, lastStreamId) => {
       // Count queued streams as refused. Node never sends them after a GOAWAY, even if `lastStreamId` includes them.
       const firstQueuedId = [...this.#streams].find(isQueued)?.id ?? Infinity
@@ -109,8 +116,14 @@ export class Http2Connection {
     session.on('error', () => {})
     session.on('close', () => {
       socket.destroy()
+      this.#closing.abort()
       listener.onClose()
     })
+  }
+
+  /** Aborts when `close()` is called, or the connection ends. */
+  get closing(): AbortSignal {
+    return this.#closing.signal
   }
 
   /**
@@ -147,8 +160,12 @@ export class Http2Connection {
     }
   }
 
-  /** Sends a request. Resolves with `undefined` if the server refused it and it can safely be sent again. */
-  send(request: HttpRequest): Promise<HttpResponse | undefined> {
+  /**
+   * Sends a request. Resolves with `undefined` if the server refused it and it can safely be sent again.
+   *
+   * @param isCheck hides the request from the listener. Its abort would otherwise make other requests wait for a ping.
+   */
+  send(request: HttpRequest, { isCheck = false } = {}): Promise<HttpResponse | undefined> {
     const { method, signal, url } = request
     return new Promise((resolve, reject) => {
       const block = headerBlockOf(request)
@@ -158,8 +175,12 @@ export class Http2Connection {
       const stream = this.#openStream(request, block)
       if (this.#isRisky(size)) this.#reservation = size
       const isAlone = (): boolean => this.#reservation === size
+      if (method === 'GET' && !isCheck) {
+        const cancelTimer = startReplyTimer(networkClock, () => this.#listener.onSlowRead(request), SLOW_READ_MS)
+        stream.on('response', cancelTimer).on('close', cancelTimer)
+      }
       const removeAbortListener = onAbort(signal, () => {
-        if (!stream.closed) this.#listener.onAbandoned()
+        if (!stream.closed && !isCheck) this.#listener.onAbandoned()
         cancel(stream)
       })
       const onFailure = (error?: Error): void => {
@@ -191,14 +212,14 @@ export class Http2Connection {
   /** Closes the connection once its requests have finished. */
   close(): void {
     // Do not call `session.close()`. It disables pings, which open watches still need to detect a dead connection.
-    this.#isClosing = true
+    this.#closing.abort()
     this.#releaseIfUnused()
   }
 
   #releaseIfUnused(): void {
     if (this.#streams.size > 0 || this.#hasWaitingWrite) return
     this.#session.unref()
-    if (this.#isClosing || this.#goaway) this.#session.destroy()
+    if (this.closing.aborted || this.#goaway) this.#session.destroy()
   }
 
   #isRisky(size: HeaderSize): boolean {

@@ -18,6 +18,7 @@ import { networkClock, pollNetwork } from './event-loop.ts'
 import { Http2Connection } from './http2-connection.ts'
 import { MAX_RESPONSE_HEADER_BYTES, READ_AHEAD_BYTES } from './limits.ts'
 import { isSocks, proxyHeaders } from './proxy.ts'
+import { ReplicaComparison } from './replica-comparison.ts'
 import { resetConnection } from './tcp-reset.ts'
 import type { HttpRequest, HttpResponse, Pool, Route } from './types.ts'
 
@@ -64,6 +65,13 @@ export class SocketPool implements Pool {
    */
   readonly #streamAgent: Agent
   readonly #http2 = new Set<Http2Connection>()
+  readonly #comparison = new ReplicaComparison({
+    open: (signal) => this.#open(signal),
+    replace: (slow, faster) => {
+      this.#http2.add(faster).delete(slow)
+      slow.close()
+    },
+  })
   readonly #idleSince = new WeakMap<object, Instant>()
   /** The pending connection attempt. Other requests wait for it, because they can share an HTTP/2 connection. */
   #negotiation: Promise<unknown> | undefined
@@ -246,18 +254,26 @@ export class SocketPool implements Pool {
   }
 
   async #negotiate(signal: AbortSignal | undefined): Promise<Socket> {
+    const opened = await this.#open(signal)
+    this.#expectsHttp2 = opened instanceof Http2Connection
+    if (!(opened instanceof Http2Connection)) return opened
+    this.#http2.add(opened)
+    throw new NegotiatedHttp2(opened)
+  }
+
+  /** Opens a connection without adding it to the pool. Returns the bare socket if the server has chosen HTTP/1.1. */
+  async #open(signal: AbortSignal | undefined): Promise<Http2Connection | Socket> {
     // List HTTP/1.1 first, because MSW has no HTTP/2 and picks the first protocol. Real servers use their own order.
     const protocols = process.env['DISABLE_HTTP2'] ? ['http/1.1'] : ['http/1.1', 'h2']
     const socket = await dial(this.#route, protocols, signal)
-    this.#expectsHttp2 = (socket as TLSSocket).alpnProtocol === 'h2'
-    if (!this.#expectsHttp2) return socket
-    const connection = new Http2Connection(this.#route.origin, socket, {
+    if ((socket as TLSSocket).alpnProtocol !== 'h2') return socket
+    const connection: Http2Connection = new Http2Connection(this.#route.origin, socket, {
       // Verify every connection, because a failed load balancer or NAT silences all of them at once.
       onAbandoned: () => this.#http2.forEach(({ health }) => health.verify()),
+      onSlowRead: (request) => void this.#comparison.run(connection, request),
       onClose: () => void this.#http2.delete(connection),
     })
-    this.#http2.add(connection)
-    throw new NegotiatedHttp2(connection)
+    return connection
   }
 
   #idleSockets(): Socket[] {

@@ -10,8 +10,8 @@ import { deployment } from '../../../../../test/support/objects.ts'
 const EVENTS = '/api/v1/namespaces/default/events'
 const OPTIONAL = `${EVENTS}?limit=500&freshread=optional`
 
-function start(): KubeServer {
-  const server = createKubeServer({ clock: new FakeClock() })
+function start(options: Parameters<typeof createKubeServer>[0] = {}): KubeServer {
+  const server = createKubeServer({ clock: new FakeClock(), ...options })
   onTestFinished(() => server.close())
   return server
 }
@@ -69,6 +69,48 @@ describe('a schedule', () => {
     server.control.schedule('1 unavailable')
     expect((await server.fetch(`${EVENTS}?limit=1&freshread=probe`)).status).toBe(200)
     expect((await server.fetch(EVENTS)).status).toBe(503)
+  })
+})
+
+describe("connect()'s check of a replica", () => {
+  const MARK = 'limit=1&freshread=replica'
+  const CHECK = `${EVENTS}?${MARK}`
+
+  it.each([CHECK, `/api/v1/namespaces/default?${MARK}`])('%s bypasses faults and the journal', async (path) => {
+    const server = start()
+    server.control.fail({ status: 500 })
+    server.control.latency(1000)
+    expect((await server.fetch(path)).status).toBe(200)
+    expect(server.journal.entries()).toEqual([])
+  })
+
+  it('needs no seat in a throttle', async () => {
+    const server = start()
+    server.control.throttle({ concurrency: 0 })
+    expect((await server.fetch(CHECK)).status).toBe(200)
+  })
+
+  it.each([
+    ['POST', CHECK],
+    ['DELETE', CHECK],
+    ['GET', `${CHECK}&watch=true`],
+    ['GET', `/api/v1/namespaces/default/pods/a/log?${MARK}`],
+    ['GET', `/version?${MARK}`],
+  ])('cannot be imitated by %s %s', async (method, path) => {
+    const server = start()
+    server.control.fail({ status: 500, match: () => true })
+    expect((await server.fetch(path, { method })).status).toBe(500)
+    expect(server.journal.entries()).toHaveLength(1)
+  })
+
+  it.each([
+    ['wrong', 401],
+    ['bob', 403],
+  ])('with the token %s gets %i, and is audited', async (token, code) => {
+    const server = start({ audit: 'Metadata', authorize: 'rbac', tokens: { bob: { username: 'bob', groups: [] } } })
+    const response = await server.fetch(CHECK, { headers: { authorization: `Bearer ${token}` } })
+    expect(response.status).toBe(code)
+    expect(server.audit.events().at(-1)).toMatchObject({ requestURI: CHECK, responseStatus: { code } })
   })
 })
 

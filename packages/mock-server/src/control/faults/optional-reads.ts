@@ -3,6 +3,7 @@
  * read therefore tests nothing. The client marks these reads with the parameter `freshread=optional`, which real API
  * servers ignore.
  */
+import type { RequestContext } from '../../apiserver/request/request-context.ts'
 import type { KubeRequest } from '../../apiserver/wire/message.ts'
 import { printWarning } from '../../lib/terminal.ts'
 import { faultPoints } from './fault-points.ts'
@@ -20,6 +21,15 @@ export function isOptionalRead({ query, headers }: KubeRequest): boolean {
  */
 export function isProbe({ query }: KubeRequest): boolean {
   return /(^|&)freshread=probe(&|$)/.test(query)
+}
+
+/**
+ * Whether `connect()` is comparing two connections after a slow read. That depends on real time, so no test can expect
+ * the request. The client marks only a get or a list, and the parameter must not hide any other request.
+ */
+export function isReplicaCheck({ request, info }: RequestContext): boolean {
+  const isRead = request.method === 'GET' && (info.verb === 'get' || info.verb === 'list')
+  return isRead && info.isResourceRequest && !info.subresource && /(^|&)freshread=replica(&|$)/.test(request.query)
 }
 
 /**
