@@ -165,7 +165,7 @@ export class Http2Connection {
    *
    * @param isCheck hides the request from the listener. Its abort would otherwise make other requests wait for a ping.
    */
-  send(request: HttpRequest, { isCheck = false } = {}): Promise<HttpResponse | undefined> {
+  send(request: HttpRequest, { isCheck = false }: { isCheck?: boolean } = {}): Promise<HttpResponse | undefined> {
     const { method, signal, url } = request
     return new Promise((resolve, reject) => {
       const block = headerBlockOf(request)
