@@ -8,18 +8,20 @@ import type { Fetch } from '../wiring/transports.ts'
 import type { Fault, Program } from './program.ts'
 import { callOf } from './requests.ts'
 
+type Conditions = Pick<Program, 'faults' | 'latenciesMs' | 'retryAfterSeconds'>
+
 export class Network {
   /** The time of each call's first attempt. */
   readonly sentMs: Map<number, number> = new Map()
   /** The calls in the order in which the server applied them. */
   readonly applied: number[] = []
   readonly #clock: Clock
-  readonly #program: Program
+  readonly #program: Conditions
   readonly #server: Handler
   #requests = 0
 
   /** @param clock is at 0 when the program starts */
-  constructor(clock: Clock, program: Program, server: Handler) {
+  constructor(clock: Clock, program: Conditions, server: Handler) {
     this.#clock = clock
     this.#program = program
     this.#server = server

@@ -3,7 +3,7 @@ import { FreshReadSession, KubeClient, type SessionOptions, mayHaveBeenApplied, 
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
-import { fetchSender } from '../../../packages/client/test/support/http-clients.ts'
+import { type Send, fetchSender } from '../../../packages/client/test/support/http-clients.ts'
 import { runUntilSettled } from '../stalls/servers.ts'
 import { RECOMMENDED } from '../wiring/recommended.ts'
 import { SENDERS, type Wiring, axiosOf } from '../wiring/senders.ts'
@@ -14,7 +14,7 @@ import { type Writer, deploymentOf, requestOf, writerOf } from './requests.ts'
 /** Enough for a write's longest wait in its queue, and then for the server. */
 const TIME_LIMIT_MS = 180_000
 
-export const WRITERS: Readonly<Record<string, (wiring: Wiring) => Writer>> = {
+export const ADAPTERS: Readonly<Record<string, (wiring: Wiring) => Send>> = {
   ...SENDERS,
   'fetch with Request objects'({ baseURL, fetch, session }) {
     const wrapped = wrapFetch(fetch!, session!)
@@ -26,6 +26,10 @@ export const WRITERS: Readonly<Record<string, (wiring: Wiring) => Writer>> = {
       return wrapped(request)
     })
   },
+}
+
+export const WRITERS: Readonly<Record<string, (wiring: Wiring) => Writer>> = {
+  ...ADAPTERS,
   KubeClient: ({ baseURL, fetch, session }) => writerOf(new KubeClient({ baseURL, fetch: fetch!, session: session! })),
   'KubeClient with axios': (wiring) => writerOf(new KubeClient({ axios: axiosOf(wiring), session: wiring.session! })),
 }

@@ -289,6 +289,9 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    *   be read within a second.
    * - A page's `keepalive` write, and a write with `orderWrites: false`.
    *
+   * A write that can only fail waits for its turn, but the next write does not wait for it. That is a patch, or an update
+   * with a `uid`, whose `resourceVersion` is older than a version of the object that the session has seen.
+   *
    * The order is that in which writes reach the session. In these cases, a later call can arrive first, so await the
    * earlier one:
    * - An operation has several requests, and each joins its queue only when it is due. That applies to `kube.apply()`,

@@ -1,5 +1,6 @@
 // With `orderWrites`, a write is sent only after the session's earlier writes to the same object have ended. Each object
 // has a queue, in which a write stays from its call until its last attempt has ended. Only the first may be sent.
+// A write that can only fail leaves as it is sent.
 //
 // A create's name is in its body, which takes a moment to read from a `Request` or a stream. Until then, the create
 // waits in the queue of its collection. Later writes pass through that queue too, so that they cannot overtake it.
@@ -12,6 +13,7 @@ import type { Answered } from '../../exchange.ts'
 import { metadataOf } from '../../observe-stream.ts'
 import type { Call } from '../call.ts'
 import { storesNothing } from './dry-run.ts'
+import { whenOutdated } from './outdated-write.ts'
 import { awaitTimeout, isAboutToTimeOut, mayOutlivePage, mustNotQueue } from './queueing.ts'
 
 /** A slower body counts as having no name, so that it cannot hold up its collection. */
@@ -78,6 +80,14 @@ export class OrderedWrite {
       context.counters.waitedMs += Math.round(time.elapsedMs)
       time.restartAfterOutage()
     }
+  }
+
+  /**
+   * Call this when the turn has come. An update that has waited for a successful one can only fail. If it kept its
+   * place, contending updates would fail one round trip at a time, and their retries would lengthen the queue.
+   */
+  leaveIfOutdated(): void {
+    whenOutdated(this.#write, () => this.leave())
   }
 
   /** Gives up the place. A second call has no effect. */

@@ -75,6 +75,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       this.#ordered = OrderedWrite.of(this, this.context.objectQueues)
       if (this.#ordered) this.exchange.keepPlace?.(() => this.#ordered!.leave())
       if (this.#ordered?.mustWait) this.#isOverdue = !(await this.#ordered.waitForTurn())
+      this.#ordered?.leaveIfOutdated()
       // Yield once, as reads do, so that requests are sent in the order of their calls.
       if (!this.exchange.sendImmediately) await undefined
       const last = await this.createLoop().run()
