@@ -431,7 +431,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     mutate: (object: T) => Writable<T, Input> | void | Promise<Writable<T, Input> | void>,
     options: CallOptions & {
       /**
-       * The maximum number of attempts. Raise it if many writers change one object at the same time.
+       * The maximum number of attempts. Raise it if other processes often write the same object. The retries of this
+       * process take turns, as {@link retryOnConflict} describes.
        *
        * @default 5
        */

@@ -1,21 +1,26 @@
 import pRetry, { AbortError } from 'p-retry'
-import { type Clock, systemClock } from '../../lib/clock.ts'
+import { type Clock, monotonicNow, systemClock } from '../../lib/clock.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import { CONSOLE } from '../../lib/warnings.ts'
 import { warnOfUnknownOptions } from '../transport/call-options.ts'
 import { isConflict } from '../kube-error.ts'
+import { Turn } from './conflict-turns.ts'
+import { conflictingObject } from './conflicting-object.ts'
 import { Backoff, type Environment } from '../../retry/backoff.ts'
 
 /** Options of {@link retryOnConflict}. */
 export interface RetryOnConflictOptions {
-  /** The maximum number of attempts. Default 5. */
+  /** The maximum number of attempts. Raise it if other processes often write the same object. Default 5. */
   readonly tries?: number
+  /** Ends the wait between two attempts. Pass it to your requests too. */
   readonly signal?: AbortSignal
   readonly clock?: Clock
   readonly random?: () => number
 }
 
 export const DEFAULT_TRIES = 5
+/** A call waits for turns only this long after its start, so that a long queue cannot delay it without limit. */
+const TAKES_TURNS_MS = 30_000
 
 /** The retry settings of a read-modify-write loop. */
 interface ConflictRules {
@@ -44,6 +49,12 @@ class FailedAttempt extends Error {}
  *
  * @example
  * await retryOnConflict(async () => maps.update({ ...(await maps.get('settings')), data: { theme: 'dark' } }))
+ * @remarks
+ * A process's retries for one object take turns, so that they do not defeat each other again. A first attempt never
+ * waits. A turn ends with its attempt or after one second, and a call waits for turns only in its first 30 seconds.
+ *
+ * The object is identified by the URL in a `KubeError` or an axios error, without the query. After any other error, the
+ * retry takes no turn.
  */
 export function retryOnConflict<T>(
   fn: (attempt: number) => Promise<T>,
@@ -54,10 +65,26 @@ export function retryOnConflict<T>(
     throw new TypeError(`retryOnConflict: option "tries" must be an integer, 1 or more, got ${String(tries)}`)
   warnOfUnknownOptions('retryOnConflict', options, ['tries', 'signal', 'clock', 'random'], CONSOLE)
   const signal = standardSignal(options.signal)
-  return retryWhileOutdated(fn, { tries, signal, isOutdated: isConflict, backoff: conflictBackoff({ clock, random }) })
+  const startedAt = monotonicNow(clock)
+  let contended: string | undefined
+  const attempt = async (number: number): Promise<T> => {
+    const leftMs = startedAt + TAKES_TURNS_MS - monotonicNow(clock)
+    const turn = contended && leftMs > 0 ? new Turn(clock, contended) : undefined
+    try {
+      if (turn) await turn.wait(leftMs, signal)
+      return await fn(number)
+    } catch (error) {
+      contended = conflictingObject(error)
+      throw error
+    } finally {
+      turn?.end()
+    }
+  }
+  const backoff = conflictBackoff({ clock, random })
+  return retryWhileOutdated(attempt, { tries, signal, isOutdated: isConflict, backoff })
 }
 
-/** Like {@link retryOnConflict}, but `isOutdated` decides which errors count as conflicts. */
+/** Like {@link retryOnConflict}, but without turns, and `isOutdated` decides which errors count as conflicts. */
 export function retryWhileOutdated<T>(
   fn: (attempt: number) => Promise<T>,
   { tries, signal, isOutdated, backoff }: ConflictRules,
