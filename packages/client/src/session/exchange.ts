@@ -95,8 +95,12 @@ export interface OwnExchange<A extends Answered> extends Exchange<A> {
    * later write can then pass one that is resent with new credentials.
    */
   readonly keepPlace?: ((leave: () => void) => void) | undefined
-  /** Gives one of the session's own errors the class with which the HTTP client reports a request without a response. */
-  toClientError?(error: Error): Error | Promise<Error>
+  /**
+   * Gives one of the session's own errors the class with which the HTTP client reports a request without a response.
+   *
+   * @param mayRetry the class must not stop another library's retries
+   */
+  toClientError?(error: Error, mayRetry?: boolean): Error | Promise<Error>
   /** Converts a failed response, whose body has been read, into the error that the caller would receive. */
   errorOf?(reply: A): unknown
   /**

@@ -127,7 +127,8 @@ export function wrapFetch(fetch: Fetch, session: Requester): Fetch {
       read: readBytes,
       heard: (result, listener) => ({ ...result, listener }),
       isBroken: isNetworkFailure,
-      toClientError: (error) => recast(error, TypeError),
+      // p-retry stops at a TypeError whose message it does not know.
+      toClientError: (error, mayRetry) => (mayRetry ? error : recast(error, TypeError)),
     }
     const sent = session.request(exchange)
     try {

@@ -1,3 +1,4 @@
+import { AxiosError } from 'axios'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { PAUSES } from '../../../../test/support/pausable-clock.ts'
 import { OBJECT } from '../../../../test/support/stubs/scripted-session.ts'
@@ -101,4 +102,28 @@ it.each(['after', 'during'])('forgets a restart if the clock steps back %s its o
   const before = session.stats().retry
   await Promise.all([fetch(OBJECT), clock.step(15_000)])
   expect(session.stats().retry).toBe(before)
+})
+
+describe('if the server stays silent beyond waitForServerMs', () => {
+  async function failureOf(write: (setup: Awaited<ReturnType<typeof duringOutage>>) => Promise<unknown>) {
+    const setup = await duringOutage()
+    setup.server.always = { after: 1_000_000 }
+    const call = outcomeOf(write(setup))
+    await setup.clock.step(70_000)
+    const error = await call
+    expect(error).toMatchObject({ code: 'ETIMEDOUT', message: expect.stringContaining('did not respond') })
+    expect(mayHaveBeenApplied(error)).toBe(false)
+    expect(setup.server.writes).toEqual([])
+    return error
+  }
+
+  it("a held axios write fails with an AxiosError that has the write's config", async () => {
+    const error = await failureOf(({ http }) => http.patch(OBJECT))
+    expect(error).toBeInstanceOf(AxiosError)
+    expect(error.config).toMatchObject({ method: 'patch', url: OBJECT })
+  })
+
+  it('a held fetch write fails with a plain Error, which p-retry retries', async () => {
+    expect((await failureOf(({ fetch }) => fetch(OBJECT, { method: 'PATCH' }))).constructor).toBe(Error)
+  })
 })

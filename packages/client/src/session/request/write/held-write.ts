@@ -185,8 +185,11 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
       if (this.#leftMs > (result.outcome.hintMs ?? 0)) return undefined
     }
     const failure = this.#failure!
-    const { transportError } = this.#probes
-    return isTimeout(failure.error) && transportError ? { ...failure, error: transportError } : failure
+    if (!isTimeout(failure.error)) return failure
+    // Unless the transport has timed out too, the error is the session's own report of silent probes.
+    const error =
+      this.#probes.transportError ?? (await this.#write.exchange.toClientError?.(failure.error as Error, true))
+    return { ...failure, error: error ?? failure.error }
   }
 
   /**
