@@ -17,6 +17,8 @@ export interface Client {
   readonly replace: (body: ConfigMap) => Promise<ConfigMap>
   /** Sends a merge patch to any ConfigMap. */
   readonly patch: (object: string, body: ConfigMap) => Promise<unknown>
+  /** Reads, changes and writes the ConfigMap, with five attempts. Absent if the library has no such helper. */
+  readonly update?: (change: (stored: ConfigMap) => ConfigMap) => Promise<unknown>
   readonly get: () => Promise<ConfigMap>
   readonly list: () => Promise<readonly ConfigMap[]>
   readonly listAtVersion0: () => Promise<readonly ConfigMap[]>

@@ -1,12 +1,13 @@
 // Compares connect(), client-node and axios with axios-retry on a real kube-apiserver: start-up, CPU per GET, stale reads,
-// etcd's lists during a stall, failed lists under a steady lag, and writes that a retry undoes.
-//   pnpm build && pnpm oracle build && node benchmarks/client/alternatives/main.ts [--only-writes]
+// etcd's lists during a stall, failed lists under a steady lag, writes that a retry undoes, and contending updates.
+//   pnpm build && pnpm oracle build && node benchmarks/client/alternatives/main.ts [--only-writes | --only-updates]
 import { KubeClient } from '@freshread/client'
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer } from '../../../test/support/real-server/real-server.ts'
 import { type Target, targetOf } from '../target.ts'
 import { namespace, nextConfigMap } from './client.ts'
 import { CONTENDERS } from './contenders.ts'
+import { measureContendingUpdates } from './contending-updates.ts'
 import { measureCosts } from './cost.ts'
 import { measureStaleReads } from './stale-reads.ts'
 import { measureStalledLists } from './stalled-lists.ts'
@@ -17,9 +18,12 @@ const LAGS_MS = [0, 20]
 /** This lag exceeds the three seconds for which the server waits for its cache. */
 const STEADY_LAG_MS = 4000
 
-const { values } = readOptions({ options: { 'only-writes': { type: 'boolean', default: false } } })
-if (!values['only-writes']) await compareReads()
-await compareWrites()
+const flag = { type: 'boolean', default: false } as const
+const { values } = readOptions({ options: { 'only-writes': flag, 'only-updates': flag } })
+const runsAll = !values['only-writes'] && !values['only-updates']
+if (runsAll) await compareReads()
+if (runsAll || values['only-writes']) await compareWrites()
+if (runsAll || values['only-updates']) await compareUpdates()
 
 async function compareReads(): Promise<void> {
   await withServer({}, async (server, target) => {
@@ -49,6 +53,13 @@ async function compareWrites(): Promise<void> {
   }
   console.log('Overlapping patches under throttling')
   console.table(rows)
+}
+
+async function compareUpdates(): Promise<void> {
+  await withServer({}, async (_, target) => {
+    console.log('Concurrent updates of one counter')
+    console.table(await measureContendingUpdates(target))
+  })
 }
 
 /** Runs `measure` on a new server that holds the ConfigMap. */

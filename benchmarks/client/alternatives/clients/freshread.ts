@@ -14,6 +14,7 @@ export function createClient(
   return {
     replace: (body) => configMaps.update(body),
     patch: (object, body) => configMaps.patch(object, body),
+    update: (change) => configMaps.createOrUpdate({ metadata: { name } }, change),
     get: () => configMaps.get(name, { consistent }),
     list: async () => (await configMaps.list().all()).items,
     listAtVersion0: async () => (await configMaps.list({ resourceVersion: '0' }).all()).items,
