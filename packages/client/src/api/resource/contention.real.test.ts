@@ -1,11 +1,16 @@
+import { setTimeout as sleep } from 'node:timers/promises'
 import { create } from 'axios'
 import { afterAll, describe, expect, it } from 'vitest'
 import { startTableServer } from '../../../test/support/clusters/table-server.ts'
 import { attachFreshRead } from '../../axios.ts'
-import { FreshReadSession, type SessionOptions, retryOnConflict } from '../../index.ts'
+import { FreshReadSession, KubeClient, type SessionOptions, retryOnConflict } from '../../index.ts'
 
 const server = startTableServer()
 afterAll(() => server.close())
+
+const baseURL = server.connection.baseURL!
+/** Without latency, the jitter of the backoff is enough to separate the calls. */
+const fetch = (url: string, init: RequestInit) => sleep(5).then(() => server.connection.fetch!(url, init))
 
 const SESSIONS: Record<string, SessionOptions> = {
   default: {},
@@ -14,7 +19,8 @@ const SESSIONS: Record<string, SessionOptions> = {
 const incremented = (data?: Record<string, string>) => ({ count: String(Number(data?.count ?? 0) + 1) })
 
 describe.each(Object.entries(SESSIONS))('with the %s session', (title, options) => {
-  const configMaps = server.client(options).resource('v1', 'configmaps', { namespace: 'default' })
+  const kube = new KubeClient({ baseURL, fetch, session: new FreshReadSession(options) })
+  const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
 
   describe.each([
     [20, ''],
@@ -34,8 +40,7 @@ describe.each(Object.entries(SESSIONS))('with the %s session', (title, options) 
     it(`of retryOnConflict with axios all succeed${tier}`, async () => {
       const name = `updated-${title}-${count}`
       await configMaps.create({ metadata: { name } })
-      const { baseURL, fetch } = server.connection
-      const env = { fetch: (request: Request) => fetch!(request.url, request) }
+      const env = { fetch: (request: Request) => fetch(request.url, request) }
       const http = create({ baseURL: `${baseURL}/api/v1/namespaces/default`, adapter: 'fetch', env })
       attachFreshRead(http, new FreshReadSession(options))
       await concurrently(() =>
