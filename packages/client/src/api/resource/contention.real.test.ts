@@ -40,7 +40,7 @@ describe.each(Object.entries(SESSIONS))('with the %s session', (title, options) 
     it(`of retryOnConflict with axios all succeed${tier}`, async () => {
       const name = `updated-${title}-${count}`
       await configMaps.create({ metadata: { name } })
-      const env = { fetch: (request: Request) => fetch(request.url, request) }
+      const env = { fetch: (request: unknown) => fetch((request as Request).url, request as Request) }
       const http = create({ baseURL: `${baseURL}/api/v1/namespaces/default`, adapter: 'fetch', env })
       attachFreshRead(http, new FreshReadSession(options))
       await concurrently(() =>
