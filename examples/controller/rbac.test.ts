@@ -24,8 +24,8 @@ async function runLifecycle(server: KubeServer) {
   const websites = kube.resource('example.com/v1', 'websites', { namespace: 'default' })
   await websites.create({ metadata: { name: 'docs' }, spec: { image: 'docs:1' } })
   await waitForCondition(websites, 'docs', 'Ready')
-  await websites.delete('docs')
-  await waitForDeletion(websites, 'docs')
+  const deleted = await websites.delete('docs')
+  await waitForDeletion(websites, 'docs', { deleted })
   stop.abort()
   await running
 }

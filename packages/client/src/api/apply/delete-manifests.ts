@@ -2,7 +2,8 @@ import { showingCaller } from '../../lib/caller-stack.ts'
 import { delay } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { checkOption, ofType, oneOf } from '../../lib/validate.ts'
-import type { KubeObject, Status } from '../../protocol/kube-types.ts'
+import { deletedIdentity } from '../../protocol/deleted-identity.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type Schedule, doubled } from '../../retry/backoff.ts'
 import { asSeveralWrites } from '../../session/write-outcome.ts'
 import { isNotFound, isUnknownPath } from '../kube-error.ts'
@@ -143,8 +144,8 @@ export async function deleteManifests<T extends KubeObject>(
 async function deleteOne(resource: ResourceClient, object: KubeObject, options: DeleteOptions): Promise<Deletion> {
   const { apiVersion, kind, metadata } = object as Required<KubeObject>
   const { namespace } = resource
-  const response = (await resource.delete(metadata.name!, options)) as (KubeObject & Status) | undefined
-  const uid = response?.metadata?.uid ?? response?.details?.uid
+  const response = (await resource.delete(metadata.name!, options)) as KubeObject | undefined
+  const { uid } = deletedIdentity(response)
   const identity = { name: metadata.name!, ...(namespace && { namespace }), ...(uid && { uid }) }
   const marker = keepMarkerOf(object) ?? keepMarkerOf(response ?? {})
   return { resource, object: { apiVersion, kind, metadata: identity }, marker }

@@ -45,6 +45,34 @@ describe('against a server', () => {
     await run(waitForDeletion(maps, 'a'))
   })
 
+  it('waits for the object in the option deleted while it is terminating', async () => {
+    const maps = resource('v1', 'configmaps')
+    await run(maps.create({ metadata: { name: 'a', finalizers: ['example.com/x'] } }))
+    const deleted = await run(maps.delete('a'))
+    await expect(run(waitForDeletion(maps, 'a', { deleted, ...limits }))).rejects.toThrow(/example.com\/x\)$/)
+    await expect(run(waitForDeletion(maps, 'a', limits))).rejects.toThrow(/example.com\/x\)$/)
+  })
+
+  it.each([undefined, null, { kind: 'Status' }])(
+    'says that an object that is not terminating may be a new one, if deleted is %j',
+    async (deleted) => {
+      const maps = resource('v1', 'configmaps')
+      await run(maps.create({ metadata: { name: 'a' } }))
+      await run(maps.delete('a'))
+      await run(maps.create({ metadata: { name: 'a' } }))
+      await expect(run(waitForDeletion(maps, 'a', { deleted, ...limits }))).rejects.toThrow(
+        /may be a new object.* the option "deleted"/,
+      )
+    },
+  )
+
+  it('does not suspect a new object if it knows the uid', async () => {
+    const maps = resource('v1', 'configmaps')
+    await run(maps.create({ metadata: { name: 'a' } }))
+    const deleted = await run(maps.delete('a', { dryRun: 'All' }))
+    await expect(run(waitForDeletion(maps, 'a', { deleted, ...limits }))).rejects.toThrow(/no phase or conditions\)$/)
+  })
+
   it('waits for a rollout, and rejects at its progress deadline', async () => {
     const deployments = resource('apps/v1', 'deployments')
     const setStatus = (status: object) => run(deployments.status.patch('a', { status }))

@@ -8,15 +8,16 @@ import { checkResource } from '../../cache/informer-options.ts'
 import { isInstance, markInstances } from '../../lib/across-copies.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
-import { type Rules, atLeast, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
+import { type Rules, atLeast, isRecord, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
 import { logWarning, warnOnce } from '../../lib/warnings.ts'
-import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { KubeObject, Status } from '../../protocol/kube-types.ts'
 import { isPods } from '../status/failure-cause.ts'
 import { describeFinalState, hasJobFinished, isFinal } from '../status/final-state.ts'
 import { type Failure, FailureHistory } from '../status/job-failure.ts'
 import { describeJob, describeState, hasCondition } from '../status/object-state.ts'
 import { monitorAbsence } from './absence-warning.ts'
 import { joinRace } from './condition-race.ts'
+import { deletedUid, deletionGoal } from './deletion-goal.ts'
 import { belongsToDeletion, warnIfDeleting } from './deletion-warning.ts'
 import { ObjectWait } from './object-wait.ts'
 import { ProgressDeadline } from './progress-deadline.ts'
@@ -168,30 +169,36 @@ export async function waitForCondition<T extends KubeObject>(
 }
 
 /**
- * Waits until the object is gone, or has been replaced by another of the same name.
+ * Waits until the object is gone, or has been replaced by another of the same name. Pass the result of your delete as
+ * `deleted`, because a controller may replace the object before the wait starts.
  *
  * @example
  * ```ts
- * await pods.delete('web')
- * await waitForDeletion(pods, 'web', { timeoutMs: 60_000 })
+ * const deleted = await pods.delete('web')
+ * await waitForDeletion(pods, 'web', { deleted, timeoutMs: 60_000 })
  * ```
  */
 export async function waitForDeletion(
   resource: ResourceClient,
   name: string,
   options: CallLimits & {
-    /** The object to wait for. Default: the one that exists when the wait starts. */
+    /**
+     * The result of `delete(name)`, which identifies the object to wait for. A result without a uid is ignored, such as
+     * the `undefined` of a caught 404.
+     */
+    readonly deleted?: KubeObject | Status | void | null | undefined
+    /** The object to wait for. Default: the one in `deleted`, or else the one that exists when the wait starts. */
     readonly uid?: string | undefined
   } = {},
 ): Promise<void> {
   checkResource('waitForDeletion', resource)
-  let { uid } = validateLimits('waitForDeletion', resource, options, { ...LIMIT_RULES, uid: ofType('string') })
-  const isMet = (object: KubeObject | undefined): boolean => {
-    uid ??= object?.metadata?.uid
-    return !object || object.metadata?.uid !== uid
-  }
-  const goal = { isMet, description: 'to be deleted', failFast: true, explainsTimeout: isPods(resource) }
-  await new ObjectWait(resource, name, goal).run(options)
+  const { uid, deleted } = validateLimits('waitForDeletion', resource, options, {
+    ...LIMIT_RULES,
+    uid: ofType('string'),
+    deleted: { expected: 'the awaited result of delete()', test: (value) => value === null || isRecord(value) },
+  })
+  const goal = deletionGoal(uid ?? deletedUid(resource, name, deleted))
+  await new ObjectWait(resource, name, { ...goal, failFast: true, explainsTimeout: isPods(resource) }).run(options)
 }
 
 /**
