@@ -53,7 +53,8 @@ export function isConditionTrue(object: WithConditions | undefined, type: string
  * kept, so applying an unchanged condition changes nothing. Otherwise the time is the one in `condition`, or `now`.
  *
  * The result has the form of Go's `metav1.Condition`: a condition with a `reason` always has a `message`, an
- * `observedGeneration` of 0 is omitted, and a new time is in UTC and whole seconds.
+ * `observedGeneration` of 0 is omitted, and a new time is in UTC and whole seconds. If `slice` has cut the message
+ * inside a character such as an emoji, the remaining half becomes U+FFFD, as on the server.
  *
  * @param now milliseconds since the epoch
  * @example
@@ -73,7 +74,7 @@ export function nextCondition<C extends StatusCondition>(
   const lastTransitionTime = since || toTimestamp(condition.lastTransitionTime) || timestamp(now)
   // Default the message to `''`, because `metav1.Condition` requires the field. That schema also requires a reason, so
   // a condition without a reason must use another schema and gets no default.
-  const message = condition.message ?? (condition.reason ? '' : undefined)
+  const message = asStored(condition.message) ?? (condition.reason ? '' : undefined)
   const next = { ...condition, ...(message !== undefined && { message }), lastTransitionTime }
   if (!next.observedGeneration) Reflect.deleteProperty(next, 'observedGeneration')
   return next
@@ -123,5 +124,10 @@ export function removeCondition(object: WithConditions, type: string): boolean {
 /** Compares conditions. Empty strings and zeros count as missing, because the server omits them in built-in kinds. */
 function isEquivalent(a: Partial<StatusCondition>, b: StatusCondition): boolean {
   const fields = ['status', 'reason', 'message', 'observedGeneration'] as const
-  return fields.every((field) => (a[field] || undefined) === (b[field] || undefined))
+  return fields.every((field) => (asStored(a[field]) || undefined) === (asStored(b[field]) || undefined))
+}
+
+/** Replaces a string's lone surrogates, as the server does in an update. In an apply, it rejects them. */
+function asStored<T>(value: T): T | string {
+  return typeof value === 'string' ? value.toWellFormed() : value
 }
