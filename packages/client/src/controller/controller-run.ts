@@ -114,6 +114,10 @@ export class ControllerRun implements SupervisedRun {
     return this.phase === 'running' && !this.#signal.aborted
   }
 
+  get hasStopped(): boolean {
+    return this.phase === 'stopping' || this.phase === 'ended' || this.#signal.aborted
+  }
+
   /** Adds a trigger to a running controller. Reconciles then also wait for the new source. */
   add(trigger: Trigger): void {
     if (this.phase === 'stopping' || this.phase === 'ended') return

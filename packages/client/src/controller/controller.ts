@@ -30,6 +30,7 @@ import { PrimaryObjects } from './sources/primary-objects.ts'
 import { Reconciles } from './reconciles.ts'
 import { type ControllerSource, SOURCE, protectCallbacks, toSource } from './source.ts'
 import type { Trigger } from './sources/triggers.ts'
+import { controllerInternals } from './internals.ts'
 import { SUPERVISE, type Supervision } from './supervision.ts'
 import { WorkQueue } from './queue/work-queue.ts'
 
@@ -94,6 +95,7 @@ export class Controller<T extends KubeObject = KubeObject> extends Emitter<Contr
         if (queue.isEmpty) for (const resolve of this.#idleWaiters.splice(0)) resolve()
       },
     }
+    controllerInternals().set(this, { session, hasStopped: () => !!this.#run?.hasStopped })
     // Define the method dynamically, so that it stays out of the public type.
     const supervise = (supervision: Supervision, signal: AbortSignal): unknown => this.#start({ signal }, supervision)
     Object.defineProperty(this, SUPERVISE, { value: supervise, configurable: true })

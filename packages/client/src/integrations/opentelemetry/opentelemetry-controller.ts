@@ -3,6 +3,7 @@ import { KubeError } from '../../api/kube-error.ts'
 import type { Controller } from '../../controller/controller.ts'
 import type { ReconcileOutcome } from '../../controller/events.ts'
 import { describeValue, validateOptions, withMethods } from '../../lib/validate.ts'
+import { claimName } from './controller-names.ts'
 import { DURATION_BUCKETS, type OpenTelemetryOptions, SCOPE } from './opentelemetry.ts'
 import { errorType } from '../redact.ts'
 
@@ -10,7 +11,8 @@ import { errorType } from '../redact.ts'
  * Records a controller's queue depth, active workers, reconcile durations and errors.
  *
  * The metrics are `queue.depth`, `workers.active`, `reconcile.duration` and `reconcile.errors`, each with the prefix
- * `freshread.controller.`.
+ * `freshread.controller.`. Their attribute `freshread.controller` is the controller's `name`, which defaults to that
+ * of its resource. Two controllers with the same name cause a warning, because one hides the other's gauges.
  *
  * @returns a function that stops recording
  * @example
@@ -59,9 +61,11 @@ export function attachControllerMetrics(
     if (failures === 0) return
     errors.add(1, { ...attributes, 'error.type': error instanceof KubeError ? String(error.code) : errorType(error) })
   }
+  const freeName = claimName(meter, controller)
   meter.addBatchObservableCallback(observe, [depth, workers])
   controller.on('finished', record)
   return () => {
+    freeName()
     meter.removeBatchObservableCallback(observe, [depth, workers])
     controller.off('finished', record)
   }
