@@ -62,20 +62,21 @@ function waitingPlugin(userOf: UserOf = execUser) {
       clearInterval(timer)
       ${printToken('run')}
     }, 10)`
-  const kubeconfig = kubeconfigFile({ server: server.url }, userOf(script))
+  const ownKubeconfig = kubeconfigFile({ server: server.url }, userOf(script))
   const pids = (): number[] => readFileSync(runs, 'utf8').split(' ').slice(0, -1).map(Number)
-  const open = (): KubeClient => {
+  const open = (kubeconfig = ownKubeconfig): KubeClient => {
     const kube = connect({ kubeconfig, session: new FreshReadSession({ warn: (text) => warnings.push(text) }) })
     onTestFinished(() => kube.close())
     return kube
   }
   return {
+    script,
     pids,
     open,
     finish: (text = 'done') => writeFileSync(done, text),
     /** Opens a client, and resolves once its read awaits the plugin's run with this number. */
-    async join(run: number) {
-      const kube = open()
+    async join(run: number, kubeconfig?: string) {
+      const kube = open(kubeconfig)
       const result = read(kube).catch((error: unknown) => error)
       await vi.advanceTimersByTimeAsync(0)
       await until(() => pids().length >= run)
@@ -292,9 +293,8 @@ describe("an ended wrapper's child that makes the next run fail", () => {
   /** Like a browser login with its callback port, only the first run can start. */
   const exclusiveWrapper = (script: string, exitCode: number) => {
     const child = JSON.stringify(`${script}; if (run > 1) process.exit(${exitCode})`)
-    return execUser(
-      `child_process.spawn(process.execPath, ['-e', ${child}], { stdio: 'inherit' }).on('exit', process.exit)`,
-    )
+    const wrapper = `child_process.spawn(process.execPath, ['-e', ${child}], { stdio: 'inherit' }).on('exit', process.exit)`
+    return { exec: direct(wrapper) }
   }
 
   async function failSecondRun(exitCode = 1) {
@@ -314,6 +314,28 @@ describe("an ended wrapper's child that makes the next run fail", () => {
     plugin.finish()
     await result
     expect(tokensOf(server)).toEqual(['1'])
+  })
+
+  it.each([
+    ['arguments', (exec: ReturnType<typeof direct>, profile: string) => ({ ...exec, args: [...exec.args, profile] })],
+    ['variables', (exec: object, profile: string) => ({ ...exec, env: [{ name: 'PROFILE', value: profile }] })],
+  ])('supplies no credential to a profile with other %s', async (_, withProfile) => {
+    const plugin = waitingPlugin((script) => ({ exec: withProfile(exclusiveWrapper(script, 1).exec, 'admin') }))
+    const other = kubeconfigFile(
+      { server: server.url },
+      { exec: withProfile(exclusiveWrapper(plugin.script, 1).exec, 'guest') },
+    )
+    await (await plugin.join(1)).kube.close()
+    await vi.advanceTimersByTimeAsync(10_000)
+    const timers = vi.spyOn(globalThis, 'setTimeout')
+    let hasSettled = false
+    const result = (await plugin.join(2, other)).result.finally(() => (hasSettled = true))
+    // If the run waits for the other profile's child, let that child print its credential.
+    await until(() => hasSettled || timers.mock.calls.some(([, ms]) => ms === 30_000))
+    timers.mockRestore()
+    plugin.finish()
+    expect(await result).toMatchObject({ code: 'ERR_CREDENTIAL_PLUGIN' })
+    expect(tokensOf(server)).toEqual([])
   })
 
   it('is awaited only once, for 30 seconds', async () => {
