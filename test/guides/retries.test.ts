@@ -20,6 +20,19 @@ function rowsOf(path: string, columns: string[]) {
 
 const retryAfter = (status: number, seconds: number) => ({ status, headers: { 'retry-after': String(seconds) } })
 const failure = (message: string) => ({ kind: 'Status', message })
+/** The API server's response at a request's deadline. Its Status has no `kind`. */
+const AT_DEADLINE: Scripted = {
+  status: 504,
+  headers: { 'audit-id': '1', 'content-type': 'text/plain; charset=utf-8' },
+  body: {
+    metadata: {},
+    status: 'Failure',
+    message: 'Timeout: request did not complete within the allotted timeout',
+    reason: 'Timeout',
+    details: {},
+    code: 504,
+  },
+}
 
 /** Maps each "Result" cell of the manual's table to the response sequences that test it. */
 const RESULTS: Record<string, Scripted[][]> = {
@@ -30,9 +43,10 @@ const RESULTS: Record<string, Scripted[][]> = {
   '429 with a `Retry-After` above a minute': [[retryAfter(429, 61)]],
   '429 without `Retry-After`': [[{ status: 429 }]],
   '5xx with `Retry-After: 8`': [500, 503, 504].map((status) => [retryAfter(status, 8)]),
-  "A network error, 502, 503 or a gateway's 504": [
+  "A network error, 502, 503, a gateway's 504 or the API server's 504 at the request's deadline": [
     [{ broken: true }],
     ...[502, 503, 504].map((status) => [{ status }]),
+    [AT_DEADLINE],
   ],
   '500 from storage, unless it is about size or space': [
     'etcdserver: leader changed',
@@ -52,10 +66,10 @@ const RESULTS: Record<string, Scripted[][]> = {
     [{ ...retryAfter(503, 5), body: failure('error trying to reach service: apiserver is shutting down') }],
   ],
   'Any other 4xx, or 501': [400, 403, 404, 409, 501].map((status) => [{ status }]),
-  "408, any other 500, or the API server's 504 for a request timeout": [
+  '408, any other 500, or any other 504 from the API server': [
     ...[408, 500].map((status) => [{ status }]),
     [{ status: 500, body: failure('etcdserver: request is too large') }],
-    [{ status: 504, body: failure('request did not complete within the allotted timeout') }],
+    [{ status: 504, body: failure('Timeout: request did not complete within requested timeout') }],
   ],
   '429 from a PodDisruptionBudget': [
     [{ ...retryAfter(429, 10), body: failure("violate the pod's disruption budget") }],

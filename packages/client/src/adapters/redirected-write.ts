@@ -68,14 +68,19 @@ export function followedRedirectOf(response: Incoming): string | undefined {
   return response.redirected ? response.url : followed.get(response)
 }
 
-/** Describes a redirect that drops a write. The target's query is omitted, as a sign-in URL may contain a secret. */
-export function describeLostWrite(method: string, target: string | undefined): string {
+/**
+ * Describes a redirect that has failed a request. The target's query is omitted, as a sign-in URL may contain a secret.
+ *
+ * @param lostMethod the method of a write that the redirect turns into a GET
+ */
+export function describeRedirect(target: string | undefined, lostMethod?: string): string {
   const place = target ? ` to ${withoutUserInfo(target).replace(/[?#].*/s, '')}` : ''
-  return `a redirect${place}, which turns a ${method} into a GET; use the API server's final URL, or sign in to the gateway`
+  const effect = lostMethod ? `, which turns a ${lostMethod} into a GET` : ''
+  return `a redirect${place}${effect}; use the API server's final URL, or sign in to the gateway`
 }
 
 export function lostWriteError(method: string, target: string | undefined): TypeError {
-  return ownError(new TypeError(`The write has no result, because it got ${describeLostWrite(method, target)}`))
+  return ownError(new TypeError(`The write has no result, because it got ${describeRedirect(target, method)}`))
 }
 
 /** Whether fetch hides a redirect's status and target, as in a browser. We then cannot follow redirects manually. */

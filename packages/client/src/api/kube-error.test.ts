@@ -1,3 +1,4 @@
+import { inspect } from 'node:util'
 import { describe, expect, it } from 'vitest'
 import {
   KubeError,
@@ -10,6 +11,7 @@ import {
   responseError,
   watchError,
 } from './kube-error.ts'
+import { failedAttempt } from './transport/failed-attempt.ts'
 
 const REQUEST = { method: 'GET', url: 'https://user:secret@kube.test/api/v1/pods?labelSelector=a' }
 const SUFFIX = ' (GET https://kube.test/api/v1/pods)'
@@ -32,6 +34,53 @@ describe('the message', () => {
     const status = { kind: 'Status', message: 'pods "a" not found', details: { name: 'a' } }
     const error = await responseError(Response.json(status, { status: 404 }), REQUEST)
     expect(error.message).toBe('pods "a" not found')
+  })
+})
+
+describe("the API server's own timeout", () => {
+  const MESSAGE = 'Timeout: request did not complete within the allotted timeout'
+  const BODY = `{"metadata":{},"status":"Failure","message":"${MESSAGE}","reason":"Timeout","details":{},"code":504}\n`
+
+  it.each(['pods', 'secrets'])('has a reason and a status for %s, although its body has no kind', async (resource) => {
+    const url = `https://kube.test/api/v1/${resource}`
+    const error = await responseError(new Response(BODY, { status: 504 }), { method: 'GET', url })
+    expect(error).toMatchObject({ code: 504, reason: 'Timeout', message: `${MESSAGE} (GET ${url})` })
+    expect(error.status).toEqual(JSON.parse(BODY))
+  })
+
+  it('is retried like a 504 without a Status', async () => {
+    const error = await responseError(new Response(BODY, { status: 504 }), REQUEST)
+    expect(failedAttempt(error, 0).outcome.kind).toBe('unavailable')
+  })
+
+  it.each([
+    [504, '{"message":"Endpoint request timed out","code":504}'],
+    [504, '{"status":"Failure","reason":"Timeout","message":{},"code":504}'],
+    [502, BODY],
+  ])("is not confused with a gateway's %i %s", async (status, body) => {
+    expect(await responseError(new Response(body, { status }), REQUEST)).toMatchObject({
+      reason: '',
+      status: undefined,
+    })
+  })
+})
+
+describe('the response', () => {
+  it.each([302, 401])('is not printed if a %i has a Location', async (status) => {
+    const location = 'https://login.test/?token=hunter2'
+    const error = await responseError(new Response('', { status, headers: { location } }), REQUEST)
+    expect(inspect(error, { depth: null })).not.toContain('hunter2')
+    expect((error.response as Response).headers.get('location')).toBe(location)
+  })
+
+  it("is not quoted if it is a redirect, whose body repeats the target's query", async () => {
+    const location = 'https://login.test/?token=hunter2'
+    const error = await responseError(new Response(location, { status: 307, headers: { location } }), REQUEST)
+    expect(error.message).toMatch(/^The server responded with 307: a redirect to https:\/\/login.test\/; use/)
+  })
+
+  it('is enumerable otherwise', async () => {
+    expect(Object.keys(await responseError(new Response('', { status: 401 }), REQUEST))).toContain('response')
   })
 })
 

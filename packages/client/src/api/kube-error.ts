@@ -2,7 +2,7 @@ import { ownError } from '../lib/caller-stack.ts'
 import { responseText } from '../adapters/streams.ts'
 import { isInstance, markInstances } from '../lib/across-copies.ts'
 import { jsonOf } from '../lib/platform.ts'
-import { fieldsOf } from '../lib/thrown.ts'
+import { fieldsOf, tryRead } from '../lib/thrown.ts'
 import { conflictRemedy } from '../protocol/field-conflicts.ts'
 import type { Status } from '../protocol/kube-types.ts'
 import { parseRequest } from '../protocol/request-path.ts'
@@ -11,6 +11,7 @@ import { withoutUserInfo } from '../protocol/user-info.ts'
 import { asStatus } from '../retry/classify.ts'
 import { hasThrottlingText, throttlingResponses } from '../retry/hidden-retry-after.ts'
 import { inheritHistory } from '../session/write-outcome.ts'
+import { explainRedirect } from './transport/redirects.ts'
 
 /** The end of the Go layout that the server quotes when it cannot parse a MicroTime, such as a Lease's `renewTime`. */
 const MICRO_TIME_LAYOUT = '15:04:05.000000Z07:00'
@@ -58,7 +59,10 @@ export class KubeError extends Error {
    * - The webhook has decoded a stored value that was not in the request.
    */
   readonly status: Status | undefined
-  /** The underlying client's response or error. */
+  /**
+   * The underlying client's response or error. If the response has a `Location`, this property is not enumerable, so
+   * that loggers omit it. That header can repeat a token from the request's query.
+   */
   readonly response: unknown
   /** The request, without its query or any password. */
   readonly request: { readonly method: string; readonly url: string } | undefined
@@ -74,6 +78,9 @@ export class KubeError extends Error {
     this.status = status
     this.reason = status?.reason ?? ''
     this.response = response
+    // A test double may lack `headers`.
+    if (tryRead(() => (response as Response).headers.get('location')))
+      Object.defineProperty(this, 'response', { enumerable: false })
     this.request = request
     markInstances(KubeError, 'KubeError')
   }
@@ -94,11 +101,12 @@ export type FailedRequest = NonNullable<KubeError['request']> & { readonly path?
 export function errorFromBody(
   response: Response,
   { method, url, path, body }: FailedRequest,
-  text: string,
+  received: string,
   json: unknown,
 ): KubeError {
+  const text = explainRedirect(response, method, url) ?? received
   const request = { method, url: withoutUserInfo(url).replace(/\?.*/, '') }
-  const status = asStatus(json) as Status | undefined
+  const status = (asStatus(json) ?? asTimeoutStatus(response.status, json)) as Status | undefined
   // Prefer `path` to the full URL, because the server's base URL may itself contain an API path.
   const info = parseRequest(method, path ? `http://server${path}` : request.url)
   if (hasThrottlingText(info, response, text)) throttlingResponses.add(response)
@@ -111,6 +119,16 @@ export function errorFromBody(
   const safeResponse = redactResponse(response, safeText, redact)
   if (throttlingResponses.has(response)) throttlingResponses.add(safeResponse)
   return ownError(new KubeError(response.status, safeStatus, safeResponse, request, safeText))
+}
+
+/**
+ * The body, if it is the Status without a `kind` that the API server sends at a request's deadline. Do not add a
+ * `kind`. Without one, this 504 is retried like a gateway's, which lets a read outlast a pause of etcd.
+ */
+function asTimeoutStatus(httpStatus: number, json: unknown): unknown {
+  const { status, reason, message } = fieldsOf(json)
+  const isTimeout = httpStatus === 504 && status === 'Failure' && reason === 'Timeout'
+  return isTimeout && typeof message === 'string' ? json : undefined
 }
 
 function redactMessages(status: Status, redact: Redact): Status {

@@ -1,7 +1,8 @@
 // The part of the behaviour matrix in which a gateway redirects a write.
+import { inspect } from 'node:util'
 import { type AxiosStatic, create } from 'axios'
 import { describe, expect, it, vi } from 'vitest'
-import { FreshReadSession, KubeClient } from '../../src/index.ts'
+import { FreshReadSession, KubeClient, type KubeError } from '../../src/index.ts'
 import { POD, PODS, POD_LIST, type Reply, reply } from '../support/stubs/recording-server.ts'
 import { type TransportCase, startScriptedServer, startTransport, transports } from '../support/stubs/transports.ts'
 
@@ -159,4 +160,29 @@ it('a write through axios 1.0, which does not report the status of a redirect, f
   replies.push(redirect(301))
   const kube = new KubeClient({ axios: axios.create({ baseURL, proxy: false }) })
   await expect(WRITES['POST']!(kube)).rejects.toThrow(`a redirect to ${baseURL}/moved`)
+})
+
+describe.each(['http', 'fetch'] as const)("a token in the params of axios's %s adapter", (adapter) => {
+  const NEVER_FOLLOW = { maxRedirects: 0, fetchOptions: { redirect: 'manual' } }
+
+  it.each([
+    ['POST', 302, {}],
+    ['PUT', 303, {}],
+    ['PUT', 307, NEVER_FOLLOW],
+    ['GET', 302, NEVER_FOLLOW],
+  ])('is not printed with the error of a %s that gets a %i', async (method, status, config) => {
+    const { url: baseURL, replies } = await startScriptedServer({})
+    // Like Express, this gateway repeats the target in its body.
+    replies.push((response, request) => {
+      const location = `/moved${request.url}`
+      return reply(status, `Redirecting to ${location}`, { 'content-type': 'text/plain', location })(response, request)
+    })
+    const axios = create({ baseURL, adapter, proxy: false, params: { token: 'hunter2' }, ...config })
+    const send = WRITES[method] ?? ((kube: KubeClient) => podsOf(kube).get('a'))
+    const error = (await send(new KubeClient({ axios })).catch((thrown: unknown) => thrown)) as KubeError
+
+    expect(inspect(error, { depth: null })).not.toContain('hunter2')
+    expect(error.message).toContain(`a redirect to ${baseURL}/moved${PODS}`)
+    expect((error.response as Response).headers.get('location')).toContain('?token=hunter2')
+  })
 })

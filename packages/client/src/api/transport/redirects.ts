@@ -2,7 +2,7 @@
 // method.
 import type { TransportResponse } from '../../adapters/http-transport.ts'
 import {
-  describeLostWrite,
+  describeRedirect,
   followedRedirectOf,
   hidesRedirects,
   lostWriteError,
@@ -12,10 +12,10 @@ import { isWrite, redirectTarget, turnsIntoGet } from '../../protocol/redirect.t
 import { isUnstoredSubresource, parseRequest } from '../../protocol/request-path.ts'
 import type { KubeRequest } from './kube-request.ts'
 
-/** Returns an error message if the response is a redirect that would turn the write into a GET. */
+/** Describes a response that is a redirect. Errors must not quote its body, which often repeats the target's query. */
 export function explainRedirect(response: TransportResponse, method: string, url: string): string | undefined {
   const target = redirectTarget(response, ('url' in response && response.url) || url)
-  return target && turnsIntoGet(response.status, method) ? describeLostWrite(method, target.href) : undefined
+  return target && describeRedirect(target.href, turnsIntoGet(response.status, method) ? method : undefined)
 }
 
 /**

@@ -16,7 +16,7 @@ import type { Listener } from '../../session/observe-stream.ts'
 import { type FailedRequest, type KubeError, errorFromBody, excerpt } from '../kube-error.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { type KubeRequest, requestInfo } from './kube-request.ts'
-import { explainRedirect, refuseResultOfGet } from './redirects.ts'
+import { refuseResultOfGet } from './redirects.ts'
 
 /** How a caller reads its response. */
 export interface Reading {
@@ -81,10 +81,9 @@ export async function errorOf(reply: Reply, request: FailedRequest): Promise<Kub
 
 /** Creates the `KubeError` for an error response whose body is already buffered. */
 export function errorOfBuffered(reply: Reply, request: FailedRequest): KubeError {
-  const { json } = reply.buffered!
+  const { text, json } = reply.buffered!
   const response = fetchResponseOf(reply)
   inheritHistory(response, reply)
-  const text = explainRedirect(response, request.method, request.url) ?? reply.buffered!.text
   return errorFromBody(response, { ...request, path: reply.request.path }, text, json)
 }
 
