@@ -61,3 +61,17 @@ it('continue does not make a cache of the same session drop the earlier pages', 
 it('continue must be a string', () => {
   expect(() => maps().list({ continue: ['x'] as never })).toThrow('option "continue" must be a string')
 })
+
+it('a loop that outlasts every token gets the first page four times, and then a 410', async () => {
+  const resource = maps()
+  const pages: unknown[] = []
+  const loop = async (): Promise<void> => {
+    for await (const page of resource.list({ limit: 2 })) {
+      pages.push([...names(page), page.restarted])
+      await resource.patch('e', { data: { page: String(pages.length) } })
+      await cluster.kube.control.compact({ known: true })
+    }
+  }
+  await expect(run(loop())).rejects.toMatchObject({ code: 410 })
+  expect(pages).toEqual([false, true, true, true].map((restarted) => ['a', 'b', restarted]))
+})
