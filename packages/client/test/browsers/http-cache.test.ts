@@ -21,8 +21,8 @@ const LIST = '/api/v1/namespaces/default/configmaps?resourceVersion=0'
 /** Chromium's limit for one origin over HTTP/1.1. */
 const CONNECTIONS = 6
 
-/** Chromium also sends this header for `cache: 'no-store'`. */
-const skippedCache = ({ headers }: Request) => headers.get('cache-control') === 'no-cache'
+/** A browser also sends this header for `cache: 'no-store'`. */
+const skippedCache = ({ headers }: Request) => !!headers.get('cache-control')?.startsWith('no-cache')
 
 /** Serves one ConfigMap on another origin, with the real server's CORS rules. */
 async function startOtherOrigin(site: Site): Promise<string> {
@@ -70,18 +70,6 @@ await describeBrowsers(['chromium'], (tab) => {
 
       expect(await listTogether(site)).toEqual(Array(8).fill('new'))
       expect(site.requests.filter(skippedCache)).toHaveLength(7)
-    })
-
-    it("shows the page's writes after Back", async () => {
-      const site = await startSite(script)
-      expect((await site.server.fetch(LIST)).headers.get('cache-control')).toBe('no-cache, private')
-      expect(await open(site, { client })).toBe('')
-      await tab().evaluate(() => page.create('new').then(() => page.list()))
-
-      await tab().click('//a')
-      await tab().click('//button')
-
-      expect(await tab().waitFor('//output')).toBe('new')
     })
 
     it('lists across origins at the first attempt', async () => {

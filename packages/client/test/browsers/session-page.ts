@@ -11,15 +11,19 @@ export interface Page {
   readonly session: FreshReadSession
   create(name: string): Promise<unknown>
   delete(name: string): Promise<unknown>
-  /** Lists at version 0, and returns the names. */
+  /** Lists at version 0, unless the page's query has `plain`. Returns the names. */
   list(): Promise<string>
 }
 
 const PATH = '/api/v1/namespaces/default/configmaps'
 const query = new URLSearchParams(location.search)
 const baseURL = query.get('server') ?? location.origin
+// Without `resilient`, a plain list after a write is pinned, so it does not replace the first list in the HTTP cache.
+const resilient = !query.has('plain')
 // Without sharing, simultaneous lists behave like those that start a moment apart.
-const session = new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true, share: false })
+const session = new FreshReadSession({ resilient, fallback: 'wait', orderWrites: true, share: false })
+// A plain list needs a query, because a POST removes its own URL from the HTTP cache.
+const listPath = `${PATH}?${query.has('plain') ? 'labelSelector=!hidden' : 'resourceVersion=0'}`
 const keepalive = query.has('keepalive')
 const createAxios = (adapter: Adapter) => axios.create({ baseURL, adapter, fetchOptions: { keepalive } })
 
@@ -54,15 +58,23 @@ const page: Page = {
   create: (name) => send('POST', PATH, { metadata: { name } }),
   delete: (name) => send('DELETE', `${PATH}/${name}`),
   async list() {
-    const { items } = (await send('GET', `${PATH}?resourceVersion=0`)) as { items: KubeObject[] }
+    const { items } = (await send('GET', listPath)) as { items: KubeObject[] }
     return items.map(({ metadata }) => metadata?.name).join()
   },
 }
 Object.assign(globalThis, { page })
 
-// After Back, Chromium prefers stored responses only until the load event. This frame delays that event.
-const frame = document.body.appendChild(Object.assign(document.createElement('iframe'), { src: '/pending' }))
-void page
-  .list()
-  .catch(String)
-  .then((textContent) => frame.replaceWith(Object.assign(document.createElement('output'), { textContent })))
+// This listener keeps the page out of Firefox's back/forward cache, so that Back loads it again.
+addEventListener('unload', () => {})
+
+async function showList(): Promise<void> {
+  const textContent = await page.list().catch(String)
+  document.body.append(Object.assign(document.createElement('output'), { textContent }))
+}
+
+if (query.has('onload')) addEventListener('load', () => void showList())
+else {
+  // After Back, a browser prefers stored responses only until the load event has ended. This frame delays that event.
+  const frame = document.body.appendChild(Object.assign(document.createElement('iframe'), { src: '/pending' }))
+  void showList().then(() => frame.remove())
+}

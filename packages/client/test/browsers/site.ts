@@ -15,14 +15,15 @@ const html = (body: string) =>
   new Response(`<!doctype html><body>${body}`, { headers: { 'content-type': 'text/html' } })
 
 /**
- * Serves a page that runs `script`, a second page at `/away`, and a mock server's API, until the test ends. It uses a
- * port, because MSW's worker and Playwright's `route()` bypass the HTTP cache.
+ * Serves a page that runs `script`, and a mock server's API, until the test ends. `/framed` has that page in a frame,
+ * and `/away` is a second page. It uses a port, because MSW's worker and Playwright's `route()` bypass the HTTP cache.
  */
 export async function startSite(script: string): Promise<Site> {
   const server = createKubeServer({ tuning: { blockTimeout: 20 } })
   const { url, close } = await listen(async (request) => {
-    const { pathname } = new URL(request.url)
+    const { pathname, search } = new URL(request.url)
     if (pathname === '/') return html('<a href="/away">Leave</a><script src="/page.js"></script>')
+    if (pathname === '/framed') return html(`<a href="/away">Leave</a><iframe src="/${search}"></iframe>`)
     if (pathname === '/page.js') return new Response(script, { headers: { 'content-type': 'text/javascript' } })
     if (pathname === '/away') return html('<button onclick="history.back()">Back</button>')
     if (pathname === '/pending') return new Promise<never>(() => {})

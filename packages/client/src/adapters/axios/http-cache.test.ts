@@ -8,6 +8,7 @@ import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { attachFreshRead } from './axios.ts'
 
 const CACHED = '/api/v1/pods?resourceVersion=0'
+const NO_CACHE = 'no-cache, no-store'
 
 describe.each(['an attached instance', 'a KubeClient'])('with the XHR adapter of %s', (client) => {
   /** Lists at version 0 without retries. Returns the result, and the Cache-Control header of each request. */
@@ -37,8 +38,8 @@ describe.each(['an attached instance', 'a KubeClient'])('with the XHR adapter of
   }
 
   it.each([
-    ["the page's origin", BASE, 'no-cache'],
-    ['a relative URL', '/kube', 'no-cache'],
+    ["the page's origin", BASE, NO_CACHE],
+    ['a relative URL', '/kube', NO_CACHE],
     ['another origin', 'https://other', undefined],
   ])('chooses the Cache-Control header for %s', async (_, baseURL, header) => {
     expect(await list(axios.create({ baseURL }))).toEqual({ result: 'ok', sent: [header] })
@@ -52,7 +53,7 @@ describe.each(['an attached instance', 'a KubeClient'])('with the XHR adapter of
 
   it('resends a read whose header fails a preflight, although it has no retries', async () => {
     const outcome = await list(axios.create({ baseURL: BASE }), (header) => header && 'ERR_NETWORK')
-    expect(outcome).toEqual({ result: 'ok', sent: ['no-cache', undefined] })
+    expect(outcome).toEqual({ result: 'ok', sent: [NO_CACHE, undefined] })
   })
 
   it('resends it if an interceptor replaces the error', async () => {
@@ -60,7 +61,7 @@ describe.each(['an attached instance', 'a KubeClient'])('with the XHR adapter of
     http.interceptors.response.use(null, () => Promise.reject(new Error('Offline')))
     expect(await list(http, (header) => header && 'ERR_NETWORK')).toEqual({
       result: 'ok',
-      sent: ['no-cache', undefined],
+      sent: [NO_CACHE, undefined],
     })
   })
 
@@ -68,11 +69,11 @@ describe.each(['an attached instance', 'a KubeClient'])('with the XHR adapter of
     vi.stubGlobal('document', { baseURI: `blob:${BASE}/1` })
     const http = axios.create({ baseURL: BASE })
     http.interceptors.request.use((config) => ({ ...config, baseURL: '', url: BASE + CACHED }))
-    expect(await list(http)).toEqual({ result: 'ok', sent: ['no-cache'] })
+    expect(await list(http)).toEqual({ result: 'ok', sent: [NO_CACHE] })
   })
 
   it.each([
-    ['with the header', BASE, ['no-cache', undefined]],
+    ['with the header', BASE, [NO_CACHE, undefined]],
     ['without the header', 'https://other', [undefined]],
   ])('sends no further request in an outage, %s', async (_, baseURL, sent) => {
     expect(await list(axios.create({ baseURL }), () => 'ERR_NETWORK')).toEqual({ result: 'ERR_NETWORK', sent })
@@ -89,7 +90,7 @@ describe.each(['an attached instance', 'a KubeClient'])('with the XHR adapter of
       else now.mockReturnValue(10_000)
       return 'OTHER'
     })
-    expect(sent).toEqual(['no-cache'])
+    expect(sent).toEqual([NO_CACHE])
   })
 })
 

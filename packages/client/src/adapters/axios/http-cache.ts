@@ -13,7 +13,8 @@ export function skippingHttpCache({ mayUseHeader, onHeader }: CacheBypass): Tran
     if (!usesXhr(this)) this.fetchOptions = { ...this.fetchOptions, cache: 'no-store' }
     // Across origins, the API server's preflight refuses this header.
     else if (mayUseHeader && originOf(this) === globalThis.origin) {
-      headers.set('Cache-Control', 'no-cache')
+      // After Back, Firefox ignores `no-cache` alone.
+      headers.set('Cache-Control', 'no-cache, no-store')
       // Check the config instead of the error, which an interceptor may replace.
       const timesOutAt = performance.now() + (this.timeout || Infinity)
       onHeader?.(() => !!(this.signal?.aborted || this.cancelToken?.reason) || performance.now() >= timesOutAt)

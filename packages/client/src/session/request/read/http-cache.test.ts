@@ -1,5 +1,5 @@
 import { FakeClock } from '@freshread/core/testing'
-import { expect, it, vi } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { simulatePage } from '../../../../test/browsers/simulated-page.ts'
 import { BASE, LIST, OBJECT, after, write } from '../../../../test/support/stubs/scripted-session.ts'
 import {
@@ -94,4 +94,62 @@ it.each([
   vi.stubGlobal(name, value)
   await fetch(CACHED)
   expect(modes()).toEqual([undefined])
+})
+
+describe('a loading page', () => {
+  /** Returns the page's navigation entry, which a test can change. */
+  function navigate(type: string, top: object = globalThis) {
+    const entry = { type, loadEventEnd: 0 }
+    vi.stubGlobal('top', top)
+    const spy = vi.spyOn(performance, 'getEntriesByType').mockReturnValue([entry as never])
+    onTestFinished(() => spy.mockRestore())
+    return entry
+  }
+
+  it.each([
+    ['back_forward', 'a tab', 'no-store'],
+    ['navigate', 'a frame', 'no-store'],
+    ['navigate', 'a tab', undefined],
+    ['reload', 'a tab', undefined],
+  ])('after %s in %s has the cache mode %s until its load event has ended', async (type, place, mode) => {
+    const { fetch, modes } = setup()
+    const entry = navigate(type, place === 'a frame' ? {} : globalThis)
+    await fetch(LIST)
+    entry.loadEventEnd = 1
+    await fetch(LIST)
+    expect(modes()).toEqual([mode, undefined])
+  })
+
+  it.each([
+    OBJECT,
+    `${LIST}?resourceVersion=5`,
+    `${LIST}?limit=1&continue=abc`,
+    `${LIST}?watch=true`,
+    `${BASE}/api/v1/namespaces/default/pods/a/log`,
+  ])('skips the HTTP cache for %s after Back', async (url) => {
+    const { fetch, modes } = setup()
+    navigate('back_forward')
+    await fetch(url)
+    expect(modes()).toEqual(['no-store'])
+  })
+
+  it('skips the HTTP cache for a pinned read after Back', async () => {
+    const { fetch, modes } = setup([CREATED, configMapList('7')])
+    navigate('back_forward')
+    await fetch(LIST, write)
+    await fetch(CACHED)
+    expect(modes()).toEqual(['no-store'])
+  })
+
+  it.each<[string, string, FreshRequestInit?]>([
+    ["an application's route", `${BASE}/api/v1/users`],
+    ["the caller's cache mode", LIST, { cache: 'force-cache' }],
+    ["the caller's Cache-Control", LIST, { headers: { 'Cache-Control': 'max-age=5' } }],
+    ['pin: false', LIST, { freshRead: { pin: false } }],
+  ])('leaves %s alone after Back', async (_, url, init) => {
+    const { fetch, modes } = setup()
+    navigate('back_forward')
+    await fetch(url, init)
+    expect(modes()).toEqual([init?.cache])
+  })
 })

@@ -1,11 +1,13 @@
-// Decides which attempts skip a browser's HTTP cache. There are two cases:
+// Decides which attempts skip a browser's HTTP cache. There are three cases:
 //
+// - The page is loading after Back. Browsers then use stored responses without asking the server.
 // - A read at version 0 goes without a pin. Later reads have other URLs, so they never replace its stored response, and
 //   the Back button would restore a list from before the session's writes.
 // - A pinned URL is already in flight. Chromium sends identical GETs one at a time, and each can wait three seconds.
 //
 // Skipping the cache for every read would cost a preflight each time, and lose a gateway's ETags.
 import { isBrowser, nodeModule } from '../../../lib/platform.ts'
+import { fieldsOf } from '../../../lib/thrown.ts'
 import { isObjectRead } from '../../../protocol/request-path.ts'
 import { ANY_VERSION, isComparable } from '../../../protocol/resource-version.ts'
 import type { AttemptResponse } from '../../../retry/classify.ts'
@@ -27,8 +29,10 @@ export function withCacheBypass<A>(
   plan: Plan,
   send: (bypass?: CacheBypass) => Promise<A>,
 ): Promise<A> {
-  if (!hasHttpCache() || !controlsFreshness(read, plan)) return send()
-  if (!isComparable(pinOf(plan)) || urlsInFlight.has(plan.url))
+  if (!hasHttpCache() || !mayChooseCacheMode(read)) return send()
+  const isRestoring = mayBeRestoringPage()
+  if (!isRestoring && !choosesVersion(read, plan)) return send()
+  if (isRestoring || !isComparable(pinOf(plan)) || urlsInFlight.has(plan.url))
     return send({
       mayUseHeader: !followsNetworkError(read),
       onHeader: (wasEnded) => void plansWithHeader.set(plan, wasEnded),
@@ -48,10 +52,20 @@ function hasHttpCache(): boolean {
   return isBrowser() && !nodeModule('node:util')
 }
 
-/** Whether the caller has left the freshness of this attempt to the session. */
-function controlsFreshness({ request, settings, exchange, isApplicationRoute }: Call<Answered>, plan: Plan): boolean {
-  if (isApplicationRoute || !isObjectRead(request) || settings.pin === false) return false
-  if (CACHE_HEADERS.some((name) => exchange.headers?.get(name))) return false
+function mayBeRestoringPage(): boolean {
+  // A worker has no entry. `readyState` cannot replace `loadEventEnd`, as it is `complete` in a `load` listener.
+  const { type, loadEventEnd } = fieldsOf(performance.getEntriesByType?.('navigation' as never)?.[0])
+  // A frame inherits the cache mode of its parent, whose type of navigation it may not be allowed to read.
+  return loadEventEnd === 0 && (type === 'back_forward' || fieldsOf(globalThis).top !== globalThis)
+}
+
+function mayChooseCacheMode({ settings, exchange, isApplicationRoute }: Call<Answered>): boolean {
+  return !isApplicationRoute && settings.pin !== false && !CACHE_HEADERS.some((name) => exchange.headers?.get(name))
+}
+
+/** Whether the caller has left the version of this attempt to the session. */
+function choosesVersion({ request, settings }: Call<Answered>, plan: Plan): boolean {
+  if (!isObjectRead(request)) return false
   return !!pinOf(plan) || (request.query.get('resourceVersion') === ANY_VERSION && settings.rv0 !== 'leave')
 }
 
