@@ -68,12 +68,18 @@ export function followedRedirectOf(response: Incoming): string | undefined {
   return response.redirected ? response.url : followed.get(response)
 }
 
+/** Describes a response that is a redirect. Errors must not quote its body, which often repeats the target's query. */
+export function explainRedirect(response: Incoming, method: string, url: string): string | undefined {
+  const target = redirectTarget(response, response.url || url)
+  return target && describeRedirect(target.href, turnsIntoGet(response.status, method) ? method : undefined)
+}
+
 /**
  * Describes a redirect that has failed a request. The target's query is omitted, as a sign-in URL may contain a secret.
  *
  * @param lostMethod the method of a write that the redirect turns into a GET
  */
-export function describeRedirect(target: string | undefined, lostMethod?: string): string {
+function describeRedirect(target: string | undefined, lostMethod?: string): string {
   const place = target ? ` to ${withoutUserInfo(target).replace(/[?#].*/s, '')}` : ''
   const effect = lostMethod ? `, which turns a ${lostMethod} into a GET` : ''
   return `a redirect${place}${effect}; use the API server's final URL, or sign in to the gateway`

@@ -1,4 +1,5 @@
 import { ownError } from '../lib/caller-stack.ts'
+import { explainRedirect } from '../adapters/redirected-write.ts'
 import { responseText } from '../adapters/streams.ts'
 import { isInstance, markInstances } from '../lib/across-copies.ts'
 import { jsonOf } from '../lib/platform.ts'
@@ -11,7 +12,6 @@ import { withoutUserInfo } from '../protocol/user-info.ts'
 import { asStatus } from '../retry/classify.ts'
 import { hasThrottlingText, throttlingResponses } from '../retry/hidden-retry-after.ts'
 import { inheritHistory } from '../session/write-outcome.ts'
-import { explainRedirect } from './transport/redirects.ts'
 
 /** The end of the Go layout that the server quotes when it cannot parse a MicroTime, such as a Lease's `renewTime`. */
 const MICRO_TIME_LAYOUT = '15:04:05.000000Z07:00'

@@ -1,22 +1,11 @@
 // Detects writes that a redirect turns into a GET. A KubeClient's transports follow only redirects that keep the
 // method.
 import type { TransportResponse } from '../../adapters/http-transport.ts'
-import {
-  describeRedirect,
-  followedRedirectOf,
-  hidesRedirects,
-  lostWriteError,
-} from '../../adapters/redirected-write.ts'
+import { followedRedirectOf, hidesRedirects, lostWriteError } from '../../adapters/redirected-write.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
-import { isWrite, redirectTarget, turnsIntoGet } from '../../protocol/redirect.ts'
+import { isWrite } from '../../protocol/redirect.ts'
 import { isUnstoredSubresource, parseRequest } from '../../protocol/request-path.ts'
 import type { KubeRequest } from './kube-request.ts'
-
-/** Describes a response that is a redirect. Errors must not quote its body, which often repeats the target's query. */
-export function explainRedirect(response: TransportResponse, method: string, url: string): string | undefined {
-  const target = redirectTarget(response, ('url' in response && response.url) || url)
-  return target && describeRedirect(target.href, turnsIntoGet(response.status, method) ? method : undefined)
-}
 
 /**
  * Whether a redirect is allowed to turn this write into a GET. Only the `proxy` subresource allows that, because an
