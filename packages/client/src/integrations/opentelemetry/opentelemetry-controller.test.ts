@@ -9,7 +9,8 @@ function setup() {
   onTestFinished(() => server.close())
   const warnings: string[] = []
   const maps = server.client({ warn: (message) => warnings.push(message) }).resource('v1', 'configmaps')
-  const create = (name?: string) => new Controller({ ...(name && { name }), for: new Informer(maps), reconcile() {} })
+  const create = (name?: string) =>
+    new Controller({ ...(name && { name }), for: new Informer(maps), async reconcile() {} })
   const shared = new MeterProvider()
   const attach = (controller: Controller, meterProvider = shared) =>
     attachControllerMetrics(controller, { meterProvider })
