@@ -1,0 +1,126 @@
+// The programs that replicas.ts runs. Each starts on the replica whose cache is then frozen.
+import { randomUUID } from 'node:crypto'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { Controller, FreshReadSession, KubeCache } from '@freshread/client'
+import type { V1ConfigMapList } from '@kubernetes/client-node'
+import { axiosSender, kubeClientSender } from '../../../packages/client/test/support/http-clients.ts'
+import { axiosFor, connectTo } from '../../../test/consistency/restarts/clients.ts'
+import { GATEWAY_URL } from '../../../test/consistency/restarts/gateways.ts'
+import { RECOMMENDED } from '../../../test/consistency/wiring/recommended.ts'
+import type { RealServer } from '../../../test/support/real-server/real-server.ts'
+import { adminToken } from '../../../test/support/real-server/users.ts'
+import { quantile } from '../../statistics.ts'
+import { COLLECTION, type Client, httpOf } from './clients.ts'
+import { poll } from './measure-pollers.ts'
+import { etcdLists } from './measure.ts'
+
+const USERS = 60
+const USER_INTERVAL_MS = 250
+const LONE_LISTS = 5
+const WRITE_INTERVAL_MS = 1000
+const MAX_WATCH_SECONDS = 60
+const TARGET = { url: GATEWAY_URL, token: adminToken }
+const CACHED = '?resourceVersion=0'
+
+/** Calls `create`, and freezes the replica that has served it. */
+type Freeze = (create: () => Promise<unknown>) => Promise<RealServer>
+
+export interface Scene {
+  readonly title: string
+  /** Default: `haproxy-tcp`. */
+  readonly kind?: 'haproxy-tcp' | 'haproxy-http'
+  /** Whether a consistent read gets 429, instead of falling back to etcd. */
+  readonly hasGate?: boolean
+  readonly measure: (freeze: Freeze) => Promise<object>
+}
+
+type Library = 'axios' | 'connect()'
+
+export const SCENES: readonly Scene[] = [
+  { title: 'lone user, axios, cached lists', measure: loneUser('axios', CACHED) },
+  { title: 'lone user, connect(), cached lists', measure: loneUser('connect()', CACHED) },
+  { title: 'lone user, connect(), plain lists', measure: loneUser('connect()', '') },
+  { title: 'lone user, connect(), plain lists, 429 gate', hasGate: true, measure: loneUser('connect()', '') },
+  { title: 'lone controller, connect()', measure: controllerThatWrites },
+  ...(['axios', 'connect()'] as const).flatMap((library): Scene[] => [
+    { title: `crowd, ${library}, TCP`, measure: crowd(library, 0) },
+    { title: `crowd, ${library}, TCP, after the first 504`, measure: crowd(library, 3000) },
+    { title: `crowd, ${library}, HTTP`, kind: 'haproxy-http', measure: crowd(library, 0) },
+  ]),
+]
+
+function clientOf(library: Library, query: string): Pick<Client, 'create' | 'list'> {
+  const session = new FreshReadSession(RECOMMENDED)
+  const send =
+    library === 'axios' ? axiosSender(axiosFor(TARGET, session)) : kubeClientSender(connectTo(TARGET, session))
+  const call = async (method: string, path: string, body?: object): Promise<unknown> => {
+    const response = await send({ method, path, body })
+    return response.ok ? JSON.parse(await response.text()) : Promise.reject(response.native)
+  }
+  return {
+    create: (name) => call('POST', COLLECTION, { metadata: { name } }),
+    list: () => call('GET', COLLECTION + query) as Promise<V1ConfigMapList>,
+  }
+}
+
+function loneUser(library: Library, query: string): Scene['measure'] {
+  return async (freeze) => {
+    const client = clientOf(library, query)
+    await freeze(() => client.create(randomUUID()))
+    const lists = []
+    while (lists.length < LONE_LISTS) lists.push((await poll(client, randomUUID())).list)
+    return {
+      'lists, s': lists.map((list) => list?.seconds.toFixed(2)).join(', '),
+      'stale or failed': lists.filter((list) => !list?.value).length,
+    }
+  }
+}
+
+/** `lateMs` delays all users but the first. */
+function crowd(library: Library, lateMs: number): Scene['measure'] {
+  return async (freeze) => {
+    const client = clientOf(library, CACHED)
+    const stalled = await freeze(() => client.create(randomUUID()))
+    const before = await etcdLists(stalled)
+    const polls = Array.from({ length: USERS }, (_, index) =>
+      sleep(index === 0 ? 0 : lateMs + index * USER_INTERVAL_MS).then(() => poll(client, randomUUID())),
+    )
+    const lists = (await Promise.all(polls)).flatMap(({ list }) => list ?? [])
+    const times = lists.map(({ seconds }) => seconds)
+    return {
+      'median, s': quantile(times, 0.5).toFixed(2),
+      'slowest, s': quantile(times, 1).toFixed(1),
+      'over 1 s': times.filter((seconds) => seconds > 1).length,
+      'etcd lists': (await etcdLists(stalled)) - before,
+      'stale or failed': USERS - lists.filter(({ value }) => value).length,
+    }
+  }
+}
+
+/** Measures when a controller that keeps patching one object first reconciles an object of another client. */
+async function controllerThatWrites(freeze: Freeze): Promise<object> {
+  const kube = connectTo(TARGET, new FreshReadSession(RECOMMENDED))
+  const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
+  const cache = new KubeCache()
+  const view = cache.of(maps)
+  const stop = new AbortController()
+  const controller = new Controller({
+    for: view,
+    async reconcile({ metadata }) {
+      if (metadata?.name === 'other') return stop.abort()
+      await sleep(WRITE_INTERVAL_MS)
+      await maps.patch('own', { data: { beat: randomUUID() } })
+      controller.enqueue('default/own')
+    },
+  })
+  await view.list()
+  const stalled = await freeze(() => maps.create({ metadata: { name: 'own' } }))
+  const startedAt = performance.now()
+  await httpOf(stalled.base).post(COLLECTION, { metadata: { name: 'other' } })
+  controller.enqueue('default/own')
+  await controller.run({ signal: AbortSignal.any([stop.signal, AbortSignal.timeout(MAX_WATCH_SECONDS * 1000)]) })
+  const seconds = stop.signal.aborted ? ((performance.now() - startedAt) / 1000).toFixed(1) : 'never'
+  await cache.close()
+  await kube.close()
+  return { "another client's object reconciled after, s": seconds }
+}
