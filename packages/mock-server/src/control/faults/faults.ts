@@ -9,6 +9,7 @@ import { enact, type Fate, type Handling } from './fate.ts'
 import { toKubeResponse, type FaultResponse } from './fault-response.ts'
 import { checkCause, errorOf, tooLargeErrorOf } from './injected-status.ts'
 import { isOptionalRead, isProbe } from './optional-reads.ts'
+import { createdName, selectsCreatedName } from '../created-name.ts'
 import { filterProblems, suggestion, VERBS, type FieldTypes } from '../filter-check.ts'
 import { checkFate, isRead, type FaultMatch, type RequestFault } from './request-fault.ts'
 import { checkDelay } from '../option-checks.ts'
@@ -70,14 +71,14 @@ interface ActiveThrottle {
   readonly match: FaultMatch | undefined
 }
 
-const FIELDS: Readonly<Record<string, (request: KubeRequest, info: RequestInfo) => string>> = {
+const FIELDS: Readonly<Record<string, (request: KubeRequest, info: RequestInfo, match: object) => string>> = {
   method: (request) => request.method,
   verb: (_, info) => info.verb,
   group: (_, info) => info.apiGroup,
   resource: (_, info) => info.resource,
   subresource: (_, info) => info.subresource,
   namespace: (_, info) => info.namespace,
-  name: (_, info) => info.name,
+  name: (request, info, match) => (selectsCreatedName(match) && createdName(request, info)) || info.name,
 }
 
 /** The fields that a {@link FaultMatch} can have. */
@@ -450,7 +451,7 @@ function matchesRequest(match: FaultMatch | undefined, request: KubeRequest, inf
   if (match === undefined) return true
   if (typeof match === 'function') return match(request, info)
   for (const [name, value] of Object.entries(match)) {
-    if (value !== undefined && FIELDS[name]!(request, info) !== value) return false
+    if (value !== undefined && FIELDS[name]!(request, info, match) !== value) return false
   }
   return true
 }

@@ -10,6 +10,10 @@ export type FaultMatch =
       readonly resource?: string
       readonly subresource?: string
       readonly namespace?: string
+      /**
+       * The name in the URL. A create has none, so a match that also has `verb: 'create'` or `method: 'POST'` uses the
+       * `metadata.name` in its body.
+       */
       readonly name?: string
     }
   | ((request: KubeRequest, info: RequestInfo) => boolean)

@@ -3,6 +3,7 @@ import type { Exchanges, KeptExchange } from './exchanges.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import { printWarning } from '../../lib/terminal.ts'
 import { filterProblems, VERBS, type FieldTypes } from '../filter-check.ts'
+import { fieldsFor } from './entry.ts'
 import { formatEntries } from './format.ts'
 
 /** One request and how it was served. */
@@ -49,7 +50,10 @@ export interface JournalEntry extends RequestAttributes {
   durationMs: number
 }
 
-/** Selects entries: by fields that must be equal, or by a function. */
+/**
+ * Selects entries: by fields that must be equal, or by a function. The entry of a create has an empty `name`, so a filter
+ * that also has `verb: 'create'` or `method: 'POST'` compares its `name` with the `metadata.name` in the request's body.
+ */
 export type JournalFilter = Partial<JournalEntry> | ((entry: JournalEntry) => boolean)
 
 const FIELD_TYPES: Readonly<Record<keyof JournalEntry, FieldTypes[string]>> = {
@@ -120,7 +124,7 @@ export class Journal {
     const kept = this.#entries.slice(-this.#limit)
     if (filter === undefined) return kept
     if (typeof filter === 'function') return kept.filter(filter)
-    const found = kept.filter((entry) => matches(entry, filter))
+    const found = kept.filter((entry) => matches(fieldsFor(filter, entry), filter))
     if (found.length === 0) for (const problem of this.checkFilter(filter)) this.#warn(problem)
     return found
   }

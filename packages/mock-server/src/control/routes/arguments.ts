@@ -4,6 +4,8 @@ import { firstValue, parseQuery } from '../../apiserver/wire/query.ts'
 import { MATCH_FIELDS } from '../faults/faults.ts'
 import type { FaultMatch, StatusFault } from '../faults/request-fault.ts'
 import type { ThrottleArgument } from '../faults/throttle.ts'
+import { fieldsFor } from '../journal/entry.ts'
+import type { JournalEntry } from '../journal/journal.ts'
 
 /** The arguments of a control request, from its query or its JSON body. */
 export class Arguments {
@@ -96,6 +98,11 @@ export class Arguments {
     })
     const match = this.match()
     return { ...Object.fromEntries([...own, ...numbers]), ...(match && { match }) } as unknown as StatusFault
+  }
+
+  /** Like {@link Arguments.describes}, but finds a create by the name in its body, as a `JournalFilter` does. */
+  describesRequest(entry: JournalEntry): boolean {
+    return this.describes('journal', fieldsFor(this.#given, entry))
   }
 
   /**

@@ -158,7 +158,7 @@ const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run:
         expired: given.flag('expired'),
       }),
   ],
-  journal: ['GET', ({ journal }, given) => journal.entries((entry) => given.describes('journal', entry))],
+  journal: ['GET', ({ journal }, given) => journal.entries((entry) => given.describesRequest(entry))],
   audit: ['GET', ({ audit }, given) => audit.events((event) => given.describes('audit', filterFieldsOf(event)))],
   clearAudit: ['POST', ({ audit }) => audit.clear()],
   exchange: ['GET', ({ journal }, given) => exchangeOf(journal, given.needed('id'))],
