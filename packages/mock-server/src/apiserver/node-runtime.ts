@@ -68,6 +68,8 @@ export interface NodeRuntime {
   port(ref: PodRef, port: number): PortListener | undefined
   /** Returns a signal that aborts the next time that the node becomes unreachable. */
   nextFailure(nodeName: string): AbortSignal
+  /** Starts a pod again as if it were new, because `load()` has replaced it at `resourceVersion`. */
+  restartPod(ref: PodRef, resourceVersion: string): void
 }
 
 /**

@@ -20,6 +20,7 @@ import { allocatableController } from './nodes/allocatable.ts'
 import { nodeTaintController } from './nodes/node-taints.ts'
 import { podEvictionController } from './nodes/pod-eviction.ts'
 import { registerNodes, type NodeControl } from './nodes/register-nodes.ts'
+import { PodRestarts } from './pod-restarts.ts'
 import { scheduler } from './scheduler/scheduler.ts'
 import { reportStuckPods } from './stuck-pods.ts'
 
@@ -53,10 +54,14 @@ export function addClusterComponents(manager: ComponentManager, { signer, preset
   const delays = manager.add('freshread', (context) => new Delays(context))
   const nodes = manager.add('kubelet', registerNodes)
   const standIns = preset === 'kind' ? KIND_IMAGES : undefined
-  const kubelet = manager.add('kubelet', (context) => new Kubelet(context, delays, standIns))
+  const restarts = manager.add('freshread', (context) => new PodRestarts(context))
+  const kubelet = manager.add('kubelet', (context) => new Kubelet(context, delays, restarts, standIns))
   manager.add('kubelet', allocatableController)
   manager.add('freshread', (context) => reportStuckPods(context, kubelet))
-  manager.add('kube-scheduler', delays.apply('scheduling', scheduler))
+  manager.add(
+    'kube-scheduler',
+    delays.apply('scheduling', (context) => scheduler(context, restarts)),
+  )
   // `kindAddOns` and `addOns` both create the StorageClass `standard`, and the first to create it wins. Add
   // `kindAddOns` first, so that the kind preset gets kind's StorageClass.
   if (preset === 'kind') manager.add('kubeadm', kindAddOns)
@@ -70,7 +75,7 @@ export function addClusterComponents(manager: ComponentManager, { signer, preset
   if (preset === 'kind') controllers.push(localPathProvisioner)
   for (const controller of controllers) manager.add(CONTROLLER_MANAGER, delays.apply('controllers', controller))
   const usage = manager.add('metrics-server', metricsServer)
-  return { delays, nodes, usage, kubelet, runtime: nodeRuntime(kubelet) }
+  return { delays, nodes, usage, kubelet, runtime: nodeRuntime(kubelet, restarts) }
 }
 
 export function addGarbageCollector(manager: ComponentManager): void {

@@ -12,6 +12,7 @@ export class ContainerSupervisor {
   readonly instance: ContainerInstance
   readonly #sandbox: Sandbox
   readonly #events: ContainerEvents
+  #firstTurn: Promise<void> | undefined
   #isStarted: boolean
   #passesReadiness: boolean
   #probeFailure: string | undefined
@@ -35,7 +36,14 @@ export class ContainerSupervisor {
     this.#events = events
     this.#isStarted = reported.started || !mayFailToStart
     this.#passesReadiness = reported.ready || !readinessProbe
-    if (mayFailToStart || readinessProbe || livenessProbe) void this.#supervise()
+    if (!mayFailToStart && !readinessProbe && !livenessProbe) return
+    this.#firstTurn = this.#runFirstTurn()
+    void this.#firstTurn.then(() => this.#supervise())
+  }
+
+  /** Resolves after the container's first turn of the event loop. Undefined if there is no such turn to wait for. */
+  get firstTurn(): Promise<void> | undefined {
+    return this.#firstTurn
   }
 
   get isStarted(): boolean {
@@ -75,11 +83,19 @@ export class ContainerSupervisor {
     return monotonicNow(this.instance.host.clock) + graceSeconds * 1000
   }
 
+  /**
+   * Yields, so that the main process runs until it first waits. The first probe then sees the process's files and
+   * ports. Also, a container that crashes at once is never reported as ready, so it cannot advance a rollout.
+   */
+  async #runFirstTurn(): Promise<void> {
+    const { host, spec } = this.instance
+    await host.track(yieldMacrotask())
+    this.#firstTurn = undefined
+    if (this.#isActive && !spec.lifecycle?.postStart && !spec.startupProbe) this.#isStarted = true
+  }
+
   async #supervise(): Promise<void> {
     const { startupProbe, readinessProbe, livenessProbe } = this.instance.spec
-    // Yield, so that the main process runs until it first waits. The first probe then sees the process's files and
-    // ports. Also, a container that crashes at once is never reported as ready, so it cannot advance a rollout.
-    await this.instance.host.track(yieldMacrotask())
     if (!this.#isActive) return
     if (!(await this.#runHook('postStart'))) return this.stop('FailedPostStartHook')
     if (startupProbe && !this.#isStarted) {

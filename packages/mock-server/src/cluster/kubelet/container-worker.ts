@@ -2,7 +2,7 @@ import { deepEqual, messageOf, monotonicNow, onAbort } from '@freshread/core/api
 import { sha256 } from '@noble/hashes/sha2.js'
 import { encodeHex } from '../../lib/go/hex.ts'
 import { formatTime } from '../../lib/format-time.ts'
-import type { Container } from '../framework/objects.ts'
+import type { Container, Pod } from '../framework/objects.ts'
 import { Backoff, formatDelay } from './backoff.ts'
 import { ContainerSupervisor } from './container-supervisor.ts'
 import type { ContainerEvents, ContainerRole, ContainerState, ContainerStatus, Waiting } from './container-types.ts'
@@ -90,7 +90,11 @@ export class ContainerWorker {
   }
 
   get spec(): Container {
-    return this.#sandbox.pod.spec[SPEC_FIELDS[this.role]]!.find(({ name }) => name === this.name)!
+    return this.specIn(this.#sandbox.pod)!
+  }
+
+  specIn(pod: Pod): Container | undefined {
+    return pod.spec[SPEC_FIELDS[this.role]]?.find(({ name }) => name === this.name)
   }
 
   /** The container's current instance, or `undefined` if the container is not running. */
@@ -110,6 +114,11 @@ export class ContainerWorker {
   /** Whether the container runs and has passed its postStart hook and startup probe. */
   get isStarted(): boolean {
     return this.#supervisor?.isStarted ?? false
+  }
+
+  /** Set while the container has just been launched, and it is not yet known whether it crashes at once. */
+  get firstTurn(): Promise<void> | undefined {
+    return this.#supervisor?.firstTurn
   }
 
   get probeFailure(): string | undefined {

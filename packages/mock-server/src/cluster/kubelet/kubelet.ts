@@ -6,6 +6,7 @@ import type { Delays } from '../delays.ts'
 import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
 import { isPodTerminal, keyOf, type ApiObject, type Node, type Pod } from '../framework/objects.ts'
+import type { PodRestarts } from '../pod-restarts.ts'
 import { Warnings } from '../warnings.ts'
 import type { ContainerFunction, CrashOptions, ImageDefinition } from './container-api.ts'
 import { ImageRegistry, type StandIns } from './images.ts'
@@ -35,7 +36,7 @@ export class Kubelet {
   readonly #holds = new PodHolds()
   readonly #delays: Delays
 
-  constructor(context: ClusterContext, delays: Delays, standIns?: StandIns) {
+  constructor(context: ClusterContext, delays: Delays, restarts: PodRestarts, standIns?: StandIns) {
     this.#delays = delays
     this.#context = context
     this.#images = new ImageRegistry(context.options.images, standIns)
@@ -50,6 +51,10 @@ export class Kubelet {
       })
       .watches(context.informer('nodes'), ({ metadata }) => pods.store.byIndex('node', metadata.name).map(keyOf))
     this.#watchReferences()
+    restarts.onRestart((pod) => {
+      this.#removeWorker(keyOf(pod))
+      this.#controller.enqueue(keyOf(pod))
+    })
     this.nextFailure = watchNodeFailures(context)
     // Request the Service informer now, because containers need it for the service environment variables.
     context.informer('services')
@@ -113,7 +118,7 @@ export class Kubelet {
 
   async #syncPod(pod: Pod): Promise<void> {
     const key = keyOf(pod)
-    if (this.#workers.get(key)?.sandbox.pod.metadata.uid !== pod.metadata.uid) this.#removeWorker(key)
+    if (!this.#workers.get(key)?.canSync(pod)) this.#removeWorker(key)
     const node = this.#context.informer('nodes').store.get(pod.spec.nodeName ?? '')
     // The kubelet of a failed node writes no status, as if it were cut off from the network.
     if (!node || !isConditionTrue(node, 'Ready')) return

@@ -1,5 +1,6 @@
 import { newBadRequest, newInternalError } from '@freshread/core/apiserver'
 import type { ContainerRef, NodeRuntime, PodRef } from '../../apiserver/node-runtime.ts'
+import type { PodRestarts } from '../pod-restarts.ts'
 import type { ContainerStatus } from './container-types.ts'
 import type { Kubelet } from './kubelet.ts'
 import type { PodWorker } from './pod-worker.ts'
@@ -12,7 +13,7 @@ const WAITING_EXPLANATIONS = new Map([
 ])
 
 /** The kubelet's side of logs, exec, attach and port forwarding. */
-export function nodeRuntime(kubelet: Kubelet): NodeRuntime {
+export function nodeRuntime(kubelet: Kubelet, restarts: PodRestarts): NodeRuntime {
   const podOf = ({ namespace, name, uid }: PodRef): PodWorker | undefined => {
     const worker = kubelet.podWorker(namespace, name)
     return worker?.sandbox.pod.metadata.uid === uid ? worker : undefined
@@ -38,6 +39,7 @@ export function nodeRuntime(kubelet: Kubelet): NodeRuntime {
     attach: async (ref, streams) => instanceOf(ref).attach(streams),
     port: (ref, port) => podOf(ref)?.sandbox.ports.get(port),
     nextFailure: kubelet.nextFailure,
+    restartPod: (ref, resourceVersion) => restarts.request(ref, resourceVersion),
   }
 }
 

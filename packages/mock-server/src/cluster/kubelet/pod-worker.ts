@@ -31,6 +31,7 @@ export class PodWorker {
    */
   #needsTeardown = false
   #killAt = Infinity
+  #isKilled = false
 
   constructor(sandbox: Sandbox) {
     this.sandbox = sandbox
@@ -53,6 +54,12 @@ export class PodWorker {
     return unhealthy && { reason: 'Unhealthy', message: `container "${unhealthy.name}": ${unhealthy.probeFailure}` }
   }
 
+  /** Whether `pod` is this worker's pod, and still has all its containers. `load()` can remove or rename one. */
+  canSync(pod: Pod): boolean {
+    const isSamePod = pod.metadata.uid === this.sandbox.pod.metadata.uid
+    return isSamePod && [...this.#containers.values()].every((container) => container.specIn(pod))
+  }
+
   /** Advances the pod's containers by one state transition, and returns the status to report. */
   async sync(pod: Pod): Promise<Pod['status']> {
     const { context, delays, requestSync } = this.sandbox
@@ -66,6 +73,8 @@ export class PodWorker {
     if (this.#mayStart()) await this.#prepare()
     else this.#hasVolumes = false
     context.signal.throwIfAborted()
+    // Nothing would ever stop a container that a killed worker starts.
+    if (this.#isKilled) return pod.status
     const containers = [...this.#containers.values()]
     if (this.#hasVolumes) for (const container of containers) container.resume()
     const exited = containers.filter((container) => container.observeExit())
@@ -75,6 +84,8 @@ export class PodWorker {
     // first start.
     else if (exited.length > 0) requestSync()
     else if (pod.status.startTime && this.#hasVolumes) this.#startContainers()
+    // A real kubelet reports a container without hooks and probes as running, started and ready in one status.
+    for (const { firstTurn } of containers) if (firstTurn) await firstTurn
     const phase = this.#phase()
     this.#needsTeardown = phase === 'Pending' || phase === 'Running'
     const status = buildPodStatus(
@@ -97,6 +108,7 @@ export class PodWorker {
 
   /** Ends all containers without a grace period. */
   kill(): void {
+    this.#isKilled = true
     for (const container of this.#containers.values()) container.instance?.kill()
   }
 

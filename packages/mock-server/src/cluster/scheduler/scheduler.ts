@@ -3,6 +3,7 @@ import { deepEqual } from '@freshread/core/apiserver'
 import type { ClusterContext } from '../framework/component.ts'
 import { isPodTerminal, keyOf, type Pod } from '../framework/objects.ts'
 import { patchPodCondition } from '../framework/pod-conditions.ts'
+import type { PodRestarts } from '../pod-restarts.ts'
 import type { ClusterState } from './filter.ts'
 import { Placements } from './placements.ts'
 import { selectNode } from './select-node.ts'
@@ -11,8 +12,8 @@ import { VolumeBinder } from './volume-binder.ts'
 export const SCHEDULER_NAME = 'default-scheduler'
 
 /** Binds pending pods to nodes. A pod that does not fit is retried when the cluster changes, without a timer. */
-export function scheduler(context: ClusterContext): void {
-  new Scheduler(context).watch()
+export function scheduler(context: ClusterContext, restarts: PodRestarts): void {
+  new Scheduler(context).watch(restarts)
 }
 
 class Scheduler {
@@ -43,7 +44,12 @@ class Scheduler {
     })
   }
 
-  watch(): void {
+  watch(restarts: PodRestarts): void {
+    restarts.onRestart((pod) => {
+      if (pod.spec.nodeName) return
+      this.#release(pod)
+      this.#controller.enqueue(keyOf(pod))
+    })
     this.#context
       .informer('pods')
       .on('add', (pod) => this.#observe(pod))

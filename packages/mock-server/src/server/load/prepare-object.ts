@@ -9,6 +9,7 @@ import { assign } from '../../apiserver/resources/fields.ts'
 import type { StrategyContext } from '../../apiserver/resources/strategy.ts'
 import { timestamp } from '../../apiserver/resources/system-fields.ts'
 import { addFindings, findingsOf, strategyContext, type RequestScope } from '../../apiserver/request/scope.ts'
+import { keepAssignedFields } from './assigned-fields.ts'
 
 export const FIELD_MANAGER = 'freshread-load'
 
@@ -81,7 +82,8 @@ export async function prepareManifest(given: KubeObject, attempt: Attempt): Prom
   const { scope, context, hasStatus } = attempt
   const current = attempt.current?.metadata.deletionTimestamp == null ? attempt.current : undefined
   const { generation, creationTimestamp } = given.metadata
-  const status = copyJSON(given['status'])
+  // Admission may modify `given`.
+  const manifest = copyJSON(given)
   delete given.metadata.managedFields
   delete given.metadata.resourceVersion
   dedupOwnerReferences(given, false, () => undefined)
@@ -93,10 +95,10 @@ export async function prepareManifest(given: KubeObject, attempt: Attempt): Prom
   await initialize(object, attempt)
   assertValid(scope, await validateCreate(scope, object, context))
   scope.resource.strategy.canonicalize?.(object)
-  if (current !== undefined) object = await replace(object, current, attempt)
+  if (current !== undefined) object = await replace(object, current, manifest, attempt)
   await validateAdmission(scope, { operation: current ? 'UPDATE' : 'CREATE', object, current, dryRun: false })
 
-  if (hasStatus && !isCRD(scope)) object = await withStatus(object, status, attempt)
+  if (hasStatus && !isCRD(scope)) object = await withStatus(object, manifest['status'], attempt)
   Object.assign(object.metadata, generation && { generation }, creationTimestamp && { creationTimestamp })
   return current === undefined ? object : ignoreManagedFieldsTimes(object, current)
 }
@@ -123,15 +125,22 @@ async function validateStored(object: KubeObject, { scope, context }: Attempt): 
 }
 
 /**
- * Prepares a manifest that replaces `current`. A valid update keeps the current status.
+ * Prepares a manifest that replaces `current`. A valid update keeps the current status. In a simulated cluster, a
+ * manifest without a status also keeps the fields that the cluster assigned, if it is then a valid update.
  *
  * An invalid update, such as a change to an immutable field, still replaces `current`, but has the status of a newly
  * created object. There are two exceptions. An invalid update of a CRD throws. A Service is not validated as an update,
  * and always keeps its current status.
  */
-async function replace(object: KubeObject, current: KubeObject, { scope, reserve }: Attempt): Promise<KubeObject> {
+async function replace(
+  object: KubeObject,
+  current: KubeObject,
+  manifest: KubeObject,
+  { scope, hasStatus, reserve }: Attempt,
+): Promise<KubeObject> {
   if (reserve !== undefined) return { ...object, status: current['status'] }
   const updated = copyJSON(object)
+  if (!hasStatus && scope.host.nodeRuntime && scope.resource.builtIn) keepAssignedFields(updated, current, manifest)
   const error = await tryUpdate(scope, updated, current)
   if (error === undefined) return updated
   // Reject an invalid update of a CRD, because changing its scope or stored versions would make its objects unreachable.

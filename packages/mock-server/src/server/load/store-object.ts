@@ -17,6 +17,7 @@ import {
 } from '../../apiserver/request/scope.ts'
 import { collectionPath, loopbackRequest } from '../loopback-client.ts'
 import { FIELD_MANAGER, prepareDump, prepareManifest, type Warn } from './prepare-object.ts'
+import { restartReplacedPod } from './restart-pod.ts'
 
 const decoder = new TextDecoder()
 
@@ -70,6 +71,7 @@ async function write(scope: RequestScope, object: KubeObject, hasStatus: boolean
   const context = strategyContext(scope)
   const prepare = object.metadata.uid ? prepareDump : prepareManifest
   const { restore, afterWrite, ttlSeconds = 0 } = resource.strategy
+  let current: KubeObject | undefined
   let reserved: KubeObject | undefined
   const endReservation = async (isStored: boolean): Promise<void> => {
     if (reserved !== undefined) await afterWrite?.(reserved, isStored, context)
@@ -80,7 +82,7 @@ async function write(scope: RequestScope, object: KubeObject, hasStatus: boolean
       ignoreNotFound: true,
       tryUpdate: withConversions(scope, async (existing, { resourceVersion }) => {
         await endReservation(false)
-        const current = resourceVersion === 0 ? undefined : existing?.object
+        current = resourceVersion === 0 ? undefined : existing?.object
         const reserve = restore && ((target: KubeObject) => restore((reserved = target), current, context))
         return {
           object: await prepare(copyJSON(object), { scope, context, current, hasStatus, warn, reserve }),
@@ -89,6 +91,7 @@ async function write(scope: RequestScope, object: KubeObject, hasStatus: boolean
       }),
     })
     await endReservation(true)
+    if (current !== undefined && !hasStatus) await restartReplacedPod(scope, stored.object, current)
     return stored.object
   } finally {
     await endReservation(false)

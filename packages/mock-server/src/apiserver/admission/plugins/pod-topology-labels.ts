@@ -3,7 +3,7 @@ import { fieldsAt, stringAt } from '../../resources/fields.ts'
 import { labelsOf } from '../../metadata/labels.ts'
 import { subresourceOf, type AdmissionPlugin } from '../plugin.ts'
 
-const COPIED = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region']
+export const TOPOLOGY_LABELS: readonly string[] = ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region']
 
 /** Copies a node's zone and region labels to the pods that are bound to it (`plugin/pkg/admission/podtopologylabels`). */
 export const podTopologyLabels: AdmissionPlugin = {
@@ -20,7 +20,9 @@ export const podTopologyLabels: AdmissionPlugin = {
     if (node === '') return undefined
     return write.scope.host.lookup('', 'nodes', '', node).then((found) => {
       const labels = labelsOf(found)
-      const copied = COPIED.filter((name) => labels[name] !== undefined).map((name) => [name, labels[name]!] as const)
+      const copied = TOPOLOGY_LABELS.filter((name) => labels[name] !== undefined).map(
+        (name) => [name, labels[name]!] as const,
+      )
       if (copied.length > 0) object.metadata.labels = { ...object.metadata.labels, ...Object.fromEntries(copied) }
     })
   },

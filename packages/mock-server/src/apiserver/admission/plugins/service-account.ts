@@ -153,11 +153,18 @@ function containerSecretError(
   return undefined
 }
 
+/** The name of the volume that holds a pod's token, if it has one. */
+export function tokenVolumeName(pod: KubeObject): string | undefined {
+  return listAt(specOf(pod), 'volumes')
+    .map((volume) => stringAt(volume, 'name'))
+    .find((name) => name.startsWith(VOLUME_PREFIX))
+}
+
 /** Mounts the token in every container that has no mount at the standard path yet. */
 function mountToken(pod: KubeObject, identifiers: Identifiers): void {
   const spec = specOf(pod)
   const volumes = listAt(spec, 'volumes')
-  const existing = volumes.map((volume) => stringAt(volume, 'name')).find((name) => name.startsWith(VOLUME_PREFIX))
+  const existing = tokenVolumeName(pod)
   const name = existing ?? identifiers.name(VOLUME_PREFIX, 'Pod', pod.metadata)
   let mounted = false
   for (const container of [...listAt(spec, 'initContainers'), ...listAt(spec, 'containers')]) {

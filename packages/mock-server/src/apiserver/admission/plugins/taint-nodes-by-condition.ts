@@ -1,7 +1,7 @@
 import { ensureFields, listAt } from '../../resources/fields.ts'
 import type { AdmissionPlugin } from '../plugin.ts'
 
-const NOT_READY = 'node.kubernetes.io/not-ready'
+export const NOT_READY = 'node.kubernetes.io/not-ready'
 
 /** Adds the `not-ready` taint to new nodes (`plugin/pkg/admission/nodetaint`). */
 export const taintNodesByCondition: AdmissionPlugin = {
