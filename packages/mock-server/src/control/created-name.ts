@@ -28,3 +28,17 @@ export function createdName(request: KubeRequest, info: RequestInfo): string | u
     return undefined
   }
 }
+
+const namesByEntry = new WeakMap<object, string>()
+
+/** Remembers the name that a journal entry's request creates, because the journal does not keep bodies. */
+export function noteCreatedName(entry: object, request: KubeRequest, info: RequestInfo): void {
+  const name = createdName(request, info)
+  if (name) namesByEntry.set(entry, name)
+}
+
+/** Returns a journal entry's fields to compare with `filter`. They have the created name, if the filter selects by it. */
+export function fieldsFor<Entry extends object>(filter: Filter, entry: Entry): Entry {
+  const name = selectsCreatedName(filter) && namesByEntry.get(entry)
+  return name ? { ...entry, name } : entry
+}

@@ -1,20 +1,18 @@
 import type { Clock } from '@freshread/core'
-import { createdName, selectsCreatedName } from '../created-name.ts'
+import { noteCreatedName } from '../created-name.ts'
 import type { Journal, JournalEntry } from './journal.ts'
 import type { RequestTrace } from '../../apiserver/request/scope.ts'
 import type { KubeResponse } from '../../apiserver/wire/message.ts'
 import { firstValue } from '../../apiserver/wire/query.ts'
 import type { RequestContext } from '../../apiserver/request/request-context.ts'
 
-/** The request details that `rbacRules` and filters need in addition to the public fields of a journal entry. */
+/** The request details that `rbacRules` needs in addition to the public fields of a journal entry. */
 interface Access {
   readonly path: string
   readonly contentType: string
   /** The `Impersonate-User` header. It identifies the user if an injected fault ended the request before authentication. */
   readonly impersonated: string | undefined
   readonly trace: RequestTrace
-  /** The name in the body of a create. It is read at once, because the journal does not keep bodies. */
-  readonly createdName: string | undefined
 }
 
 const accesses = new WeakMap<JournalEntry, Access>()
@@ -22,12 +20,6 @@ const accesses = new WeakMap<JournalEntry, Access>()
 /** Returns the extra request details that {@link beginEntry} recorded for an entry, or undefined for any other entry. */
 export function accessOf(entry: JournalEntry): Access | undefined {
   return accesses.get(entry)
-}
-
-/** Returns the fields to compare with `filter`. They have the name of a created object, if the filter selects by it. */
-export function fieldsFor(filter: object, entry: JournalEntry): JournalEntry {
-  const name = selectsCreatedName(filter) && accessOf(entry)?.createdName
-  return name ? { ...entry, name } : entry
 }
 
 /** Adds a journal entry for an incoming request. */
@@ -61,7 +53,8 @@ export function beginEntry(
     durationMs: 0,
   })
   const { 'content-type': contentType = '', 'impersonate-user': impersonated } = request.headers
-  accesses.set(entry, { path: info.path, contentType, impersonated, trace, createdName: createdName(request, info) })
+  accesses.set(entry, { path: info.path, contentType, impersonated, trace })
+  noteCreatedName(entry, request, info)
   return entry
 }
 

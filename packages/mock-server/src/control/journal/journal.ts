@@ -2,8 +2,8 @@ import type { RequestAttributes } from '../../lib/auth/attributes.ts'
 import type { Exchanges, KeptExchange } from './exchanges.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import { printWarning } from '../../lib/terminal.ts'
+import { fieldsFor } from '../created-name.ts'
 import { filterProblems, VERBS, type FieldTypes } from '../filter-check.ts'
-import { fieldsFor } from './entry.ts'
 import { formatEntries } from './format.ts'
 
 /** One request and how it was served. */

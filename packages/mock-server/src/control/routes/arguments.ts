@@ -1,10 +1,10 @@
 import { goQuote } from '@freshread/core/apiserver'
 import type { KubeRequest } from '../../apiserver/wire/message.ts'
 import { firstValue, parseQuery } from '../../apiserver/wire/query.ts'
+import { fieldsFor } from '../created-name.ts'
 import { MATCH_FIELDS } from '../faults/faults.ts'
 import type { FaultMatch, StatusFault } from '../faults/request-fault.ts'
 import type { ThrottleArgument } from '../faults/throttle.ts'
-import { fieldsFor } from '../journal/entry.ts'
 import type { JournalEntry } from '../journal/journal.ts'
 
 /** The arguments of a control request, from its query or its JSON body. */
