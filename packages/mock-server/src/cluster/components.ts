@@ -55,7 +55,8 @@ export function addClusterComponents(manager: ComponentManager, { signer, preset
   const nodes = manager.add('kubelet', registerNodes)
   const standIns = preset === 'kind' ? KIND_IMAGES : undefined
   const restarts = manager.add('freshread', (context) => new PodRestarts(context))
-  const kubelet = manager.add('kubelet', (context) => new Kubelet(context, delays, restarts, standIns))
+  const kubelet = manager.add('kubelet', (context) => new Kubelet(context, delays, standIns))
+  restarts.onRestart((pod) => kubelet.restartPod(pod))
   manager.add('kubelet', allocatableController)
   manager.add('freshread', (context) => reportStuckPods(context, kubelet))
   manager.add(

@@ -6,7 +6,6 @@ import type { Delays } from '../delays.ts'
 import type { ClusterContext } from '../framework/component.ts'
 import { ignoreStatus } from '../framework/errors.ts'
 import { isPodTerminal, keyOf, type ApiObject, type Node, type Pod } from '../framework/objects.ts'
-import type { PodRestarts } from '../pod-restarts.ts'
 import { Warnings } from '../warnings.ts'
 import type { ContainerFunction, CrashOptions, ImageDefinition } from './container-api.ts'
 import { ImageRegistry, type StandIns } from './images.ts'
@@ -36,7 +35,7 @@ export class Kubelet {
   readonly #holds = new PodHolds()
   readonly #delays: Delays
 
-  constructor(context: ClusterContext, delays: Delays, restarts: PodRestarts, standIns?: StandIns) {
+  constructor(context: ClusterContext, delays: Delays, standIns?: StandIns) {
     this.#delays = delays
     this.#context = context
     this.#images = new ImageRegistry(context.options.images, standIns)
@@ -51,10 +50,6 @@ export class Kubelet {
       })
       .watches(context.informer('nodes'), ({ metadata }) => pods.store.byIndex('node', metadata.name).map(keyOf))
     this.#watchReferences()
-    restarts.onRestart((pod) => {
-      this.#removeWorker(keyOf(pod))
-      this.#controller.enqueue(keyOf(pod))
-    })
     this.nextFailure = watchNodeFailures(context)
     // Request the Service informer now, because containers need it for the service environment variables.
     context.informer('services')
@@ -76,6 +71,12 @@ export class Kubelet {
   registerImage(name: string, image: ContainerFunction | ImageDefinition): void {
     this.#images.register(name, image)
     this.#syncAll()
+  }
+
+  /** Kills a pod's containers, and starts it like a new pod. */
+  restartPod(pod: Pod): void {
+    this.#removeWorker(keyOf(pod))
+    this.#controller.enqueue(keyOf(pod))
   }
 
   setHeld(filter: PodFilter, isHeld: boolean): void {
