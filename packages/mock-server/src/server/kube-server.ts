@@ -95,6 +95,8 @@ export interface KubeServer {
    *
    * - A manifest inherits the `uid` of the object that it replaces.
    * - A manifest without a status keeps the current status. If an immutable field changed, the status is reset instead.
+   * - In a simulated cluster, such a manifest also keeps a pod's node and token volume, and a node's CIDR, if it is then
+   *   a valid update. Otherwise the pod starts again.
    * - Admission runs again, so a LimitRange or policy from the first load applies to the second.
    * - A manifest with only a `generateName` creates a new object each time.
    * - Changing a CRD's scope or stored versions would make its objects unreachable, so a CRD manifest must be a valid
