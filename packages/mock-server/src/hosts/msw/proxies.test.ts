@@ -35,10 +35,10 @@ async function startProxy(name: string, { refuses = false } = {}) {
     onTestFinished(() => void socket.destroy())
     return { statusCode, socket }
   }
-  const get = async (path: string) => {
+  const get = async (path: string, method = 'GET') => {
     const { statusCode, socket } = await connect()
     expect(statusCode).toBe(200)
-    const request = http.get({ path, headers: { host: target }, createConnection: () => socket })
+    const request = http.get({ path, method, headers: { host: target }, createConnection: () => socket })
     return text((await once(request, 'response'))[0])
   }
   return { real, target, tunnels, connect, get }
@@ -89,6 +89,12 @@ describe.each(['localhost', '127.0.0.1', '[::1]', '1st_name.localhost'])('CONNEC
     vi.stubEnv('FRESHREAD_ALLOW_CLUSTERS', `http://${target},${real.url}`)
     onTestFinished(() => void vi.unstubAllEnvs())
     expect(await get(PODS)).toBe('stand-in')
+  })
+
+  it('blocks a tunnelled Kubernetes request that MSW cannot parse', async () => {
+    const { target, get } = await startProxy(name)
+    await startMock()
+    await expect(get(PODS, 'REMOVE')).rejects.toThrow(`Blocked REMOVE http://${target}${PODS}`)
   })
 
   it('sends tunnelled requests to the mock server, and applies onUnhandledRequest to other paths', async () => {

@@ -26,6 +26,11 @@ export interface Route {
 /** Requests that the user sends to the network on purpose, and that the guard therefore lets pass. */
 export const bypassedRequests: WeakSet<Request> = new WeakSet()
 
+/** Whether an Accept header has the mark that msw's `bypass()` adds. */
+export function isBypass(accept: string | null | undefined): boolean {
+  return accept?.includes('msw/passthrough') === true
+}
+
 /**
  * Dispatches intercepted requests to routes. All routes share the router's patches of the HTTP clients, because MSW can
  * apply each patch only once.
@@ -73,9 +78,8 @@ export class RequestRouter {
   }
 
   async dispatch(event: HttpRequestEvent): Promise<void> {
-    // msw's bypass() adds `msw/passthrough` to the Accept header. Check for that value now, because a mock server's
-    // route removes it before the guard runs.
-    if (event.request.headers.get('accept')?.includes('msw/passthrough')) bypassedRequests.add(event.request)
+    // Check the header now, because a mock server's route removes the mark before the guard runs.
+    if (isBypass(event.request.headers.get('accept'))) bypassedRequests.add(event.request)
     for (const route of this.#routesFor(new URL(event.request.url))) {
       await route.handle(event)
       // Once the request is handled, hide it from other MSW servers, which would report it as unhandled.

@@ -1,8 +1,10 @@
 import { once } from 'node:events'
 import { connect as connectHttp2 } from 'node:http2'
 import { connect, type Socket } from 'node:net'
+import { text as readAll } from 'node:stream/consumers'
 import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket } from 'ws'
+import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { countWrites } from '../../../test/count-writes.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
 import type { BodySink, BodyStream } from '../../apiserver/wire/message.ts'
@@ -172,6 +174,50 @@ describe('a connection', () => {
     socket.destroy()
     await expect.poll(async () => (await served.server.control.state()).watches).toBe(0)
     served.server.control.thaw()
+  })
+})
+
+describe('bytes after a complete request', () => {
+  const BODY = '{"gracePeriodSeconds":0}'
+  const MAP = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }
+
+  async function open(): Promise<{ server: KubeServer; socket: Socket }> {
+    const { server, port, close } = await serve({ port: 0 })
+    onTestFinished(close)
+    await server.load(MAP)
+    expectWarning(/ignored the bytes after the end of \w+ \/api\/v1/)
+    return { server, socket: connect({ port, host: '127.0.0.1' }) }
+  }
+
+  it.each([
+    ['a body without Content-Length', `\r\n${BODY}`],
+    ['such a body after Connection: close', `Connection: close\r\n\r\n${BODY}`],
+    ['a body that exceeds its Content-Length', `${JSON_TYPE}Content-Length: 2\r\n\r\n{}${BODY}`],
+  ])('do not change its response, and close the connection: %s', async (_, rest) => {
+    const { socket } = await open()
+    socket.write(`DELETE ${MAPS}/a HTTP/1.1\r\n${HOST}${rest}`)
+    expect(readAnswer(await readAll(socket))).toMatchObject({
+      answer: { status: 'HTTP/1.1 200 OK', headers: { connection: 'close' }, body: expect.stringContaining('Success') },
+      rest: '',
+    })
+  })
+
+  it('let a watch continue, and close the connection after it', async () => {
+    const { server, socket } = await open()
+    socket.write(`GET ${MAPS}?watch=true HTTP/1.1\r\n${HOST}\r\n`)
+    await once(socket, 'readable')
+    const warn = vi.spyOn(console, 'warn')
+    onTestFinished(() => warn.mockRestore())
+    socket.write(BODY)
+    await expect.poll(() => warn).toHaveBeenCalled()
+    socket.write(BODY)
+    let received = ''
+    socket.on('data', (chunk) => (received += String(chunk)))
+    await server.load({ ...MAP, metadata: { name: 'later' } })
+    await expect.poll(() => received).toContain('later')
+    server.control.dropWatches()
+    await once(socket, 'close')
+    expect(warn).toHaveBeenCalledOnce()
   })
 })
 

@@ -5,6 +5,7 @@ import { createServer as createTcpServer, type AddressInfo, type Server, type So
 import type { Duplex } from 'node:stream'
 import { createServer as createTlsServer } from 'node:tls'
 import { yieldMacrotask } from '@freshread/core/apiserver'
+import { warnOfStrayBytes } from '../stray-bytes.ts'
 import type { ServingCertificate } from './certificate.ts'
 import { isClosed, type IncomingRequest, type OutgoingResponse } from './adapter.ts'
 import { remoteEnd } from './local-clients.ts'
@@ -33,6 +34,8 @@ export class Listener {
   readonly #responses = new Set<ServerResponse>()
   /** The latest response on each HTTP/1 connection. The next pipelined request waits for it to close. */
   readonly #newest = new WeakMap<Socket, ServerResponse>()
+  /** HTTP/1 connections that close after their latest response, because unparsable bytes followed its request. */
+  readonly #spoiled = new WeakSet<Socket>()
 
   /** @param clientCA PEM certificates that verify client certificates */
   constructor(
@@ -55,6 +58,10 @@ export class Listener {
     // limit on the header count, because impersonation can need thousands of headers.
     Object.assign(http1, { httpAllowHalfOpen: true, maxHeadersCount: 0 })
     http1.on('upgrade', onWebSocket)
+    // Node sends its own error response unless emit() returns true. A listener would replace all those responses.
+    const emit = http1.emit.bind(http1) as (...args: unknown[]) => boolean
+    http1.emit = (name: string, ...args: unknown[]) =>
+      name === 'clientError' ? this.#ignoreStrayBytes(args[0] as Error, args[1] as Socket) : emit(name, ...args)
     // The HTTP/1 server never calls listen(), because `#front` owns the port. Emit `listening` by hand, because Node
     // starts enforcing request timeouts on that event.
     http1.emit('listening')
@@ -105,6 +112,23 @@ export class Listener {
     this.#newest.set(socket, response)
     if (before === undefined || before.closed) return begin()
     before.once('close', () => void yieldMacrotask().then(() => socket.writable && begin()))
+  }
+
+  /**
+   * Lets a complete request receive its response although unparsable bytes follow it, as Go does, and then closes the
+   * connection. Returns false for any other error.
+   */
+  #ignoreStrayBytes({ code }: NodeJS.ErrnoException, socket: Socket): boolean {
+    if (!code?.startsWith('HPE_')) return false
+    // Node reports the error again for each further packet.
+    if (this.#spoiled.has(socket)) return true
+    const response = this.#newest.get(socket)
+    if (!response?.req.complete || response.closed) return false
+    this.#spoiled.add(socket)
+    warnOfStrayBytes(response.req.method!, response.req.url!)
+    response.shouldKeepAlive = false
+    response.once('close', () => socket.destroySoon())
+    return true
   }
 
   get isListening(): boolean {

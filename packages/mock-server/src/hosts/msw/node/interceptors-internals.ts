@@ -5,6 +5,9 @@ import { SocketInterceptor } from '@mswjs/interceptors/net'
 
 export type ConnectionEvent = (SocketInterceptor extends Interceptor<infer Events> ? Events : never)['connection']
 
+/** The states of a `SocketController`, copied here because @mswjs/interceptors does not export that class. */
+export const SOCKET_STATE = { pending: 0, passthrough: 2 } as const
+
 /**
  * Registers a request listener that runs before those of the user's `setupServer()`, which would reject the request as
  * unhandled. Returns a function that removes the listener.

@@ -1,7 +1,8 @@
-import { createServer } from 'node:net'
+import { connect as connectHttp2 } from 'node:http2'
+import { connect as connectTcp, createServer } from 'node:net'
 import { connect } from 'node:tls'
 import { expect, onTestFinished, test } from 'vitest'
-import { connectOptionsOf, resourcesOf } from './node-internals.ts'
+import { connectOptionsOf, resourcesOf, socketOfSession } from './node-internals.ts'
 import { listenOnLoopback } from '../../../../../../test/support/net/listen.ts'
 
 test("connectOptionsOf and resourcesOf find a socket's TLS options, handle and idle timer in Node's internals", async () => {
@@ -15,4 +16,15 @@ test("connectOptionsOf and resourcesOf find a socket's TLS options, handle and i
   const closable = { close: expect.any(Function) }
   expect(connectOptionsOf(socket).servername).toBe('cluster')
   expect(resourcesOf(socket)).toMatchObject([closable, closable])
+})
+
+test("socketOfSession finds an HTTP/2 session's socket in Node's internals", async () => {
+  const server = createServer((peer) => peer.destroy())
+  const socket = connectTcp({ host: '127.0.0.1', port: await listenOnLoopback(server) })
+  const session = connectHttp2('http://127.0.0.1', { createConnection: () => socket }).on('error', () => {})
+  onTestFinished(() => {
+    session.destroy()
+    server.close()
+  })
+  expect(socketOfSession(session)).toBe(socket)
 })

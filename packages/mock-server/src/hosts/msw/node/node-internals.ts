@@ -1,5 +1,6 @@
 // The only file that reads private members of Node's sockets. node-internals.test.ts fails if a Node release renames or
 // removes one of them.
+import type { Http2Session } from 'node:http2'
 import type { Socket } from 'node:net'
 import type { ConnectionOptions } from 'node:tls'
 
@@ -11,6 +12,11 @@ function symbolProperty(object: object, description: string): unknown {
 /** The options that a TLS socket was connected with. */
 export function connectOptionsOf(socket: Socket): ConnectionOptions {
   return (symbolProperty(socket, 'connect-options') ?? {}) as ConnectionOptions
+}
+
+/** The socket of an HTTP/2 session. `session.socket` is a proxy, whose `destroy()` first sends the queued frames. */
+export function socketOfSession(session: Http2Session): Socket | undefined {
+  return symbolProperty(session, 'socket') as Socket | undefined
 }
 
 /** A socket's native handle and idle timer, if it has them. */

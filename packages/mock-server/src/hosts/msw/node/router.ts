@@ -6,6 +6,7 @@ import { captureEarlierConnections } from './earlier-connections.ts'
 import { runFakedTicks } from './faked-ticks.ts'
 import { acceptForeignSignals } from './foreign-signals.ts'
 import { markFetchConnections } from './globals.ts'
+import { blockHttp2 } from './http2-streams.ts'
 import { HttpClients } from './http-clients.ts'
 import { onRequestFirst } from './interceptors-internals.ts'
 import { isForLocalApplication } from './local-applications.ts'
@@ -21,6 +22,15 @@ export const processRouter: RequestRouter = new RequestRouter((router) => {
   const interceptor = new HttpRequestInterceptor()
   interceptor.apply()
   exemptIntercepted((url) => router.decides(url))
+  const mayMatch = (url: URL): boolean => {
+    try {
+      return router.matches(url)
+    } catch {
+      // A user's `baseUrl` function has thrown, which must not crash a socket's write. Keep the request from the
+      // network. Its route calls that function again, and reports the error.
+      return true
+    }
+  }
   const clients = new HttpClients()
   const disposers = [() => interceptor.dispose()]
   const uninstall = (): void => {
@@ -30,13 +40,15 @@ export const processRouter: RequestRouter = new RequestRouter((router) => {
     disposers.push(
       onRequestFirst(async (event) => {
         // Skip CONNECT, whose target `host:port` is not a URL. MSW reports each request inside the tunnel separately.
-        if (event.request.method === 'CONNECT') return
-        recordConnection(event)
-        await router.dispatch(event)
+        const isTunnel = event.request.method === 'CONNECT'
+        if (!isTunnel) recordConnection(event)
+        currentConnection()?.onRequest(event)
+        if (!isTunnel) await router.dispatch(event)
       }),
     )
     disposers.push(
-      trackSockets(clients),
+      trackSockets(clients, mayMatch),
+      blockHttp2(mayMatch),
       clients.start(),
       markFetchConnections(),
       acceptForeignSignals(),
@@ -51,9 +63,8 @@ export const processRouter: RequestRouter = new RequestRouter((router) => {
   return uninstall
 })
 
-function recordConnection({ request, controller }: HttpRequestEvent): void {
+function recordConnection({ request }: HttpRequestEvent): void {
   const connection = currentConnection()
-  connection?.onRequest(controller)
   if (connection !== undefined) connections.set(request, connection)
   const url = new URL(request.url)
   const address = connection?.address() ?? { host: url.hostname, port: url.port }

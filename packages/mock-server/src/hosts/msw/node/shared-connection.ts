@@ -1,6 +1,6 @@
-import { FetchResponse, type RequestController } from '@mswjs/interceptors'
-import { rawHeaders } from '../raw-headers.ts'
+import type { RequestController } from '@mswjs/interceptors'
 import type { ConnectionEvent } from './interceptors-internals.ts'
+import { asLastResponse } from './last-response.ts'
 
 /**
  * Once a request has passed through, MSW ties its socket to the real server's connection. That server closes an idle
@@ -15,20 +15,7 @@ export function ignoreRealServer(socket: ConnectionEvent['controller'], request:
     socket.uncorkReads()
     return passthrough()
   }
+  // Keep the client from reusing a socket whose real connection may have closed. Sending `Connection: close` to the real
+  // server instead would cost every real request its connection, and MSW would rewrite the request's other headers.
   request.respondWith = (response) => respondWith(asLastResponse(response))
-}
-
-/**
- * Keeps the client from reusing a socket whose real connection may have closed. Sending `Connection: close` to the real
- * server instead would cost every real request its connection, and MSW would rewrite the request's other headers.
- */
-function asLastResponse(response: Response): Response {
-  // Leave a network error and a protocol upgrade as they are.
-  if (response.status < 200) return response
-  // Copy the headers, which can be immutable. Their raw form keeps repeated ones apart, but can be incomplete.
-  const headers = FetchResponse.parseRawHeaders([...rawHeaders(response)])
-  for (const [name, value] of [...response.headers].filter(([each]) => !headers.has(each))) headers.append(name, value)
-  headers.set('connection', 'close')
-  const { body, status, statusText, url } = response
-  return new FetchResponse(body, { status, statusText, url, headers })
 }

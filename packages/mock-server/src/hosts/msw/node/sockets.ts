@@ -1,11 +1,14 @@
-import type { Socket } from 'node:net'
+import { isIPv6, type Socket } from 'node:net'
 import { Duplex } from 'node:stream'
-import { Interceptor, RequestController } from '@mswjs/interceptors'
+import { TLSSocket } from 'node:tls'
+import { Interceptor, RequestController, type HttpRequestEvent } from '@mswjs/interceptors'
 import { SocketInterceptor } from '@mswjs/interceptors/net'
 import type { Connection } from '../connection.ts'
 import type { HttpClients, SocketAddress } from './http-clients.ts'
-import { onConnectionFirst, type ConnectionEvent } from './interceptors-internals.ts'
-import { resourcesOf } from './node-internals.ts'
+import { onConnectionFirst, SOCKET_STATE, type ConnectionEvent } from './interceptors-internals.ts'
+import { isForLocalApplication } from './local-applications.ts'
+import { connectOptionsOf, resourcesOf } from './node-internals.ts'
+import { PassthroughGate } from './passthrough-gate.ts'
 import { ignoreRealServer } from './shared-connection.ts'
 
 interface SocketConnection extends Connection {
@@ -15,12 +18,12 @@ interface SocketConnection extends Connection {
    */
   readonly address: () => SocketAddress
   /** Records a new request, whose controller later shows whether it passed through. */
-  onRequest(request: RequestController): void
+  onRequest(event: HttpRequestEvent): void
 }
 
 const REQUEST_LINE = /^\S+ \S+ HTTP\/1\./
 
-const tracked = new WeakSet<Socket>()
+const tracked = new WeakMap<Socket, SocketConnection>()
 let parsing: SocketConnection | undefined
 
 /**
@@ -36,15 +39,35 @@ export function isTracked(socket: Socket): boolean {
   return tracked.has(socket)
 }
 
-/** Tracks the sockets that MSW intercepts. Returns a function that stops tracking. */
-export function trackSockets(clients: HttpClients): () => void {
+/** Resolves a request target against the address that a client's socket connects to, if that address is known. */
+export function urlOnSocket(socket: Socket, target: string): URL | null {
+  if (!target.startsWith('/')) return URL.parse(target)
+  const address = tracked.get(socket)?.address() ?? untrackedAddressOf(socket)
+  if (address === undefined) return null
+  const { host, port } = address
+  const name = host && isIPv6(host) ? `[${host}]` : host || 'localhost'
+  return URL.parse(`${socket instanceof TLSSocket ? 'https' : 'http'}://${name}:${port ?? ''}${target}`)
+}
+
+/** The address of a socket that was opened before the set-up, or so recently that MSW has not reported it yet. */
+function untrackedAddressOf(socket: Socket): SocketAddress | undefined {
+  const options = connectOptionsOf(socket)
+  if (options.port !== undefined) return options
+  return socket.remotePort === undefined ? undefined : { host: socket.remoteAddress, port: socket.remotePort }
+}
+
+/**
+ * Tracks the sockets that MSW intercepts. Returns a function that stops tracking.
+ *
+ * @param matches whether a request is for a mock server or the guard
+ */
+export function trackSockets(clients: HttpClients, matches: (url: URL) => boolean): () => void {
   return onConnectionFirst((event) => {
     // `event.socket` is MSW's server-side view of the socket. Its chainable methods return the client's socket, so this
     // call to once() also provides that socket.
     const clientSocket = event.socket.once('close', () => release(event.socket))
-    tracked.add(clientSocket)
     clients.onConnection(clientSocket, event.connectionOptions)
-    track(event, () => clients.socketPathOf(clientSocket))
+    tracked.set(clientSocket, track(event, clientSocket, clients, matches))
     void connectUnlessHttp(event, () => clients.mayOwn(clientSocket))
   })
 }
@@ -63,22 +86,34 @@ async function connectUnlessHttp({ socket, controller }: ConnectionEvent, isHttp
   // MSW's HTTP parser is always listening. A second listener means that the test suite mocks TCP connections itself.
   const isMocked = Interceptor.singleton(SocketInterceptor).listenerCount('connection') > 1
   if (hasSentRequest || isMocked || isHttpClient()) return
-  if (controller.readyState === PENDING && !socket.destroyed) controller.passthrough()
+  if (controller.readyState === SOCKET_STATE.pending && !socket.destroyed) controller.passthrough()
 }
 
-/** The value of `SocketController.PENDING`, copied here because @mswjs/interceptors does not export that class. */
-const PENDING = 0
-
-function track({ socket, controller }: ConnectionEvent, socketPath: () => SocketAddress['path']): void {
+function track(
+  { socket, controller }: ConnectionEvent,
+  clientSocket: Socket,
+  clients: HttpClients,
+  matches: (url: URL) => boolean,
+): SocketConnection {
+  const gate = new PassthroughGate({
+    socket,
+    controller,
+    urlOf: (target) => urlOnSocket(clientSocket, target),
+    matches,
+    isForApplication: (url) => isForLocalApplication(url, connection.address()),
+    isParsing: () => parsing === connection,
+  })
   let latest: RequestController | undefined
   let hasPassedThrough = false
   const connection: SocketConnection = {
-    onRequest(request) {
+    onRequest(event) {
+      gate.onRequest(event)
+      if (event.request.method === 'CONNECT') return
       hasPassedThrough ||= latest?.readyState === RequestController.PASSTHROUGH
-      latest = request
-      if (hasPassedThrough) ignoreRealServer(controller, request)
+      latest = event.controller
+      if (hasPassedThrough) ignoreRealServer(controller, latest)
     },
-    address: () => ({ ...controller.connectionOptions, path: socketPath() }),
+    address: () => ({ ...controller.connectionOptions, path: clients.socketPathOf(clientSocket) }),
     unreadBytes: () => socket.readableLength,
     destroy: (error) => void socket.destroy(error),
     async upgrade(headers, session) {
@@ -90,10 +125,21 @@ function track({ socket, controller }: ConnectionEvent, socketPath: () => Socket
       await closed
     },
   }
-  socket.prependListener('data', () => {
+  socket.prependListener('data', (chunk: Buffer) => {
     parsing = connection
-    void Promise.resolve().then(() => (parsing = undefined))
+    gate.onWrite(chunk)
   })
+  // MSW parses a write inside one event of the client's socket, so parsing ends when that event's listeners have run.
+  const emit = clientSocket.emit.bind(clientSocket) as (...args: unknown[]) => boolean
+  clientSocket.emit = (...args: unknown[]) => {
+    const outer = parsing
+    try {
+      return emit(...args)
+    } finally {
+      parsing = outer
+    }
+  }
+  return connection
 }
 
 /**
