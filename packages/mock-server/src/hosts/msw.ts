@@ -39,6 +39,7 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
  * | A `CONNECT` request | To the proxy, which must be reachable. Each HTTP request inside the tunnel is then treated like a direct request to the target |
  * | A request on a keep-alive connection that was opened before the set-up | It is intercepted like any other request |
  * | A Kubernetes request on an HTTP/2 connection that undici or `connect()` opened before the set-up | It fails. Create the client after the set-up |
+ * | A request for a Kubernetes resource over `node:http2` | It fails, from Node 22.17 and 24.1. Earlier versions send it to the network |
  * | Other protocols, such as gRPC and database drivers | To the network, with real connections and real errors |
  *
  * Both `ws` and the global `WebSocket` are intercepted. If your own `setupServer()` starts listening later, the global
@@ -83,6 +84,9 @@ export async function setupKubeServer(options: SetupOptions = {}): Promise<Inter
  * While no mock server is running, every request for a Kubernetes resource or for discovery is blocked. While one is
  * running, only requests for Kubernetes resources at other addresses are blocked. Paths that could also belong to an
  * application, such as `/version` and `/api/v1/events`, are then allowed.
+ *
+ * With `kubeHandlers()`, await this before `listen()`. From Node 22.17 and 24.1, it also blocks requests for Kubernetes
+ * resources over `node:http2`.
  *
  * These rules apply whatever `onUnhandledRequest` is set to, with one exception. If that option is a function and returns
  * `'bypass'` for a request, the request is allowed.

@@ -54,9 +54,12 @@ export interface KubeHandler extends RequestHandler {}
  * End a watch by aborting its request. If MSW logs requests, it keeps a clone of each response, so cancelling the body's
  * reader never reaches the server.
  *
+ * In Node 22.12 or later, await `blockRealClusters()` before `listen()`. Otherwise msw 3 sends a malformed request, such
+ * as a DELETE whose body has no `Content-Length`, to the real address, even if these handlers respond to it.
+ *
  * MSW decides what is intercepted, and it has these limits:
  *
- * - It misses the `undici` package from npm, which `@kubernetes/client-node` uses.
+ * - It misses `node:http2`, and the `undici` package from npm, which `@kubernetes/client-node` uses.
  * - It misses `fetch` connections that were opened before `listen()`.
  * - Only one `setupServer()` can listen at a time. A second one receives no requests.
  * - It intercepts the global `WebSocket` from msw 2.6 on, but the `ws` package gets 501.
@@ -65,6 +68,7 @@ export interface KubeHandler extends RequestHandler {}
  *
  * @example
  * ```ts
+ * await blockRealClusters()
  * const orders = http.get('/api/v1/orders', () => HttpResponse.json([]))
  * setupServer(orders, ...kubeHandlers(createKubeServer())).listen()
  * ```
