@@ -24,7 +24,7 @@ export function blockHttp2(matches: (url: URL) => boolean): () => void {
     const socket = socketOfSession(session)
     // The authority can be another name for the address, such as the TLS server name, so check both.
     const named = URL.parse(`${headers.get(':scheme')}://${headers.get(':authority') ?? headers.get('host')}${path}`)
-    const urls = [socket && urlOnSocket(socket, path), named].filter((url) => url instanceof URL)
+    const urls = [socket ? urlOnSocket(socket, path) : null, named].filter((url) => url !== null)
     const url = urls.find((one) => isClusterOnlyPath(one.pathname) && matches(one))
     if (url === undefined || urls.some(isAllowedCluster) || isBypass(headers.get('accept'))) return
     // A connected session has already queued the request, and would send it before the stream's reset.

@@ -75,6 +75,8 @@ export class PassthroughGate {
     controller.passthrough = (flush) => (this.#mayPass(flush !== undefined) ? passthrough(flush) : new Socket())
     // MSW calls this at the end of each request.
     controller.scheduleReset = () => {
+      // If another copy of this package listens first, MSW parses requests without reporting them to this gate.
+      if (this.#position === 'between requests') this.#unreported = []
       this.#position = 'between requests'
       this.#heads.onRequestEnd()
       scheduleReset()
@@ -158,7 +160,9 @@ export class PassthroughGate {
     let passthrough = controller.passthrough.bind(controller)
     // Routes wrap this method later, and a parse error must not run their wrappers. An accessor stays outermost.
     Object.defineProperty(controller, 'passthrough', {
-      set: (wrapper: typeof passthrough) => (passthrough = wrapper),
+      set: (wrapper: typeof passthrough) => {
+        passthrough = wrapper
+      },
       get: () => {
         const inner = passthrough
         return async () => (this.#connection.isParsing() ? this.#spoil() : inner())
