@@ -4,7 +4,7 @@ import { FetchResponse } from '@mswjs/interceptors'
 import { rawHeaders } from '../raw-headers.ts'
 
 /** Adds `Connection: close`, so that the client does not reuse its socket. */
-export function asLastResponse(response: Response, body = response.body): Response {
+export function asLastResponse(response: Response, body: Response['body'] = response.body): Response {
   // Leave a network error and a protocol upgrade as they are.
   if (response.status < 200) return response
   // Copy the headers, which can be immutable. Their raw form keeps repeated ones apart, but can be incomplete.
