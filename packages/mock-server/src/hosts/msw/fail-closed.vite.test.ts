@@ -1,11 +1,11 @@
-import { expect, onTestFinished, vi } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { describeFailClosed, MAP, oneConnection, send } from '../../../test/fail-closed.ts'
 import { startListener } from '../../../test/recording-listener.ts'
 import { test } from '../vitest.ts'
 
 describeFailClosed('the fixture', { start: () => undefined, decides: 'mock server', test })
 
-test('a real request can follow a mocked one while a second copy of the package intercepts', async () => {
+it('a real request can follow a mocked one while a second copy of the package intercepts', async () => {
   const real = await startListener('http')
   vi.resetModules()
   const server = await (await import('../msw.ts')).setupKubeServer()
