@@ -1,7 +1,14 @@
 // The programs that replicas.ts runs. Each starts on the replica whose cache is then frozen.
 import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { Controller, FreshReadSession, KubeCache } from '@freshread/client'
+import {
+  type CacheView,
+  Controller,
+  FreshReadSession,
+  KubeCache,
+  type KubeObject,
+  type ResourceClient,
+} from '@freshread/client'
 import type { V1ConfigMapList } from '@kubernetes/client-node'
 import { axiosSender, kubeClientSender } from '../../../packages/client/test/support/http-clients.ts'
 import { axiosFor, connectTo } from '../../../test/consistency/restarts/clients.ts'
@@ -18,7 +25,7 @@ const USERS = 60
 const USER_INTERVAL_MS = 250
 const LONE_LISTS = 5
 const WRITE_INTERVAL_MS = 1000
-const MAX_WATCH_SECONDS = 60
+const MAX_WATCH_MS = 60_000
 const TARGET = { url: GATEWAY_URL, token: adminToken }
 const CACHED = '?resourceVersion=0'
 
@@ -41,7 +48,8 @@ export const SCENES: readonly Scene[] = [
   { title: 'lone user, connect(), cached lists', measure: loneUser('connect()', CACHED) },
   { title: 'lone user, connect(), plain lists', measure: loneUser('connect()', '') },
   { title: 'lone user, connect(), plain lists, 429 gate', hasGate: true, measure: loneUser('connect()', '') },
-  { title: 'lone controller, connect()', measure: controllerThatWrites },
+  { title: 'lone view, connect()', measure: watcher(readOwnWrites) },
+  { title: 'lone controller, connect()', measure: watcher(reconcileWithWrites) },
   ...(['axios', 'connect()'] as const).flatMap((library): Scene[] => [
     { title: `crowd, ${library}, TCP`, measure: crowd(library, 0) },
     { title: `crowd, ${library}, TCP, after the first 504`, measure: crowd(library, 3000) },
@@ -97,30 +105,52 @@ function crowd(library: Library, lateMs: number): Scene['measure'] {
   }
 }
 
-/** Measures when a controller that keeps patching one object first reconciles an object of another client. */
-async function controllerThatWrites(freeze: Freeze): Promise<object> {
-  const kube = connectTo(TARGET, new FreshReadSession(RECOMMENDED))
-  const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
-  const cache = new KubeCache()
-  const view = cache.of(maps)
-  const stop = new AbortController()
+/** Keeps patching the object `own`, until its view shows the object `other` or `signal` aborts. */
+type Program = (maps: ResourceClient<KubeObject>, view: CacheView<KubeObject>, signal: AbortSignal) => Promise<void>
+
+/** Measures when a program that reads from a view first sees the object of another client. */
+function watcher(program: Program): Scene['measure'] {
+  return async (freeze) => {
+    const kube = connectTo(TARGET, new FreshReadSession(RECOMMENDED))
+    const maps = kube.resource<KubeObject>('v1', 'configmaps', { namespace: 'default' })
+    const cache = new KubeCache()
+    const view = cache.of(maps)
+    await view.list()
+    const stalled = await freeze(() => maps.create({ metadata: { name: 'own' } }))
+    const startedAt = performance.now()
+    await httpOf(stalled.base).post(COLLECTION, { metadata: { name: 'other' } })
+    const limit = AbortSignal.timeout(MAX_WATCH_MS)
+    await program(maps, view, limit)
+    const seconds = limit.aborted ? 'never' : ((performance.now() - startedAt) / 1000).toFixed(1)
+    await cache.close()
+    await kube.close()
+    return { "another client's object seen after, s": seconds }
+  }
+}
+
+async function readOwnWrites(...[maps, view, signal]: Parameters<Program>): Promise<void> {
+  while (!signal.aborted && !(await view.get('other'))) {
+    await patchOwn(maps)
+    await view.get('own')
+    await sleep(WRITE_INTERVAL_MS)
+  }
+}
+
+async function reconcileWithWrites(...[maps, view, signal]: Parameters<Program>): Promise<void> {
+  const seen = new AbortController()
   const controller = new Controller({
     for: view,
     async reconcile({ metadata }) {
-      if (metadata?.name === 'other') return stop.abort()
+      if (metadata?.name === 'other') return seen.abort()
       await sleep(WRITE_INTERVAL_MS)
-      await maps.patch('own', { data: { beat: randomUUID() } })
+      await patchOwn(maps)
       controller.enqueue('default/own')
     },
   })
-  await view.list()
-  const stalled = await freeze(() => maps.create({ metadata: { name: 'own' } }))
-  const startedAt = performance.now()
-  await httpOf(stalled.base).post(COLLECTION, { metadata: { name: 'other' } })
   controller.enqueue('default/own')
-  await controller.run({ signal: AbortSignal.any([stop.signal, AbortSignal.timeout(MAX_WATCH_SECONDS * 1000)]) })
-  const seconds = stop.signal.aborted ? ((performance.now() - startedAt) / 1000).toFixed(1) : 'never'
-  await cache.close()
-  await kube.close()
-  return { "another client's object reconciled after, s": seconds }
+  await controller.run({ signal: AbortSignal.any([seen.signal, signal]) })
+}
+
+function patchOwn(maps: ResourceClient<KubeObject>): Promise<unknown> {
+  return maps.patch('own', { metadata: { labels: { beat: randomUUID() } } })
 }
