@@ -303,6 +303,8 @@ function withFewItems(fact: Fact): Fact {
 function recordObject({ resource, target }: ScopePath, version: string, uid: unknown, baseline?: Baseline): void {
   if (baseline?.isConsistent) target.currentAt = laterOf(target.currentAt, baseline.sentAt)
   resource.newestObjectVersion = newerOf(resource.newestObjectVersion, version)
+  // A watch event of a custom resource supplies no uid, because it is parsed only up to its version.
+  if (version === target.version) target.uid ??= uid
   // If the version is not newer, leave any pending change unconfirmed. A write that timed out may still be applied.
   if (!isNewer(version, target.version)) return
   target.version = version

@@ -59,6 +59,11 @@ it.each<[string, RequestInit]>([
     'a JSON patch that replaces the outdated version',
     jsonPatch({ op: 'add', path: VERSION_PATH, value: '9' }, { op: 'replace', path: '/metadata', value: {} }),
   ],
+  ['a JSON patch that removes the version', jsonPatch({ op: 'remove', path: VERSION_PATH, value: '9' })],
+  [
+    'a JSON patch that moves the outdated version away',
+    jsonPatch({ op: 'add', path: VERSION_PATH, value: '9' }, { op: 'move', from: VERSION_PATH, path: '/data/a' }),
+  ],
   ['a body that is not JSON', { method: 'PUT', body: '"resourceVersion":"9"' }],
 ])('%s keeps its place', async (_, init) => {
   expect(await sentAfterFirst(init)).toEqual([init.method])
@@ -73,6 +78,19 @@ it("an update keeps its place if only a bookmark of the object's watch is newer"
   void fetch(OBJECT, { method: 'DELETE' })
   await clock.step(50)
   expect(server.writes).toEqual(['PUT'])
+})
+
+it("an update gives up its place if a custom resource's watch has reported the newer version first", async () => {
+  const { clock, server, fetch } = startSwitchable({ orderWrites: true })
+  // A custom resource has sorted keys, and the session parses an event only up to its version.
+  const object = { metadata: { name: 'a', namespace: 'default', resourceVersion: '10', uid: 'uid-a' } }
+  server.next.push({ body: `${JSON.stringify({ type: 'MODIFIED', object })}\n` }, { body: object }, CONFLICT)
+  await (await fetch(`${LIST}?watch=true`)).text()
+  await fetch(OBJECT, { method: 'PUT' })
+  void fetch(OBJECT, put(OUTDATED))
+  void fetch(OBJECT, { method: 'DELETE' })
+  await clock.step(50)
+  expect(server.writes).toEqual(['PUT', 'PUT', 'DELETE'])
 })
 
 it("removes an object's queue when its last write has ended", async () => {

@@ -1,5 +1,6 @@
 // Recognizes a write that can only fail, because it requires a version that its object no longer has.
 import { jsonOf } from '../../../lib/platform.ts'
+import { fieldsOf } from '../../../lib/thrown.ts'
 import { isOlder } from '../../../protocol/resource-version.ts'
 import type { Answered } from '../../exchange.ts'
 import { metadataOf, preconditionOf } from '../../observe-stream.ts'
@@ -37,8 +38,9 @@ function isOutdatedPatch(body: unknown, seen: string | undefined): boolean {
   const patch = jsonOf(body)
   if (!Array.isArray(patch)) return isOlder(metadataOf(patch)?.resourceVersion, seen)
   // A JSON patch tests or sets the version. Any other operation on it, or on all of `metadata`, could undo that.
-  const operations = (patch as ({ path?: unknown; value?: unknown } | null)[]).filter((operation) =>
-    VERSION_PATH.startsWith(String(operation?.path)),
-  )
-  return operations.length > 0 && operations.every((operation) => isOlder(operation!.value, seen))
+  const operations = patch
+    .map(fieldsOf)
+    .filter(({ path, from }) => [path, from].some((each) => VERSION_PATH.startsWith(String(each))))
+  const requiresOlder = operations.every(({ op, value }) => /test|add|replace/.test(String(op)) && isOlder(value, seen))
+  return operations.length > 0 && requiresOlder
 }
