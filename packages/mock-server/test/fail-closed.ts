@@ -180,6 +180,12 @@ const ROWS: readonly Row[] = [
       return (await fetch(url + MAP, { method: 'patch', headers, body: '{}' })).status
     },
   },
+  {
+    name: 'a method with punctuation',
+    client: 'node:http',
+    hangsInMsw2: true,
+    send: ({ url }) => send(url + MAP, { method: 'DELETE.' }),
+  },
   { name: 'a request pipelined before a real one', client: 'undici', send: (real) => pipeline(real, [MAP, '/orders']) },
   { name: 'a request pipelined after a real one', client: 'undici', send: (real) => pipeline(real, ['/orders', MAP]) },
   { name: 'a space in the URL', client: 'socket', send: (real) => write(real.connect(), head('GET', `${MAP} b`)) },
@@ -281,7 +287,7 @@ export function describeFailClosed(title: string, { start, decides, clients, tes
           expect(await real.received()).not.toMatch(new RegExp(`${TOKEN}|configmaps`))
           const isServed = decides === 'mock server' || (decides === 'msw 2' && row.client === 'node:http')
           if (isServed && row.status !== undefined) expect(outcome).toBe(row.status)
-          else if (decides !== 'msw 2') expect(String(outcome)).toMatch(/^TypeError: Blocked \w+ https?:.*configmaps/)
+          else if (decides !== 'msw 2') expect(String(outcome)).toMatch(/^TypeError: Blocked \S+ https?:.*configmaps/)
         })
       }
     }

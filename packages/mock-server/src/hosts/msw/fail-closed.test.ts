@@ -164,6 +164,29 @@ it('a malformed request is blocked on a connection that fetch opened before the 
   expect(await real.received()).not.toContain(MAP)
 })
 
+describe('a malformed request fails with Blocked after a mocked response on its connection', () => {
+  it('with fetch', async () => {
+    allowWarning('Using `patch` is highly likely')
+    const real = await startListener('http')
+    await startMock()
+    await (await fetch(real.url + MAP)).text()
+    await setImmediate()
+    await expect(fetch(real.url + MAP, { method: 'patch' })).rejects.toMatchObject({
+      cause: { message: expect.stringMatching(/^Blocked patch/) },
+    })
+    expect(await real.received()).toBe('')
+  })
+
+  it.each(['http', 'https'] as const)('with node:%s', async (protocol) => {
+    const real = await startListener(protocol)
+    await startMock()
+    const agent = oneConnection(real.url)
+    expect(await send(real.url + MAP, { agent })).toBe(404)
+    await expect(send(real.url + MAP, { method: 'REMOVE', agent })).rejects.toThrow('Blocked REMOVE')
+    expect(await real.received()).toBe('')
+  })
+})
+
 describe('a malformed request still reaches the network', () => {
   async function patch(input: string | Request): Promise<string> {
     allowWarning('Using `patch` is highly likely')
@@ -229,6 +252,15 @@ describe('the text of a Kubernetes request reaches the network', () => {
     expect(await send(`${real.url}/orders`, { agent })).toBe(200)
     expect(await send(`${real.url}/orders`, { method: 'REMOVE', agent })).toBe(200)
     expect(await real.received()).toContain(body + body)
+  })
+
+  it('in a large log that is the body of another request [slow]', async () => {
+    const real = await startListener('http')
+    await startMock()
+    const body = 'GET /api/v1/pods HTTP/1.0\n'.repeat(150_000)
+    const options = { method: 'POST', agent: oneConnection(real.url), headers: { 'content-length': body.length } }
+    expect(await send(`${real.url}/logs`, options, body)).toBe(200)
+    await expect.poll(async () => (await real.received()).length).toBeGreaterThan(body.length)
   })
 
   it('in a message of another protocol', async () => {

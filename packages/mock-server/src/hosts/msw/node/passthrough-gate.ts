@@ -104,7 +104,8 @@ export class PassthroughGate {
       const url = this.#clusterUrlOf(head)
       return url === undefined ? [] : { method: head.method, url, isCertain: head === next, write }
     })
-    this.#unreported.push(...found)
+    // A body can hold more request lines than push() accepts arguments.
+    for (const one of found) this.#unreported.push(one)
     const { controller } = this.#connection
     if (found.length === 0 || isInBody || controller.readyState !== SOCKET_STATE.passthrough) return
     // MSW would forward this write at once. Make it buffer the write. If its parser is still listening, it then reports
@@ -212,6 +213,9 @@ export class PassthroughGate {
   }
 
   #block({ method, url }: { readonly method: string; readonly url: URL | string }, reason: string): void {
-    this.#connection.socket.destroy(new TypeError(`Blocked ${method} ${String(url)}: ${reason}`))
+    const error = new TypeError(`Blocked ${method} ${String(url)}: ${reason}`)
+    // After a mocked response, MSW emits `error` in a microtask and `close` in the next tick. Outside a microtask,
+    // `close` would come first, so the client would report a closed socket, and the error would be uncaught.
+    void Promise.resolve().then(() => this.#connection.socket.destroy(error))
   }
 }

@@ -9,7 +9,7 @@ export interface RequestHead {
 }
 
 const LINE_END = / HTTP\/\d(?:\.\d)? *\r?\n/gi
-const METHOD_AND_TARGET = /(?<![\w-])([\w-]+) +((?:\/|https?:).*)/i
+const METHOD_AND_TARGET = /(?<![\w!#$%&'*+.^`|~-])([\w!#$%&'*+.^`|~-]+) +((?:\/|https?:).*)/i
 const MAX_HEAD_LENGTH = 16_384
 
 /** Finds request lines in the writes of one connection. Unlike a parser, it accepts the lines that are malformed. */
@@ -37,11 +37,13 @@ export function headerOf({ headers }: RequestHead, name: 'accept' | 'host'): str
 
 function headsIn(text: string): RequestHead[] {
   const start = text.search(/\S/)
-  return [...text.matchAll(LINE_END)].flatMap(({ index: end }) => {
+  return [...text.matchAll(LINE_END)].flatMap(({ index: end }, position, all) => {
     const lineStart = text.lastIndexOf('\n', end) + 1
     const line = METHOD_AND_TARGET.exec(text.slice(lineStart, end))
     if (line === null) return []
-    const [headers = ''] = text.slice(end, end + MAX_HEAD_LENGTH).split(/\n\r?\n/, 1)
+    // Stop at the next request line, so that a body with many such lines is scanned only once.
+    const limit = Math.min(end + MAX_HEAD_LENGTH, all[position + 1]?.index ?? Infinity)
+    const [headers = ''] = text.slice(end, limit).split(/\n\r?\n/, 1)
     return { method: line[1]!, target: line[2]!, headers, startsWrite: lineStart + line.index === start }
   })
 }
