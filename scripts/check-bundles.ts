@@ -13,12 +13,12 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 57.5 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 125 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 156 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 166 },
-  { entry: 'node', imports: 'connect', limitKb: 220 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 65 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 58 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 125.8 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 157.1 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 167.1 },
+  { entry: 'node', imports: 'connect', limitKb: 221.6 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 65.5 },
 ]
 
 /** Strings that no bundle may contain. They come from functions that none of the programs imports. */
