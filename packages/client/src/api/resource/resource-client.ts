@@ -431,8 +431,8 @@ export class ResourceClient<T extends KubeObject = KubeObject, Input extends Kub
     mutate: (object: T) => Writable<T, Input> | void | Promise<Writable<T, Input> | void>,
     options: CallOptions & {
       /**
-       * The maximum number of attempts. Raise it if other processes often write the same object. The retries of this
-       * process take turns, as {@link retryOnConflict} describes.
+       * The maximum number of attempts. Raise it if other processes or new calls keep writing the same object. The
+       * retries of this process take turns, as {@link retryOnConflict} describes.
        *
        * @default 5
        */

@@ -10,7 +10,7 @@ import { Backoff, type Environment } from '../../retry/backoff.ts'
 
 /** Options of {@link retryOnConflict}. */
 export interface RetryOnConflictOptions {
-  /** The maximum number of attempts. Raise it if other processes often write the same object. Default 5. */
+  /** The maximum number of attempts. Raise it if other processes or new calls keep writing the same object. Default 5. */
   readonly tries?: number
   /** Ends the wait between two attempts. Pass it to your requests too. */
   readonly signal?: AbortSignal

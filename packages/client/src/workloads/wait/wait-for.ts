@@ -184,7 +184,8 @@ export async function waitForDeletion(
   options: CallLimits & {
     /**
      * The result of `delete(name)`, which identifies the object to wait for. A result without a uid is ignored, such as
-     * the `undefined` of a caught 404.
+     * the `undefined` of a caught 404. A result for another name throws. A result for another kind with the same name is
+     * not detected, and ends the wait at once.
      */
     readonly deleted?: KubeObject | Status | void | null | undefined
     /** The object to wait for. Default: the one in `deleted`, or else the one that exists when the wait starts. */

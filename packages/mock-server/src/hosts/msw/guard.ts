@@ -5,7 +5,8 @@ import { beforePassthrough, bypassedRequests, type RequestRouter, type Route } f
 const NO_SERVER =
   'no mock server is running at this address, so it could reach a real cluster. ' +
   'Make and await the request inside a test, or call setupKubeServer() first. ' +
-  'With kubeHandlers(), check that MSW has started with them, and that their baseUrl covers this URL.'
+  'With kubeHandlers(), check that MSW has started with them, and that their baseUrl covers this URL. ' +
+  'Those handlers cannot serve the undici package, which @kubernetes/client-node uses.'
 const OTHER_ADDRESS =
   'the mock server does not serve this address, so it could reach a real cluster. ' +
   "Set baseUrl to the cluster's URL, including any path prefix."
