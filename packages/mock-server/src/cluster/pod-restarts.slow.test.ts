@@ -130,6 +130,18 @@ describe('a pod that is loaded again without a status', () => {
     expect((await load(podWith({ restartPolicy }))).status.phase).toBe(expected)
   })
 
+  it.each([
+    ['Failed', 1],
+    ['Succeeded', 0],
+  ])('runs a new image after it has %s', async (phase, exitCode) => {
+    const runs: string[] = []
+    const { load } = await setUp({ images: { old: () => exitCode, fixed: () => void runs.push('fixed') } })
+    const withImage = (image: string) => podWith({ restartPolicy: 'Never', containers: [container('one', { image })] })
+    expect((await load(withImage('old'))).status.phase).toBe(phase)
+    expect((await load(withImage('fixed'))).status.phase).toBe('Succeeded')
+    expect(runs).toEqual(['fixed'])
+  })
+
   it('stays Failed after its deadline', async () => {
     const { load, step } = await setUp()
     await load(podWith({ activeDeadlineSeconds: 1 }))

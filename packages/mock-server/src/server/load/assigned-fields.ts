@@ -4,7 +4,7 @@ import { tokenVolumeName } from '../../apiserver/admission/plugins/service-accou
 import { NOT_READY } from '../../apiserver/admission/plugins/taint-nodes-by-condition.ts'
 import { labelsOf } from '../../apiserver/metadata/labels.ts'
 import { specOf, statusOf } from '../../apiserver/registry/common.ts'
-import { assign, listAt, stringAt } from '../../apiserver/resources/fields.ts'
+import { assign, listAt, stringAt, type Fields } from '../../apiserver/resources/fields.ts'
 
 /**
  * Gives `object` the values that the cluster assigned to `current`. A manifest omits them, so it could otherwise never
@@ -14,7 +14,7 @@ import { assign, listAt, stringAt } from '../../apiserver/resources/fields.ts'
  */
 export function keepAssignedFields(object: KubeObject, current: KubeObject, manifest: KubeObject): void {
   if (object.kind === 'Node') keepNodeFields(object, current, manifest)
-  if (object.kind !== 'Pod' || hasForcedPhase(current)) return
+  if (object.kind !== 'Pod' || hasForcedPhase(current) || hasUnusedImage(object, current)) return
   if (!specOf(manifest)['nodeName']) keepBinding(object, current)
   if (tokenVolumeName(manifest) === undefined) keepTokenVolume(object, current)
 }
@@ -29,6 +29,20 @@ function hasForcedPhase(pod: KubeObject): boolean {
   if (!nodeName) return phase !== 'Pending'
   if (phase === 'Succeeded') return restartPolicy === 'Always'
   return phase === 'Failed' && restartPolicy !== 'Never' && reason !== 'DeadlineExceeded'
+}
+
+/** Whether a finished pod gets a new image. An update would be valid, but would never run that image. */
+function hasUnusedImage(pod: KubeObject, current: KubeObject): boolean {
+  const { phase } = statusOf(current)
+  const imagesOf = (one: KubeObject): string =>
+    containersOf(one)
+      .map(({ image }) => image)
+      .join(' ')
+  return (phase === 'Succeeded' || phase === 'Failed') && imagesOf(pod) !== imagesOf(current)
+}
+
+function containersOf(pod: KubeObject): Fields[] {
+  return [...listAt(specOf(pod), 'initContainers'), ...listAt(specOf(pod), 'containers')]
 }
 
 function keepNodeFields(node: KubeObject, current: KubeObject, manifest: KubeObject): void {
@@ -51,10 +65,8 @@ function keepBinding(pod: KubeObject, current: KubeObject): void {
 function keepTokenVolume(pod: KubeObject, current: KubeObject): void {
   const [generated, kept] = [tokenVolumeName(pod), tokenVolumeName(current)]
   if (generated === undefined || kept === undefined) return
-  const spec = specOf(pod)
-  const containers = [...listAt(spec, 'initContainers'), ...listAt(spec, 'containers')]
-  const mounts = containers.flatMap((container) => listAt(container, 'volumeMounts'))
-  for (const entry of [...listAt(spec, 'volumes'), ...mounts]) {
+  const mounts = containersOf(pod).flatMap((container) => listAt(container, 'volumeMounts'))
+  for (const entry of [...listAt(specOf(pod), 'volumes'), ...mounts]) {
     if (stringAt(entry, 'name') === generated) entry['name'] = kept
   }
 }
