@@ -1,7 +1,7 @@
 import { FakeClock } from '@freshread/core/testing'
 import fc from 'fast-check'
-import { expect, it, vi } from 'vitest'
-import { type Clock, delay } from '../../lib/clock.ts'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { type Clock, delay, systemClock } from '../../lib/clock.ts'
 import { KubeError } from '../kube-error.ts'
 import { turnQueues } from './conflict-turns.ts'
 import { retryOnConflict } from './retry-on-conflict.ts'
@@ -77,6 +77,21 @@ it('waits only a second for a turn whose fake timers have been dropped', async (
   const later = retrying(clock, async () => {})
   await timers.step(5000)
   expect(waitsOf([later])).toEqual([1000])
+})
+
+it('does not wait for the retries of an earlier test with other fake timers', async () => {
+  onTestFinished(() => void vi.useRealTimers())
+  vi.useFakeTimers({ now: 0 })
+  retrying(systemClock, hang)
+  const retry = vi.fn(hang)
+  retrying(systemClock, retry)
+  await vi.advanceTimersByTimeAsync(100)
+  vi.useRealTimers()
+  vi.useFakeTimers({ now: 0 })
+  const later = retrying(systemClock, async () => {})
+  await vi.advanceTimersByTimeAsync(5000)
+  expect(waitsOf([later])).toEqual([0])
+  expect(retry).not.toHaveBeenCalled()
 })
 
 it('stops waiting for turns 30 seconds after the start of the call', async () => {

@@ -2,15 +2,15 @@
 //
 // A turn is not a lock, because the resourceVersion already protects the data. A turn can therefore end before its
 // attempt, and a retry that has waited for too long runs without one.
-import { type Clock, startTimer, startWatchdog } from '../../lib/clock.ts'
+import { type Clock, startTimer, startWatchdog, systemClock } from '../../lib/clock.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { Fifo } from '../../lib/fifo.ts'
 
 /** An attempt holds up the next one for at most this long, because it may hang, or even wait for that next one. */
 const MAX_TURN_MS = 1000
 
-/** The retries that are running or waiting, by clock and object. An empty queue is removed. */
-export const turnQueues: WeakMap<Clock, Map<string, Fifo<Turn>>> = /* @__PURE__ */ new WeakMap()
+/** The retries that are running or waiting, by source of timers and by object. An empty queue is removed. */
+export const turnQueues: WeakMap<object, Map<string, Fifo<Turn>>> = /* @__PURE__ */ new WeakMap()
 
 /** One retry's place in its object's queue. The caller must call {@link end}. */
 export class Turn {
@@ -23,10 +23,12 @@ export class Turn {
   constructor(clock: Clock, object: string) {
     this.#clock = clock
     this.#object = object
-    this.#queues = turnQueues.get(clock) ?? new Map<string, Fifo<Turn>>()
+    // New fake timers get new queues, so that a test inherits no retries. `explore()` relies on this for each run.
+    const timers = clock === systemClock ? setTimeout : clock
+    this.#queues = turnQueues.get(timers) ?? new Map<string, Fifo<Turn>>()
     const queue = this.#queues.get(object) ?? new Fifo()
     queue.add(this)
-    turnQueues.set(clock, this.#queues.set(object, queue))
+    turnQueues.set(timers, this.#queues.set(object, queue))
     if (queue.first === this) this.#begin()
   }
 

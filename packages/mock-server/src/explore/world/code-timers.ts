@@ -25,11 +25,15 @@ export class CodeTimers {
   readonly #clock: Clock
   /** The clock's original functions. */
   readonly #original: Pick<Clock, 'setTimeout' | 'setInterval' | 'clearTimeout' | 'clearInterval'>
+  /** The fake that the clock has installed globally. It calls `clock.setTimeout`. */
+  readonly #globalSetTimeout = globalThis.setTimeout
   readonly #timers = new Map<TimerId, Timer>()
   #createdCount = 0
   /** Timers that are due, but are held back to simulate a busy event loop. */
   #late: Timer[] = []
   #wasOvertaken = false
+  /** A cancelled run can still call `clear()` after the real timers have been restored. */
+  #hasEnded = false
 
   /** Wraps the timer functions of `clock`. Every timer set from now on is attributed to the code under test. */
   constructor(clock: Clock) {
@@ -107,10 +111,13 @@ export class CodeTimers {
     for (const id of this.#timers.keys()) this.#original.clearTimeout(id)
     this.#timers.clear()
     this.#late = []
+    // The client keeps the turns of `retryOnConflict` by this function. With a new one, the dropped calls hold no turns.
+    if (!this.#hasEnded) globalThis.setTimeout = new Proxy(this.#globalSetTimeout, {})
   }
 
   /** Cancels all tracked timers, and restores the clock's original functions. */
   end(): void {
+    this.#hasEnded = true
     this.clear()
     Object.assign(this.#clock, this.#original)
   }
