@@ -8,4 +8,13 @@ interface ExpectedDifference {
   readonly after: string
 }
 
-export const expectedDifferences: readonly ExpectedDifference[] = []
+const XHR_HEADER = 'Other requests: XHR also sends no-store, because Firefox ignores no-cache alone after Back'
+
+export const expectedDifferences: readonly ExpectedDifference[] = [
+  {
+    file: 'packages/client/src/adapters/axios/http-cache.test.ts',
+    reason: XHR_HEADER,
+    before: "'no-cache'",
+    after: "'no-cache, no-store'",
+  },
+]
