@@ -40,7 +40,7 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
  * | A request on a keep-alive connection that was opened before the set-up | It is intercepted like any other request |
  * | A Kubernetes request on an HTTP/2 connection that undici or `connect()` opened before the set-up | It fails. Create the client after the set-up |
  * | A request for a Kubernetes resource over `node:http2` | It fails, from Node 22.17 and 24.1. Earlier versions send it to the network |
- * | Other protocols, such as gRPC and database drivers | To the network, with real connections and real errors |
+ * | Other protocols, such as gRPC and database drivers | To the network, with real connections and real errors. A write that starts with an HTTP request line for a Kubernetes resource fails its connection, because it could be in a SOCKS tunnel |
  *
  * Both `ws` and the global `WebSocket` are intercepted. If your own `setupServer()` starts listening later, the global
  * `WebSocket` opens a real connection before it is intercepted, so the address must be reachable.
