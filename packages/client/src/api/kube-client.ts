@@ -30,8 +30,10 @@ import { MAX_BODY_SIZE } from '../protocol/body.ts'
 import type { ByteStream } from '../protocol/json-lines.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseWithKnownServers } from '../protocol/request-path.ts'
+import { DATE_RULE, checkSessionDate } from '../session/dated-defaults.ts'
 import { knownServersOf } from '../session/known-servers.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
+import type { SessionOptions } from '../session/options.ts'
 import { asSeveralWrites } from '../session/write-outcome.ts'
 import { type ApplyOptions, applyManifests } from './apply/apply-manifests.ts'
 import { sessionOptions } from './transport/call-options.ts'
@@ -62,6 +64,17 @@ import { explaining } from './explain/remedy.ts'
 export interface KubeClientOptions {
   /** The API server's URL, including any path prefix. Required unless the `axios` instance has a `baseURL`. */
   readonly baseURL?: string
+  /**
+   * Selects the defaults that FreshRead recommended at that date. **Pass `'2027-01'` in every new program.** Calls then
+   * outlast a restart of the server, reads and views wait for a lagging cache, and a retry cannot undo a newer write.
+   *
+   * It configures the session that the client creates, which is `kube.session`. If you pass your own `session`, give it
+   * the date. The new session of `with()` inherits the options that the date stands for, and the original session's own
+   * `waitForServerMs`, unless it sets them.
+   *
+   * @see `docs/client/session-options.md`
+   */
+  readonly defaults?: SessionOptions['defaults']
   /** The session that tracks resource versions and retries requests. Default: a new session. */
   readonly session?: FreshReadSession
   /** The default namespace of `kind()`, `apply()` and the pod functions. */
@@ -185,6 +198,7 @@ export interface KubeClientOptions {
 
 export const CLIENT_RULES: Rules<KubeClientOptions> = {
   baseURL: ofType('string'),
+  defaults: DATE_RULE,
   session: { expected: 'a FreshReadSession', test: (value) => value instanceof FreshReadSession },
   namespace: ofType('string'),
   headers: {
@@ -231,8 +245,12 @@ export function checkNotKubeConfig(owner: string, options: unknown): void {
 }
 
 /** Creates the session for a client without the option `session`. */
-export function defaultSession(options: Pick<KubeClientOptions, 'resilient'> | undefined): FreshReadSession {
-  return new FreshReadSession(options?.resilient === true ? { resilient: true } : undefined)
+export function defaultSession(
+  options: Pick<KubeClientOptions, 'defaults' | 'resilient'> | undefined,
+): FreshReadSession {
+  const { defaults, resilient } = options ?? {}
+  if (defaults) return new FreshReadSession({ defaults, ...(resilient === false && { resilient }) })
+  return new FreshReadSession(resilient === true ? { resilient } : undefined)
 }
 
 function createTransport(options: InternalOptions): Transport {
@@ -241,6 +259,7 @@ function createTransport(options: InternalOptions): Transport {
     () => validateOptions<KubeClientOptions>('KubeClient', options, CLIENT_RULES),
     () => clientOptionsRemedy(options),
   )
+  checkSessionDate('KubeClient', given.defaults, session)
   return new Transport(new ServerLink(given, session, options?.[NODE_TRANSPORT]), session)
 }
 
@@ -250,7 +269,7 @@ function createTransport(options: InternalOptions): Transport {
  *
  * @example
  * ```ts
- * const kube = new KubeClient({ baseURL: 'https://my.cluster' })
+ * const kube = new KubeClient({ baseURL: 'https://my.cluster', defaults: '2027-01' })
  * const pod = await kube.resource('v1', 'pods', { namespace: 'default' }).get('web')
  * ```
  * @remarks

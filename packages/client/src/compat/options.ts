@@ -51,10 +51,11 @@ export function currentRequestOptions<T extends RequestOptions | undefined>(
  * Builds `session.options`. Derived values are not enumerable, so that `{ ...session.options }` does not pass them on
  * as if the user had set them.
  */
-export function publicOptions({ hasDefaultMaxWait, given, ...settings }: Settings): ResolvedOptions {
+export function publicOptions({ hasDefaultMaxWait, given, dated, ...settings }: Settings): ResolvedOptions {
   const derived = {
     hasDefaultMaxWait: { value: hasDefaultMaxWait },
     given: { value: given },
+    dated: { value: dated },
     share: { value: settings.share ?? true },
     deadlineMs: { value: settings.maxWaitMs },
     maxOwnObjects: { value: settings.maxObjects },

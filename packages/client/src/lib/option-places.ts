@@ -37,6 +37,7 @@ export const OPTION_PLACES = {
   waitForVersion: { home: 'session or read', isForCalls: true, warnsInConfig: true },
   idempotent: { home: 'repeatable write', isForCalls: true, warnsInConfig: true },
   orderWrites: { home: 'session or write', isForCalls: true, warnsInConfig: true },
+  defaults: { home: 'client or session' },
   resilient: { home: 'client or session', warnsInConfig: true },
   retryBudget: { home: 'session', warnsInConfig: true },
   background: {},

@@ -26,7 +26,7 @@ export type { ConnectOptions }
  *
  * @example
  * ```ts
- * const kube = connect({ context: 'staging' })
+ * const kube = connect({ context: 'staging', defaults: '2027-01' })
  * const pods = await kube.kind('v1', 'Pod')
  * const { items } = await pods.list().all()
  * ```

@@ -50,7 +50,7 @@ export function isCustomized(session: FreshReadSession): boolean {
  *
  * @example
  * ```ts
- * const session = new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true })
+ * const session = new FreshReadSession({ defaults: '2027-01' })
  * const url = 'https://my.cluster/api/v1/namespaces/default/configmaps'
  * await session.fetch(`${url}/theme`, { method: 'DELETE' })
  * await session.fetch(`${url}?resourceVersion=0`) // reflects the delete

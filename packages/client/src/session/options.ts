@@ -7,6 +7,7 @@ import { CONSOLE } from '../lib/warnings.ts'
 import { type ClusterSelector, clusterFromProxyHeaders } from '../protocol/cluster.ts'
 import { baseUrl } from '../protocol/request-path.ts'
 import { RetryBudget, type RetryBudgetOptions } from '../retry/budget.ts'
+import { DATED_DEFAULTS, DATE_RULE, type DatedDefaults } from './dated-defaults.ts'
 
 /** Options for one request. They override the session's. */
 export interface RequestOptions extends DeprecatedRequestOptions {
@@ -121,6 +122,19 @@ export function isStep(options: object): boolean {
  * - A watch event whose version is not within its first 4,194,304 characters.
  */
 export interface SessionOptions extends DeprecatedSessionOptions {
+  /**
+   * Selects the defaults that FreshRead recommended at that date. **Pass `'2027-01'` in every new program.** Calls then
+   * outlast a restart of the server, cached reads wait for a lagging cache, and a retry cannot undo a newer write.
+   *
+   * It stands for `{ resilient: true, fallback: 'wait', orderWrites: true }`. Views and controllers also wait for a
+   * lagging cache, instead of listing from etcd. An option that you set wins over the date.
+   *
+   * A date keeps its meaning in every later release, so an upgrade does not change your program. Default: none, which
+   * gives each option the default in its own comment.
+   *
+   * @see `docs/client/session-options.md`
+   */
+  readonly defaults?: '2027-01' | undefined
   /**
    * Makes calls wait out interruptions, such as an API server restart. Options that you set explicitly override the
    * values below. Default false.
@@ -389,15 +403,17 @@ export interface SessionOptions extends DeprecatedSessionOptions {
 
 /** The type of `session.options`: every option with its default filled in. */
 export interface ResolvedOptions extends Required<
-  Omit<SessionOptions, 'servers' | 'resilient' | 'waitForVersion' | 'orderWrites' | 'maxConcurrentWrites'>
+  Omit<SessionOptions, 'servers' | 'defaults' | 'resilient' | 'waitForVersion' | 'orderWrites' | 'maxConcurrentWrites'>
 > {
   /** Present only if the option was passed to the session. */
-  readonly maxConcurrentWrites?: number
+  readonly defaults?: SessionOptions['defaults']
   /** Present only if the option was passed to the session. */
+  readonly maxConcurrentWrites?: number
+  /** Present only if this option or `defaults` was passed to the session. */
   readonly resilient?: boolean
   /** Present only if the option was passed to the session. */
   readonly waitForVersion?: boolean
-  /** Present only if the option was passed to the session. */
+  /** Present only if this option or `defaults` was passed to the session. */
   readonly orderWrites?: boolean
   /** Server ids by URL. */
   readonly servers: ReadonlyMap<string, string> | undefined
@@ -412,8 +428,10 @@ export type Settings = Current<Omit<ResolvedOptions, 'share'> & Omit<RequestOpti
   readonly isNested?: boolean
   /** The application has set `maxWaitMs` neither for the session nor for the request. */
   readonly hasDefaultMaxWait?: boolean
-  /** The session options that the application set explicitly. They override the defaults of a client's `resilient`. */
+  /** The session options that the application or its date set. They override the defaults of a client's `resilient`. */
   readonly given?: Partial<ResilientDefaults>
+  /** The meaning of `defaults`. The session carries it, because another copy of this package may not know its date. */
+  readonly dated?: DatedDefaults | undefined
 }
 
 /** The options whose defaults `resilient` changes. */
@@ -456,7 +474,7 @@ export const SESSION_ONLY_RULES: Rules<
 }
 
 /** The options that each call reads. A session sets their defaults, and a request may override them. */
-type CallOverrides = Omit<Current<SessionOptions & RequestOptions>, keyof typeof SESSION_ONLY_RULES>
+type CallOverrides = Omit<Current<SessionOptions & RequestOptions>, keyof typeof SESSION_ONLY_RULES | 'defaults'>
 
 const CALL_RULES: Rules<CallOverrides> = {
   pin: ofType('boolean'),
@@ -507,13 +525,16 @@ export function checkRequestOptions(options: RequestOptions): CallOverrides {
 /** Validates a session's options and fills in the defaults. */
 export function resolveSettings(options: SessionOptions | undefined): Settings {
   // `idempotent` is not a session option, because only a write's caller knows whether it is safe to repeat.
-  const { idempotent: _, ...rules } = { ...CALL_RULES, ...SESSION_ONLY_RULES }
-  const { servers, retryBudget, ...others } = validateOptions<Current<SessionOptions>>('FreshRead', options, rules)
+  const { idempotent: _, ...rules } = { defaults: DATE_RULE, ...CALL_RULES, ...SESSION_ONLY_RULES }
+  const { servers, retryBudget, ...own } = validateOptions<Current<SessionOptions>>('FreshRead', options, rules)
+  const dated = own.defaults && DATED_DEFAULTS[own.defaults]
+  const others = { ...dated?.options, ...own }
   return {
     ...DEFAULTS,
     ...(others.resilient ? RESILIENT : PLAIN),
     ...others,
     given: others,
+    dated,
     servers: servers && serverIds(servers),
     retryBudget: toBudget(retryBudget),
     hasDefaultMaxWait: others.maxWaitMs === undefined,

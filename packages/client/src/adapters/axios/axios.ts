@@ -27,7 +27,7 @@ interface Registration {
 
 const IGNORED_OPTIONS =
   'FreshRead: attachFreshRead() ignores its third argument. ' +
-  'Pass options to the session instead, as in new FreshReadSession({ resilient: true })'
+  'Pass options to the session instead, as in new FreshReadSession({ defaults: "2027-01" })'
 
 const registrations = sharedState('axiosRegistrations', () => new WeakMap<object, Registration>())
 
@@ -38,7 +38,7 @@ const registrations = sharedState('axiosRegistrations', () => new WeakMap<object
  * @example
  * ```ts
  * const http = axios.create({ baseURL: 'https://my.cluster', timeout: 10_000 })
- * const session = new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true })
+ * const session = new FreshReadSession({ defaults: '2027-01' })
  * const detach = attachFreshRead(http, session)
  * ```
  * @remarks

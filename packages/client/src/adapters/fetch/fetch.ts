@@ -75,7 +75,7 @@ export const globalFetch: Fetch = (input, init) => {
  *
  * @example
  * ```ts
- * const session = new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true })
+ * const session = new FreshReadSession({ defaults: '2027-01' })
  * const freshFetch = wrapFetch(fetch, session)
  * await freshFetch('https://my.cluster/api/v1/pods?resourceVersion=0')
  * ```

@@ -43,7 +43,7 @@ export type UndiciInterceptor = <D extends (options: never, handler: never) => b
  * function to call `compose` as in the example.
  *
  * @example
- * const session = new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true })
+ * const session = new FreshReadSession({ defaults: '2027-01' })
  * const dispatcher = new Agent().compose(freshReadInterceptor(session))
  */
 export function freshReadInterceptor(session: Requester): UndiciInterceptor {

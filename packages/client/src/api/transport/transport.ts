@@ -21,6 +21,7 @@ import { encodeBody } from './encode-body.ts'
 import { withSender } from './identity/error-sender.ts'
 import { type CallContext, exchange } from './exchange.ts'
 import type { Identity } from './identity/identity.ts'
+import { inheritedOptions } from './inherited-options.ts'
 import type { KubeError } from '../kube-error.ts'
 import { type CallOptions, type KubeRequest, type KubeSender, requestInfo } from './kube-request.ts'
 import { type BoundCall, Lifetime, isClientClosed } from './lifetime.ts'
@@ -107,7 +108,11 @@ export class Transport {
 
   /** The settings of a call without options. */
   get settings(): Settings {
-    return (this.#settings ??= overrideSettings(this.session.options, this.withDefaults({})))
+    if (this.#settings) return this.#settings
+    const own: Settings = this.session.options
+    const original: Settings = this.link.session.options
+    // A derived client's new session also inherits the date's rules that are not options.
+    return (this.#settings = { ...overrideSettings(own, this.withDefaults({})), dated: own.dated ?? original.dated })
   }
 
   /**
@@ -116,15 +121,7 @@ export class Transport {
   withDefaults(options: RequestOptions): RequestOptions {
     const { session: original, defaults } = this.link
     if (this.session === original) return { ...defaults, ...options }
-    const { retryBudget, resilient, orderWrites } = original.options
-    const own = this.session.options
-    return {
-      retryBudget,
-      ...(resilient && own.resilient === undefined && { resilient }),
-      ...(orderWrites && own.orderWrites === undefined && { orderWrites }),
-      ...defaults,
-      ...options,
-    }
+    return { ...inheritedOptions(original.options, this.session.options), ...defaults, ...options }
   }
 
   /** Calls `send` with this client's headers. After a 401, refreshes the credentials if possible and calls it again. */

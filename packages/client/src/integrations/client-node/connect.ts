@@ -22,7 +22,7 @@ import { ClientNodeCredentials } from './client-node-credentials.ts'
  * ```ts
  * const kubeConfig = new KubeConfig()
  * kubeConfig.loadFromDefault()
- * const kube = makeKubeClient(kubeConfig, { namespace: 'default' })
+ * const kube = makeKubeClient(kubeConfig, { defaults: '2027-01', namespace: 'default' })
  * ```
  */
 export function makeKubeClient(kubeConfig: KubeConfig, options: ClientOptions = {}): KubeClient {

@@ -2,7 +2,9 @@ import { messageOf } from '../../lib/platform.ts'
 import { type Rule, type Rules, ofType, validateOptions } from '../../lib/validate.ts'
 import { logWarning } from '../../lib/warnings.ts'
 import { isRead } from '../../protocol/request-path.ts'
+import { DATE_RULE, checkSessionDate } from '../../session/dated-defaults.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
+import type { SessionOptions } from '../../session/options.ts'
 import type { ResponseEvent } from '../../session/session-events.ts'
 import { EVERYTHING_CHANGED } from '../../session/token/pins.ts'
 import { decodeToken, encodeToken } from '../../session/token/token.ts'
@@ -13,8 +15,13 @@ export type { NodeResponse }
 /** Options of {@link freshReadToken}. */
 export interface TokenOptions {
   /**
+   * The `defaults` of each request's session. **Pass `'2027-01'` in every new program.** If you also pass `session`, its
+   * sessions need that date too, and the middleware calls it once at the start to check that.
+   */
+  readonly defaults?: SessionOptions['defaults']
+  /**
    * Creates the session of a request. Give all of them one `retryBudget`. With `orderWrites`, each session orders only
-   * its own request's writes. Default: sessions with default options and one shared retry budget.
+   * its own request's writes. Default: sessions with `defaults` and one shared retry budget.
    */
   readonly session?: () => FreshReadSession
   /** The header that carries the token between services. Default `freshread-token`. */
@@ -74,7 +81,12 @@ const httpName: Rule = {
   expected: 'a valid HTTP header or cookie name',
   test: (value) => typeof value === 'string' && /^[\w!#$%&'*+.^`|~-]+$/.test(value),
 }
-const RULES: Rules<TokenOptions> = { session: ofType('function'), header: httpName, cookie: httpName }
+const RULES: Rules<TokenOptions> = {
+  defaults: DATE_RULE,
+  session: ofType('function'),
+  header: httpName,
+  cookie: httpName,
+}
 
 /**
  * Carries read-your-writes across requests and processes. Each request gets a session with the pins of its token, and
@@ -83,10 +95,7 @@ const RULES: Rules<TokenOptions> = { session: ofType('function'), header: httpNa
  *
  * @example
  * ```ts
- * const retryBudget = new RetryBudget()
- * const withSession = freshReadToken({
- *   session: () => new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true, retryBudget }),
- * })
+ * const withSession = freshReadToken({ defaults: '2027-01' })
  * const handle = (request: Request) =>
  *   withSession(request, async (session) => Response.json(await cache.of(pods).list({ session })))
  * ```
@@ -103,10 +112,12 @@ export function freshReadToken(options?: TokenOptions): TokenMiddleware {
   const shared = new FreshReadSession()
   const emptyToken = shared.toToken()
   const {
-    session: createSession = () => new FreshReadSession({ retryBudget: shared.options.retryBudget }),
+    defaults,
+    session: createSession = () => new FreshReadSession({ defaults, retryBudget: shared.options.retryBudget }),
     header = 'freshread-token',
     cookie = 'freshread',
   } = validateOptions('freshReadToken', options, RULES)
+  if (defaults) checkSessionDate('freshReadToken', defaults, createSession())
   let hasWarned = false
 
   function receivedTokens(getHeader: (name: string) => string | null | undefined): string[] {
