@@ -22,7 +22,7 @@ const server = createKubeServer({ clock, cluster: { images } })
 const kube = new KubeClient({
   baseURL: 'https://cluster.test',
   fetch: server.fetch,
-  session: new FreshReadSession({ clock, random: () => 0.5 }),
+  session: new FreshReadSession({ defaults: '2027-01', clock, random: () => 0.5 }),
 })
 beforeEach(() => server.control.reset())
 afterAll(() => server.close())

@@ -5,7 +5,7 @@ import { test } from '@freshread/mock-server/vitest'
 // The fake clock is optional. It makes both failures certain, however slow the machine is.
 test.override({ kubeOptions: { clock: new FakeClock(), cluster: { delays: 'realistic' } } })
 
-const client = new KubeClient({ baseURL: 'https://my.cluster' })
+const client = new KubeClient({ baseURL: 'https://my.cluster', defaults: '2027-01' })
 const deployments = client.resource('apps/v1', 'deployments', { namespace: 'default' })
 
 async function create(name: string): Promise<void> {

@@ -48,7 +48,11 @@ async function start(objects: Manifest[]) {
   onTestFinished(() => rmSync(HOME, { recursive: true }))
   const env = { HOME, KUBECONFIG: join(HOME, 'config'), PATH: process.env['PATH'] }
   writeFileSync(env.KUBECONFIG, served.kubeconfig)
-  const kube = new KubeClient({ baseURL: served.url, fetch: server.fetch, session: new FreshReadSession({ clock }) })
+  const kube = new KubeClient({
+    baseURL: served.url,
+    fetch: server.fetch,
+    session: new FreshReadSession({ defaults: '2027-01', clock }),
+  })
   return { server, kube, kubectl: (line: string) => promisify(execFile)(KUBECTL, line.split(' '), { env }) }
 }
 

@@ -23,8 +23,8 @@ async function run(): Promise<string[][]> {
   const timeoutMs = Number(timeout) * 1000
   if (!(timeoutMs > 0)) throw new Error(`--timeout must be a number of seconds above 0, got "${timeout}"`)
 
-  // This omits `resilient`, because a user at a terminal wants to know at once that the cluster is down.
-  const kube = connect({ ...target, timeoutMs: 30_000 })
+  // A user at a terminal wants to know at once that the cluster is down.
+  const kube = connect({ ...target, defaults: '2027-01', waitForServerMs: 0, timeoutMs: 30_000 })
   try {
     if (command === 'get' && first) return await get(kube, first)
     if (command === 'top') return await top(kube)

@@ -20,7 +20,8 @@ test('a Website gets a listing that never outlives it, whatever fails', { timeou
     },
     async run({ fetch, signal }) {
       const cache = new KubeCache()
-      await websiteController(new KubeClient({ baseURL: 'https://cluster.test', fetch }), cache).run({ signal })
+      const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch, defaults: '2027-01' })
+      await websiteController(kube, cache).run({ signal })
       await cache.close()
     },
     others: {

@@ -13,7 +13,12 @@ const user = 'system:serviceaccount:default:website-controller'
 async function runLifecycle(server: KubeServer) {
   onTestFinished(() => server.close())
   await server.load(crd)
-  const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, namespace: 'default' })
+  const kube = new KubeClient({
+    baseURL: 'https://cluster.test',
+    fetch: server.fetch,
+    namespace: 'default',
+    defaults: '2027-01',
+  })
   const stop = new AbortController()
   const running = runOperator({
     name: MANAGER,

@@ -22,7 +22,7 @@ export interface Clients {
 }
 
 export function recommendedSession(clock: Clock): FreshReadSession {
-  return new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true, clock })
+  return new FreshReadSession({ defaults: '2027-01', clock })
 }
 
 export function createClients({ baseURL, clock }: Stage): Clients {

@@ -5,7 +5,7 @@ import { type Stage, createClients } from './scene.ts'
 const SCALE = '/apis/apps/v1/namespaces/shop/deployments/checkout/scale'
 const headers = { 'Content-Type': 'application/merge-patch+json' }
 
-/** Saves two values in quick succession. Without `orderWrites`, the retry of the first would overwrite the second. */
+/** Saves two values in quick succession. The session keeps their order, or the first's retry would undo the second. */
 export async function showTwoSaves(stage: Stage): Promise<void> {
   const { control, clock, timeline } = stage
   timeline.heading('A user saves twice, and the first save gets a 429')

@@ -1,11 +1,8 @@
 // A second service, which lists the orders. It is a fetch handler, as in Hono, Deno, Bun or a service worker.
-import { FreshReadSession, KubeClient, RetryBudget, freshReadToken } from '@freshread/client'
+import { KubeClient, freshReadToken } from '@freshread/client'
 
 export function orderPage(baseURL: string): (request: Request) => Promise<Response> {
-  const retryBudget = new RetryBudget()
-  const token = freshReadToken({
-    session: () => new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true, retryBudget }),
-  })
+  const token = freshReadToken({ defaults: '2027-01' })
   return (request) =>
     token(request, async (session) => {
       const orders = new KubeClient({ baseURL, session }).resource('v1', 'configmaps', { namespace: 'default' })

@@ -1,7 +1,7 @@
 // An Express service that stores orders in Kubernetes, and can run as several processes.
 // FRESHREAD_URL is the API server's URL.
 import type { AddressInfo } from 'node:net'
-import { FreshReadSession, KubeClient, RetryBudget, freshReadToken, type KubeObject } from '@freshread/client'
+import { KubeClient, freshReadToken, type KubeObject } from '@freshread/client'
 import express, { type Request } from 'express'
 
 interface Order extends KubeObject {
@@ -13,13 +13,8 @@ const ordersOf = ({ freshRead: session }: Request): ReturnType<typeof KubeClient
     namespace: 'default',
   })
 
-const retryBudget = new RetryBudget()
-// The sessions share one retry budget, so when one request detects an outage, the others also wait for the server.
-const session = (): FreshReadSession =>
-  new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true, retryBudget })
-
 const app = express()
-app.use(express.json(), freshReadToken({ session }))
+app.use(express.json(), freshReadToken({ defaults: '2027-01' }))
 app.post('/orders', async (request, response) => {
   const { name, item } = request.body as { name: string; item: string }
   await ordersOf(request).create({ metadata: { name, labels: { app: 'orders' } }, data: { item } })

@@ -27,12 +27,13 @@ export interface ClientOutcome {
 
 const BASE = 'https://cluster.example/k8s/clusters/one'
 const MAPS = `${BASE}/api/v1/namespaces/default/configmaps`
+const CACHED = { resourceVersion: '0' }
 
 /** Runs it all on a clock that is stepped. */
 export async function run(): Promise<ClientOutcome> {
   const clock = new FakeClock()
   const server = await setupKubeBrowser({ baseUrl: BASE, clock })
-  const session = new FreshReadSession({ clock })
+  const session = new FreshReadSession({ defaults: '2027-01', clock })
   const http = axios.create({ adapter: 'xhr' })
   attachFreshRead(http, session)
   const settle = async <T>(promise: Promise<T>): Promise<T> => {
@@ -52,7 +53,7 @@ export async function run(): Promise<ClientOutcome> {
     await http.put(`${MAPS}/a`, { ...made, data: { n: '2' } })
 
     const controller = new AbortController()
-    const given = http.get(`${MAPS}/a`, { signal: controller.signal }).catch((error: Error) => error)
+    const given = http.get(`${MAPS}/a`, { params: CACHED, signal: controller.signal }).catch((error: Error) => error)
     let waiting = false
     session.on('wait', () => (waiting = true))
     while (!waiting) await clock.step(1000)
@@ -61,9 +62,9 @@ export async function run(): Promise<ClientOutcome> {
     const aborted = ((await given) as Error).name
     const timersAfterAbort = clock.pendingTimers - before
 
-    const fresh = (await settle(http.get<ConfigMap>(`${MAPS}/a`))).data.data?.['n']
+    const fresh = (await settle(http.get<ConfigMap>(`${MAPS}/a`, { params: CACHED }))).data.data?.['n']
     await http.delete(`${MAPS}/a`)
-    const gone = http.get(`${MAPS}/a`, { validateStatus: () => true, params: { resourceVersion: '0' } })
+    const gone = http.get(`${MAPS}/a`, { validateStatus: () => true, params: CACHED })
     const deleted = (await settle(gone)).status
     server.control.thaw()
 

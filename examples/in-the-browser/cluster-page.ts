@@ -12,7 +12,8 @@ const web: ContainerFunction = ({ stdout, listen }) => {
 
 async function run(): Promise<object> {
   const server = await setupKubeBrowser({ baseUrl, cluster: { images: { web } } })
-  const pods = await new KubeClient({ baseURL: baseUrl, namespace: 'default' }).kind('v1', 'Pod')
+  const kube = new KubeClient({ baseURL: baseUrl, namespace: 'default', defaults: '2027-01' })
+  const pods = await kube.kind('v1', 'Pod')
   await pods.create({ metadata: { name: 'web' }, spec: { containers: [{ name: 'main', image: 'web' }] } })
   await server.cluster.settled()
   const log = await podLogs(pods, 'web')

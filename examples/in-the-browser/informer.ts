@@ -8,7 +8,8 @@ export interface InformerOutcome {
 
 /** Creates objects one after the other, each when the informer has told of the one before. */
 async function run(): Promise<InformerOutcome> {
-  const maps = new KubeClient({ baseURL: location.origin }).resource('v1', 'configmaps', { namespace: 'default' })
+  const kube = new KubeClient({ baseURL: location.origin, defaults: '2027-01' })
+  const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
   const informer = new Informer(maps)
   const told: string[] = []
   await informer.start().whenSynced()

@@ -29,7 +29,7 @@ const SETTINGS = `${URL_OF_CLUSTER}/api/v1/namespaces/default/configmaps`
 export async function run(): Promise<Outcome> {
   const clock = new FakeClock()
   const server = await setupKubeBrowser({ baseUrl: URL_OF_CLUSTER, clock })
-  const session = new FreshReadSession({ clock })
+  const session = new FreshReadSession({ defaults: '2027-01', clock })
   const http = axios.create()
   const detach = attachFreshRead(http, session)
   let waits = 0
@@ -47,7 +47,7 @@ export async function run(): Promise<Outcome> {
     const anyState = await axios.get<ConfigMap>(`${SETTINGS}/settings`, { params: { resourceVersion: '0' } })
 
     const began = clock.now()
-    const reading = http.get<ConfigMap>(`${SETTINGS}/settings`)
+    const reading = http.get<ConfigMap>(`${SETTINGS}/settings`, { params: { resourceVersion: '0' } })
     // The server waits for three seconds, and then responds 504. The session then waits for its Retry-After.
     while (waits === 0) await clock.step(100)
     server.control.thaw()

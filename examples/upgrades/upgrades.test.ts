@@ -17,7 +17,7 @@ async function start() {
   const server = createKubeServer({ webhookHandlers: { 'ops/volumes': served } })
   onTestFinished(() => server.close())
   const baseURL = 'https://cluster.test'
-  const kube = new KubeClient({ baseURL, fetch: server.fetch })
+  const kube = new KubeClient({ baseURL, fetch: server.fetch, defaults: '2027-01' })
   const writer = new Writer('user', (path, init) => server.fetch(baseURL + path, init))
 
   /** Applies a release's CRD and configurations, and then injects a CA as cert-manager does. */

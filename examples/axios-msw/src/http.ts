@@ -7,7 +7,7 @@ export function createHttp(
   baseURL: string,
   options: SessionOptions = {},
 ): { http: AxiosInstance; session: FreshReadSession } {
-  const session = new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true, ...options })
+  const session = new FreshReadSession({ defaults: '2027-01', ...options })
   const http = axios.create({ baseURL, timeout: 10_000 })
   attachFreshRead(http, session)
   return { http, session }

@@ -4,8 +4,8 @@ import { cookies } from 'next/headers'
 import { deploymentsOf } from './deployments'
 
 function createService() {
-  // Calls outlast a restart of the API server, and a stalled watch cache delays a read only briefly.
-  const kube = connect({ resilient: true })
+  // Calls outlast a restart of the API server, and views wait for a lagging watch cache.
+  const kube = connect({ defaults: '2027-01' })
   return { kube, deployments: new KubeCache().of(deploymentsOf(kube)) }
 }
 
@@ -20,7 +20,7 @@ export async function userClient(): Promise<KubeClient | undefined> {
   const jar = await cookies()
   const [token, writes] = [jar.get('token')?.value, jar.get('writes')?.value]
   if (!token) return undefined
-  const session = new FreshReadSession({ resilient: true, fallback: 'wait', orderWrites: true })
+  const session = new FreshReadSession({ defaults: '2027-01' })
   try {
     if (writes) session.fromToken(writes, { mayBeOutdated: true })
   } catch (error) {

@@ -5,8 +5,8 @@ const kube = new KubeClient({
   baseURL: sessionStorage.getItem('cluster') ?? location.origin,
   // Over HTTP/1.1, six watches or logs would block every other request.
   watchTransport: 'websocket',
-  // Calls outlast a restart of the API server, and a stalled watch cache delays a read only briefly.
-  resilient: true,
+  // Calls outlast a restart of the API server, and views wait for a lagging watch cache.
+  defaults: '2027-01',
 })
 
 export const cache = new KubeCache()

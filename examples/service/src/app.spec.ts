@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { KubeCache } from '@freshread/client'
 import { connect } from '@freshread/client/node'
 import { type ServedKubeServer, serve } from '@freshread/mock-server/http'
-import { createApp } from './app'
+import { CLIENT_OPTIONS, createApp } from './app'
 
 let directory: string
 let cluster: ServedKubeServer
@@ -20,7 +20,7 @@ beforeEach(async () => {
   const kubeconfig = join(directory, 'kubeconfig')
   writeFileSync(kubeconfig, cluster.kubeconfig)
   cache = new KubeCache()
-  service = (await createApp(connect({ kubeconfig }), cache)).listen(0, '127.0.0.1')
+  service = (await createApp(connect({ ...CLIENT_OPTIONS, kubeconfig }), cache)).listen(0, '127.0.0.1')
   await once(service, 'listening')
 })
 

@@ -4,6 +4,11 @@ import express, { type ErrorRequestHandler, type Express, type Response } from '
 
 const NAME = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/
 const DEADLINE_MS = 10_000
+/** This is below the deadline, so that an outage fails with its own error. */
+const WAIT_FOR_SERVER_MS = 5000
+
+/** The options of `connect()`, in production and in the tests. */
+export const CLIENT_OPTIONS = { defaults: '2027-01', waitForServerMs: WAIT_FOR_SERVER_MS } as const
 
 /** Stores settings as ConfigMaps. Reads come from the cache, and include this process's earlier writes. */
 export async function createApp(kube: KubeClient, cache: KubeCache): Promise<Express> {

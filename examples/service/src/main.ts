@@ -1,22 +1,14 @@
 import { once } from 'node:events'
-import { FreshReadSession, KubeCache } from '@freshread/client'
+import { KubeCache } from '@freshread/client'
 import { connect } from '@freshread/client/node'
-import { createApp } from './app'
+import { CLIENT_OPTIONS, createApp } from './app'
 
-/** This is below the deadline in app.ts, so that an outage fails with its own error. */
-const WAIT_FOR_SERVER_MS = 5000
 const SHUTDOWN_GRACE_MS = 2000
 
 async function main(): Promise<void> {
   const { HOST = '127.0.0.1', PORT = '3000' } = process.env
   const cache = new KubeCache()
-  const session = new FreshReadSession({
-    resilient: true,
-    fallback: 'wait',
-    orderWrites: true,
-    waitForServerMs: WAIT_FOR_SERVER_MS,
-  })
-  const kube = connect({ session })
+  const kube = connect(CLIENT_OPTIONS)
   const app = await createApp(kube, cache)
   const server = app.listen(Number(PORT), HOST)
   process.once('SIGTERM', () => {
