@@ -20,9 +20,9 @@ function copyExample(short: Limit | undefined): string {
       .replace("'./app'", "'./app.ts'")
       .replaceAll(/(\w+_MS) = [\d_]+/g, (_, name) => `${name} = ${name === short ? 500 : TEST_TIMEOUT_MS}`)
       .replace(
-        'const kube =',
-        `session.on('wait', ({ request }) => console.log(request.verb, 'waits'))
-        session.on('end', ({ request, result }) => console.log(request.verb, result))
+        'const app = await',
+        `kube.session.on('wait', ({ request }) => console.log(request.verb, 'waits'))
+        kube.session.on('end', ({ request, result }) => console.log(request.verb, result))
         $&`,
       )
     writeFileSync(join(folder, file), code)
@@ -101,9 +101,7 @@ it('ends the waiting calls and exits after SIGTERM', async () => {
 it.each([7000, 10_000, 15_000, 20_000, 30_000])(
   'a list under a stuck cache meets a deadline of %i ms',
   async (deadlineMs) => {
-    const { maps, timed } = await startLagging(600_000, {
-      session: { resilient: true, fallback: 'wait', orderWrites: true },
-    })
+    const { maps, timed } = await startLagging(600_000, { session: { defaults: '2027-01' } })
     await maps.create(GENERATED)
     const { signal } = new AbortController()
 
