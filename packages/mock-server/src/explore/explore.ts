@@ -75,7 +75,8 @@ export interface Exploration {
  * ```ts
  * await explore({
  *   setup: (server) => server.load(manifests),
- *   run: ({ fetch, signal }) => myOperator(new KubeClient({ baseURL: 'https://cluster', fetch }), signal),
+ *   run: ({ fetch, signal }) =>
+ *     myOperator(new KubeClient({ baseURL: 'https://cluster', fetch, defaults: '2027-01' }), signal),
  *   always: async (server) => expect((await server.dump('pods')).length).toBeLessThanOrEqual(1),
  * })
  * ```

@@ -42,7 +42,8 @@ export interface KubeServer {
    *
    * @example
    * ```ts
-   * const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, webSocket: server.webSocket })
+   * const { fetch, webSocket } = server
+   * const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch, webSocket, defaults: '2027-01' })
    * ```
    */
   webSocket(

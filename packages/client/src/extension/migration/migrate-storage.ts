@@ -74,7 +74,8 @@ const MAX_FAILURES = 20
  * @throws AggregateError if some objects cannot be rewritten. `storedVersions` is then unchanged
  * @example
  * ```ts
- * await migrateStorage(connect(), Volume, { onProgress: ({ done, total }) => console.log(`${done} of ${total}`) })
+ * const kube = connect({ defaults: '2027-01' })
+ * await migrateStorage(kube, Volume, { onProgress: ({ done, total }) => console.log(`${done} of ${total}`) })
  * ```
  */
 export async function migrateStorage(
