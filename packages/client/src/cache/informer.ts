@@ -19,6 +19,7 @@ import type { KubeObject } from '../protocol/kube-types.ts'
 import { isComparable } from '../protocol/resource-version.ts'
 import { isPermanent } from '../retry/classify.ts'
 import { Freshness } from './freshness/freshness.ts'
+import { lateEventLimitMs } from './freshness/late-events.ts'
 import { INFORMER_RULES, IS_VIEW, type InformerOptions, checkResource, selectionOf } from './informer-options.ts'
 import { ListWatch } from './watch/list-watch.ts'
 import { Reflector } from './watch/reflector.ts'
@@ -159,7 +160,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       ...(transform && { transform }),
       onChange: (event) => this.#freshness.progress.onEvent(event),
     })
-    this.#repair = new WatchRepair(this.#clock, this.#store, () => this.#reflector)
+    this.#repair = new WatchRepair(this.#clock, this.#store, () => this.#reflector, lateEventLimitMs(resource.client))
     this.#connection = new WatchStatus(this.#clock, {
       onChange: (state) => {
         this.emit('connection', state)
@@ -299,8 +300,8 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
    *
    * If the watch has not reached the version after 200 ms, the informer lists the collection's metadata.
    *
-   * Every `waitFor…` method reloads the collection if an expected event is three seconds late. A store with more than
-   * 3,000 objects waits longer before it reloads: 1 ms per object.
+   * It reloads the collection if an expected event is three seconds late, and so do the other `waitFor…` methods
+   * without `defaults`. A store with more than 3,000 objects waits longer before it reloads: 1 ms per object.
    */
   async waitForFresh(resourceVersion: string, limits: CallLimits = {}): Promise<void> {
     if (!isComparable(resourceVersion)) {
@@ -319,6 +320,9 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
    *
    * After that, the store never shows an older state, because the informer drops late events from before the wait. An
    * object that was created and deleted before the wait may therefore never be emitted.
+   *
+   * With `defaults: '2027-01'`, it waits up to 25 seconds for a late event before it reloads, or `maxWaitMs` if that is
+   * less. It leaves the last eight seconds of a `timeoutMs` to the reload.
    *
    * Deleting an object that neither the session nor the informer has seen may cost a request.
    *

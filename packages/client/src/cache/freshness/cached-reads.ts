@@ -11,6 +11,7 @@ import type { VersionTracker } from '../../session/tracker/version-tracker.ts'
 import { Departures } from './departures.ts'
 import { Fallbacks } from './fallbacks.ts'
 import { DUE, type Finding, type Goal, MAX_RECHECKED, type ShownListener } from './goal.ts'
+import type { LateWait } from './late-events.ts'
 import type { Parts } from './parts.ts'
 import { type Outcome, reachGoal } from './reach-goal.ts'
 import type { FallbackReason, ReadTrace } from './read-trace.ts'
@@ -18,6 +19,8 @@ import type { ReadScope } from './read-scope.ts'
 
 export interface ReadPolicy {
   readonly waitMs: number
+  /** Whether the program has set `waitMs`, which then also limits a list's wait for a late event. */
+  readonly hasWaitMs: boolean
   readonly maxDisconnectedMs: number
 }
 
@@ -49,6 +52,8 @@ interface Read extends ReadContext {
   readonly limitMs: number
   /** The time spent waiting for the watch. */
   waitedMs: number
+  /** Set for a list that may wait beyond the default `waitMs`. */
+  readonly late: LateWait | undefined
 }
 
 const TIMED_OUT = new Error('The watch is behind')
@@ -74,12 +79,14 @@ export class CachedReads<T extends KubeObject> {
 
   read<R>(request: ReadRequest<T, R>): Promise<R> {
     const { policy, tracker, signal, trace, fromStore, fromServer } = request
-    const { goals, reflector, stopReason } = this.#parts
+    const { goals, lateEvents, reflector, stopReason } = this.#parts
     const goal = this.#goalOf(request)
     // Limit the wait, so that a fallback request still has time before the caller's deadline. That request can be slow
     // if the server's watch cache has stalled.
     const limitMs = Math.min(policy.waitMs, affordableWaitMs(Math.max(0, timeLeftMs(signal))))
-    const read: Read = { goal, policy, tracker, signal, trace, limitMs, waitedMs: 0 }
+    // A get keeps its short limit, because one object is cheap for etcd.
+    const late = goal.scope.name ? undefined : lateEvents.waitOf(goal, signal, policy.hasWaitMs ? limitMs : Infinity)
+    const read: Read = { goal, policy, tracker, signal, trace, limitMs, waitedMs: 0, late }
     const fallBack = async (reason: FallbackReason | undefined): Promise<Outcome<R>> => {
       if (!reason || !reflector()) return undefined
       trace.recordFallback(reason)
@@ -142,10 +149,13 @@ export class CachedReads<T extends KubeObject> {
   async #waitForWatch(read: Read): Promise<FallbackReason | undefined> {
     const { connection, goals, repair } = this.#parts
     const { goal, policy } = read
+    if (this.#canWaitLonger(read)) return this.#waitForLateEvent(read)
     if (connection.state === 'reconnecting') return 'disconnected'
     if (repair.isStalled) return 'stalled'
     if (read.waitedMs < read.limitMs && !(await this.#timesOut(read))) return undefined
     if (!goals.isLoaded) return 'loading'
+    // The watch may have opened during the wait.
+    if (this.#canWaitLonger(read)) return undefined
     // Only changes that the server has reported may mark the watch as stalled. Facts from a session token (`isHashed`)
     // are left out, because a token can be forged.
     const trusted = goal.facts.filter((fact) => !fact.isHashed)
@@ -155,6 +165,20 @@ export class CachedReads<T extends KubeObject> {
       if (read.waitedMs >= policy.waitMs) for (const wait of this.#waits.keys()) wait.abort()
     }
     return 'timeout'
+  }
+
+  #canWaitLonger({ late, policy, limitMs, waitedMs }: Read): boolean {
+    if (policy.hasWaitMs && (this.#parts.repair.isStalled || waitedMs >= limitMs)) return false
+    return late?.canWait() ?? false
+  }
+
+  async #waitForLateEvent(read: Read): Promise<undefined> {
+    const startedAt = monotonicNow(this.#clock)
+    // As in `#timesOut`, the read's loop handles the cause of a failed wait.
+    await read.late?.wait().catch(() => {})
+    read.waitedMs += monotonicNow(this.#clock) - startedAt
+    read.trace.recordWait(read.waitedMs)
+    read.signal?.throwIfAborted()
   }
 
   /** Waits until the read needs no more watch events. Returns true if it timed out first. */
@@ -183,7 +207,8 @@ export class CachedReads<T extends KubeObject> {
    * Asks the server whether the store is fresh. This is needed for changes that may never produce a watch event.
    * Returns a fallback reason if the server should serve the read instead.
    */
-  async #decide({ goal, signal, trace }: Read, findings: readonly Finding[]): Promise<FallbackReason | undefined> {
+  async #decide(read: Read, findings: readonly Finding[]): Promise<FallbackReason | undefined> {
+    const { goal, signal, trace } = read
     const { lookups, repair, connection } = this.#parts
     try {
       const startedAt = monotonicNow(this.#clock)
@@ -191,7 +216,8 @@ export class CachedReads<T extends KubeObject> {
       if (isDecided || monotonicNow(this.#clock) > startedAt) trace.recordWait(monotonicNow(this.#clock) - startedAt)
       if (isDecided) return undefined
       const plan = lookups.plan(goal)
-      if (!goal.scope.name && (repair.isStalled || connection.state === 'reconnecting')) return 'lookup'
+      const isStalled = repair.isStalled && !this.#canWaitLonger(read)
+      if (!goal.scope.name && (isStalled || connection.state === 'reconnecting')) return 'lookup'
       // Let the server serve this read directly, which takes one request. Checking the store's freshness first could
       // take a request, a wait, and then a second request.
       if ((goal.scope.name || plan.needsListOfItsOwn()) && !plan.isWorthListing()) {

@@ -15,6 +15,8 @@
 //   has not arrived. Reads already go to the server, so they need no reload.
 // - 10 s (`maxDisconnectedMs`): while the watch is down, every read goes to the server, even if it expects no event.
 // - 3 min (`IDLE_MS`): a silent watch causes a probe. It is replaced if storage has advanced, or if the probe fails.
+//
+// With `defaults: '2027-01'`, late-events.ts postpones a view's list and the reload for up to 25 s.
 import { addressOfCollection } from '../../api/resource/observe-listing.ts'
 import { copyJson } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -25,6 +27,7 @@ import { CachedReads, type ReadRequest } from './cached-reads.ts'
 import { GoalJudge } from './goal.ts'
 import { Judge } from './judge.ts'
 import { LastingWaits, type WaitTarget } from './lasting-waits.ts'
+import { LateEvents } from './late-events.ts'
 import { Lookups } from './lookups.ts'
 import { MissedObjects } from './missed-objects.ts'
 import type { FreshnessOptions, Parts } from './parts.ts'
@@ -61,7 +64,8 @@ export class Freshness<T extends KubeObject> {
     const feed = new SessionFeed({ resource, judge, missed, server, isMet, onRewind })
     const lookups = new Lookups({ feed, server, goals, waiters })
     const reporter = new Reporter(feed, selection)
-    this.#parts = { ...options, judge, goals, waiters, missed, server, feed, lookups, reporter }
+    const parts = { ...options, judge, goals, waiters, missed, server, feed, lookups, reporter }
+    this.#parts = { ...parts, lateEvents: new LateEvents(parts) }
     this.progress = new StoreProgress(this.#parts)
     this.#reads = new CachedReads(this.#parts)
     this.#waits = new LastingWaits(this.#parts, this.progress)

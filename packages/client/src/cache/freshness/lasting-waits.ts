@@ -1,8 +1,10 @@
+import { monotonicNow } from '../../lib/clock.ts'
 import { nextSequence } from '../../lib/sequence.ts'
 import { warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isComparable, isOlder } from '../../protocol/resource-version.ts'
 import { CHANGED, type Fact, createFact } from '../../session/tracker/facts.ts'
+import { waitUnless } from '../watch/waiters.ts'
 import { type Finding, type Goal, MAX_RECHECKED } from './goal.ts'
 import type { Parts } from './parts.ts'
 import { MAX_PENDING_OBJECTS } from './pending-facts.ts'
@@ -38,9 +40,12 @@ export class LastingWaits<T extends KubeObject> {
     signal?.throwIfAborted()
     if (typeof target === 'object' && 'resourceVersion' in target)
       return this.#waitForVersion(target.resourceVersion, signal)
-    const { goals, lookups, waiters, reflector, stopReason } = this.#parts
+    const { goals, lookups, lateEvents, observers, resource, waiters, reflector, stopReason } = this.#parts
+    const { clock } = resource.client.session.options
     const goal = this.#goalOf(this.#factsOf(target))
     const writes = target === 'session' ? [...this.#parts.feed.lastWrites.values()] : []
+    const late = lateEvents.waitOf(goal, signal)
+    let lateMs = 0
     return reachGoal({
       judge: () => goals.judge(goal),
       onFresh: (findings) => {
@@ -52,8 +57,17 @@ export class LastingWaits<T extends KubeObject> {
         if (stopReason()) throw stopReason()
         // Wait for the first load separately, so that a slow load is not mistaken for a stalled watch.
         if (!goals.isLoaded) return waiters.until(() => goals.isLoaded, signal)
-        const onSlow = (waitedMs: number): void => void reflector()?.reloadIfStalled(waitedMs)
-        return waiters.until(() => goals.judge(goal).verdict !== 'due', signal, onSlow)
+        if (late?.canWait()) {
+          const startedAt = monotonicNow(clock)
+          await late.wait()
+          lateMs += monotonicNow(clock) - startedAt
+          return
+        }
+        const onSlow = (waitedMs: number): void => void reflector()?.reloadIfStalled(lateMs + waitedMs)
+        const waitOrReload = (ended: AbortSignal | undefined): Promise<void> =>
+          waiters.until(() => goals.judge(goal).verdict !== 'due', ended, onSlow)
+        // A watch that opens again gets the rest of the caller's time.
+        return late ? waitUnless(observers, late.canWait, waitOrReload, signal) : waitOrReload(signal)
       },
       async onUndecided(findings) {
         if (!(await lookups.waitBriefly(goal, findings, signal))) await lookups.send(lookups.plan(goal), signal)

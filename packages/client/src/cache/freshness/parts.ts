@@ -8,6 +8,7 @@ import type { WatchRepair } from '../watch/watch-repair.ts'
 import type { WatchStatus } from '../watch/watch-status.ts'
 import type { GoalJudge } from './goal.ts'
 import type { Judge } from './judge.ts'
+import type { LateEvents } from './late-events.ts'
 import type { Lookups } from './lookups.ts'
 import type { MissedObjects } from './missed-objects.ts'
 import type { Reporter } from './reporter.ts'
@@ -44,5 +45,6 @@ export interface Parts<T extends KubeObject> extends FreshnessOptions<T> {
   readonly server: ServerReads<T>
   readonly feed: SessionFeed<T>
   readonly lookups: Lookups<T>
+  readonly lateEvents: LateEvents<T>
   readonly reporter: Reporter<T>
 }

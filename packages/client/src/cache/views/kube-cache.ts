@@ -60,7 +60,8 @@ export interface KubeCacheOptions {
    * - An earlier change is already overdue by this long, and the watch has not advanced since.
    *
    * If the API server's own watch cache has stalled, a list that goes to the server takes three seconds, and
-   * then reaches etcd. To spare etcd, set this option above the lag.
+   * then reaches etcd. To spare etcd, a list whose client has `defaults: '2027-01'` waits up to 25 seconds for a live
+   * watch, unless you set this option.
    *
    * @default 1000
    */
@@ -107,7 +108,8 @@ export class KubeCache extends Emitter<KubeCacheEvents> {
   /** @throws TypeError for an unknown or invalid option */
   constructor(options?: KubeCacheOptions) {
     super()
-    this.#pool = new CollectionPool({ ...DEFAULTS, ...validateOptions('KubeCache', options, RULES) })
+    const given = validateOptions<KubeCacheOptions>('KubeCache', options, RULES)
+    this.#pool = new CollectionPool({ ...DEFAULTS, ...given, hasWaitMs: given.waitMs !== undefined })
   }
 
   /**

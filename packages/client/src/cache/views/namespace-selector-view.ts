@@ -9,7 +9,7 @@ import { addressOfCollection } from '../../api/resource/observe-listing.ts'
 import type { KubeSender } from '../../api/transport/kube-request.ts'
 import { pathSegment } from '../../api/transport/paths.ts'
 import { ResourceClient } from '../../api/resource/resource-client.ts'
-import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
+import { type CallLimits, inheritDeadline, withDeadline } from '../../lib/deadline.ts'
 import { Emitter } from '../../lib/emitter.ts'
 import { warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -372,6 +372,7 @@ async function waitUnlessRefused<T extends KubeObject>(
 ): Promise<void> {
   const failed = new AbortController()
   const { signal: anyFailed, release } = anySignal([signal, failed.signal])
+  inheritDeadline(anyFailed, signal)
   const waitFor = async ({ informer }: CachedCollection<T>): Promise<void> => {
     const earlier = informer.lastError
     const isRefused = (): boolean => informer.lastError !== earlier && isPermanent(informer.lastError)

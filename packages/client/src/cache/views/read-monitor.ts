@@ -18,7 +18,7 @@ export interface KubeCacheStats {
  *
  * - `lookup`: the session knows of a change that the watch might never confirm, such as a conflict. This also happens
  *   with a healthy watch.
- * - `timeout`: the watch did not deliver a change within `waitMs`.
+ * - `timeout`: the watch did not deliver a change within the read's limit, such as `waitMs`.
  * - `stalled`: an earlier read timed out, and the watch has made no progress since.
  * - `loading`: the first load is slow or has failed.
  * - `disconnected`: the watch is down.

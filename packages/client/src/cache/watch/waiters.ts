@@ -1,5 +1,5 @@
 import { type Clock, monotonicNow, startTimer } from '../../lib/clock.ts'
-import { abortable } from '../../lib/deadline.ts'
+import { abortable, inheritDeadline } from '../../lib/deadline.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { doubled } from '../../retry/backoff.ts'
 
@@ -98,6 +98,7 @@ export async function waitUnless(
 ): Promise<void> {
   if (canSkip()) return
   const ended = new AbortController()
+  inheritDeadline(ended.signal, signal)
   const check = (): void => void (canSkip() && ended.abort())
   const removeAbortListener = onAbort(signal, () => ended.abort(signal?.reason))
   observers.add(check)

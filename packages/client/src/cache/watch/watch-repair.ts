@@ -16,15 +16,23 @@ export class WatchRepair {
   readonly #clock: Clock
   readonly #store: Store<KubeObject>
   readonly #reflector: () => Repairable | undefined
+  readonly #lateEventLimitMs: number
   /** The store's version when an event was last found to be overdue. */
   #stalledAt: string | undefined
   #overdue: { readonly position: string; readonly cancel: () => void } | undefined
   #cancelReload: (() => void) | undefined
 
-  constructor(clock: Clock, store: Store<KubeObject>, reflector: () => Repairable | undefined) {
+  /** @param lateEventLimitMs how long the client waits for a late event before it reloads */
+  constructor(
+    clock: Clock,
+    store: Store<KubeObject>,
+    reflector: () => Repairable | undefined,
+    lateEventLimitMs: number,
+  ) {
     this.#clock = clock
     this.#store = store
     this.#reflector = reflector
+    this.#lateEventLimitMs = lateEventLimitMs
   }
 
   /** Whether an event is overdue and the watch has not advanced since, so that waiting is pointless. */
@@ -61,7 +69,11 @@ export class WatchRepair {
       this.#cancelReload = undefined
       this.#reflector()?.relist('')
     }
-    this.#cancelReload ??= startTimer(this.#clock, reload, Math.max(STALLED_MS, this.#store.size))
+    this.#cancelReload ??= startTimer(
+      this.#clock,
+      reload,
+      Math.max(STALLED_MS, this.#store.size, this.#lateEventLimitMs),
+    )
   }
 
   stop(): void {

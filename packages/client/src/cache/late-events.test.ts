@@ -1,0 +1,285 @@
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { WEB, labelled, namesOf } from '../../test/support/clusters/cache-setup.ts'
+import { BASE, settle, startCluster } from '../../test/support/clusters/cluster.ts'
+import { stopTimersWithTest } from '../../test/support/clusters/stop-timers.ts'
+import { type ConfigMap, clientOf } from '../../test/support/kube.ts'
+import { KubeClient } from '../api/kube-client.ts'
+import { Controller } from '../controller/controller.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
+import type { SessionOptions } from '../session/options.ts'
+import { KubeCache, type KubeCacheOptions } from './views/kube-cache.ts'
+import type { ViewOptions } from './views/view-options.ts'
+
+const DATED = { defaults: '2027-01' } as const
+const IN_DEFAULT = { namespaceSelector: 'kubernetes.io/metadata.name=default' }
+
+interface Setup {
+  readonly session?: SessionOptions
+  readonly cache?: KubeCacheOptions
+  readonly view?: ViewOptions<ConfigMap>
+  readonly derive?: boolean
+}
+
+/** Returns a loaded view. `sent` has the times of its later requests for ConfigMaps, by type. */
+async function start({ session: options = DATED, cache: cacheOptions, view: viewOptions, derive }: Setup = {}) {
+  const cluster = await startCluster()
+  const { clock } = cluster
+  const cache = new KubeCache(cacheOptions)
+  onTestFinished(async () => {
+    await cache.close()
+    await cluster.close()
+  })
+  stopTimersWithTest(clock)
+  const sent = { watch: [] as number[], list: [] as number[] }
+  const watches: { isDead: boolean; fail(): void }[] = []
+  let startedAt = Infinity
+  const elapsedMs = () => clock.now() - startedAt
+  const fetch = async (url: string, init: RequestInit): Promise<Response> => {
+    const { pathname, searchParams } = new URL(url)
+    const isWatch = searchParams.has('watch')
+    const isCounted = init.method === 'GET' && pathname.endsWith('/configmaps') && searchParams.get('limit') !== '1'
+    if (isCounted && elapsedMs() >= 0) sent[isWatch ? 'watch' : 'list'].push(elapsedMs())
+    const response = await cluster.fetch(new Request(url, init))
+    if (!isWatch) return response
+    const watch = { isDead: false, fail() {} }
+    watches.push(watch)
+    const relay = new TransformStream<Uint8Array, Uint8Array>({
+      start: (stream) => void (watch.fail = () => stream.error(new TypeError('terminated'))),
+      transform: (chunk, stream) => void (watch.isDead || stream.enqueue(chunk)),
+    })
+    return new Response(response.body!.pipeThrough(relay), response)
+  }
+  const newSession = (given?: SessionOptions) => new FreshReadSession({ clock, random: () => 0.5, warn() {}, ...given })
+  const original = new KubeClient({ baseURL: BASE, session: newSession(options), fetch })
+  const kube = derive ? original.with({ session: newSession() }) : original
+  const maps = kube.resource<ConfigMap>('v1', 'configmaps', { namespace: 'default' })
+  const view = cache.of(maps, viewOptions)
+  const run = <T>(promise: Promise<T>) => settle(clock, promise)
+  const pass = (ms: number) => run(new Promise<void>((resolve) => void clock.setTimeout(resolve, ms)))
+  const write = (name = 'a') => run(maps.create(labelled(name)))
+  await run(view.list())
+  await pass(200)
+  startedAt = clock.now()
+  const { control } = cluster.kube
+  return { cluster, control, cache, maps, view, sent, watches, run, pass, write, elapsedMs }
+}
+
+describe("with defaults: '2027-01' and a lag of 8 s", () => {
+  it.each<[string, Setup]>([
+    ['a view', {}],
+    ['a view with a label selector', { view: WEB }],
+    ['a view of two namespaces', { view: { namespaces: ['default', 'kube-public'] } }],
+    ['a view with a namespace selector', { view: IN_DEFAULT }],
+    ["a derived client's view", { derive: true }],
+  ])('%s lists a write and a delete from memory', async (_, setup) => {
+    const { control, maps, view, sent, run, write } = await start(setup)
+    control.lag(8000)
+    await write()
+    expect(namesOf(await run(view.list()))).toContain('a')
+    await run(maps.delete('a'))
+    expect(namesOf(await run(view.list()))).not.toContain('a')
+    expect(sent.list).toEqual([])
+  })
+
+  it('waitForSession resolves when the event arrives, without a list', async () => {
+    const { control, view, sent, run, write, elapsedMs } = await start()
+    control.lag(8000)
+    await write()
+    await run(view.waitForSession())
+    expect(elapsedMs()).toBe(8000)
+    expect(sent.list).toEqual([])
+  })
+
+  it('waitForServer sends its list of metadata, and no reload', async () => {
+    const { cluster, control, view, sent, run } = await start()
+    control.lag(8000)
+    await run(clientOf(cluster).resource('v1', 'configmaps', { namespace: 'default' }).create(labelled('a')))
+    await run(view.waitForServer())
+    expect(namesOf(view.getSnapshot().items)).toEqual(['a'])
+    expect(sent.list).toEqual([0])
+  })
+
+  it('a controller that writes sends no list, and creates each object once', async () => {
+    const { control, maps, view, sent, run, write } = await start()
+    const stop = new AbortController()
+    onTestFinished(() => stop.abort())
+    await write('0')
+    control.lag(8000)
+    const counts: number[] = []
+    await run(
+      new Promise<void>((resolve) => {
+        const reconcile = async () => {
+          const { length } = namesOf(view.getSnapshot().items)!
+          if (counts.push(length) === 4) resolve()
+          else await maps.create(labelled(String(length)))
+        }
+        void new Controller({ for: view, reconcile }).run({ signal: stop.signal })
+      }),
+    )
+    expect(counts).toEqual([1, 2, 3, 4])
+    expect(sent.list).toEqual([])
+  })
+
+  it('a get goes to the server after a second, and a later list still waits', async () => {
+    const { control, view, sent, run, write, elapsedMs } = await start()
+    control.lag(8000)
+    await write()
+    await run(view.get('a'))
+    expect(elapsedMs()).toBe(1000)
+    expect(namesOf(await run(view.list()))).toEqual(['a'])
+    expect(sent.list).toEqual([])
+  })
+
+  it('a list after a conflict and a slow get checks only the conflicting object', async () => {
+    const { control, maps, view, sent, run, pass, write } = await start()
+    const { metadata } = await write('b')
+    await run(maps.update({ metadata, data: { n: '1' } }))
+    await pass(100)
+    control.lag(8000)
+    await run(maps.create(labelled('a')))
+    await run(view.get('a'))
+    await run(maps.update({ metadata }).catch(() => {}))
+    expect(namesOf(await run(view.list()))).toEqual(['a', 'b'])
+    expect(sent.list).toEqual([])
+  })
+
+  it('a store that hides a deleted object waits for its removal, without a reload', async () => {
+    const { control, maps, view, sent, run, pass, write } = await start({ view: WEB })
+    control.lag(8000)
+    await write()
+    await pass(5000)
+    await run(maps.delete('a'))
+    await run(view.waitForSession())
+    await pass(30_000)
+    expect(sent.list).toEqual([])
+  })
+
+  it('a watch that keeps advancing is not reopened', async () => {
+    const { control, view, sent, run, pass, write } = await start()
+    control.lag(8000)
+    for (let n = 0; n < 6; n++) await write(`early-${n}`).then(() => pass(2000))
+    await write()
+    await run(view.list())
+    expect(sent).toEqual({ watch: [], list: [] })
+  })
+})
+
+describe('with a frozen cache', () => {
+  it.each<[string, Setup, number | undefined, number]>([
+    ['the date', {}, undefined, 25_000],
+    ['the date and maxWaitMs: 6000', { session: { ...DATED, maxWaitMs: 6000 } }, undefined, 6000],
+    ['the date and timeoutMs: 20000', {}, 20_000, 12_000],
+    ['the date and timeoutMs: 8000', {}, 8000, 1000],
+    ['the date and waitMs: 2000', { cache: { waitMs: 2000 } }, undefined, 2000],
+    ['the date and waitMs: 40000', { cache: { waitMs: 40_000 } }, undefined, 40_000],
+    ["the date and fallback: 'unpin'", { session: { ...DATED, fallback: 'unpin' } }, undefined, 1000],
+    ['the three flags', { session: { resilient: true, fallback: 'wait', orderWrites: true } }, undefined, 1000],
+  ])('a list with %s goes to the server when its time is up', async (_, setup, timeoutMs, expectedMs) => {
+    const { control, view, sent, run, write } = await start(setup)
+    control.freeze()
+    await write()
+    expect(namesOf(await run(view.list({ timeoutMs })))).toEqual(['a'])
+    expect(sent.list).toEqual([expectedMs])
+  })
+
+  it.each<[string, Setup, number | undefined, number]>([
+    ['the date', {}, undefined, 25_200],
+    ['the date and timeoutMs: 20000', {}, 20_000, 12_200],
+    ['the date, a namespace selector and timeoutMs: 20000', { view: IN_DEFAULT }, 20_000, 12_200],
+    ['no date', { session: { resilient: true, fallback: 'wait' } }, undefined, 3000],
+  ])('waitForSession with %s reloads when its time is up', async (_, setup, timeoutMs, expectedMs) => {
+    const { control, view, sent, run, write } = await start(setup)
+    control.freeze()
+    await write()
+    await run(view.waitForSession({ timeoutMs }))
+    expect(sent.list).toEqual([expectedMs])
+  })
+
+  it('lists that start at different times share the reopened watches, the 25 s and one request', async () => {
+    const { control, view, sent, run, pass, write } = await start()
+    control.freeze()
+    await write()
+    const first = view.list()
+    await pass(11_000)
+    await run(Promise.all([first, view.list()]))
+    expect(sent.watch.filter((ms) => ms < 25_000)).toEqual([3000, 13_000, 23_000])
+    expect(sent.list).toEqual([25_000])
+  })
+
+  it('a list that is aborted rejects with the reason, and stops reopening the watch', async () => {
+    const { control, view, sent, pass, write } = await start()
+    control.freeze()
+    await write()
+    const caller = new AbortController()
+    const listed = view.list({ signal: caller.signal })
+    await pass(2000)
+    caller.abort(new Error('gone'))
+    await expect(listed).rejects.toThrow('gone')
+    await pass(30_000)
+    expect(sent).toEqual({ watch: [], list: [] })
+  })
+
+  it.each(['list', 'waitForSession'] as const)('%s rejects at once if the cache closes', async (method) => {
+    const { control, cache, view, pass, write } = await start()
+    control.freeze()
+    await write()
+    const waiting = view[method]()
+    await pass(4000)
+    await cache.close()
+    await expect(waiting).rejects.toMatchObject({ name: 'AbortError' })
+  })
+
+  it('a list goes to the server as soon as the watch fails', async () => {
+    const { control, view, sent, watches, run, pass, write } = await start()
+    control.freeze()
+    await write()
+    const listed = view.list()
+    await pass(2000)
+    watches.at(-1)!.fail()
+    await run(listed)
+    expect(sent.list).toEqual([2000])
+  })
+
+  it('waitForSession keeps waiting after the watch has reconnected', async () => {
+    const { control, view, sent, watches, run, pass, write } = await start()
+    control.freeze()
+    await write()
+    const waiting = view.waitForSession()
+    await pass(1000)
+    watches.at(-1)!.fail()
+    await run(waiting)
+    expect(sent.list).toEqual([25_200])
+  })
+})
+
+describe("with defaults: '2027-01' and a dead watch", () => {
+  it.each(['list', 'waitForSession'] as const)('%s reopens it after 3 s, and sends no list', async (method) => {
+    const { view, sent, watches, run, write } = await start()
+    watches.at(-1)!.isDead = true
+    await write()
+    await run<unknown>(view[method]())
+    expect(sent).toEqual({ watch: [3000], list: [] })
+  })
+
+  it('a list with timeoutMs: 2000 goes to the server in time', async () => {
+    const { view, watches, run, write } = await start()
+    watches.at(-1)!.isDead = true
+    await write()
+    expect(namesOf(await run(view.list({ timeoutMs: 2000 })))).toEqual(['a'])
+  })
+})
+
+it("a token from another cluster does not use up the 25 s of the view's own session", async () => {
+  const { control, view, sent, run, write } = await start()
+  const other = await startCluster()
+  onTestFinished(() => other.close())
+  const foreign = clientOf(other)
+  const foreignMaps = foreign.resource('v1', 'configmaps', { namespace: 'default' })
+  for (const name of ['x', 'y', 'z']) await foreignMaps.create(labelled(name))
+  await run(view.list({ session: new FreshReadSession({ clock: other.clock }).fromToken(foreign.session.toToken()) }))
+  expect(sent.list).toEqual([25_000])
+  control.lag(8000)
+  await write()
+  await run(view.list())
+  expect(sent.list).toEqual([25_000])
+})
