@@ -14,10 +14,10 @@ const conflict = (name = 'a') =>
 const hang = () => new Promise<never>(() => {})
 
 /** Starts a call whose first attempt has a conflict. Its `startedMs` is the time of its retry. */
-function retrying(clock: Clock, retry: () => Promise<unknown>, { name = 'a', ...options } = {}) {
+function retrying(clock: Clock, retry: () => Promise<unknown>, { name = 'a', conflicts = 1, ...options } = {}) {
   const call = { startedMs: undefined as number | undefined, result: Promise.resolve<unknown>(undefined) }
   const attempt = async (number: number) => {
-    if (number === 1) throw conflict(name)
+    if (number <= conflicts) throw conflict(name)
     call.startedMs = clock.now()
     return retry()
   }
@@ -105,7 +105,7 @@ it('stops waiting for turns 30 seconds after the start of the call', async () =>
 it('a signal ends the wait, and starts no attempt of the calls that share it', async () => {
   const clock = new FakeClock(0)
   const stop = new AbortController()
-  const options = { name: 'a', signal: stop.signal }
+  const options = { conflicts: 2, signal: stop.signal }
   const retry = vi.fn(hang)
   retrying(clock, () => delay(clock, 500, stop.signal), options)
   const waiting = [retrying(clock, retry, options), retrying(clock, retry, options)]
@@ -113,6 +113,16 @@ it('a signal ends the wait, and starts no attempt of the calls that share it', a
   stop.abort('stop')
   expect(await Promise.all(waiting.map(({ result }) => result))).toEqual(['stop', 'stop'])
   expect(retry).not.toHaveBeenCalled()
+})
+
+it('with a signal, the first retries run together, so that calls with nothing left to do meet their deadline', async () => {
+  const clock = new FakeClock(0)
+  const stop = new AbortController()
+  clock.setTimeout(() => stop.abort('too late'), 400)
+  const options = { name: 'a', signal: stop.signal }
+  const calls = Array.from({ length: 20 }, () => retrying(clock, () => delay(clock, 300).then(() => 'done'), options))
+  await clock.step(10_000)
+  expect(await Promise.all(calls.map(({ result }) => result))).toEqual(Array(20).fill('done'))
 })
 
 it('concurrent updaters lose no update, fail only by an abort, and leave no queue or timer', async () => {

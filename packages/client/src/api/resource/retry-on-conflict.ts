@@ -12,7 +12,10 @@ import { Backoff, type Environment } from '../../retry/backoff.ts'
 export interface RetryOnConflictOptions {
   /** The maximum number of attempts. Raise it if other processes or new calls keep writing the same object. Default 5. */
   readonly tries?: number
-  /** Ends the wait between two attempts. Pass it to your requests too. */
+  /**
+   * Ends the wait between two attempts. Pass it to your requests too. Because it may have a deadline, the call's first
+   * retry waits for no turn.
+   */
   readonly signal?: AbortSignal
   readonly clock?: Clock
   readonly random?: () => number
@@ -66,15 +69,18 @@ export function retryOnConflict<T>(
   warnOfUnknownOptions('retryOnConflict', options, ['tries', 'signal', 'clock', 'random'], CONSOLE)
   const signal = standardSignal(options.signal)
   const startedAt = monotonicNow(clock)
-  let contended: string | undefined
+  // A signal may have a deadline. The first retry often finds nothing left to do, so a wait could only make it too late.
+  const attemptsWithoutTurn = signal ? 2 : 1
+  let lastError: unknown
   const attempt = async (number: number): Promise<T> => {
     const leftMs = startedAt + TAKES_TURNS_MS - monotonicNow(clock)
-    const turn = contended && leftMs > 0 ? new Turn(clock, contended) : undefined
+    const contended = number > attemptsWithoutTurn && leftMs > 0 && conflictingObject(lastError)
+    const turn = contended ? new Turn(clock, contended) : undefined
     try {
       if (turn) await turn.wait(leftMs, signal)
       return await fn(number)
     } catch (error) {
-      contended = conflictingObject(error)
+      lastError = error
       throw error
     } finally {
       turn?.end()
