@@ -8,7 +8,7 @@ interface ExpectedDifference {
   readonly after: string
 }
 
-const XHR_HEADER = 'Other requests: XHR also sends no-store, because Firefox ignores no-cache alone after Back'
+const XHR_HEADER = 'A correction: XHR also sends no-store, because Firefox ignores no-cache alone after Back'
 
 export const expectedDifferences: readonly ExpectedDifference[] = [
   {

@@ -44,12 +44,12 @@ const HTTP1_HEADERS = new Set(['connection', 'host', 'keep-alive', 'proxy-connec
 interface ConnectionListener {
   /** A caller has given up on a response, possibly because the connection is dead. */
   onAbandoned(): void
-  /** A GET is still waiting for its headers, possibly because this replica of the server has stalled. */
-  onSlowRead(request: HttpRequest): void
+  /** A GET is still waiting for its headers, possibly because this replica of the server has stalled. `ended` aborts when that wait ends. */
+  onSlowRead(request: HttpRequest, ended: AbortSignal): void
   onClose(): void
 }
 
-/** One HTTP/2 connection. It keeps the process alive only while it has requests. */
+/** One HTTP/2 connection. It keeps the process alive only while it has requests other than checks. */
 export class Http2Connection {
   readonly health: Http2Health
   /** Resolves when the server has sent a stream limit above zero. */
@@ -58,6 +58,8 @@ export class Http2Connection {
   readonly #session: ClientHttp2Session
   readonly #listener: ConnectionListener
   readonly #streams = new Set<ClientHttp2Stream>()
+  /** How many of those streams are checks. */
+  #checks = 0
   readonly #closing = new AbortController()
   /**
    * The server's limit on concurrent streams. It is 0 until the server's SETTINGS frame arrives, so only the request
@@ -163,7 +165,8 @@ export class Http2Connection {
   /**
    * Sends a request. Resolves with `undefined` if the server refused it and it can safely be sent again.
    *
-   * @param isCheck hides the request from the listener. Its abort would otherwise make other requests wait for a ping.
+   * @param isCheck hides the request from the listener, because its abort would make other requests wait for a ping.
+   * A check does not keep the process alive either.
    */
   send(request: HttpRequest, { isCheck = false }: { isCheck?: boolean } = {}): Promise<HttpResponse | undefined> {
     const { method, signal, url } = request
@@ -172,13 +175,10 @@ export class Http2Connection {
       const size = sizeOf(block)
       // Reject oversized headers before sending. Otherwise, Node or the server would close the shared connection.
       if (size.total > this.#maxHeaderBytes) throw headersTooLarge(`the limit of ${this.#maxHeaderBytes} bytes`)
-      const stream = this.#openStream(request, block)
+      const stream = this.#openStream(request, block, isCheck)
       if (this.#isRisky(size)) this.#reservation = size
       const isAlone = (): boolean => this.#reservation === size
-      if (method === 'GET' && !isCheck) {
-        const cancelTimer = startReplyTimer(networkClock, () => this.#listener.onSlowRead(request), SLOW_READ_MS)
-        stream.on('response', cancelTimer).on('close', cancelTimer)
-      }
+      if (method === 'GET' && !isCheck) this.#reportIfSlow(request, stream)
       const removeAbortListener = onAbort(signal, () => {
         if (!stream.closed && !isCheck) this.#listener.onAbandoned()
         cancel(stream)
@@ -216,8 +216,19 @@ export class Http2Connection {
     this.#releaseIfUnused()
   }
 
+  #reportIfSlow(read: HttpRequest, stream: ClientHttp2Stream): void {
+    let waiting: AbortController | undefined
+    const onSlow = (): void => this.#listener.onSlowRead(read, (waiting = new AbortController()).signal)
+    const cancelTimer = startReplyTimer(networkClock, onSlow, SLOW_READ_MS)
+    const onEnd = (): void => {
+      cancelTimer()
+      waiting?.abort()
+    }
+    stream.on('response', onEnd).on('close', onEnd)
+  }
+
   #releaseIfUnused(): void {
-    if (this.#streams.size > 0 || this.#hasWaitingWrite) return
+    if (this.#streams.size > this.#checks || this.#hasWaitingWrite) return
     this.#session.unref()
     if (this.closing.aborted || this.#goaway) this.#session.destroy()
   }
@@ -238,19 +249,22 @@ export class Http2Connection {
     this.#reservation = undefined
   }
 
-  #openStream({ url, method, body }: HttpRequest, block: HeaderRecord): ClientHttp2Stream {
+  #openStream({ url, method, body }: HttpRequest, block: HeaderRecord, isCheck: boolean): ClientHttp2Stream {
     announceHttp2Request({ origin: url.origin, method, path: url.pathname + url.search }, this.#socket)
     const stream = this.#session.request(block, { endStream: body === undefined })
     if (body !== undefined) stream.end(body)
     this.health.startWaiting(stream)
     this.#wasUsedSinceCheck = true
     this.#lastStreamId = stream.id ?? 0
-    if (this.#streams.add(stream).size === 1) this.#session.ref()
+    this.#streams.add(stream)
+    if (isCheck) this.#checks++
+    else if (this.#streams.size === this.#checks + 1) this.#session.ref()
     return stream.once('close', () => {
       // Remove the listeners, which retain the whole request. Node 24 keeps each stream until a full garbage
       // collection.
       stream.removeAllListeners()
       this.#streams.delete(stream)
+      if (isCheck) this.#checks--
       this.health.stopWaiting(stream)
       this.#releaseIfUnused()
     })

@@ -1,7 +1,10 @@
 // A TCP balancer hides the server's replicas, so the only way to compare two is to send the same read to both.
 // docs/decisions/stalled-replicas.md lists the simpler rules that did harm.
+//
+// A comparison never keeps the process alive, because the program has not asked for it.
 import type { Socket } from 'node:net'
-import { monotonicNow } from '../../lib/clock.ts'
+import { withAnySignal } from '../../lib/any-signal.ts'
+import { monotonicNow, startWatchdog } from '../../lib/clock.ts'
 import { startReplyTimer } from '../../lib/reply-timer.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
@@ -27,13 +30,16 @@ export class ReplicaComparison {
     this.#connections = connections
   }
 
-  /** Never rejects, and ends when `slow` is closed. */
-  async run(slow: Http2Connection, read: HttpRequest): Promise<void> {
+  /** Never rejects, and ends when `slow` is closed. `readEnded` aborts when the read stops waiting for its headers. */
+  async run(slow: Http2Connection, read: HttpRequest, readEnded: AbortSignal): Promise<void> {
     const startedAt = monotonicNow(networkClock)
     const check = startedAt >= this.#notBefore && checkFor(read)
     if (!check || !canCheck(slow, check)) return
     this.#notBefore = Infinity
-    const next = await attempt(SLOW_READ_MS, slow.closing, (signal) => this.#connections.open(signal))
+    // Node cannot exit while it is connecting, so that step must not outlast the read.
+    const next = await withAnySignal([slow.closing, readEnded], (ended) =>
+      attempt(SLOW_READ_MS, ended, (signal) => this.#connections.open(signal)),
+    )
     if (!(next instanceof Http2Connection)) next?.destroy()
     else if (await isFaster(next, slow, check)) this.#connections.replace(slow, next)
     else next.close()
@@ -86,7 +92,7 @@ async function attempt<T>(
 ): Promise<T | undefined> {
   if (ended.aborted) return undefined
   const limit = new AbortController()
-  const cancelTimer = startReplyTimer(networkClock, () => limit.abort(), timeoutMs)
+  const cancelTimer = startReplyTimer(networkClock, () => limit.abort(), timeoutMs, startWatchdog)
   const removeAbortListener = onAbort(ended, () => limit.abort())
   const result = await step(limit.signal).catch(() => undefined)
   cancelTimer()

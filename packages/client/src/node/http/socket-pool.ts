@@ -270,7 +270,7 @@ export class SocketPool implements Pool {
     const connection: Http2Connection = new Http2Connection(this.#route.origin, socket, {
       // Verify every connection, because a failed load balancer or NAT silences all of them at once.
       onAbandoned: () => this.#http2.forEach(({ health }) => health.verify()),
-      onSlowRead: (request) => void this.#comparison.run(connection, request),
+      onSlowRead: (request, ended) => void this.#comparison.run(connection, request, ended),
       onClose: () => void this.#http2.delete(connection),
     })
     return connection
