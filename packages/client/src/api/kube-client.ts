@@ -152,8 +152,8 @@ export interface KubeClientOptions {
    */
   readonly resilient?: boolean | undefined
   /**
-   * The default `timeoutMs` for calls. A call can pass `Infinity` to have no limit. Default: no limit, or 120,000 with
-   * `resilient`.
+   * The default `timeoutMs` for calls. A call can pass `Infinity` to have no limit. Default: the session's
+   * `timeoutMs`, or else 120,000 with `defaults` or `resilient`, and no limit without them.
    *
    * - The timeout covers one request and its retries, so each page of a list has its own limit.
    * - It does not limit the total time of a wait such as `waitFor`.

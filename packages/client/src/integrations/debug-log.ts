@@ -4,8 +4,8 @@ import type { RequestInfo } from '../protocol/request-path.ts'
 import { isLoginError } from '../lib/login-errors.ts'
 import type { GiveUpReason, Reason } from '../retry/policy.ts'
 import type { FreshReadSession } from '../session/fresh-read-session.ts'
-import { exhaustedLimits, holds, orderHolds } from '../session/request/call-log.ts'
-import type { AttemptEvent } from '../session/session-events.ts'
+import { exhaustedLimits } from '../session/request/call-log.ts'
+import type { AttemptEvent, Queue } from '../session/session-events.ts'
 import { errorType, redactUrl } from './redact.ts'
 import { subscribe } from './subscribe.ts'
 
@@ -18,6 +18,13 @@ const EXPLANATIONS: Partial<Record<Reason | GiveUpReason, string>> = {
   failed: 'the error may be transient',
   'retry-budget': 'the retry budget is empty',
   policy: 'the retry policy allows no further attempt',
+}
+
+const QUEUES: Record<Queue, { readonly action: string; readonly cause?: string }> = {
+  order: { action: 'holding the write', cause: 'an earlier write to its object has not ended' },
+  limit: { action: 'holding the write', cause: 'too many writes are in flight' },
+  outage: { action: 'holding the write' },
+  list: { action: 'waiting for another list' },
 }
 
 /**
@@ -59,17 +66,12 @@ export function attachDebugLog(session: FreshReadSession, log: (line: string) =>
     throttled({ request, outcome }) {
       if (outcome.behind) details.set(request, EXPLANATIONS.behind)
     },
-    wait(event) {
-      const { request, reason, delayMs } = event
-      const hold = reason === 'behind' ? 'waiting for another list' : 'holding the write'
-      const action = holds.has(event) ? hold : `waiting ${Math.round(delayMs)} ms`
-      const isLimited = holds.has(event) && reason === 'throttled'
-      const limit = orderHolds.has(event)
-        ? 'an earlier write to its object has not ended'
-        : 'too many writes are in flight'
-      const cause = isLimited ? limit : (details.get(request) ?? EXPLANATIONS[reason])
+    wait({ request, reason, delayMs, queue }) {
+      const { action, cause = details.get(request) ?? EXPLANATIONS[reason] } = queue
+        ? QUEUES[queue]
+        : { action: `waiting ${Math.round(delayMs)} ms` }
       write(request, `${action}: ${cause}`)
-      if (holds.has(event)) heldSince.set(request, monotonicNow(session.options.clock))
+      if (queue) heldSince.set(request, monotonicNow(session.options.clock))
     },
     unpin: ({ request, reason }) => write(request, `dropping the pin: ${EXPLANATIONS[reason]}`),
     'give-up'(event) {

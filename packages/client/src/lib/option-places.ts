@@ -9,6 +9,7 @@ const HOMES = {
   'own session': 'new FreshReadSession(), and pass that as "session"',
   'session or read': 'new FreshReadSession() or a read; informers and views ignore it',
   'session or write': 'new FreshReadSession() or a write',
+  'client, session or read': 'a client, a session or one read',
   'client or session': 'connect(), new KubeClient() or new FreshReadSession()',
 }
 
@@ -27,11 +28,12 @@ interface OptionPlace {
 }
 
 export const OPTION_PLACES = {
+  timeoutMs: { isForCalls: true },
   consistent: { home: 'read', isGeneric: true, isForCalls: true, warnsInConfig: true },
   pin: { home: 'read', isGeneric: true, isForCalls: true, warnsInConfig: true },
   share: { home: 'own session', isGeneric: true, isForCalls: true },
   maxWaitMs: { home: 'own session', isGeneric: true, isForCalls: true, warnsInConfig: true },
-  pinTimeoutMs: { isForCalls: true, warnsInConfig: true },
+  pinTimeoutMs: { home: 'client, session or read', isForCalls: true, warnsInConfig: true },
   fallback: { home: 'session or read', isForCalls: true, warnsInConfig: true },
   waitForServerMs: { isForCalls: true, warnsInConfig: true },
   waitForVersion: { home: 'session or read', isForCalls: true, warnsInConfig: true },

@@ -115,21 +115,11 @@ export function describeValue(value: unknown): string {
   return typeof value === 'object' && value !== null ? 'an object' : String(value)
 }
 
-/** Options that are easily mistaken for each other. Errors show this advice for them instead of "did you mean". */
-const LOOKALIKES: ReadonlyMap<string, string> = /* @__PURE__ */ new Map([
-  ['pinTimeoutMs', 'pass it to a client, a session or one read'],
-  ['timeoutMs', 'use the timeout of your HTTP client or a signal, or pass it to a KubeClient as "timeoutMs"'],
-])
-
 /** Returns advice for an unknown option: where it belongs, the closest valid name, or the list of valid names. */
 export function suggest(unknown: string, names: readonly string[]): string {
   const remedy = placeRemedy(unknown, names)
   if (remedy) return remedy
   const closest = closestName(unknown, names)
-  // A name such as `timeout` is close to `pinTimeoutMs`, but means the whole call's timeout.
-  const meant = closest === 'pinTimeoutMs' && !/^p/i.test(unknown) ? 'timeoutMs' : unknown
-  if (closest && LOOKALIKES.has(closest) && LOOKALIKES.has(meant) && !names.includes(meant))
-    return LOOKALIKES.get(meant)!
   return closest ? `did you mean "${closest}"?` : `the options are ${names.join(', ')}`
 }
 

@@ -71,6 +71,8 @@ export interface OwnExchange<A extends Answered> extends Exchange<A> {
   readonly needsWholeBody?: boolean
   /** The transport has its own timeout for each attempt, which `signal` does not reflect. */
   readonly hasTimeout?: boolean | undefined
+  /** `send` resolves only after the whole body, even that of a watch or a log. */
+  readonly buffersBody?: boolean
   /** The request has fetch's `keepalive` option. */
   readonly keepalive?: boolean | undefined
   /** The first attempt is already in flight, and `send` only returns its result. */
@@ -101,6 +103,8 @@ export interface OwnExchange<A extends Answered> extends Exchange<A> {
    * @param mayRetry the class must not stop another library's retries
    */
   toClientError?(error: Error, mayRetry?: boolean): Error | Promise<Error>
+  /** Gives the error of `timeoutMs` the form of the HTTP client's own timeouts, if that is not a `TimeoutError`. */
+  toTimeoutError?(error: Error): Promise<Error>
   /** Converts a failed response, whose body has been read, into the error that the caller would receive. */
   errorOf?(reply: A): unknown
   /**
@@ -108,7 +112,7 @@ export interface OwnExchange<A extends Answered> extends Exchange<A> {
    * held back during an outage uses this to probe the server.
    */
   sendGet?(url: string, signal: AbortSignal): Promise<A>
-  /** Tells the adapter to prevent retries, because the failed write is overdue, or could be applied twice. */
+  /** Tells the adapter to prevent retries, because the call is overdue, or its write could be applied twice. */
   onUnrepeatable?(): void
   /**
    * Receives the latest failure, without credentials, when the caller aborts. It is not called for a write that may have

@@ -30,8 +30,10 @@ import {
   pinsFromJson,
   pinsToJson,
 } from './token/pins.ts'
+import type { Route } from './request/call.ts'
 import { SessionCore } from './session-core.ts'
 import type { SessionEvents, SessionStats } from './session-events.ts'
+import { defaultTimeoutOf, withRetryLimit, withTimeout } from './timeout.ts'
 import { decodeToken, encodeToken } from './token/token.ts'
 import { type VersionTracker, trackerOf } from './tracker/version-tracker.ts'
 
@@ -183,11 +185,21 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   /** Also accepts an exchange with the deprecated `view` and `share`. */
   request<A>(exchange: CompatibleExchange<A>): Promise<A>
   async request<A>(exchange: CompatibleExchange<A>): Promise<A> {
-    const route = this.#core.route(exchange, currentRequestOptions(exchange.options, this))
+    const options = currentRequestOptions(exchange.options, this)
+    const route = this.#core.route(exchange, options)
+    const current = exchange as Exchange<A & Answered>
+    const timeoutMs = options?.timeoutMs ?? (route && defaultTimeoutOf(current, route))
+    if (timeoutMs === undefined) return await this.#send(current, route)
+    const limitedRoute = route && { ...route, settings: withRetryLimit(route.settings, timeoutMs, options) }
+    const { clock } = route?.settings ?? this.options
+    return await withTimeout(current, timeoutMs, clock, (limited) => this.#send(limited, limitedRoute))
+  }
+
+  #send<A extends Answered>(exchange: Exchange<A> & CompatibleExchange<A>, route: Route | undefined): Promise<A> {
     if (!route) return exchange.send(exchange.url)
     if (exchange.view)
       return sendLegacyExchange(exchange, route.request, (current) => this.#core.handle(current, route))
-    return await this.#core.handle(exchange as Exchange<A & Answered>, route)
+    return this.#core.handle(exchange, route)
   }
 
   override emit<E extends keyof SessionEvents>(event: E, ...args: EventEmitter.EventArgs<SessionEvents, E>): boolean {

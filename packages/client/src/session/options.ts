@@ -17,6 +17,11 @@ export interface RequestOptions extends DeprecatedRequestOptions {
   readonly consistent?: boolean
   /** If the watch cache lags behind the pin, `unpin` soon reads consistently, `wait` keeps waiting, and `error` fails. */
   readonly fallback?: 'unpin' | 'wait' | 'error'
+  /**
+   * Fails this call if it has no response after this many milliseconds, including all waits and retries. It replaces the
+   * session's `timeoutMs` and `maxWaitMs`, and `Infinity` lifts both.
+   */
+  readonly timeoutMs?: number | undefined
   /** The time limit for retries, in milliseconds from the start of the call. It does not interrupt an attempt. */
   readonly maxWaitMs?: number
   /** How long this read may wait for the watch cache to reach its pin, including retries. It can be 0 or `Infinity`. */
@@ -59,6 +64,17 @@ export const SINGLE_ATTEMPT: RequestOptions = /* @__PURE__ */ (() => ({
 export const RETRIED_REQUEST: unique symbol = /* @__PURE__ */ Symbol.for(`freshread.retriedRequest.${BUILD_ID}`)
 
 const SKIPS_ADMISSION: unique symbol = /* @__PURE__ */ Symbol.for('freshread.skipsAdmission')
+
+const HAS_OWN_TIMEOUT: unique symbol = /* @__PURE__ */ Symbol.for('freshread.hasOwnTimeout')
+
+/** Exempts a `KubeClient`'s call from the session's `timeoutMs`, which the client has already taken into account. */
+export function withOwnTimeout(options: RequestOptions): RequestOptions {
+  return { ...options, [HAS_OWN_TIMEOUT]: true } as RequestOptions
+}
+
+export function hasOwnTimeout(settings: Settings): boolean {
+  return HAS_OWN_TIMEOUT in settings
+}
 
 /** Makes the writes with these options fail at once if admission is unavailable. */
 export function skipAdmissionWaits(options: RequestOptions): void {
@@ -212,8 +228,26 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    */
   readonly fallback?: 'unpin' | 'wait' | 'error'
   /**
+   * Fails a call that has no response after this many milliseconds, including all waits and retries. The error is a
+   * `TimeoutError`, or axios's own timeout error, and its `cause` is the last failure. It is also the default `timeoutMs`
+   * of a `KubeClient`. Default: no limit, even with `defaults`.
+   *
+   * Choose a minute or more, because a shorter limit leaves a list too little time to wait for a lagging cache. Give short
+   * limits to single requests instead.
+   *
+   * Even two minutes can cut proxied long polls, uploads, the queued writes of a bulk job, and tests that advance fake
+   * timers. Pass `freshRead: { timeoutMs: Infinity }` to lift the limit for such a request.
+   *
+   * - It never ends a body that you stream, or a watch or log that axios buffers.
+   * - It applies only to Kubernetes resources, and to client-node's discovery. Your application's own routes are exempt.
+   * - If it is below `maxWaitMs`, it replaces that limit too.
+   *
+   * @see `docs/client/retries.md#how-long-can-a-call-take`
+   */
+  readonly timeoutMs?: number | undefined
+  /**
    * The time limit for retries, in milliseconds from the start of a call. Every delay between attempts must end by
-   * then. It can be 0 or `Infinity`. It does not interrupt an attempt; use a signal for that. Default 30,000.
+   * then. It can be 0 or `Infinity`. It does not interrupt an attempt; use `timeoutMs` for that. Default 30,000.
    *
    * A call's own `timeoutMs` replaces this limit. If you set neither, throttling can extend the 30 seconds: whenever a
    * 429 asks for a longer delay than before, the call gets one more retry. This applies to delays of up to a minute,
@@ -403,8 +437,13 @@ export interface SessionOptions extends DeprecatedSessionOptions {
 
 /** The type of `session.options`: every option with its default filled in. */
 export interface ResolvedOptions extends Required<
-  Omit<SessionOptions, 'servers' | 'defaults' | 'resilient' | 'waitForVersion' | 'orderWrites' | 'maxConcurrentWrites'>
+  Omit<
+    SessionOptions,
+    'servers' | 'defaults' | 'resilient' | 'waitForVersion' | 'orderWrites' | 'maxConcurrentWrites' | 'timeoutMs'
+  >
 > {
+  /** Present only if the option was passed to the session. */
+  readonly timeoutMs?: number | undefined
   /** Present only if the option was passed to the session. */
   readonly defaults?: SessionOptions['defaults']
   /** Present only if the option was passed to the session. */
@@ -486,6 +525,11 @@ const CALL_RULES: Rules<CallOverrides> = {
   rv0: oneOf('pin', 'leave'),
   unpinned: oneOf('consistent', 'any'),
   fallback: oneOf('unpin', 'wait', 'error'),
+  // 0 is ambiguous, because it means "no limit" in axios.
+  timeoutMs: {
+    expected: 'a number of milliseconds above 0, or Infinity for no limit',
+    test: (value) => typeof value === 'number' && value > 0,
+  },
   maxWaitMs: duration,
   pinTimeoutMs: duration,
   waitForServerMs: duration,
@@ -516,7 +560,7 @@ export function misplacedOptionWarning(config: object): string | undefined {
 /** Validates a request's options and omits undefined values. Throws a TypeError for an unknown or invalid option. */
 export function checkRequestOptions(options: RequestOptions): CallOverrides {
   const checked = validateOptions<CallOverrides>('FreshRead', options, CALL_RULES)
-  for (const mark of [IS_STEP, RETRIED_REQUEST, SKIPS_ADMISSION]) {
+  for (const mark of [IS_STEP, RETRIED_REQUEST, SKIPS_ADMISSION, HAS_OWN_TIMEOUT]) {
     if (mark in options) Reflect.set(checked, mark, Reflect.get(options, mark))
   }
   return checked

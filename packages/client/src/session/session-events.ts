@@ -66,11 +66,22 @@ export interface SessionEvents {
    */
   response: (event: ResponseEvent) => void
   /**
-   * An attempt failed, and the next attempt follows after at least `delayMs`. A write that `resilient` holds back also
-   * emits this event, with a `delayMs` of 0. So does a write that waits for `orderWrites` or `maxConcurrentWrites`,
-   * with the reason `throttled`, and a list that waits for another under `fallback: 'wait'`, with the reason `behind`.
+   * A request waits. Without a `queue`, an attempt has failed, and the next one follows after at least `delayMs`.
+   *
+   * With a `queue`, the request waits to be sent, and `delayMs` is 0 because the time is unknown:
+   * - `order`: a write waits for an earlier write to its object, because of `orderWrites`. The reason is `throttled`,
+   *   even if the server is healthy.
+   * - `limit`: a write waits because of `maxConcurrentWrites`. The reason is `throttled` too.
+   * - `outage`: a write is held back while the server may be down. The reason is `unavailable`.
+   * - `list`: a list waits for another one during a stall of the watch cache. The reason is `behind`.
    */
-  wait: (event: RequestEvent & { readonly reason: Reason; readonly delayMs: number }) => void
+  wait: (
+    event: RequestEvent & {
+      readonly reason: Reason
+      readonly delayMs: number
+      readonly queue?: 'order' | 'limit' | 'outage' | 'list'
+    },
+  ) => void
   /**
    * A read drops its pin. A get or list is then sent as a consistent read, and a watch with `resourceVersion=0`.
    * The reason is `behind` whenever the pin's time has run out, even if an outage has used that time.
@@ -175,3 +186,6 @@ export function createCounters(): Counters {
     warning: 0,
   }
 }
+
+/** The queues in which a request can wait before it is sent. */
+export type Queue = NonNullable<Parameters<SessionEvents['wait']>[0]['queue']>

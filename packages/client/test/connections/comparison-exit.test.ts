@@ -40,7 +40,11 @@ it.each(['the handshake', 'the check of the new connection', 'the check of the o
       else replica.emit('connection', socket)
     })
     const env = { SERVER: `https://127.0.0.1:${await listenOnLoopback(balancer)}`, CA: certificate.cert }
-    const child = spawn(process.execPath, ['--input-type=module', '--eval', PROGRAM], { env })
+    const child = spawn(
+      process.execPath,
+      ['--conditions=@freshread/source', '--input-type=module', '--eval', PROGRAM],
+      { env, stdio: ['pipe', 'pipe', 'inherit'] },
+    )
     onTestFinished(() => {
       child.kill()
       for (const socket of sockets) socket.destroy()

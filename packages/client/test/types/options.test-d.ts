@@ -9,5 +9,8 @@ type Names<Options> = Exclude<keyof Options, keyof DeprecatedSessionOptions>
 OPTION_PLACES satisfies Record<Names<SessionOptions & RequestOptions>, object>
 
 // Without these flags, axios and fetch would silently ignore a misplaced request option, and errors would not list it.
-OPTION_PLACES satisfies Record<Exclude<Names<RequestOptions>, 'background' | 'share'>, { warnsInConfig: true }>
+OPTION_PLACES satisfies Record<
+  Exclude<Names<RequestOptions>, 'background' | 'share' | 'timeoutMs'>,
+  { warnsInConfig: true }
+>
 OPTION_PLACES satisfies Record<Exclude<Names<RequestOptions>, 'background' | 'retryBudget'>, { isForCalls: true }>

@@ -18,6 +18,12 @@ export async function toAxiosError(error: Error, config: Config, bare: BareInsta
   return Object.assign(recast(error, constructor), { config })
 }
 
+/** Converts a `TimeoutError` to an `AxiosError`, with the code that axios gives its own timeouts. */
+export function toAxiosTimeout({ message, cause }: Error, config: Config, bare: BareInstance): Promise<Error> {
+  const code = config.transitional?.clarifyTimeoutError ? 'ETIMEDOUT' : 'ECONNABORTED'
+  return toAxiosError(Object.assign(new Error(message, cause ? { cause } : {}), { code }), config, bare)
+}
+
 /**
  * Returns the error for an aborted call that had no effect, with its last failure as the cause. axios would replace any
  * other class of error, and `thrown` may be the signal's reason, which belongs to the application.

@@ -12,7 +12,7 @@ import { inheritHistory } from '../../session/write-outcome.ts'
 import { rememberServer } from '../../session/known-servers.ts'
 import { trackOutgoing } from '../../session/request/nested-requests.ts'
 import { type BareInstance, type Config, UNSUPPORTED, asGet, callAxios, urlOf, usesXhr, withUrl } from './attempt.ts'
-import { canceledAfter, toAxiosError } from './errors.ts'
+import { canceledAfter, toAxiosError, toAxiosTimeout } from './errors.ts'
 import { skippingHttpCache } from './http-cache.ts'
 import { StreamProgress } from './progress.ts'
 import { type AxiosResult, copyResult, observeBody, readBody } from './response.ts'
@@ -100,6 +100,7 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
       replayable: !isStream(config.data),
       signal: linked?.signal ?? callerSignal,
       hasTimeout: config.timeout! > 0,
+      buffersBody: config.responseType !== 'stream',
       keepalive: (config.fetchOptions as RequestInit | undefined)?.keepalive && !usesXhr(config),
       earlierRetries: retry?.sessionRetries,
       onUnrepeatable() {
@@ -125,6 +126,7 @@ async function enterSession(config: Config, { bare, session, isResent }: Sender)
       heard: observeBody,
       copy: copyResult,
       toClientError: (error) => toAxiosError(error, config, bare),
+      toTimeoutError: (error) => toAxiosTimeout(error, config, bare),
       isBroken: (error) => !progress?.hasStarted && isNetworkFailure(error),
     }
     // Keep the signals linked for a streamed body, which the caller can abort after this function returns.

@@ -3,9 +3,10 @@ import { standardSignal } from '../../lib/signal.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import { type AttemptResponse, classified, noResponse } from '../../retry/classify.ts'
 import type { Answered, Exchange, Requester } from '../../session/exchange.ts'
-import type { ResolvedOptions } from '../../session/options.ts'
+import type { ResolvedOptions, Settings } from '../../session/options.ts'
 import { retryAttempts } from '../../session/retry-attempts.ts'
 import type { SessionEmitter } from '../../session/session-events.ts'
+import { withRetryLimit, withTimeout } from '../../session/timeout.ts'
 
 /** Matches a `/version` or discovery URL, and captures the server and the path. */
 const DISCOVERY_URL = /^([^?#]+?)(\/(?:version|api(?:\/[^/?#]+)?|apis(?:\/[^/?#]+){0,2}))\/?(?:[?#]|$)/
@@ -24,27 +25,29 @@ export async function requestWithDiscovery<A extends Answered>(
   // Parse a sample resource URL to check whether the session's `servers` option includes this server.
   const listed = server && parseRequest('GET', `${server}/api/v1/pods`, undefined, options?.servers)
   if (!options || !listed || !path) return session.request(exchange)
+  const { timeoutMs = Infinity, clock } = options
+  const target = { server: listed.server, path, settings: withRetryLimit(options, timeoutMs) }
+  return withTimeout(exchange, timeoutMs, clock, (limited) => retryDiscovery(session, limited, target))
+}
 
+async function retryDiscovery<A extends Answered>(
+  session: Requester & Partial<SessionEmitter>,
+  exchange: Exchange<A>,
+  { server, path, settings }: { readonly server: string; readonly path: string; readonly settings: Settings },
+): Promise<A> {
   const signal = standardSignal(exchange.signal)
   const attempt = async (): Promise<AttemptResponse<A>> => {
     try {
       const reply = await session.request(exchange)
       const { status, headers } = reply.response
       const body = status < 400 ? undefined : jsonOf(await exchange.read(reply))
-      return classified({ status, headers, reply, body }, options.clock.now())
+      return classified({ status, headers, reply, body }, settings.clock.now())
     } catch (error) {
       const isNetworkFailure = !signal?.aborted && exchange.isBroken(error)
       return noResponse(error, isNetworkFailure)
     }
   }
-  const { reply, error } = await retryAttempts({
-    session,
-    settings: options,
-    server: listed.server,
-    path,
-    signal,
-    attempt,
-  })
+  const { reply, error } = await retryAttempts({ session, settings, server, path, signal, attempt })
   if (!reply) throw error
   return reply
 }

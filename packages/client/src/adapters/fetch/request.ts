@@ -101,12 +101,13 @@ export class FetchRequest {
 
   /** The second argument of `fetch` for an attempt. The caller's own cache mode overrides `skipsCache`. */
   initFor(signal: AbortSignal | undefined, skipsCache: boolean): RequestInit {
-    const init = signal ? { ...this.init, signal } : this.init
+    const { init } = this
     const request = this.#request
-    if (!skipsCache || init.cache || (request && request.cache !== 'default')) return init
+    const changesCache = skipsCache && !init.cache && (!request || request.cache === 'default')
+    if (!signal && !changesCache) return init
     // Passing any option to fetch resets a Request's referrer and its policy.
     const inherited = request && { referrer: request.referrer, referrerPolicy: request.referrerPolicy }
-    return { ...inherited, ...init, cache: 'no-store' }
+    return { ...inherited, ...init, ...(signal && { signal }), ...(changesCache && { cache: 'no-store' }) }
   }
 
   /** The second argument of `fetch` for a GET with the same credentials. */

@@ -4,7 +4,7 @@ import { closestName, suggest } from '../../lib/validate.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
 import { namespaceOptionRemedy } from './namespaces.ts'
 
-const ANY_CALL = /* @__PURE__ */ (() => ['signal', 'timeoutMs', ...optionsWith('isForCalls')])()
+const ANY_CALL = /* @__PURE__ */ (() => ['signal', ...optionsWith('isForCalls')])()
 const SELECTORS = ['labelSelector', 'fieldSelector', 'shardSelector']
 const GET = ['resourceVersion', 'metadataOnly']
 const WRITE = ['dryRun', 'fieldManager', 'fieldValidation']

@@ -6,7 +6,7 @@ const REQUEST_MS = 60_000
 
 /** Adds the client's `timeoutMs` to the options of a call that sets none. */
 export function withDefaultTimeout<Options extends CallOptions>(client: KubeSender, options: Options): Options {
-  const timeoutMs = findTransport(client)?.link.timeoutMs ?? resilientTimeoutMs(client, options)
+  const timeoutMs = givenTimeoutMs(client) ?? resilientTimeoutMs(client, options)
   if (timeoutMs === undefined || options.timeoutMs !== undefined) return options
   // Lower the retry limit `maxWaitMs` to the default timeout if that is shorter. Unlike a timeout that the caller
   // passes, the default timeout never raises the limit.
@@ -20,9 +20,15 @@ export function withDefaultTimeout<Options extends CallOptions>(client: KubeSend
  */
 export function timeoutCountsSilence(client: KubeSender, request: KubeRequest, options: CallOptions): boolean {
   const transport = findTransport(client)
-  if (!transport?.settings?.resilient || (options.timeoutMs ?? transport.link.timeoutMs) !== undefined) return false
+  if (!transport?.settings?.resilient || (options.timeoutMs ?? givenTimeoutMs(client)) !== undefined) return false
   // Tolerate an invalid path here, because the transport reports it later.
   return typeof request.path === 'string' && /^(log|proxy)$/.test(requestInfo(request)?.subresource ?? '')
+}
+
+/** The client's option, or else that of its session. The new session of `with()` inherits the original session's. */
+function givenTimeoutMs(client: KubeSender): number | undefined {
+  const link = findTransport(client)?.link
+  return link && (link.timeoutMs ?? client.session.options.timeoutMs ?? link.session.options.timeoutMs)
 }
 
 /** The default timeout with `resilient`: two minutes, or more if `waitForServerMs` or `maxWaitMs` exceeds a minute. */

@@ -12,7 +12,7 @@ import { baseUrl, isTrue } from '../../protocol/request-path.ts'
 import { triesOf } from '../../session/history.ts'
 import { type FreshReadSession, isCustomized } from '../../session/fresh-read-session.ts'
 import { rememberServer } from '../../session/known-servers.ts'
-import { type RequestOptions, type Settings, overrideSettings } from '../../session/options.ts'
+import { type RequestOptions, type Settings, overrideSettings, withOwnTimeout } from '../../session/options.ts'
 import { expectNestedRequests } from '../../session/request/nested-requests.ts'
 import { doubtOf } from '../../session/write-outcome.ts'
 import { sessionOptions } from './call-options.ts'
@@ -270,7 +270,7 @@ export class Transport {
   #checkCall(request: KubeRequest, options: CallOptions): RequestOptions {
     const checked = this.withDefaults(sessionOptions(options, request))
     warnOfRequest(this.session, request, options)
-    return checked
+    return this.session.options.timeoutMs === undefined ? checked : withOwnTimeout(checked)
   }
 
   async #exchange(http: HttpTransport, url: string, request: TransportRequest, context: CallContext): Promise<Reply> {

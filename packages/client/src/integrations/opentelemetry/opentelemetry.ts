@@ -44,6 +44,8 @@ export const DURATION_BUCKETS: number[] = [0.005, 0.01, 0.025, 0.05, 0.075, 0.1,
  * `freshread.rewinds` has only the resource. The histogram `freshread.call.duration` measures whole calls, and has the
  * resource and `freshread.result`. Durations are in seconds.
  *
+ * A wait in a queue adds 0 to `freshread.wait.duration`, with the queue's name in `freshread.queue`.
+ *
  * A span has a name such as `GET /api/v1/namespaces/{namespace}/pods/{name}`. If your HTTP client has its own
  * instrumentation, each attempt is recorded twice. The session's records have the scope `@freshread/client`, so you can
  * filter by that.
@@ -148,8 +150,20 @@ function responseAttributes(event: ResponseEvent): Attributes {
   return { ...(event.status > 0 && { 'http.response.status_code': event.status }), ...(type && { 'error.type': type }) }
 }
 
-function decisionAttributes({ request, reason }: { request: RequestInfo; reason?: string }): Attributes {
-  return { 'freshread.resource': resourceKey(request), ...(reason && { 'freshread.reason': reason }) }
+function decisionAttributes({
+  request,
+  reason,
+  queue,
+}: {
+  request: RequestInfo
+  reason?: string
+  queue?: string
+}): Attributes {
+  return {
+    'freshread.resource': resourceKey(request),
+    ...(reason && { 'freshread.reason': reason }),
+    ...(queue && { 'freshread.queue': queue }),
+  }
 }
 
 /** Returns `error.type`. OpenTelemetry counts a client's 4xx and 5xx as errors, but not a cancellation. */

@@ -10,7 +10,7 @@ import type { GiveUpReason } from '../../retry/policy.ts'
 import type { Try } from '../history.ts'
 import type { DropReason } from '../pin/next-pin.ts'
 import { type Plan, pinOf } from '../pin/read-planner.ts'
-import type { AttemptEvent, Counters, SessionEmitter, SessionEvents } from '../session-events.ts'
+import type { AttemptEvent, Counters, Queue, SessionEmitter, SessionEvents } from '../session-events.ts'
 
 const ABANDONED = 'The pinned read ran out of time; a consistent read follows'
 
@@ -20,11 +20,7 @@ export const exhaustedLimits: WeakMap<object, TimeLimit> = /* @__PURE__ */ share
   () => new WeakMap(),
 )
 
-/** The `wait` events of requests that wait before an attempt, rather than after a failure. */
-export const holds: WeakSet<object> = /* @__PURE__ */ sharedState('holds', () => new WeakSet())
-
-/** The subset of {@link holds} that `orderWrites` has caused. */
-export const orderHolds: WeakSet<object> = /* @__PURE__ */ sharedState('orderHolds', () => new WeakSet())
+const QUEUE_REASONS = { order: 'throttled', limit: 'throttled', outage: 'unavailable', list: 'behind' } as const
 
 interface Outputs {
   readonly events: SessionEmitter
@@ -103,11 +99,9 @@ export class CallLog {
     this.#outputs.events.emit('unpin', event)
   }
 
-  /** Emits `wait` for a request that waits for the server or for a place. `delayMs` is 0, because it is unknown. */
-  held(reason: 'unavailable' | 'throttled' | 'behind', isForOrder = false): void {
-    const event = { request: this.request, attempt: this.#attempt + 1, reason, delayMs: 0 }
-    holds.add(event)
-    if (isForOrder) orderHolds.add(event)
+  /** Emits `wait` for a request that waits in a queue. `delayMs` is 0, because it is unknown. */
+  queued(queue: Queue): void {
+    const event = { request: this.request, attempt: this.#attempt + 1, reason: QUEUE_REASONS[queue], delayMs: 0, queue }
     this.#owesEnd = true
     this.#outputs.events.emit('wait', event)
   }

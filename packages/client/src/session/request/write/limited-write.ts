@@ -10,7 +10,6 @@ export class LimitedWrite {
   readonly #write: Call<Answered>
   readonly #limit: WriteLimit
   readonly #max: number
-  #isWaiting = false
   /** A write that has left the head of the queue for a hold returns to that position. */
   #hasWaited = false
 
@@ -33,25 +32,18 @@ export class LimitedWrite {
 
   /** Waits for a place, and reports that wait. */
   async acquire(): Promise<Place> {
-    const { log, time, context } = this.#write
+    const { log, time } = this.#write
     const isRetry = log.tries.length > 0
     const startedAt = time.now
-    log.held('throttled')
-    this.#isWaiting = true
-    try {
-      return await this.#acquireInTime(isRetry || this.#hasWaited)
-    } finally {
-      this.#isWaiting = false
-      this.#hasWaited = true
-      const waitedMs = time.now - startedAt
-      context.counters.waitedMs += Math.round(waitedMs)
-      if (!isRetry) time.postponeStart(waitedMs)
-    }
+    const place = await this.#write.waitIn('limit', () => this.#acquireInTime(isRetry || this.#hasWaited))
+    this.#hasWaited = true
+    if (!isRetry) time.postponeStart(time.now - startedAt)
+    return place
   }
 
   /** Explains a timeout during the wait. */
   get waitError(): Error | undefined {
-    if (!this.#isWaiting) return undefined
+    if (this.#write.queue !== 'limit') return undefined
     return new Error('The write was still waiting for "maxConcurrentWrites"; raise "timeoutMs" for a long job')
   }
 

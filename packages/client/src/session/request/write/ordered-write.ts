@@ -30,7 +30,6 @@ export class OrderedWrite {
   /** The object's name. It is set only if the write has joined its collection's queue. */
   readonly #pendingName: Promise<string | undefined> | undefined
   #key = ''
-  #isWaiting = false
   /** Receives whether the previous write has timed out. */
   #wake: ((followsTimeout: boolean) => void) | undefined
 
@@ -57,13 +56,19 @@ export class OrderedWrite {
     }
   }
 
+  /** How long the write may wait for its turn. */
+  get limitMs(): number {
+    const { time } = this.#write
+    return Math.max(time.initial.maxWaitMs, time.serverWaitMs)
+  }
+
   get mustWait(): boolean {
     return !!this.#pendingName || this.#first !== this
   }
 
   /** Resolves to true when the write may be sent, or to false if its time runs out. Rejects if the caller aborts. */
   async waitForTurn(): Promise<boolean> {
-    const { signal, exchange, log, time, context } = this.#write
+    const { signal, exchange, time } = this.#write
     if (this.#pendingName) {
       const [name] = await abortable(Promise.all([this.#pendingName, this.#untilFirst()]), signal)
       this.leave()
@@ -71,15 +76,9 @@ export class OrderedWrite {
       this.#join(name)
     }
     if (this.#first === this || exchange.isAlreadySent) return true
-    this.#isWaiting = true
-    log.held('throttled', true)
-    try {
-      return await this.#waitWithinLimit()
-    } finally {
-      this.#isWaiting = false
-      context.counters.waitedMs += Math.round(time.elapsedMs)
-      time.restartAfterOutage()
-    }
+    const isInTime = await this.#write.waitIn('order', () => this.#waitWithinLimit())
+    time.restartAfterOutage()
+    return isInTime
   }
 
   /**
@@ -100,7 +99,7 @@ export class OrderedWrite {
 
   /** Explains a timeout or an abort during the wait. */
   get waitError(): Error | undefined {
-    if (!this.#isWaiting) return undefined
+    if (this.#write.queue !== 'order') return undefined
     const cause = this.obstacle
     const message = 'The write was still waiting for an earlier write to its object, because of "orderWrites"'
     return cause ? new Error(`${message}. ${cause.message}`, { cause }) : new Error(message)
@@ -114,7 +113,7 @@ export class OrderedWrite {
 
   async #waitWithinLimit(): Promise<boolean> {
     const { settings, signal, time } = this.#write
-    const limitMs = Math.max(time.initial.maxWaitMs, time.serverWaitMs)
+    const { limitMs } = this
     // If the caller's timeout ends the wait, it also supplies the error.
     const timeoutMs = limitMs < time.initial.timeoutMs ? limitMs - time.elapsedMs : undefined
     let followsTimeout: boolean

@@ -29,9 +29,9 @@ import { observeWrite } from './observe-write.ts'
 import { type ObjectQueues, OrderedWrite } from './ordered-write.ts'
 import { hadNoEffect, hidesEffect, isResumableDeletion, refusalOf } from './write-effect.ts'
 
-const QUEUED_TOO_LONG =
+const queuedTooLong = (limitMs: number): string =>
   'Timed out waiting for an earlier write to the same object, because of "orderWrites". This write was not sent; ' +
-  'abort the earlier call, or raise "maxWaitMs"'
+  `abort the earlier call, or raise "maxWaitMs" above the current limit of ${limitMs} ms`
 const HELD_TOO_LONG =
   'The write was not sent, because it was held for longer than "waitForServerMs" or your "maxWaitMs", as happens in a ' +
   'suspended page or process. Read the object before you repeat the write'
@@ -49,7 +49,6 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   #ordered: OrderedWrite | undefined
   /** The write has waited for so long that it must no longer be sent. */
   #isOverdue = false
-  #isHeld = false
   /** The latest finished attempt that may have taken effect. */
   #doubtfulAttempt: Attempt<A> | undefined
   #recordedStatus: number | undefined
@@ -92,7 +91,9 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   }
 
   async attempt(): Promise<Attempt<A>> {
-    if (this.#isOverdue) return this.#unsent(await this.#timedOut(QUEUED_TOO_LONG, this.#ordered?.obstacle))
+    const ordered = this.#ordered
+    if (ordered && this.#isOverdue)
+      return this.#unsent(await this.#timedOut(queuedTooLong(ordered.limitMs), ordered.obstacle))
     const isStored = !!this.availability && !storesNothing(this)
     const held = isStored ? HeldWrite.of<A>(this, this.availability!) : undefined
     try {
@@ -157,20 +158,14 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   /** Holds the write until it may be sent. If its time runs out first, resolves to a failure. */
   async #waitUntilReleased(held: HeldWrite<A>): Promise<Attempt<A> | undefined> {
     this.warnOfApplicationRoute('holding back')
-    this.#isHeld = true
-    this.log.held('unavailable')
-    const startMs = this.time.elapsedMs
-    const released = held.wait((probe) => {
+    const onProbe = (probe: AttemptResponse<A>): void => {
       this.traffic.recordResult(probe)
       if (!isInterruption(probe)) return
       this.lastFailure = probe
       this.traffic.recordOutage(probe)
-    })
-    const { failure, isOverdue = false } = await released.finally(
-      () => (this.context.counters.waitedMs += Math.round(this.time.elapsedMs - startMs)),
-    )
+    }
+    const { failure, isOverdue = false } = await this.waitIn('outage', () => held.wait(onProbe))
     this.time.restartAfterOutage()
-    this.#isHeld = false
     this.#isOverdue = isOverdue
     if (failure) return this.#unsent(failure)
     return isOverdue ? this.#unsent(await this.#timedOut(HELD_TOO_LONG, this.failureSummary)) : undefined
@@ -198,7 +193,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   override get lastError(): unknown {
     const queueError = this.lastFailure ? undefined : (this.#ordered?.waitError ?? this.#limited?.waitError)
     // A silent server causes a hold before any request has failed.
-    return queueError ?? super.lastError ?? (this.#isHeld ? new Error(STILL_HELD) : undefined)
+    return queueError ?? super.lastError ?? (this.queue === 'outage' ? new Error(STILL_HELD) : undefined)
   }
 
   onFailure(failed: Attempt<A>, step: NextStep): void {
