@@ -163,21 +163,22 @@ console.log(results.filter(({ status }) => status === 'fulfilled').length, 'of 1
   },
   restore: {
     title: 'A restored backup',
-    about: 'A restore discards a write. Reads pinned to its version keep timing out; a session detects the restore.',
+    about:
+      'A restore discards a write. A read at its version times out. With a session, a plain read stays consistent, and returns the restored state.',
     code: {
       axios: `const { data: written } = await axios.post(maps, { metadata: { name: 'settings' } })
 await until(2) // an earlier backup is restored
-const params = atLeast(written) // a session does this automatically
+const params = atLeast(written) // empty with a session, which needs no version
 const { status } = await axios.get(maps + '/settings', { params, validateStatus: null })
 console.log('status', status)`,
       fetch: `const written = await (await fetch(maps, json({ metadata: { name: 'settings' } }))).json()
 await until(2) // an earlier backup is restored
-const params = new URLSearchParams(atLeast(written)) // a session does this automatically
+const params = new URLSearchParams(atLeast(written)) // empty with a session, which needs no version
 const { status } = await fetch(maps + '/settings?' + params)
 console.log('status', status)`,
       'client-node': `const written = await core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'settings' } } })
 await until(2) // an earlier backup is restored
-const params = atLeast(written) // a session does this automatically
+const params = atLeast(written) // empty with a session, which needs no version
 const list = await core.listNamespacedConfigMap({ namespace, ...params })
 console.log('found', names(list))`,
     },
