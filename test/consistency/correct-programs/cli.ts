@@ -6,6 +6,7 @@ import { format } from 'node:util'
 import { explore } from '@freshread/mock-server/explore'
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer } from '../../support/real-server/real-server.ts'
+import { RECOMMENDED, THREE_FLAGS } from '../wiring/recommended.ts'
 import type { Program } from './program.ts'
 import { clientNode } from './programs/client-node.ts'
 import { controllers } from './programs/controllers.ts'
@@ -77,10 +78,18 @@ async function check(title: string, allowedWarning: RegExp | undefined, work: ()
   console.log(`${title.padEnd(38)} ${cpuSeconds(start).padStart(5)} s  ${verdict}`)
 }
 
-async function checkWithExplore({ name, allowedWarning, faults, ...program }: Program): Promise<void> {
+/** Each program gets the next of these with each seed. Programs start at different ones, so one seed covers them all. */
+const SESSIONS = [RECOMMENDED, {}, THREE_FLAGS]
+
+async function checkWithExplore({ name, allowedWarning, faults, run, ...program }: Program): Promise<void> {
   for (const seed of seeds) {
+    const options = SESSIONS[(names.indexOf(name) + seed) % SESSIONS.length]!
     await check(`${name} seed ${seed}`, allowedWarning, async () => {
-      const result = await explore({ ...program, schedules: { ...schedules, ...(faults && { faults }), seed } })
+      const result = await explore({
+        ...program,
+        run: ({ fetch, signal }) => run({ fetch, signal, options }),
+        schedules: { ...schedules, ...(faults && { faults }), seed },
+      })
       return `${result.schedules} schedules${result.complete ? ', complete' : ''}`
     })
   }

@@ -1,4 +1,4 @@
-import type { KubeObject } from '@freshread/client'
+import type { KubeObject, SessionOptions } from '@freshread/client'
 import type { Fault, RunContext } from '@freshread/mock-server/explore'
 
 /** The resources that checks can read. */
@@ -16,7 +16,10 @@ export interface Manifest extends KubeObject {
   kind: string
 }
 
-export type Context = Pick<RunContext, 'fetch' | 'signal'>
+export interface Context extends Pick<RunContext, 'fetch' | 'signal'> {
+  /** The options of the program's session, if it has one. */
+  readonly options: SessionOptions
+}
 
 /** A correct program and its checks. It cannot set the options that tune `explore()`. */
 export interface Program {

@@ -1,6 +1,7 @@
 // Runs a program and its checks against a real kube-apiserver, in real time and without faults.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { KubeClient, isNotFound } from '@freshread/client'
+import { RECOMMENDED } from '../wiring/recommended.ts'
 import type { Cluster, Context, Program, Resource } from './program.ts'
 
 const API_VERSIONS: Readonly<Record<Resource, string>> = {
@@ -73,7 +74,7 @@ export async function runOnRealServer(program: Program, base: string): Promise<n
 
   async function converge(): Promise<void> {
     running ??= program
-      .run({ fetch: checkedFetch, signal: stop.signal })
+      .run({ fetch: checkedFetch, signal: stop.signal, options: RECOMMENDED })
       .catch((error: unknown) => stop.signal.aborted || errors.push(error))
       .finally(() => (running = undefined))
     for (const deadline = Date.now() + CONVERGENCE_MS; errors.length === 0; await sleep(100)) {

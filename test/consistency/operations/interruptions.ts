@@ -80,6 +80,7 @@ export const DENIAL: Interruption = {
 }
 
 export interface Settings {
+  readonly defaults?: '2027-01'
   readonly waitForServerMs?: number
   /** The client's default timeout for its calls. */
   readonly timeoutMs?: number
@@ -89,8 +90,9 @@ export interface Settings {
   readonly orderWrites?: boolean
 }
 
-/** The session that the README recommends. */
-export const RECOMMENDED: Settings = { resilient: true, fallback: 'wait', orderWrites: true }
+// These repeat wiring/recommended.ts, because the comparison with a release copies only this folder.
+export const RECOMMENDED: Settings = { defaults: '2027-01' }
+export const THREE_FLAGS: Settings = { resilient: true, fallback: 'wait', orderWrites: true }
 
 /**
  * The settings to test. Their order matters, because a run with `waitForServerMs` is compared with an earlier run
@@ -106,8 +108,9 @@ export const SETTINGS: readonly Settings[] = [
   RECOMMENDED,
 ]
 
-/** Expands `resilient: true` into the option values that the manual documents. */
-export function resolved(settings: Settings): Settings {
+/** Expands `defaults` and `resilient: true` into the option values that the manual documents. */
+export function resolved(given: Settings): Settings {
+  const settings = given.defaults ? { ...THREE_FLAGS, ...given } : given
   return settings.resilient ? { waitForServerMs: 60_000, timeoutMs: 120_000, ...settings } : settings
 }
 

@@ -9,6 +9,7 @@ import {
   RECOMMENDED,
   type Settings,
   SETTINGS,
+  THREE_FLAGS,
   outage,
   resolved,
 } from './interruptions.ts'
@@ -38,8 +39,10 @@ async function playerOf(operation: Operation) {
 function settingsFor({ kind, timeoutMs }: Operation, interruption: Interruption): readonly Settings[] {
   const hasMoreTime = timeoutMs !== undefined || kind === 'Wait' || kind === 'Stream'
   if (interruption === LONG_THROTTLING) return hasMoreTime ? SETTINGS : [{}]
-  if (interruption !== LONG_OUTAGE) return SETTINGS
-  return hasMoreTime && kind !== 'Stream' ? [{}] : []
+  if (interruption === LONG_OUTAGE) return hasMoreTime && kind !== 'Stream' ? [{}] : []
+  // The date and the three flags share the other interruptions.
+  const recommended = INTERRUPTIONS.indexOf(interruption) % 2 === 0 ? RECOMMENDED : THREE_FLAGS
+  return SETTINGS.map((settings) => (settings === RECOMMENDED ? recommended : settings))
 }
 
 function describeRun({ interruption, start, settings, attempts }: Run): string {

@@ -67,9 +67,9 @@ function errorsIn(error: unknown): Error[] {
 }
 
 const losesNoResult: Rule = (run, _, others) => {
-  const { waitForServerMs, resilient, fallback, orderWrites, ...settings } = run.settings
+  const { defaults, waitForServerMs, resilient, fallback, orderWrites, ...settings } = run.settings
   const without = others.find((other) => isDeepStrictEqual(other.settings, settings))
-  const waits = waitForServerMs || resilient || fallback || orderWrites
+  const waits = defaults || waitForServerMs || resilient || fallback || orderWrites
   if (!waits || without?.result !== 'succeeded' || run.result === 'succeeded') return undefined
   return `succeeds without the wait, but ${describeResult(run)}`
 }

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { type ConfigMap, STACKS, pathOf } from './clients.ts'
 import { FailingServer, GATEWAY_PHASES, PHASES, type Phase, isGateway } from './failing-server.ts'
-import { TIMED_STACKS, playTimed } from './timed.ts'
+import { TIMED_STACKS, playTimed, resilientOptionsOf } from './timed.ts'
 import { type CallResult, OPERATIONS, type Operation, call, counterFor, violationsOf } from './workload.ts'
 
 const SPEED = 100
@@ -47,7 +47,8 @@ export async function playOverSockets(name: string, seed: number, mode: Mode = {
   const waits = !stack.hasOwnRetries || seed % 2 === 0
   await using server = new FailingServer()
   await server.listen()
-  const session = new FreshReadSession({ clock, resilient, waitForServerMs: waits ? Infinity : 0, warn() {} })
+  const options = resilient ? resilientOptionsOf(seed) : { resilient }
+  const session = new FreshReadSession({ ...options, clock, waitForServerMs: waits ? Infinity : 0, warn() {} })
   const client = stack.create({ url: server.url, token: 'admin' }, session)
   const cases = phases.flatMap((phase) => OPERATIONS.map((first) => ({ phase, first })))
   const results: [CallResult, mayFail: boolean, isUnsent: boolean][] = []

@@ -6,7 +6,7 @@ import { CoreV1Api, ServerConfiguration, createConfiguration } from '@kubernetes
 import fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { runUntilSettled } from '../stalls/servers.ts'
-import { RECOMMENDED } from '../wiring/recommended.ts'
+import { RECOMMENDED, THREE_FLAGS } from '../wiring/recommended.ts'
 import { SENDERS, type Wiring, axiosOf, httpLibraryOf } from '../wiring/senders.ts'
 import { type Client, type ConfigMap, STACKS, over, overCoreApi, overKubeClient, pathOf } from './clients.ts'
 import { Gateway, type Interruption, SYMPTOMS, type SentRequest } from './gateway.ts'
@@ -64,9 +64,15 @@ interface TimedResult extends CallResult {
   readonly startedAt: number
 }
 
+/** Even seeds get only `resilient`. Odd ones share the date and the three flags. */
+export function resilientOptionsOf(seed: number): SessionOptions {
+  if (seed % 2 === 0) return { resilient: true }
+  return seed % 8 < 4 ? RECOMMENDED : THREE_FLAGS
+}
+
 /** Runs a program through each kind and length of interruption, and returns the violations. */
 export async function playTimed(name: string, seed: number, mode: Mode = {}): Promise<string[]> {
-  const { options = seed % 2 === 1 ? RECOMMENDED : { resilient: true }, durationsMs } = mode
+  const { options = resilientOptionsOf(seed), durationsMs } = mode
   const cases = SYMPTOMS.flatMap((symptom) =>
     [false, true].flatMap((isForwarded, index) =>
       (durationsMs ?? [...SHORT_MS, LONG_MS[(seed + index) % 2]!]).map((downMs) => ({ symptom, isForwarded, downMs })),

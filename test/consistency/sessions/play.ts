@@ -3,7 +3,7 @@ import { defaultEmulatedVersion, FeatureGates, MemoryKV } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer, type KubeServer } from '@freshread/mock-server'
 import { StorageHistory } from '../history/storage-history.ts'
-import { RECOMMENDED } from '../wiring/recommended.ts'
+import { RECOMMENDED, THREE_FLAGS } from '../wiring/recommended.ts'
 import { withFixedRandom } from './fixed-random.ts'
 import { clientOf } from './clients.ts'
 import { connect } from './connection.ts'
@@ -78,9 +78,10 @@ class Stage implements AsyncDisposable {
     const endpoint = { baseURL: BASE, clock: this.#clock, fetch: this.#network.fetch }
     if (plainReads === undefined)
       return new User('someone', undefined, clientOf(name, endpoint), this.#network, this.log)
-    const { resilient, fallback, maxObjects } = this.#script
+    const { resilient, fallback, maxObjects, isDated } = this.#script
+    const recommended = isDated ? RECOMMENDED : THREE_FLAGS
     const session = new FreshReadSession({
-      ...(resilient && fallback === 'wait' ? RECOMMENDED : { resilient, fallback }),
+      ...(resilient && fallback === 'wait' ? recommended : { resilient, fallback }),
       ...(maxObjects !== undefined && { maxObjects }),
       plainReads,
       pinWindowMs: lacking === 'bounded staleness' ? Infinity : PIN_WINDOW_MS,

@@ -115,6 +115,8 @@ export interface Script {
   readonly resilient: boolean
   /** The `fallback` option of every session. */
   readonly fallback: 'unpin' | 'wait'
+  /** If true, sessions with both `resilient` and `fallback: 'wait'` get the date instead of the three flags. */
+  readonly isDated?: boolean
   /** The `maxObjects` option of every session. Default: the session's default. */
   readonly maxObjects?: number
   readonly actors: readonly Actor[]
@@ -257,7 +259,11 @@ const script = (length: number): Arbitrary<Omit<Script, 'skipFallback'>> =>
 
 /** Generates the script for a seed. Consecutive seeds cycle through the server versions. */
 export function scriptOf(seed: number, length: number): Script {
-  return { ...sample(script(length), { seed, numRuns: 1 })[0]!, ...serverVersions.at(seed % serverVersions.length)! }
+  return {
+    ...sample(script(length), { seed, numRuns: 1 })[0]!,
+    ...serverVersions.at(seed % serverVersions.length)!,
+    isDated: Math.floor(seed / serverVersions.length) % 2 === 0,
+  }
 }
 
 /** Gives the sessions so small a `maxObjects` that they keep forgetting objects and namespaces. */

@@ -5,7 +5,7 @@ import { createKubeServer } from '@freshread/mock-server'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { type Send, fetchSender } from '../../../packages/client/test/support/http-clients.ts'
 import { runUntilSettled } from '../stalls/servers.ts'
-import { RECOMMENDED } from '../wiring/recommended.ts'
+import { RECOMMENDED, THREE_FLAGS } from '../wiring/recommended.ts'
 import { SENDERS, type Wiring, axiosOf } from '../wiring/senders.ts'
 import { Network } from './network.ts'
 import { NAMES, type Program, type Write } from './program.ts'
@@ -56,7 +56,8 @@ export async function playWrites(writer: string, program: Program, options: Sess
   await server.load(NAMES.map((name) => deploymentOf(name, 1)))
   const { fetch, sentMs, applied } = new Network(clock, program, server.fetch)
   const limit = maxConcurrentWrites === undefined ? {} : { maxConcurrentWrites }
-  const session = new FreshReadSession({ ...RECOMMENDED, ...limit, ...options, clock, random: () => 0.5, warn() {} })
+  const recommended = program.isDated ? RECOMMENDED : THREE_FLAGS
+  const session = new FreshReadSession({ ...recommended, ...limit, ...options, clock, random: () => 0.5, warn() {} })
   const send = WRITERS[writer]!({ baseURL: 'http://kube.test', clock, fetch, session })
   const calls: Call[] = []
 

@@ -28,6 +28,8 @@ export interface Program {
   readonly latenciesMs: readonly number[]
   readonly retryAfterSeconds: number
   readonly maxConcurrentWrites: number | undefined
+  /** Whether the session has the date, or the three flags. */
+  readonly isDated: boolean
 }
 
 const { array, constant, constantFrom, nat, record } = fc
@@ -53,5 +55,5 @@ export function programOf(seed: number): Program {
     retryAfterSeconds: constantFrom(1, 2, 4),
     maxConcurrentWrites: seed % 4 >= 2 ? constantFrom(1, 2, NAMES.length) : constant(undefined),
   })
-  return fc.sample(programs, { seed, numRuns: 1, unbiased: true })[0]!
+  return { ...fc.sample(programs, { seed, numRuns: 1, unbiased: true })[0]!, isDated: seed % 8 < 4 }
 }

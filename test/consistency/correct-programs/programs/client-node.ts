@@ -118,7 +118,7 @@ const withSession: Program = {
   name: 'client-node-session',
   setup: oneTheme,
   async run(context) {
-    const core = coreApi(freshReadHttpLibrary(new FreshReadSession(), httpLibrary(context)))
+    const core = coreApi(freshReadHttpLibrary(new FreshReadSession(context.options), httpLibrary(context)))
     if ((await core.listNamespacedSecret({ namespace })).items.length === 0) {
       await core.createNamespacedSecret({ namespace, body: { metadata: { generateName: 'token-' } } })
       const { items } = await core.listNamespacedSecret({ namespace, resourceVersion: '0' })

@@ -1,4 +1,4 @@
-import { KubeCache, KubeClient, type ResourceClient } from '@freshread/client'
+import { FreshReadSession, KubeCache, KubeClient, type ResourceClient, type SessionOptions } from '@freshread/client'
 import type { Data, Widget } from '../fixtures.ts'
 import type { Context } from '../program.ts'
 
@@ -9,8 +9,10 @@ export interface Clients {
   readonly secrets: ResourceClient<Data>
 }
 
-export const kubeClient = ({ fetch }: Context, options: { readonly resilient?: boolean } = {}): KubeClient =>
-  new KubeClient({ baseURL: 'https://cluster.test', fetch, namespace: 'default', ...options })
+export function kubeClient({ fetch, options }: Context, overrides: SessionOptions = {}): KubeClient {
+  const session = new FreshReadSession({ ...options, ...overrides })
+  return new KubeClient({ baseURL: 'https://cluster.test', fetch, namespace: 'default', session })
+}
 
 export function clientsOf(kube: KubeClient): Clients {
   const scope = { namespace: 'default' }

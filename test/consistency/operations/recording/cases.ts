@@ -81,6 +81,11 @@ export function casesOf(operation: Operation, settings: Settings, healthy: Run):
 
 function interruptionsOf(operation: Operation, settings: Settings, healthy: Run): Partial<Case>[] {
   const starts = startsOf(operation, healthy)
+  // A date retries like the three flags, which meet every failure. It differs under lag, so a sample is enough here.
+  if (settings.defaults) {
+    const failures = OWN_FAILURES[operation.name] ?? FAILURES.filter(({ name }) => COMMON.has(name))
+    return starts.slice(0, 1).flatMap((start) => failures.map((interruption) => ({ interruption, start })))
+  }
   return starts.flatMap((start, index) => {
     const isRepeated = starts.slice(0, index).some(({ request }) => request === start.request)
     const isRepresentative = !isRepeated && REPRESENTATIVES[operation.name]?.test(start.request)

@@ -3,7 +3,7 @@
 import './slow-real-timers.ts'
 import { openSync, writeSync } from 'node:fs'
 import { FreshReadSession } from '@freshread/client'
-import type { Settings } from '../interruptions.ts'
+import { RECOMMENDED, type Settings, THREE_FLAGS } from '../interruptions.ts'
 import { OPERATIONS } from '../operations.ts'
 import { type Case, IO_STEP_MS, type Operation, type Run, prepare } from '../run.ts'
 import { casesOf } from './cases.ts'
@@ -20,9 +20,8 @@ for (const method of ['log', 'info', 'warn', 'error'] as const) console[method] 
 Error.stackTraceLimit = 0
 Math.random = () => 0.5
 
-/** Add an option only once the last release accepts it, because both sides of a comparison need the same options. */
-const RECOMMENDED: Settings = { resilient: true, fallback: 'wait', orderWrites: true }
-const SETTINGS: readonly Settings[] = [{}, { resilient: true }, RECOMMENDED].filter(isSupported)
+/** The comparison skips the settings that only the later build accepts, so a new date counts from its first release. */
+const SETTINGS: readonly Settings[] = [{}, { resilient: true }, THREE_FLAGS, RECOMMENDED].filter(isSupported)
 const observer = new Observer()
 
 /** Whether the installed release accepts these settings. It rejects options that were added later. */
@@ -34,10 +33,15 @@ function isSupported(settings: Settings): boolean {
   }
 }
 
+function labelOf(settings: Settings): string {
+  if (settings === THREE_FLAGS) return 'recommended'
+  return settings.defaults ?? (settings.resilient ? 'resilient' : 'defaults')
+}
+
 function labelsOf({ name }: Operation, { settings, interruption, start, lag }: Case) {
   return {
     operation: name,
-    settings: settings === RECOMMENDED ? 'recommended' : settings.resilient ? 'resilient' : 'defaults',
+    settings: labelOf(settings),
     failure: lag
       ? `lag of ${lag.ms / 1000} s ${lag.hasGate ? 'with' : 'without'} the gate`
       : (interruption?.name ?? NO_FAILURE),
