@@ -21,7 +21,8 @@ type Burst = () => Promise<Counts> | Counts
 /** Each function receives a folder for temporary files. */
 export const CLIENTS: Readonly<Record<string, (target: Target, folder: string) => Burst>> = {
   'five at a time': (target) => inNode(freshRead(target, {}), SEATS),
-  'FreshRead, maxConcurrentWrites': (target) => inNode(freshRead(target, { resilient: true, maxConcurrentWrites: 50 })),
+  'FreshRead, maxConcurrentWrites': (target) =>
+    inNode(freshRead(target, { defaults: '2027-01', maxConcurrentWrites: 50 })),
   ...Object.fromEntries(
     Object.entries(CONTENDERS).map(([title, create]) => [title, (target) => inNode(create(target))]),
   ),

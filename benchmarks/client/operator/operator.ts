@@ -1,7 +1,7 @@
 // Gives each Website a ConfigMap and a Ready condition. Keep it equivalent to go/main.go.
 //   operator.ts CONCURRENCY [--indexed]
 import { Controller, type KubeObject, setCondition, setControllerReference } from '@freshread/client'
-import { runOperator } from '@freshread/client/node'
+import { connect, runOperator } from '@freshread/client/node'
 import type { WebsiteV1 } from '../../../examples/controller/crds.ts'
 
 const isIndexed = process.argv.includes('--indexed')
@@ -12,6 +12,7 @@ function controllerUids({ metadata }: KubeObject): string[] {
 
 await runOperator({
   name: 'benchmark',
+  client: connect({ defaults: '2027-01' }),
   port: 0,
   controllers({ kube, cache }) {
     const websites = kube.resource('example.com/v1', 'websites')

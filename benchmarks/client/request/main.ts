@@ -8,7 +8,7 @@
 //     [--library http2] [--rounds 21] [--requests 500] [--only get] [--ca-file] [--against DIRECTORY] [--profile DIRECTORY]
 import { type ChildProcess, fork } from 'node:child_process'
 import { once } from 'node:events'
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, resolve } from 'node:path'
 import { readOptions } from '../../../scripts/options.ts'
@@ -77,7 +77,12 @@ function writeCaFile(ca: string): string {
 }
 
 async function startBothModes(name: string, checkout: string): Promise<Contender[]> {
-  return [await startClient(name, checkout), await startClient(`${name} resilient`, checkout, { resilient: true })]
+  // An earlier checkout rejects the date.
+  const hasDate = existsSync(join(checkout, 'packages/client/src/session/dated-defaults.ts'))
+  const [mode, options] = hasDate
+    ? ['2027-01', { defaults: '2027-01' } as const]
+    : ['resilient', { resilient: true } as const]
+  return [await startClient(name, checkout), await startClient(`${name} ${mode}`, checkout, options)]
 }
 
 /** Forks a client process. Without `checkout`, it runs the library called `name` without FreshRead. */
