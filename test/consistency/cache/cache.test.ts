@@ -25,7 +25,7 @@ describe.each([false, true])('with resilient: %s', (resilient) => {
     expect(describeViolations(seed, log).join('\n\n')).toBe('')
   })
 
-  // These use Kubernetes 1.37 and 1.38. Replay a seed with `--steady-lag --steps 200`.
+  // These use Kubernetes 1.37 and 1.38, and a resilient seed 3 has the date. Replay a seed with `--steady-lag --steps 200`.
   it.each([0, 3])('reads from views outlast a steady lag with seed %i', async (seed) => {
     const { log } = await playCache({ ...steadyLagScriptOf(seed, 200), resilient })
     expect(describeViolations(seed, log).join('\n\n')).toBe('')

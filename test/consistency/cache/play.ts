@@ -138,7 +138,7 @@ class Run implements AsyncDisposable {
     if (this.#cluster.hasFakeTime) {
       const excused = costs.flatMap((each) => each.excused)
       const loads = costs.flatMap((each) => each.loads)
-      checkWaitLimit(journal, requests, log)
+      checkWaitLimit(script, journal, requests, log)
       if (['calm', 'forged'].includes(script.profile))
         checkWaits({ ...run, excused, loads, replicas: [first.name, second.name] })
     }

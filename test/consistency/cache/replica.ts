@@ -10,7 +10,7 @@ import {
   freshReadToken,
 } from '@freshread/client'
 import { BASE } from '../sessions/network.ts'
-import { RECOMMENDED } from '../wiring/recommended.ts'
+import { sessionOptionsOf } from './session-options.ts'
 import { Caller, type Context, type Ticket, describeItems } from './caller.ts'
 import type { Operation } from './journal.ts'
 import type { Fetch, Meter } from './meter.ts'
@@ -175,7 +175,7 @@ export class Replica {
     return new FreshReadSession({
       clock: cluster.clock,
       maxObjects: script.maxObjects,
-      ...(script.resilient && script.seed % 3 === 2 ? RECOMMENDED : { resilient: script.resilient }),
+      ...sessionOptionsOf(script),
       random: () => 0.5,
       warn: () => {},
     })

@@ -53,7 +53,7 @@ export interface CacheScript extends ServerVersion {
   /** Deleting a pod returns the object, and deleting a ConfigMap returns a Status. */
   readonly resource: 'pods' | 'configmaps'
   readonly maxObjects: number
-  /** The `resilient` option of every session. */
+  /** Whether every session is resilient. The seed then chooses among the options that imply that. */
   readonly resilient: boolean
   /** The indexes in `SELECTIONS` of the views that each replica has. */
   readonly selections: readonly number[]

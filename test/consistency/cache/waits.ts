@@ -5,10 +5,13 @@ import { isAmbiguousDeletion } from './exceptions.ts'
 import { type CachedRead, type Journal, type Operation, isCachedRead, knownTo, mayHaveUsed } from './journal.ts'
 import type { MeteredRequest } from './meter.ts'
 import { covers, isNamespaceKey } from './objects.ts'
-import { SHORT_LAG_MS } from './script.ts'
+import { type CacheScript, SHORT_LAG_MS } from './script.ts'
+import { sessionOptionsOf } from './session-options.ts'
 
 /** The default of `waitMs`. */
 const WAIT_MS = 1000
+/** With `defaults: '2027-01'`, a list waits this long for a late event. */
+const LATE_EVENT_MS = 25_000
 /**
  * Before it queries the server, a read may wait this long for a watch event that would make the request unnecessary.
  */
@@ -77,11 +80,17 @@ function deadlineOf(read: CachedRead, { journal, loads }: WaitCheck): number {
   )
 }
 
-/** In any history, a read that has waited for `waitMs` must have sent a request, or joined one. */
-export function checkWaitLimit({ operations }: Journal, requests: readonly MeteredRequest[], log: RunLog): void {
+/** In any history, a read that has waited for its limit must have sent a request, or joined one. */
+export function checkWaitLimit(
+  script: CacheScript,
+  { operations }: Journal,
+  requests: readonly MeteredRequest[],
+  log: RunLog,
+): void {
   for (const read of operations.filter(isCachedRead)) {
     const steps = read.subset.members ? 2 : 1
-    const deadline = read.began.ms + steps * (WAIT_MS + GRACE_MS)
+    const limitMs = sessionOptionsOf(script).defaults && !read.cache.isGet ? LATE_EVENT_MS : WAIT_MS
+    const deadline = read.began.ms + steps * (limitMs + GRACE_MS)
     if (read.ended.ms <= deadline) continue
     const sent = requests.filter(
       (each) =>
@@ -91,7 +100,7 @@ export function checkWaitLimit({ operations }: Journal, requests: readonly Meter
     const lastByScope = new Map(sent.map((each) => [JSON.stringify(each.scope), each]))
     if ([...lastByScope.values()].some(({ isComplete, ended }) => !isComplete || ended!.order > read.began.order))
       continue
-    const text = `took ${read.ended.ms - read.began.ms} ms, and had sent no request after ${WAIT_MS} ms`
+    const text = `took ${read.ended.ms - read.began.ms} ms, and had sent no request after ${limitMs} ms`
     log.fail('availability', read.endLine, text, read.line)
   }
 }

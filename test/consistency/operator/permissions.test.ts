@@ -1,6 +1,6 @@
 // Runs the guide's operator under its own manifests, with and without each verb that they grant.
 import { readFileSync } from 'node:fs'
-import { FreshReadSession, type KubeCache, KubeClient, findCondition } from '@freshread/client'
+import { FreshReadSession, type KubeCache, KubeClient, type SessionOptions, findCondition } from '@freshread/client'
 import { runOperator } from '@freshread/client/node'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
@@ -39,8 +39,9 @@ async function operate(rbac: string) {
   })
   onTestFinished(() => server.close())
   const reports: string[] = []
-  const connect = (token: string, namespace: string) => {
-    const session = new FreshReadSession({ clock, random: () => 0.5, warn: (message) => void reports.push(message) })
+  const connect = (token: string, namespace: string, options?: SessionOptions) => {
+    const warn = (message: string) => void reports.push(message)
+    const session = new FreshReadSession({ ...options, clock, random: () => 0.5, warn })
     const headers = { authorization: `Bearer ${token}` }
     return new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session, headers, namespace })
   }
@@ -59,7 +60,7 @@ async function operate(rbac: string) {
   const context = Promise.withResolvers<{ kube: KubeClient; cache: KubeCache }>()
   const running = runOperator({
     name: MANAGER,
-    client: connect('operator', 'ops'),
+    client: connect('operator', 'ops', { defaults: '2027-01' }),
     signal: stop.signal,
     syncTimeoutMs: 3000,
     controllers({ kube, cache }) {

@@ -1,7 +1,7 @@
 import type { SessionOptions } from '@freshread/client'
 import fc from 'fast-check'
 import { type ServerVersion, serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
-import { RECOMMENDED } from '../wiring/recommended.ts'
+import { RECOMMENDED, THREE_FLAGS } from '../wiring/recommended.ts'
 import { gatedVersionOf } from './gate.ts'
 
 /** The state of the server during one episode. */
@@ -77,6 +77,8 @@ export interface Program {
   readonly isResilient: boolean
   readonly pinTimeoutMs: number
   readonly fallback: 'unpin' | 'wait'
+  /** Whether resilient sessions that wait have the date, or the three flags that released programs use. */
+  readonly isDated: boolean
   /** The time of a round trip. */
   readonly latencyMs: number
   /** The time from the headers of a successful list to its body. */
@@ -89,8 +91,9 @@ export interface Program {
   readonly episodes: readonly Episode[]
 }
 
-export function sessionOptionsOf({ isResilient, pinTimeoutMs, fallback, random }: Program): SessionOptions {
-  const resilient = fallback === 'wait' ? RECOMMENDED : { resilient: true }
+export function sessionOptionsOf({ isResilient, isDated, pinTimeoutMs, fallback, random }: Program): SessionOptions {
+  const waiting = isDated ? RECOMMENDED : THREE_FLAGS
+  const resilient = fallback === 'wait' ? waiting : { resilient: true }
   return { ...(isResilient ? resilient : { pinTimeoutMs }), fallback, random: () => random }
 }
 
@@ -159,6 +162,7 @@ export function programOf(seed: number): Program {
     isResilient: false,
     pinTimeoutMs: seed % 4 === 3 ? 250 : Infinity,
     fallback: seed % 5 === 4 ? 'wait' : 'unpin',
+    isDated: seed % 2 === 0,
   }
 }
 
