@@ -1,3 +1,4 @@
+import { MutationObserver, QueryClient, QueryObserver } from '@tanstack/query-core'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { WEB, labelled, namesOf } from '../../test/support/clusters/cache-setup.ts'
 import { BASE, settle, startCluster } from '../../test/support/clusters/cluster.ts'
@@ -5,6 +6,7 @@ import { stopTimersWithTest } from '../../test/support/clusters/stop-timers.ts'
 import { type ConfigMap, clientOf } from '../../test/support/kube.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { Controller } from '../controller/controller.ts'
+import { freshMutation, liveListQuery } from '../tanstack-query.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { SessionOptions } from '../session/options.ts'
 import { KubeCache, type KubeCacheOptions } from './views/kube-cache.ts'
@@ -117,6 +119,19 @@ describe("with defaults: '2027-01' and a lag of 8 s", () => {
       }),
     )
     expect(counts).toEqual([1, 2, 3, 4])
+    expect(sent.list).toEqual([])
+  })
+
+  it('a TanStack mutation ends when its live query shows the write, without a list', async () => {
+    const { control, maps, view, sent, run } = await start()
+    const queryClient = new QueryClient()
+    const query = new QueryObserver(queryClient, liveListQuery(queryClient, view))
+    onTestFinished(query.subscribe(() => {}))
+    await run(query.refetch())
+    control.lag(8000)
+    const create = freshMutation(queryClient, maps, (name: string) => maps.create(labelled(name)))
+    await run(new MutationObserver(queryClient, create).mutate('a'))
+    expect(namesOf(query.getCurrentResult().data)).toEqual(['a'])
     expect(sent.list).toEqual([])
   })
 
