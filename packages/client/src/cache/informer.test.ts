@@ -91,7 +91,7 @@ describe.each([
   ['with WatchList', true],
   ['with list and watch', false],
 ] as const)('an informer %s', (_, watchList) => {
-  it('tells what is there, and each change once', async () => {
+  it('emits add for existing objects, then one event for each change', async () => {
     await run(maps.create(map('a')))
     const { informer, log, names } = await follow({ watchList })
     expect(log).toEqual(['add a'])
@@ -105,7 +105,7 @@ describe.each([
     informer.stop()
   })
 
-  it('tells an object that leaves its selection as deleted', async () => {
+  it('emits delete for an object that no longer matches its selector', async () => {
     await run(maps.create(map('a')))
     const { informer, log } = await follow({ watchList })
     await run(maps.patch('a', { metadata: { labels: { test: 'no' } } }))
@@ -115,7 +115,7 @@ describe.each([
     informer.stop()
   })
 
-  it('resumes where it was when the connection breaks or the server ends the watch', async () => {
+  it('resumes without a relist when the connection breaks or the server ends the watch', async () => {
     const { informer, log } = await follow({ watchList })
     for (const [i, clean] of [true, false, true].entries()) {
       await run(maps.create(map(`a${i}`)))
@@ -145,7 +145,7 @@ describe.each([
     informer.stop()
   })
 
-  it('begins anew on 410, telling only the differences', async () => {
+  it('relists after a 410, and emits only the differences', async () => {
     for (const name of ['a', 'b', 'c']) await run(maps.create(map(name)))
     const { informer, log, errors, names } = await follow({ watchList })
     cluster.instead.push(breakConnection, breakConnection, breakConnection, breakConnection)
@@ -169,7 +169,7 @@ describe.each([
     informer.stop()
   })
 
-  it('does not run in circles on an endless 410', async () => {
+  it('backs off if every watch gets a 410', async () => {
     const { informer } = await follow({ watchList })
     const from = cluster.sent.length
     for (let i = 0; i < 1000; i++) {
@@ -197,22 +197,25 @@ describe.each([
     ],
     [429, { reason: 'TooManyRequests', details: { retryAfterSeconds: 5 } }, 5000],
     [500, { reason: 'InternalError' }, 0],
-  ])('watches on after an ERROR event of %i, when its hint has passed', async (code, status, ms) => {
-    const { informer, log, errors } = await follow({ watchList })
-    cluster.instead.push(() => errorEvent(code, status))
-    cluster.kube.control.dropWatches({ clean: true })
-    while (!errors.length) await cluster.clock.step(100)
-    const began = cluster.clock.now()
-    const count = watches().length
-    while (watches().length === count) await cluster.clock.step(10)
-    expect(cluster.clock.now() - began).toBeGreaterThanOrEqual(ms)
-    await run(maps.create(map('a')))
-    await cluster.clock.step(200)
-    expect(log).toEqual(['add a'])
-    informer.stop()
-  })
+  ])(
+    'resumes the watch after an ERROR event with the code %i, once any retryAfterSeconds has passed',
+    async (code, status, ms) => {
+      const { informer, log, errors } = await follow({ watchList })
+      cluster.instead.push(() => errorEvent(code, status))
+      cluster.kube.control.dropWatches({ clean: true })
+      while (!errors.length) await cluster.clock.step(100)
+      const began = cluster.clock.now()
+      const count = watches().length
+      while (watches().length === count) await cluster.clock.step(10)
+      expect(cluster.clock.now() - began).toBeGreaterThanOrEqual(ms)
+      await run(maps.create(map('a')))
+      await cluster.clock.step(200)
+      expect(log).toEqual(['add a'])
+      informer.stop()
+    },
+  )
 
-  it('is synced again after a stop when it has told what happened meanwhile', async () => {
+  it('emits the missed changes before whenSynced() resolves after stop() and start()', async () => {
     for (const name of ['a', 'b']) await run(maps.create(map(name)))
     const { informer, log, names } = await follow({ watchList })
     informer.stop()
@@ -226,7 +229,7 @@ describe.each([
     informer.stop()
   })
 
-  it('survives a restart of the caches', async () => {
+  it('misses no event when the watch cache restarts', async () => {
     const { informer, log } = await follow({ watchList })
     await run(maps.create(map('a')))
     await run(cluster.kube.control.restart())
@@ -236,7 +239,7 @@ describe.each([
     informer.stop()
   })
 
-  it('shows what its session wrote, from the beginning', async () => {
+  it("includes its session's earlier write in the first sync, although the cache lags", async () => {
     cluster.kube.control.lag(1000)
     await run(maps.create(map('a')))
     const { informer, names } = await follow({ watchList })
@@ -244,7 +247,7 @@ describe.each([
     informer.stop()
   })
 
-  it('follows a storage that went back in time, though the server accepts its watch and is silent', async () => {
+  it('relists after storage is restored from a backup, although the resumed watch reports no error', async () => {
     await run(maps.create(map('a')))
     const backup = cluster.kube.control.snapshot()
     const { informer, log, errors, names } = await follow({ watchList })
@@ -259,7 +262,7 @@ describe.each([
     informer.stop()
   })
 
-  it('follows it at once when its session notices', async () => {
+  it('relists at once when a list through its session detects restored storage', async () => {
     const backup = cluster.kube.control.snapshot()
     const { informer, names } = await follow({ watchList })
     await run(maps.create(map('a')))
@@ -271,7 +274,7 @@ describe.each([
     informer.stop()
   })
 
-  it('does not stay on a connection that is dead on one side', async () => {
+  it('replaces a watch request that never gets a response', async () => {
     const { informer, names } = await follow({ watchList })
     cluster.instead.push(hang)
     cluster.kube.control.dropWatches()
@@ -282,7 +285,7 @@ describe.each([
     informer.stop()
   })
 
-  it('ends a watch that does not end by itself', async () => {
+  it('replaces a watch that the server never ends', async () => {
     const { informer } = await follow({ watchList })
     const endless = (): Response => {
       const stream = new ReadableStream<Uint8Array>({
@@ -311,7 +314,7 @@ describe.each([
     informer.stop()
   })
 
-  it('lists when its watches are closed at once, again and again', async () => {
+  it('polls with lists if every watch closes immediately', async () => {
     const { informer, names } = await follow({ watchList })
     const closeWatches = (request: Request): Response | Promise<Response> => {
       cluster.instead.push(closeWatches)
@@ -331,7 +334,7 @@ describe.each([
     informer.stop()
   })
 
-  it('finds what its watch has lost every resyncMs, and tells only that', async () => {
+  it('relists every resyncMs, and emits only the changes that its watch missed', async () => {
     for (const name of ['a', 'b']) await run(maps.create(map(name)))
     const { informer, log, names } = await follow({ watchList, resyncMs: 60_000 })
     // A proxy that swallows events, but not bookmarks.
@@ -359,7 +362,7 @@ describe.each([
     informer.stop()
   })
 
-  it('never misses or repeats a change, whatever breaks [slow]', async () => {
+  it('never misses or repeats a change under random faults [slow]', async () => {
     const steps = array(
       constantFrom(
         ...(['create', 'update', 'delete', 'drop', 'drop clean', 'restart', 'lag', 'no lag'] as const),
@@ -458,7 +461,7 @@ describe('an informer', () => {
   })
 
   it.each([true, false])(
-    'falls back to one where the server does not know the question, with bookmarks: %j',
+    'falls back to a list if the server ignores sendInitialEvents, with bookmarks: %j',
     async (has) => {
       if (!has) expectWarning('waited a minute for its WatchList')
       await run(maps.create(map('a')))
@@ -478,7 +481,7 @@ describe('an informer', () => {
     },
   )
 
-  it('takes a list in the end where the cache stands still', async () => {
+  it('syncs without an error although the watch cache is frozen', async () => {
     cluster.kube.control.freeze()
     await run(maps.create(map('a')))
     const { informer, names, errors } = await follow()
@@ -499,11 +502,11 @@ describe('an informer', () => {
     informer.stop()
   })
 
-  it('refuses an option that it does not know: a selector misspelt would select everything', () => {
+  it('throws for an unknown option, such as a misspelt labelSelector', () => {
     expect(() => new Informer(maps, { labelselector: 'app=web' } as never)).toThrow('unknown option "labelselector"')
   })
 
-  it('keeps a handler’s error from the others and from the store', async () => {
+  it('keeps updating the store if a handler throws, and rethrows the error asynchronously', async () => {
     const thrown: unknown[] = []
     vi.stubGlobal('queueMicrotask', (callback: () => void) => {
       try {
@@ -528,7 +531,7 @@ describe('an informer', () => {
     }
   })
 
-  it('tells nothing more once a handler has stopped it, though more has come', async () => {
+  it('emits no buffered watch events after a handler calls stop()', async () => {
     for (const watchList of [true, false]) {
       const names = [`a${watchList}`, `b${watchList}`, `c${watchList}`]
       const { informer, log } = await follow({ watchList })
@@ -546,7 +549,7 @@ describe('an informer', () => {
     }
   })
 
-  it('tells nothing of a list once a handler has stopped it', async () => {
+  it('emits no further initial events, and no synced, after a handler calls stop()', async () => {
     for (const name of ['a', 'b']) await run(maps.create(map(name)))
     for (const watchList of [true, false]) {
       const informer = new Informer(maps, { watchList })
@@ -566,7 +569,7 @@ describe('an informer', () => {
   it.each([
     { code: 500, reason: 'InternalError' },
     { code: 504, details: { causes: [{ reason: 'ResourceVersionTooLarge' }] } },
-  ])('begins anew when a watch is refused again and again where it goes on: %o', async (status) => {
+  ])('relists if resuming the watch fails repeatedly with %o', async (status) => {
     for (const watchList of [true, false]) {
       const { informer, log } = await follow({ watchList })
       log.length = 0
@@ -587,7 +590,7 @@ describe('an informer', () => {
     }
   })
 
-  it('knows an ERROR event that only has a reason', async () => {
+  it('treats an ERROR event with the reason Expired and no code as a 410', async () => {
     const { informer, errors } = await follow()
     cluster.instead.push(() => errorEvent(undefined as never, { reason: 'Expired' }))
     cluster.kube.control.dropWatches({ clean: true })
@@ -598,7 +601,7 @@ describe('an informer', () => {
     informer.stop()
   })
 
-  it('stops for good: no watch, no timer, no event', async () => {
+  it('closes the watch, rejects the waits and emits no more events after an abort and stop()', async () => {
     const controller = new AbortController()
     const { informer, log } = await follow({ signal: controller.signal })
     await cluster.clock.step(1000)
@@ -616,7 +619,7 @@ describe('an informer', () => {
 })
 
 describe('waitForFresh', () => {
-  it('resolves when the store holds it and the handlers were told, without a moment in between', async () => {
+  it('resolves as soon as the store has the version and the handlers have run', async () => {
     const { informer, log } = await follow()
     cluster.kube.control.lag(500)
     const { resourceVersion } = (await run(maps.create(map('a')))).metadata
@@ -632,7 +635,7 @@ describe('waitForFresh', () => {
     informer.stop()
   })
 
-  it.each([3, 600])('takes no minute for a write that it does not select, among %i objects', async (count) => {
+  it.each([3, 600])('resolves within two seconds for a write outside its selector, among %i objects', async (count) => {
     const metadata = { namespace: 'default', labels: { test: 'yes' } }
     await run(cluster.kube.load(Array.from({ length: count }, (_, i) => configMap(`m${i}`, metadata))))
     const { informer, log } = await follow()
@@ -655,7 +658,7 @@ describe('waitForFresh', () => {
     informer.stop()
   })
 
-  it('does not resolve before a change that it has not been told, whatever a fresher replica says', async () => {
+  it('does not resolve until an earlier change is in the store, with two lagging replicas', async () => {
     await cluster.close()
     cluster = await startCluster({ replicas: 2 })
     maps = clientOf(cluster).resource('v1', 'configmaps', { namespace: 'default' })
@@ -668,7 +671,7 @@ describe('waitForFresh', () => {
     informer.stop()
   })
 
-  it('rejects at its deadline and with its signal, and leaves no timer', async () => {
+  it('rejects after timeoutMs or when its signal aborts, and leaves no timer', async () => {
     const { informer } = await follow()
     await cluster.clock.step(100)
     const timers = cluster.clock.pendingTimers
@@ -683,13 +686,13 @@ describe('waitForFresh', () => {
     informer.stop()
   })
 
-  it.each(['', 'abc', '0'])('refuses %j', async (resourceVersion) => {
+  it.each(['', 'abc', '0'])('rejects the resourceVersion %j with a TypeError', async (resourceVersion) => {
     await expect(new Informer(maps).waitForFresh(resourceVersion)).rejects.toThrow(TypeError)
   })
 })
 
 describe('waitForSession', () => {
-  it('waits for what the session wrote there and for what it deleted, not for others', async () => {
+  it("waits for the session's creates and deletes, but not for writes to other resources", async () => {
     for (const name of ['a', 'b']) await run(maps.create(map(name)))
     const { informer, names } = await follow()
     const from = cluster.sent.length
@@ -715,7 +718,7 @@ describe('waitForSession', () => {
     informer.stop()
   })
 
-  it('waits for what deletes many, and for what has been created again', async () => {
+  it('waits for a collection delete, and for a deleted object that another client has recreated', async () => {
     for (const name of ['a', 'b']) await run(maps.create(map(name)))
     const { informer, log, names } = await follow()
     cluster.kube.control.lag(700)
@@ -735,7 +738,7 @@ describe('waitForSession', () => {
     informer.stop()
   })
 
-  it('rejects at its deadline', async () => {
+  it('rejects with a TimeoutError after timeoutMs', async () => {
     const { informer } = await follow()
     cluster.kube.control.lag(60_000)
     await run(maps.create(map('a')))
@@ -745,11 +748,11 @@ describe('waitForSession', () => {
   })
 })
 
-describe('an informer that nobody listens to', () => {
+describe('an informer without an error listener', () => {
   it.each([
     ['is refused for ever', 403, 2],
     ['fails again and again', 500, 4],
-  ])('says once that it %s', async (_, code, tries) => {
+  ])('warns once if it %s', async (_, code, tries) => {
     const warnings: string[] = []
     const client = clientOf(cluster, { warn: (message) => warnings.push(message) })
     const refuse = (): Response => {

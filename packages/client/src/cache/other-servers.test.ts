@@ -69,7 +69,7 @@ describe("a list without a version, like OpenShift's Projects", () => {
     expect(warnings).toEqual([])
   })
 
-  describe.each(['the end of the watch', 'a resync'])('that is a second old at %s', (cause) => {
+  describe.each(['the end of the watch', 'a resync'])('that is one second stale when it follows %s', (cause) => {
     it.each([
       ['ADDED', item('b', 11), [item('a', 5), item('b', 11)]],
       ['MODIFIED', item('a', 11), [item('a', 11)]],
@@ -91,17 +91,20 @@ describe("a list without a version, like OpenShift's Projects", () => {
   it.each([
     ['pending', 11],
     ['resolved', 12],
-  ])('leaves the wait for a write at version 12 %s if its item has version %i', async (state, version) => {
-    const { follow, send, endWatch, clock, write, storage } = startServer()
-    const { informer } = await follow()
-    await send('MODIFIED', item('a', 11))
-    await write(item('a', 12))
-    storage.items = [item('a', version)]
-    await endWatch()
-    const wait = track(informer.waitForSession())
-    await clock.step(2000)
-    expect(wait.state).toBe(state)
-  })
+  ])(
+    'leaves waitForSession() %s after a write at version 12, if the listed item has version %i',
+    async (state, version) => {
+      const { follow, send, endWatch, clock, write, storage } = startServer()
+      const { informer } = await follow()
+      await send('MODIFIED', item('a', 11))
+      await write(item('a', 12))
+      storage.items = [item('a', version)]
+      await endWatch()
+      const wait = track(informer.waitForSession())
+      await clock.step(2000)
+      expect(wait.state).toBe(state)
+    },
+  )
 
   it('makes a view read from the server after a resync', async () => {
     const server = startServer()
@@ -140,7 +143,7 @@ describe("a list without a version, like OpenShift's Projects", () => {
       ['403', () => new Response('', { status: 403 })],
       ['404', () => new Response('', { status: 404 })],
       ["a stub's error", () => expect.unreachable('No match for the request')],
-    ])('with %s lets that watch resume, and is tried before the next', async (_, respond) => {
+    ])('with %s lets that watch resume, and is retried before the next watch', async (_, respond) => {
       const { send, endWatch, clock, store, warnings } = await failList(respond)
       await send('ADDED', item('c', 12))
       expect(names(store.list())).toEqual(['a', 'b', 'c'])

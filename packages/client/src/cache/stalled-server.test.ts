@@ -101,7 +101,7 @@ describe('with a frozen cache', () => {
     expect(await run(view.list({ timeoutMs: 8000 }))).toMatchObject([theme])
   })
 
-  it('pinTimeoutMs serves a wait whose deadline is unknown', async () => {
+  it('waitFor() without a timeout resolves within 3.5 seconds with pinTimeoutMs: 250', async () => {
     const { cluster, maps, run, freezeAndWrite } = await start('1.37', { pinTimeoutMs: 250 })
     await freezeAndWrite()
     const startedAt = cluster.clock.now()

@@ -128,7 +128,7 @@ describe.each(Object.entries(WAYS_TO_NOTICE))('after %s has shown that a job is 
   })
 })
 
-it('finds a moved job although the session has dropped the list that showed it', async () => {
+it('lists a relabelled job after the session has evicted the earlier list that contained it', async () => {
   const { maps, storage, change, run, done } = await setUp()
   await maps.list(BY_LABEL('pending')).all()
   storage.items = [item('large', 6, { labels: { state: 'large', padding: 'x'.repeat(4_000_000) } })]
@@ -138,7 +138,7 @@ it('finds a moved job although the session has dropped the list that showed it',
   expect(await run(done.list())).toEqual([job('done', 11)])
 })
 
-it('finds a moved job whose list was dropped before the session exceeded maxObjects', async () => {
+it('lists a relabelled job after the session has evicted its earlier list and then exceeded maxObjects', async () => {
   const { maps, storage, change, run, write, done } = await setUp()
   const writeOthers = async (from: number, to: number) => {
     for (let index = from; index < to; index++) await write(item(`other-${index}`, 4))
@@ -153,7 +153,7 @@ it('finds a moved job whose list was dropped before the session exceeded maxObje
   expect(await run(done.list())).toEqual([job('done', 11)])
 })
 
-describe('a departure costs no request', () => {
+describe("an object that leaves another view's selector causes no request", () => {
   it.each<[string, (setup: Setup) => Promise<unknown>]>([
     ["the session's write", ({ write }) => write(job('running', 11))],
     ["the session's delete", ({ remove }) => remove('job')],
@@ -186,7 +186,7 @@ describe('a departure costs no request', () => {
     expect(setup.takeRequests()).toEqual([])
   })
 
-  it('if no caller has been shown it, or the read does not cover the job', async () => {
+  it('if no read has returned the change, or the get is for another name', async () => {
     const { openPending, done, run, takeRequests } = await setUp()
     const pending = await openPending()
     await pending.send('DELETED', job('pending', 11))

@@ -54,7 +54,7 @@ describe('waitForSession', () => {
     expect(waiting.state).toBe('resolved')
   })
 
-  it('keeps a late event from undoing a write that left the selection', async () => {
+  it('ignores a late ADDED event after a write has moved the object out of the selector', async () => {
     const { view, write, send } = await setUp([], WEB)
     await write(item('a', 12, DB))
     await view.waitForSession()
@@ -62,7 +62,7 @@ describe('waitForSession', () => {
     expect(view.getSnapshot().items).toEqual([])
   })
 
-  it('keeps a late event from undoing a deletion that the selection had seen as a removal', async () => {
+  it('ignores a late ADDED event for a deleted object, even after an earlier DELETED event', async () => {
     const { view, remove, send } = await setUp([item('a', 5)], WEB)
     await remove('a')
     await send('DELETED', item('a', 11))
@@ -81,7 +81,7 @@ describe('waitForSession', () => {
     expect(takeRequests()).toEqual([])
   })
 
-  it('gives the watch 100 ms for a write that only the server can match', async () => {
+  it('waits 100 ms for the watch, then sends requests, if only the server can evaluate the field selector', async () => {
     const { view, write, storage, clock, send, takeRequests } = await setUp([], { fieldSelector: 'source=x' })
     storage.version = 12
     await write(item('a', 11))
@@ -98,7 +98,7 @@ describe('waitForSession', () => {
   it.each([
     [8, Array(8).fill('metadata get')],
     [9, ['metadata list']],
-  ])('resolves %i lost responses at once, with %j', async (count, expected) => {
+  ])('after %i writes whose responses were lost, sends %j without waiting', async (count, expected) => {
     const names = Array.from({ length: count }, (_, index) => `m${index}`)
     const { view, loseWrite, takeRequests } = await setUp(names.map((name) => item(name, 5)))
     for (const name of names) await loseWrite(name)
@@ -106,7 +106,7 @@ describe('waitForSession', () => {
     expect(takeRequests()).toEqual(expected)
   })
 
-  it('lists by name when a 404 cannot rule out a creation in flight', async () => {
+  it('lists by name if a GET returns 404 after a write whose response was lost', async () => {
     const { view, loseWrite, requests, takeRequests } = await setUp()
     await loseWrite('a')
     await view.waitForSession()
@@ -121,7 +121,7 @@ describe('waitForSession', () => {
     await expect(view.waitForSession()).rejects.toMatchObject({ code: 500 })
   })
 
-  it('lists when a write contradicts the store at a version that it has passed', async () => {
+  it('sends a list if a matching write is missing from the store although the watch has passed its version', async () => {
     const { view, write, takeRequests } = await setUp([item('a', 5)], WEB)
     await write(item('a', 5))
     await write(item('b', 6, DB))
@@ -135,7 +135,7 @@ describe('waitForSession', () => {
   it.each([
     [SERVER, []],
     ['http://alias.test', ['metadata list']],
-  ])('after importing the pins of %s for another resource sends %j', async (cluster, expected) => {
+  ])('after importPins() from the server %s for another resource, sends %j', async (cluster, expected) => {
     const { view, kube, takeRequests } = await setUp()
     kube.session.importPins({ version: 1, servers: { [cluster]: { secrets: '20' } } })
     await view.waitForSession()
@@ -162,7 +162,7 @@ describe('a get from the server', () => {
     expect([await view.get('a'), takeRequests()]).toEqual([item('a', 13), ['get', 'list']])
   })
 
-  it('reports a 404 that is about the resource', async () => {
+  it('rejects with a 404 that means the resource type is missing', async () => {
     const { view, loseWrite, overrides } = await setUp()
     await loseWrite('a')
     overrides.set('get', () => new Response('404 page not found', { status: 404 }))
@@ -175,7 +175,7 @@ describe('a get from the server', () => {
     expect([await view.get('a'), takeRequests()]).toEqual([undefined, ['metadata get']])
   })
 
-  it('is shared only for one name, and later reads wait for the version that it returned', async () => {
+  it('is sent once per name, and later gets wait for the watch to deliver the returned version', async () => {
     const { view, loseWrite, storage, send, takeRequests } = await setUp()
     for (const name of ['a', 'b']) await loseWrite(name)
     storage.items = [item('a', 11), item('b', 12)]
@@ -266,7 +266,7 @@ describe('a waiting read', () => {
     expect(takeRequests()).toEqual([])
   })
 
-  it("lists with both selectors, and does not take a part for the view's whole state", async () => {
+  it('sends both label selectors in its list, and does not reuse that result for an unfiltered list', async () => {
     const { view, write, storage, clock, requests, takeRequests } = await setUp([], WEB)
     await write(item('a', 11))
     storage.version = 11
@@ -280,7 +280,7 @@ describe('a waiting read', () => {
 })
 
 describe('a view', () => {
-  it('joins its namespaces in order, once all have loaded, and reports the error of any', async () => {
+  it('sorts the items by namespace once all namespaces have loaded, and reports the error of any', async () => {
     const { cache, maps, overrides, clock } = await setUp()
     let isForbidden = true
     overrides.set('list', ({ url }) => {
@@ -331,7 +331,7 @@ describe('a view', () => {
     ['a subscription', 5000, false, true, 0],
     ['a subscription with idleMs: Infinity', Infinity, false, true, 1],
   ])(
-    'outlasts a second after its last use unless only subscribers used it: %s',
+    'keeps its watch a second after its last use, unless it had only subscribers and a finite idleMs: %s',
     async (_, idleMs, reads, subscribes, open) => {
       const { view, clock, watches } = await setUp([], {}, { idleMs })
       if (reads) await view.list()
@@ -341,7 +341,7 @@ describe('a view', () => {
     },
   )
 
-  it('keeps running past idleMs for a new subscriber, and is inert after close()', async () => {
+  it('keeps running past idleMs for a new subscriber, and does not restart after close()', async () => {
     const { view, cache, clock } = await setUp([], {}, { idleMs: 100 })
     const unsubscribe = view.subscribe(() => {})
     await clock.step(1000)
@@ -380,7 +380,7 @@ describe('a view whose watch lags behind another of its session', () => {
     return { ...server, lagging: server.view, view }
   }
 
-  it('waits for an event that the other has received, and not for one that it cannot select', async () => {
+  it('waits for an event that the other view has received, unless its selector excludes the object', async () => {
     const { lagging, send, clock, takeRequests } = await setUpPair([item('a', 5)])
     await send('ADDED', item('b', 11, DB))
     expect(await lagging.list()).toEqual([item('a', 5)])
@@ -400,7 +400,7 @@ describe('a view whose watch lags behind another of its session', () => {
     expect([read.state, takeRequests()]).toEqual(['pending', ['get']])
   })
 
-  it('does not list again for a write that both have listed for', async () => {
+  it('sends no further list for a collection delete once both views have listed', async () => {
     const { view, lagging, maps, storage, takeRequests } = await setUpPair([])
     await maps.deleteCollection()
     storage.version = 11
@@ -416,7 +416,7 @@ describe('a view whose watch lags behind another of its session', () => {
   })
 })
 
-it('queues behind a request that was sent before a later write', async () => {
+it('sends no second get or list while one from before the latest write is in flight', async () => {
   const { view, maps, overrides, loseWrite, clock, takeRequests } = await setUp()
   for (const kind of ['get', 'metadata list']) overrides.set(kind, () => new Promise(() => {}))
   for (const round of [1, 2]) {
@@ -434,7 +434,7 @@ it('queues behind a request that was sent before a later write', async () => {
   }
 })
 
-it('asks the server once for an object that only another session has changed', async () => {
+it("sends one GET for two reads after another session's write has lost its response", async () => {
   const { view, clock, takeRequests } = await setUp()
   const session = new FreshReadSession({ clock })
   const lost = wrapFetch(breakConnection, session)
@@ -445,7 +445,7 @@ it('asks the server once for an object that only another session has changed', a
   expect(takeRequests()).toEqual(['get'])
 })
 
-it('distrusts the version of a write that was in flight when storage was restored', async () => {
+it('sends a GET for an object whose write was in flight when storage was restored', async () => {
   const { view, maps, overrides, storage, clock, takeRequests } = await setUp()
   overrides.set('write', () => delay(clock, 100).then(() => Response.json(item('a', 11))))
   void maps.patch('a', {})
@@ -525,7 +525,7 @@ describe('after many changes', () => {
   it.each([
     [32, Array(32).fill('metadata get')],
     [33, ['metadata list']],
-  ])('a list looks up %i conflicts among 100 objects with %j', async (count, expected) => {
+  ])('after %i conflicts among 100 objects, a list sends %j', async (count, expected) => {
     const { view, maps, overrides, takeRequests } = await setUp(many(100))
     overrides.set('write', () => statusResponse(409))
     await Promise.allSettled(many(count).map((object) => maps.create(object)))

@@ -26,7 +26,7 @@ function listings(): Fact<ListingState>[] {
 const versionsWithItems = (facts: readonly Fact[]) =>
   facts.flatMap(({ state }) => (state.kind === 'listing' && state.items ? Number(state.version) : []))
 
-it('a session keeps the newest items, a summary of the older listings, and its pins', () => {
+it('a session keeps the items of only its newest lists, summarizes the older ones, and can still pin', () => {
   const address = { cluster: 'c', resource: 'pods' }
   const tree = new ScopeTree(1000)
   for (const listing of listings()) tree.addFact(address, listing)
@@ -45,21 +45,21 @@ describe('an informer', () => {
     return pending.select(ALL)
   }
 
-  it('forgets the listings that its watch has passed, without a read', () => {
+  it("drops a list's items once its watch has passed that list's version, without a read", () => {
     expect(pendingAfterListings(0, 9)).toMatchObject([{ state: { version: '10' } }])
   })
 
-  it('still requires the version of the listings that do not fit', () => {
+  it('keeps the version of older lists whose items exceed the limit', () => {
     const facts = pendingAfterListings(0, 0)
     expect(versionsWithItems(facts)).toEqual([8, 9, 10])
     expect(facts.map(({ state }) => state)).toContainEqual({ kind: 'changed', version: '7' })
   })
 
-  it('has more room for a larger store', () => {
+  it('keeps the items of more lists if its store is larger', () => {
     expect(versionsWithItems(pendingAfterListings(5000, 0))).toHaveLength(10)
   })
 
-  it('keeps only its newest reloads for a lagging sibling', () => {
+  it('keeps only its newest relists in the history for other views', () => {
     const history = new ViewHistory(ALL, {})
     for (const { state } of listings()) history.recordList(state, '')
     expect(versionsWithItems(history.between('7', '10')!)).toEqual([8, 9, 10])

@@ -16,21 +16,21 @@ function afterWrites(count: number, position: number, isHashed = false): Pending
 
 const folded = (facts: readonly Fact[]): Fact[] => facts.filter(({ state }) => state.kind === 'changed')
 
-it("gives a get only its own object's facts", () => {
+it("select() with a name returns only that object's facts", () => {
   expect(afterWrites(3, 0).select({ namespace: 'shop', name: 'map-2' })).toMatchObject([{ name: 'map-2' }])
 })
 
 it.each([
   ['objects', MAX_PENDING_OBJECTS, false],
   ["tokens' objects", 1000, true],
-])('folds the older half of too many %s into one version', (_, limit, isHashed) => {
+])('merges the older half of the %s into one version above the limit', (_, limit, isHashed) => {
   expect(folded(afterWrites(limit, 0, isHashed).select(ALL))).toEqual([])
   const facts = afterWrites(limit + 1, 0, isHashed).select(ALL)
   expect(facts).toHaveLength(limit / 2 + 1)
   expect(folded(facts)).toMatchObject([{ namespace: 'shop', name: '', state: { version: String(limit / 2 + 1) } }])
 })
 
-it('folds nothing if the watch has kept up', () => {
+it('merges no facts if the watch has delivered most of them', () => {
   const facts = afterWrites(MAX_PENDING_OBJECTS + 1, MAX_PENDING_OBJECTS - 1).select(ALL)
   expect(facts.map(({ state }) => state.kind)).toEqual(['object', 'object'])
 })

@@ -29,7 +29,7 @@ it.each([
   ['no operator', undefined],
   ['status.successful=1', undefined],
   ['status.successful=1,spec.nodeName=n2', false],
-])('predicts %s as %s', (fieldSelector, expected) => {
+])('evaluates the field selector %s as %s', (fieldSelector, expected) => {
   expect(predict({ fieldSelector })).toEqual([expected, expected])
 })
 
@@ -40,7 +40,7 @@ it.each([
   ['!tier,app', true, true],
   ['size>2', true, undefined],
   ['a=b c', undefined, undefined],
-])('predicts the labels %s as %s, and as %s from a token', (labelSelector, ...expected) => {
+])("evaluates the label selector %s as %s, and as %s for a token's labels", (labelSelector, ...expected) => {
   expect(predict({ labelSelector })).toEqual(expected)
 })
 
@@ -49,7 +49,7 @@ it('does not read fields from another API version, or assume labels that a respo
   expect(Selector.parse('v1', { labelSelector: '!app' }).matches(subject)).toBeUndefined()
 })
 
-it('leaves out the terms that an object is known to match', () => {
+it('without() removes the terms that the other selector already requires', () => {
   const narrow = Selector.parse('v1', { labelSelector: 'app=web, tier=a', fieldSelector: 'source=x' })
   const wide = Selector.parse('v1', { labelSelector: 'app=web', fieldSelector: 'source=x' })
   expect([wide.without(narrow).isEmpty, narrow.without(wide).matches(subject, { tier: 'a' })]).toEqual([true, true])

@@ -42,7 +42,7 @@ it('excludes every version of the latest deleted object, in whatever order the d
 })
 
 describe('a hidden object', () => {
-  it('holds up only the reads that cover it', () => {
+  it('blocks only the reads of its name or its namespace', () => {
     const { exclusions, exclude, admits } = setUp()
     exclude('10')
     admits('9')
@@ -54,7 +54,7 @@ describe('a hidden object', () => {
     ['its removal', ({ exclusions }) => exclusions.recordRemoval('shop/a')],
     ['a newer version', ({ admits }) => admits('11')],
     ['a reload', ({ exclusions }) => exclusions.recordReload()],
-  ])('holds up no read after %s', (_, end) => {
+  ])('blocks no read after %s', (_, end) => {
     const setup = setUp()
     setup.exclude('10')
     setup.admits('9')
@@ -67,7 +67,7 @@ it.each([
   ['9', undefined, 1],
   ['10', undefined, 0],
   ['20', 'deleted', 1],
-])('at position %s, with the uid %s, keeps %i exclusions of version 10', (position, uid, size) => {
+])('dropPassed(%s), with the uid %s, keeps %i exclusions of version 10', (position, uid, size) => {
   const { exclusions, exclude } = setUp()
   exclude('10', uid)
   exclusions.dropPassed(position)

@@ -37,7 +37,7 @@ it.each([
   ['[0]', '[-0]'],
   ['[1]', '[1,1]'],
   ['[]', '{"length":0}'],
-])('keeps %s and %s apart', (...texts) => {
+])('does not treat %s and %s as equal', (...texts) => {
   for (const [first, second] of [texts, texts.toReversed()]) {
     const [object, other] = [first, second].map((text) => parseJson(`{"part":${text}}`) as { part: object })
     const { part } = object!
@@ -48,7 +48,7 @@ it.each([
   }
 })
 
-it('takes each part from whichever object has it', () => {
+it('reuses each equal part from either of the two other objects', () => {
   const first = { a: { list: [1] }, b: { list: [2], n: 1 } }
   const second = { a: { list: [3] }, b: { list: [4], n: 2 } }
   const object = { a: { list: [1] }, b: { list: [4], n: 3 } }
@@ -57,7 +57,7 @@ it('takes each part from whichever object has it', () => {
   expect(object.b.list).toBe(second.b.list)
 })
 
-it('accepts any depth', () => {
+it('does not throw for 50,000 levels of nesting', () => {
   const [object, other] = [0, 1].map(() => JSON.parse(`${'['.repeat(50_000)}${']'.repeat(50_000)}`) as object)
   expect(() => shareParts(object!, other, undefined)).not.toThrow()
 })

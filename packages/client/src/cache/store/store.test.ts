@@ -48,7 +48,7 @@ it('advances on a bookmark without storing it, and never goes back', () => {
   expect([store.resourceVersion, store.list(), log]).toEqual(['12', [item('a', 5)], []])
 })
 
-it('ignores the events that it has skipped, until the next list', () => {
+it('ignores events up to the version passed to skipTo(), until the next list', () => {
   const { store, log, apply, replace } = setUp([])
   store.skipTo('20')
   apply('ADDED', item('a', 20))
@@ -95,7 +95,7 @@ it('compares objects without metadata by content, and accepts a list without a v
 describe('an exclusion', () => {
   const factAt = (sequence: number) => ({ ...createFact({ namespace: 'default', name: 'a' }, CHANGED), sequence })
 
-  it('hides versions up to its own, until the watch removes the object or delivers a newer one', () => {
+  it('hides versions up to the excluded one, until the watch removes the object or delivers a newer one', () => {
     const { store, log, apply } = setUp([])
     const { exclusions } = store
     exclusions.add(factAt(1), '14')
@@ -121,7 +121,7 @@ describe('an exclusion', () => {
     expect(log).toEqual(['add a 21'])
   })
 
-  it('lasts until a load that began after its latest use', () => {
+  it('is dropped only by a list that began after it was last added', () => {
     const { exclusions } = setUp([]).store
     for (const sequence of [5, 3]) exclusions.add(factAt(sequence), '12')
     exclusions.dropBefore(5)

@@ -202,7 +202,7 @@ it.each([true, false])('retains nothing of an object that has gone (watchList: %
 it.each([
   [2000, null],
   [2001, '500'],
-])('relists %d objects at a version with the limit %s', async (count, limit) => {
+])('relists %d objects at the known resourceVersion with limit=%s', async (count, limit) => {
   const objects = Array.from({ length: count }, (_, index) => item(`a${index}`, 1))
   const { server } = await setUp(objects, { resyncMs: 100 })
   await server.clock.step(100)

@@ -155,7 +155,7 @@ describe('a lagging watch', () => {
     ])
   })
 
-  it('makes waitForSession reload once it has withheld a write for three seconds', async () => {
+  it('makes waitForSession relist if a write has not arrived after three seconds', async () => {
     const { maps, run, control, follow, cluster, reads } = await setUpCache()
     const { informer, events } = await follow(WEB)
     control.freeze()
@@ -176,7 +176,7 @@ describe('a lagging watch', () => {
     expect([events, reads]).toEqual([['add a'], ['metadata list']])
   })
 
-  it('is not waited for while it reconnects', async () => {
+  it('does not delay a read while it reconnects', async () => {
     const { cache, maps, run, control, overrides } = await setUpCache()
     const view = cache.of(maps, WEB)
     await run(view.list())
@@ -240,7 +240,7 @@ it('keeps the identity of snapshots and objects until they change, and freezes t
   expect(() => (latest.items![0]!.metadata.labels!['app'] = 'changed')).toThrow(TypeError)
 })
 
-it('follows a scale write and a terminating namespace, whose responses resemble other effects', async () => {
+it('reflects a scale write and the delete of a namespace that stays Terminating, without a further read', async () => {
   const { cache, kube, run, control, reads } = await setUpCache()
   const namespaces = kube.resource('v1', 'namespaces')
   const deployments = kube.resource('apps/v1', 'deployments', { namespace: 'default' })
@@ -310,7 +310,7 @@ it('replaces more than 1,000 unconfirmed 404s with one list', async () => {
   expect(reads).toEqual(['metadata list'])
 })
 
-it('names bad input and the remedy', async () => {
+it('throws an error that explains each invalid option or argument', async () => {
   const { cache, kube, maps, run } = await setUpCache()
   await run(maps.create(labelled('a')))
   const view = cache.of(maps)

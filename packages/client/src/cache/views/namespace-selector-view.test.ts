@@ -67,7 +67,7 @@ async function setUp(options?: KubeCacheOptions) {
 }
 
 describe('namespaceSelector', () => {
-  it('reflects each label, without a request and with one count per read', async () => {
+  it("reflects changes to a namespace's labels without reading from the server, and counts each read once in stats()", async () => {
     const { view, cache, run, label, control } = await setUp()
     expect(namesOf(await run(view.list()))).toEqual(['in-a', 'in-b'])
     expect([await view.get('in-c', { namespace: 'c' }), await view.list({ namespace: 'c' })]).toEqual([undefined, []])
@@ -79,7 +79,7 @@ describe('namespaceSelector', () => {
     expect(cache.stats()).toEqual({ fromMemory: 2, waited: 3, fromServer: 0 })
   })
 
-  it("reflects the labels in another session's token, and reports a fallback for the caller's view", async () => {
+  it("reflects namespace label changes from another session's token, and emits one fallback event for this view", async () => {
     const { view, cache, admin, run, label, control } = await setUp()
     await run(view.waitForSession())
     const fallbacks: unknown[] = []
@@ -92,7 +92,7 @@ describe('namespaceSelector', () => {
     expect(fallbacks).toEqual([true])
   })
 
-  it('narrows by labels and indexes', async () => {
+  it('supports list() with a labelSelector, and byIndex()', async () => {
     const { cache, maps, run } = await setUp()
     const indexes = { name: ({ metadata }: ConfigMap) => [metadata.name!] }
     const view = cache.of(maps, { namespaceSelector: 'managed', indexes })
@@ -150,7 +150,7 @@ describe('namespaceSelector', () => {
     await expect(view.list()).rejects.toThrow('The KubeCache is closed')
   })
 
-  it('does not go back before a finished wait when a namespace returns', async () => {
+  it('does not show a deleted object again after waitForSession() when its namespace matches again', async () => {
     const { view, maps, admin, run, label, pass, control } = await setUp({ waitMs: 60_000 })
     view.subscribe(() => {})
     await run(view.waitForSession())
@@ -194,7 +194,7 @@ describe('namespaceSelector', () => {
     expect([seen, watched()]).toEqual([['in-a', 'in-b', 'in-c'], []])
   })
 
-  it('rejects invalid uses', async () => {
+  it('throws with the option namespaces, an invalid selector, a get without a namespace, or a cluster-scoped resource', async () => {
     const { view, cache, kube, maps, run } = await setUp()
     expect(() => cache.of(maps, { ...MANAGED, namespaces: ['a'] })).toThrow('"namespaces" and "namespaceSelector"')
     expect(() => cache.of(maps, { namespaceSelector: 'a b' })).toThrow('Invalid label selector "a b"')
@@ -212,7 +212,7 @@ describe('namespaceSelector', () => {
     expect(cache.of(maps, { ...MANAGED, namespaceSelector: '' }).id).not.toBe(view.id)
   })
 
-  it('applies one timeout and one signal to both steps', async () => {
+  it('applies timeoutMs and signal while it waits for the watch of the Namespaces', async () => {
     const { view, run, label, control } = await setUp({ waitMs: 60_000 })
     await run(view.waitForSession())
     control.freeze()
@@ -300,7 +300,7 @@ describe('namespaceSelector while the watch of the Namespaces lags', () => {
     expect(namesOf(await run(view.list()))).toContain('job')
   })
 
-  it('does not let an earlier listing of another view stand in for an own write', async () => {
+  it('gets an own write in a newly matching namespace, although another view listed that namespace earlier', async () => {
     const { view, cache, maps, label, admin, run, pass } = await setUpLagging()
     await run(maps.in('c').create(labelled('first')))
     await run(cache.of(maps.in('c')).list())
@@ -324,7 +324,7 @@ describe('namespaceSelector while the watch of the Namespaces lags', () => {
     expect(namesOf(await run(view.list()))).toContain('mine')
   })
 
-  it('looks up a namespace that does not match only once, and not for an object that is not selected', async () => {
+  it('sends one GET for a non-matching namespace after a write to it, and none if the selector excludes the object', async () => {
     const { view, maps, cluster, run } = await setUpLagging()
     const requestsAfter = async (namespace: string, object: ConfigMap) => {
       await run(maps.in(namespace).create(object))
@@ -346,7 +346,7 @@ describe('namespaceSelector while the watch of the Namespaces lags', () => {
     expect(cluster.sent).toEqual([])
   })
 
-  it("sends no request for another view's events in its members", async () => {
+  it('sends no request when another view receives an event in a matching namespace', async () => {
     const { view, cache, maps, others, cluster, run, pass } = await setUpLagging()
     cache.of(maps.in('')).subscribe(() => {})
     await run(others.in('a').create(labelled('theirs')))
@@ -356,7 +356,7 @@ describe('namespaceSelector while the watch of the Namespaces lags', () => {
     expect(cluster.sent).toEqual([])
   })
 
-  it('sends no request for a get because another view has shown a different object', async () => {
+  it('sends no request for a get after another view has returned a different object', async () => {
     const { view, cache, maps, others, cluster, run } = await setUpLagging()
     await run(others.in('c').create(labelled('theirs')))
     await run(cache.of(maps.in('c')).list())
@@ -365,7 +365,7 @@ describe('namespaceSelector while the watch of the Namespaces lags', () => {
     expect(cluster.sent).toEqual([])
   })
 
-  it('loads a namespace once after an own label, and stops its watch after it has left', async () => {
+  it('loads a namespace once after the session labels it, and stops its watch after the label is removed', async () => {
     const { view, cluster, run, label, pass, watched } = await setUpLagging()
     await label('c', 'yes')
     cluster.sent.length = 0
@@ -432,22 +432,25 @@ describe('namespaceSelector with "as"', () => {
     await expect(run(view.list({ as: clientOf('jane') }))).rejects.toMatchObject({ code: 500 })
   })
 
-  it.each(['view', 'live list'])('does not return an object again that was seen through a %s', async (source) => {
-    const { view, cache, admin, others, run, control } = await setUp()
-    const as = admin.with({ session: new FreshReadSession({ clock: admin.session.options.clock }) })
-    await run<unknown>(source === 'view' ? view.list({ as }) : as.resource('v1', 'configmaps').list().all())
-    await run(view.list())
-    control.lag(500, { resource: 'configmaps' })
-    await run(others.in('a').delete('in-a'))
-    // This replica loads after the delete, while the first still has the object.
-    const ahead = cache.of(others, { ...MANAGED, watchList: false })
-    await run(others.in('a').deleteCollection())
-    expect(namesOf(await run(ahead.list({ as })))).toEqual(['in-b'])
-    const next = as.with({ session: new FreshReadSession().fromToken(as.session.toToken()) })
-    expect(namesOf(await run(view.list({ as: next })))).toEqual(['in-b'])
-  })
+  it.each(['view', 'live list'])(
+    'does not return a deleted object again after a %s has shown the user that it is gone',
+    async (source) => {
+      const { view, cache, admin, others, run, control } = await setUp()
+      const as = admin.with({ session: new FreshReadSession({ clock: admin.session.options.clock }) })
+      await run<unknown>(source === 'view' ? view.list({ as }) : as.resource('v1', 'configmaps').list().all())
+      await run(view.list())
+      control.lag(500, { resource: 'configmaps' })
+      await run(others.in('a').delete('in-a'))
+      // This replica loads after the delete, while the first still has the object.
+      const ahead = cache.of(others, { ...MANAGED, watchList: false })
+      await run(others.in('a').deleteCollection())
+      expect(namesOf(await run(ahead.list({ as })))).toEqual(['in-b'])
+      const next = as.with({ session: new FreshReadSession().fromToken(as.session.toToken()) })
+      expect(namesOf(await run(view.list({ as: next })))).toEqual(['in-b'])
+    },
+  )
 
-  it('denies alike whether or not a namespace matches or exists', async () => {
+  it('returns 403 regardless of whether the namespace matches or exists', async () => {
     const { view, run, grant, clientOf } = await setUp()
     await grant('jane', 'a')
     const as = clientOf('jane')
@@ -458,7 +461,7 @@ describe('namespaceSelector with "as"', () => {
     }
   })
 
-  it('lists only if the user may list every member, and names none', async () => {
+  it('lists only if the user may list every matching namespace, and names no namespace in the 403', async () => {
     const { view, run, grant, clientOf, label, control } = await setUp()
     await grant('jane', 'a')
     const as = clientOf('jane')
@@ -491,7 +494,7 @@ describe('namespaceSelector with a forbidden namespace', () => {
     expect(namesOf(view.getSnapshot().items)).toEqual(['in-a', 'in-b'])
   })
 
-  it('shows the other namespaces and the error, until it leaves', async () => {
+  it("has the other namespaces' items and the error in its snapshot, until that namespace stops matching", async () => {
     const { view, pass, label } = await setUpOperator()
     view.subscribe(() => {})
     await pass(500)

@@ -61,7 +61,7 @@ describe.each(Object.entries(READS))('%s with "as"', (_, read) => {
     expect(namesOf(await run(read(view, options)))).toEqual(['in-a'])
   })
 
-  it('refuses undefined', async () => {
+  it('throws if "as" is undefined', async () => {
     const { view } = await setUp()
     await expect(read(view, { namespace: 'a', as: undefined as never })).rejects.toThrow('option "as" is undefined')
   })
@@ -101,7 +101,7 @@ describe.each(Object.entries(READS))("the user's token after %s", (_, read) => {
     expect(factsOf(jane)[0]!.state).not.toHaveProperty('count', expect.any(Number))
   })
 
-  it('does not describe an object that only the service has asked for', async () => {
+  it('does not describe an object whose write by the service got a 409', async () => {
     const { view, maps, jane, cluster, run } = await setUp()
     await run(view.list())
     cluster.instead.push(() => statusResponse(409))

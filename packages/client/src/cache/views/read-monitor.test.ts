@@ -84,7 +84,7 @@ it('replaces a watch that withholds a write, and then reads from memory again', 
   expect([await view.get('a'), takeRequests()]).toEqual([item('a', 11), []])
 })
 
-it("does not blame the watch for a token's version that the server does not have", async () => {
+it('does not treat the watch as stalled after a token with a version that the server has not reached', async () => {
   const { view, withhold, clock, takeRequests, fallbacks } = await setUp()
   const other = manualServer()
   await other.write(item('a', 999))
@@ -101,7 +101,7 @@ it("does not blame the watch for a token's version that the server does not have
 it.each([
   ['an outage', breakConnection, 'live'],
   ['a refusal', () => statusResponse(403), 'reconnecting'],
-])('ends the backoff after %s only if a read shows that it is over', async (_, fail, state) => {
+])("after %s, a successful read ends the watch's backoff only if the failure was an outage", async (_, fail, state) => {
   const { view, overrides, endWatch, clock, takeRequests } = await setUp()
   overrides.set('watch', fail)
   await endWatch()

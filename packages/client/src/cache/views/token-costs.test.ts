@@ -111,7 +111,7 @@ describe('a token of creates that the view does not select', () => {
     expect(reads).toEqual([])
   })
 
-  it('makes only the first get wait if it has no room for their names', async () => {
+  it('makes only the first get wait if the names do not fit in the token', async () => {
     const { view, cache, run, caller } = await setUpCreates(100)
     const waits: number[] = []
     cache.on('fallback', ({ waitedMs }) => waits.push(waitedMs))

@@ -23,22 +23,25 @@ it.each(Object.entries(REMOVALS))('a view keeps the labels if a transform %s in 
 })
 
 describe.each(Object.entries(EDITS))('after a transform %s in place', (_, transform) => {
-  it.each(['view', 'informer'])('a lagging view is as new as the %s with that transform', async (kind) => {
-    const { maps, storage, clock } = manualServer([])
-    const cache = new KubeCache()
-    onTestFinished(() => cache.close())
-    const lagging = cache.of(maps, { labelSelector: 'app=web,!seen', watchList: false })
-    await lagging.list()
-    Object.assign(storage, { version: 11, items: [item('a', 11)] })
-    const options = { transform: transform as never, watchList: false }
-    if (kind === 'view') await cache.of(maps, options).get('a')
-    else {
-      const informer = new Informer(maps, options)
-      onTestFinished(() => informer.stop())
-      await informer.start().whenSynced()
-    }
-    const read = lagging.get('a')
-    await clock.step(1000)
-    expect(await read).toHaveProperty('metadata.name', 'a')
-  })
+  it.each(['view', 'informer'])(
+    'a lagging view returns an object that another %s with that transform has received',
+    async (kind) => {
+      const { maps, storage, clock } = manualServer([])
+      const cache = new KubeCache()
+      onTestFinished(() => cache.close())
+      const lagging = cache.of(maps, { labelSelector: 'app=web,!seen', watchList: false })
+      await lagging.list()
+      Object.assign(storage, { version: 11, items: [item('a', 11)] })
+      const options = { transform: transform as never, watchList: false }
+      if (kind === 'view') await cache.of(maps, options).get('a')
+      else {
+        const informer = new Informer(maps, options)
+        onTestFinished(() => informer.stop())
+        await informer.start().whenSynced()
+      }
+      const read = lagging.get('a')
+      await clock.step(1000)
+      expect(await read).toHaveProperty('metadata.name', 'a')
+    },
+  )
 })

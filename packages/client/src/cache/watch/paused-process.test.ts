@@ -105,7 +105,7 @@ it('tolerates the slow timers of a hidden tab, but not its sleep', async () => {
 it.each([
   ['the system clock', systemClock],
   ['a clock that wraps it', { ...systemClock }],
-])('does not take a fake Date for a pause, on %s', async (_, clock) => {
+])('stays live when a fake Date jumps ahead, on %s', async (_, clock) => {
   const { view } = await setUp(clock)
   vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + EIGHT_HOURS_MS })
   onTestFinished(() => void vi.useRealTimers())

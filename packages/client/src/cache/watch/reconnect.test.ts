@@ -69,7 +69,7 @@ describe('a watch', () => {
     ['an event', 0, 11, 125],
     ['more than 30 seconds', 30_001, 10, 125],
     ['a bookmark without progress', 0, 10, 250],
-  ])('resets the backoff only with progress: after %s', async (_, lastsMs, version, delayMs) => {
+  ])('resets the backoff only if it made progress or lasted long: after %s', async (_, lastsMs, version, delayMs) => {
     const server = manualServer()
     await server.follow()
     await server.endWatch()
@@ -133,7 +133,7 @@ describe('a watch', () => {
     expect(server.watches.size).toBe(0)
   })
 
-  it('that has lasted until a probe replaces it resets the backoff', async () => {
+  it('that stays open until a probe replaces it resets the backoff', async () => {
     const server = manualServer()
     await server.follow()
     await server.endWatch()
@@ -224,7 +224,7 @@ describe('the probe of a resumed watch', () => {
     return { server, informer, probes }
   }
 
-  it('outlives that watch, until stop()', async () => {
+  it('continues after that watch ends, and is aborted by stop()', async () => {
     const { server, informer, probes } = await startProbe()
     await server.endWatch()
     await server.clock.step(4000)
@@ -350,7 +350,7 @@ describe('start and stop', () => {
   })
 })
 
-it('names the goal and the state when a wait times out', async () => {
+it("a wait's timeout message says what it waited for, and the informer's state", async () => {
   const server = manualServer()
   const informer = new Informer(server.maps, { watchList: true })
   const limits = { timeoutMs: 10 }
@@ -369,7 +369,7 @@ it('names the goal and the state when a wait times out', async () => {
 })
 
 describe('waitForFresh', () => {
-  it('only probes while storage has not reached the version', async () => {
+  it('sends only probes until storage reaches the version, then a metadata list', async () => {
     const server = manualServer()
     const { informer } = await server.follow()
     const waiting = track(informer.waitForFresh('12'))
@@ -390,7 +390,7 @@ describe('waitForFresh', () => {
     expect(server.takeRequests()).toEqual(['probe'])
   })
 
-  it('compares once, and reloads when the watch has withheld the change for three seconds', async () => {
+  it('sends one metadata list, and relists if the watch has not delivered the change in three seconds', async () => {
     const server = manualServer()
     const { informer } = await server.follow()
     Object.assign(server.storage, { version: 12, items: [item('a', 12)] })
@@ -464,7 +464,7 @@ it('does not reload for an overdue write while it is backing off', async () => {
   expect(server.takeRequests()).toEqual(['watch 10'])
 })
 
-it('does not count a resync, which may be served from a cache, as covering a collection delete', async () => {
+it('waitForSession() still lists after a collection delete and a resync, which may have come from a cache', async () => {
   const server = manualServer()
   const { informer } = await server.follow({ resyncMs: 1000 })
   await server.maps.deleteCollection()
@@ -474,7 +474,7 @@ it('does not count a resync, which may be served from a cache, as covering a col
   expect(server.takeRequests()).toEqual(['metadata list'])
 })
 
-it('is not synced by the earlier run after a restart', async () => {
+it('waitForSession() waits for a new sync after stop() and start()', async () => {
   const server = manualServer()
   const { informer } = await server.follow({ watchList: true })
   await server.send('BOOKMARK', bookmark(10, INITIAL_EVENTS_END))
