@@ -23,14 +23,17 @@ it.each<[string, SessionOptions]>([
   expect(session.exportPins().servers).toEqual({})
 })
 
-it.each(['/apis/example.com/v1/things', '/api/v1/events'])('limits a rewind of %s to its own storage', async (path) => {
-  const { fetch, session, events } = setup([configMap('a', '700'), configMap('a', '700'), configMapList('5')])
-  await fetch(LIST, write)
-  await fetch(BASE + path, write)
-  await fetch(BASE + path, consistent)
-  expect(events).toContain('rewind')
-  expect(session.exportPins().servers).toEqual({ [BASE]: { configmaps: '700' } })
-})
+it.each(['/apis/example.com/v1/things', '/api/v1/events'])(
+  'keeps the pins of ConfigMaps after a rewind of %s',
+  async (path) => {
+    const { fetch, session, events } = setup([configMap('a', '700'), configMap('a', '700'), configMapList('5')])
+    await fetch(LIST, write)
+    await fetch(BASE + path, write)
+    await fetch(BASE + path, consistent)
+    expect(events).toContain('rewind')
+    expect(session.exportPins().servers).toEqual({ [BASE]: { configmaps: '700' } })
+  },
+)
 
 it('drops every group when a core resource rewinds, and leaves other clusters alone', async () => {
   const { fetch, session, queries } = setup([configMap('a', '700'), configMap('a', '700'), configMapList('5')])

@@ -35,7 +35,7 @@ describe('on Kubernetes 1.38 without the fallback to storage', () => {
     expect(statuses.slice(1)).toEqual(expected)
   })
 
-  it('the version in the Status of a delete is pinned', async () => {
+  it("a get after a delete is pinned at the resourceVersion of the delete's Status", async () => {
     const { kube, send, sent } = await start()
     await send('POST', '')
     kube.control.lag(500)

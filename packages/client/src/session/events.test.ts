@@ -14,7 +14,7 @@ function payloads(session: FreshReadSession, name: keyof SessionEvents): unknown
 const SECRETS = `${BASE}/api/v1/secrets`
 
 describe('events', () => {
-  it('describe each attempt and each write', async () => {
+  it('emit response for each attempt, and write for each write', async () => {
     const { fetch, session, clock } = setup([{ ...configMap('a', '7'), after: 30 }, configMap('a', '7'), DELETED])
     const [responses, writes] = [payloads(session, 'response'), payloads(session, 'write')]
     await clock.step(1000)
@@ -32,7 +32,7 @@ describe('events', () => {
   it.each([
     [LIST_NOT_YET, true],
     [{ status: 429, headers: { 'retry-after': '1' } }, false],
-  ])('say whether throttling is about a lagging cache', async (response, behind) => {
+  ])('include in throttled whether the 429 came from a lagging cache', async (response, behind) => {
     const { fetch, session, clock } = setup([response, configMapList('7')])
     const throttled = payloads(session, 'throttled')
     await after(clock, 5000, fetch(LIST))
@@ -43,14 +43,14 @@ describe('events', () => {
     ['policy', {}, 4],
     ['deadline', { maxWaitMs: 300 }, 2],
     ['retry-budget', { retryBudget: { capacity: 0 } }, 1],
-  ])('give up because of the %s with %j', async (reason, options, attempt) => {
+  ])('emit give-up with the reason %s for the options %j', async (reason, options, attempt) => {
     const { fetch, session, clock } = setup([{ status: 503 }], options)
     const givenUp = payloads(session, 'give-up')
     const response = await after(clock, 5000, fetch(OBJECT))
     expect([givenUp, triesOf(response)?.length]).toMatchObject([[{ reason, attempt }], attempt])
   })
 
-  it('report a read that bypasses a lagging cache, which fallback: error does not', async () => {
+  it("emit unpin for a read that bypasses the cache after a 409, except with fallback: 'error'", async () => {
     const { fetch, session, queries } = setup([configMap('a', '7'), { status: 409 }, configMap('a', '7')])
     const unpinned = payloads(session, 'unpin')
     await fetch(LIST, write)
@@ -64,7 +64,7 @@ describe('events', () => {
   })
 })
 
-it('has no history of attempts for a permanent error', async () => {
+it('triesOf() returns undefined for a 403 that was not retried', async () => {
   expect(triesOf(await setup([{ status: 403 }]).fetch(OBJECT))).toBeUndefined()
 })
 
@@ -112,7 +112,7 @@ describe('retries after a 503', () => {
     expect((await retryTimes({ status: 503 }, five)).times).toEqual([250, 250, 250, 250, 250])
   })
 
-  it('leave the queue in time for one retry', async () => {
+  it('are sent ahead of the pacing if maxWaitMs would otherwise end first', async () => {
     expect(await retryTimes(overloaded, five, { maxWaitMs: 1500 })).toEqual({
       times: [1000, 1000, 1000, 1000, 1500],
       givenUp: [],

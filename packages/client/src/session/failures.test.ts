@@ -10,7 +10,7 @@ describe('429', () => {
   it.each([
     ['seconds', () => '2', 2000],
     ['an HTTP date', () => new Date(7000).toUTCString(), 7000],
-  ])('text/plain with %s is waited out, on a write too', async (_, hint, ms) => {
+  ])('in text/plain with a Retry-After of %s is retried after that delay, even for a write', async (_, hint, ms) => {
     const { fetch, clock, times, events } = setup([
       {
         status: 429,
@@ -24,7 +24,7 @@ describe('429', () => {
     expect(events).toEqual(['throttled', 'wait', 'retry', 'pin'])
   })
 
-  it('"storage is (re)initializing" is waited out', async () => {
+  it('"storage is (re)initializing" is retried after retryAfterSeconds', async () => {
     const body = {
       kind: 'Status',
       message: 'storage is (re)initializing',
@@ -37,21 +37,24 @@ describe('429', () => {
     expect(times()).toEqual([0, 1000])
   })
 
-  it.each([{}, { 'retry-after': '10' }])('of a disruption budget is surfaced, %j', async (headers) => {
-    const body = {
-      kind: 'Status',
-      reason: 'TooManyRequests',
-      details: { causes: [{ reason: 'DisruptionBudget' }] },
-      code: 429,
-    }
-    const { fetch, clock, queries } = setup([{ status: 429, body, headers: headers as Record<string, string> }])
-    const response = await after(clock, 0, fetch(`${BASE}/api/v1/namespaces/default/pods/p/eviction`, write))
-    expect(response.status).toBe(429)
-    expect(await response.json()).toEqual(body)
-    expect(queries()).toHaveLength(1)
-  })
+  it.each([{}, { 'retry-after': '10' }])(
+    'with the cause DisruptionBudget is returned without a retry, with the headers %j',
+    async (headers) => {
+      const body = {
+        kind: 'Status',
+        reason: 'TooManyRequests',
+        details: { causes: [{ reason: 'DisruptionBudget' }] },
+        code: 429,
+      }
+      const { fetch, clock, queries } = setup([{ status: 429, body, headers: headers as Record<string, string> }])
+      const response = await after(clock, 0, fetch(`${BASE}/api/v1/namespaces/default/pods/p/eviction`, write))
+      expect(response.status).toBe(429)
+      expect(await response.json()).toEqual(body)
+      expect(queries()).toHaveLength(1)
+    },
+  )
 
-  it('of a disruption budget is surfaced though it gives no cause', async () => {
+  it('whose message names a disruption budget is returned without a retry, even without a cause', async () => {
     const message = "Cannot evict pod as it would violate the pod's disruption budget."
     const { fetch, queries } = setup([
       { status: 429, body: { kind: 'Status', message }, headers: { 'retry-after': '1' } },
@@ -60,25 +63,25 @@ describe('429', () => {
     expect(queries()).toHaveLength(1)
   })
 
-  it('without Retry-After is surfaced on a write', async () => {
+  it('without Retry-After is returned without a retry for a write', async () => {
     const { fetch, clock, queries } = setup([{ status: 429, body: '' }])
     expect((await after(clock, 0, fetch(LIST, write))).status).toBe(429)
     expect(queries()).toHaveLength(1)
   })
 
-  it('without Retry-After is backed off from on a read', async () => {
+  it('without Retry-After is retried with backoff for a read', async () => {
     const { fetch, clock, times } = setup([{ status: 429, body: '' }, { status: 429, body: '' }, configMapList('7')])
     await after(clock, 1500, fetch(LIST))
     expect(times()).toEqual([0, 500, 1500])
   })
 
-  it('to a delete-collection is waited out: nothing was deleted', async () => {
+  it('from a lagging cache is retried for a collection delete', async () => {
     const { fetch, clock, queries } = setup([LIST_NOT_YET, configMapList('7')])
     expect((await after(clock, 4000, fetch(LIST, { method: 'DELETE' }))).status).toBe(200)
     expect(queries()).toEqual(['DELETE ', 'DELETE '])
   })
 
-  it('to a body that cannot be sent again is surfaced', async () => {
+  it('is returned without a retry if the request body is a stream', async () => {
     const { fetch, clock, queries } = setup([{ status: 429, body: '', headers: { 'retry-after': '1' } }])
     const body = new Response('{}').body
     const sent = fetch(LIST, { method: 'POST', body, duplex: 'half' } as RequestInit)
@@ -86,7 +89,7 @@ describe('429', () => {
     expect(queries()).toHaveLength(1)
   })
 
-  it('to a body that comes from a generator is surfaced', async () => {
+  it('is returned without a retry if the request body is an async generator', async () => {
     const { fetch, queries } = setup([{ status: 429, headers: { 'retry-after': '1' } }])
     async function* body(): AsyncGenerator<Uint8Array> {
       yield new TextEncoder().encode('{}')
@@ -96,7 +99,7 @@ describe('429', () => {
     expect(queries()).toHaveLength(1)
   })
 
-  it('to a Request with a body is waited out', async () => {
+  it('is retried for a Request with a body', async () => {
     const { fetch, clock, queries } = setup([
       { status: 429, body: '', headers: { 'retry-after': '1' } },
       configMap('a', '7'),
@@ -106,7 +109,7 @@ describe('429', () => {
   })
 })
 
-describe('broken connections and proxies', () => {
+describe('network and proxy errors', () => {
   it('are retried on reads, with backoff', async () => {
     const { fetch, clock, times } = setup([
       { broken: true },
@@ -118,7 +121,7 @@ describe('broken connections and proxies', () => {
     expect(times()).toEqual([0, 250, 750, 1750])
   })
 
-  it('surface after three retries, the error itself with its history', async () => {
+  it('reject a read with the original error after three retries, and triesOf() lists the attempts', async () => {
     const { fetch, clock } = setup([{ broken: true }])
     const error: unknown = await after(clock, 2000, fetch(OBJECT)).catch((error: unknown) => error)
     expect(error).toMatchObject({ name: 'TypeError', message: 'fetch failed' })
@@ -126,7 +129,7 @@ describe('broken connections and proxies', () => {
   })
 
   it.each([{ broken: true }, { status: 503, body: '' }, { status: 500, body: '' }, { status: 504, body: '' }])(
-    'surface on writes, and reads ask for the newest: %j',
+    'are not retried on writes, and make the next list consistent: %j',
     async (answer) => {
       const { fetch, clock, queries, session } = setup([
         configMap('a', '7'),
@@ -142,7 +145,7 @@ describe('broken connections and proxies', () => {
     },
   )
 
-  it('never send a 500 again', async () => {
+  it('do not include a 500, which is returned without a retry', async () => {
     const { fetch, queries } = setup([{ status: 500, body: { kind: 'Status', message: 'boom' } }])
     expect((await fetch(OBJECT)).status).toBe(500)
     expect(queries()).toHaveLength(1)
@@ -153,22 +156,25 @@ describe('broken connections and proxies', () => {
     ['truncated JSON', { status: 201, body: '{"metadata":{"resourceVersion":"9"' }],
     ['nothing', { status: 200, body: '' }],
     ['a bare value', { status: 200, body: '"x"' }],
-  ])('that answer with %s are passed on unchanged and pin nothing', async (_, answer: Scripted) => {
-    const { fetch, session } = setup([configMap('a', '7'), answer])
-    await fetch(LIST, write)
-    const before = session.exportPins().servers[BASE]!['configmaps']!
-    const response = await fetch(LIST, write)
-    expect(response.status).toBe(answer.status)
-    expect(await response.text()).toBe(answer.body)
-    expect(session.exportPins().servers[BASE]!['configmaps']!.split('!')[0]).toBe(before)
-  })
+  ])(
+    "that replace a successful write's body with %s are returned unchanged, and do not raise the pin",
+    async (_, answer: Scripted) => {
+      const { fetch, session } = setup([configMap('a', '7'), answer])
+      await fetch(LIST, write)
+      const before = session.exportPins().servers[BASE]!['configmaps']!
+      const response = await fetch(LIST, write)
+      expect(response.status).toBe(answer.status)
+      expect(await response.text()).toBe(answer.body)
+      expect(session.exportPins().servers[BASE]!['configmaps']!.split('!')[0]).toBe(before)
+    },
+  )
 
-  it('leave an HTML error page alone', async () => {
+  it('with an HTML body are returned unchanged', async () => {
     const { fetch } = setup([{ status: 403, body: '<html>', headers: { 'content-type': 'text/html' } }])
     expect(await (await fetch(OBJECT)).text()).toBe('<html>')
   })
 
-  it('are not what a caller’s own mistake is: it surfaces at once', async () => {
+  it('do not include a GET with a body or an invalid URL, which reject without a retry', async () => {
     const clock = new FakeClock(0)
     const session = new FreshReadSession({ clock })
     let sent = 0
@@ -179,13 +185,13 @@ describe('broken connections and proxies', () => {
     expect(sent).toBe(2)
   })
 
-  it('surface a caller’s mistake as a rejection, as fetch does', async () => {
+  it('do not include an invalid header name, which rejects with a TypeError as in fetch', async () => {
     const { session } = setup([])
     const rejected = session.fetch(OBJECT, { headers: { 'bad name': 'x' } })
     await expect(rejected).rejects.toThrow(TypeError)
   })
 
-  it('requests to servers that are not meant are not touched', async () => {
+  it('are not retried for a URL outside the option servers', async () => {
     const { fetch, clock, queries, session } = setup([{ status: 503, body: '' }], {
       servers: [BASE, 'https://r/k8s/c/'],
     })
@@ -198,7 +204,7 @@ describe('broken connections and proxies', () => {
     expect(session.stats()['give-up']).toBe(2)
   })
 
-  it('requests to other software are not touched', async () => {
+  it('are not retried for a path outside the Kubernetes API', async () => {
     const { fetch, clock, queries } = setup([{ status: 429, body: '', headers: { 'retry-after': '1' } }])
     expect((await after(clock, 0, fetch(`${BASE}/graphql`))).status).toBe(429)
     expect(queries()).toHaveLength(1)

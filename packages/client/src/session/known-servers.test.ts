@@ -113,7 +113,7 @@ it.each([
   ['https://h/api/v1/namespaces', 'https://h/api/v1/namespaces/apis/pods/v1/status'],
   [`https://h${KARMADA}`, `https://other${KARMADA}/api/v1/pods`],
   ['http://[/api/v1', 'http://[/api/v1/pods'],
-])('the base %s reveals no other server in %s', (baseURL, url) => {
+])('serverBehindProxy() returns undefined for the base %s and the URL %s', (baseURL, url) => {
   expect(serverBehindProxy(baseURL, url)).toBeUndefined()
 })
 
@@ -128,7 +128,7 @@ describe('with the option servers', () => {
     expect(parseRequest('GET', url, null, servers)).toMatchObject({ server: 'm1', resource: 'pods' })
   })
 
-  it("a known server behind a listed one is named after that one's id", () => {
+  it("a proxied server's name starts with the id of the listed server in front of it", () => {
     const proxied = new Map([[`https://h${KARMADA}`, true]])
     expect(parseWithKnownServers({ servers: new Map([['https://h', 'hub']]), proxied }, 'GET', url)?.server).toBe(
       `hub${KARMADA}`,

@@ -24,14 +24,14 @@ function heard(cuts: readonly number[], text: string): unknown[] {
   return versions
 }
 
-describe('a list’s own version is found', () => {
+describe("a list's resourceVersion", () => {
   it.each([
     ['as servers write it', JSON.stringify(typed)],
     ['as they write it for browsers', JSON.stringify(typed, null, 2)],
     ['of custom resources', `${JSON.stringify(untyped)}\n`],
     ['of custom resources in a browser', JSON.stringify(untyped, null, 2)],
     ['of a table', JSON.stringify({ kind: 'Table', apiVersion: 'meta.k8s.io/v1', metadata, columnDefinitions: [] })],
-  ])('%s, however it is cut', (_, text) => {
+  ])('is found in the JSON %s, with any chunk boundaries', (_, text) => {
     assert(
       property(array(nat(text.length), { maxLength: 5 }), (cuts) => {
         expect(heard(cuts, text)).toEqual(['77'])
@@ -40,12 +40,15 @@ describe('a list’s own version is found', () => {
     )
   })
 
-  it.each(['', 'k8s\0\n', '<html>', '{"kind":"PodList","metadata":{', '{"items":[]}'])('or not at all: %j', (text) => {
-    expect(heard([], text)).toEqual([])
-  })
+  it.each(['', 'k8s\0\n', '<html>', '{"kind":"PodList","metadata":{', '{"items":[]}'])(
+    'is not found in the body %j',
+    (text) => {
+      expect(heard([], text)).toEqual([])
+    },
+  )
 })
 
-it('each event of a watch is observed, however it is cut', () => {
+it('observes each watch event, with any chunk boundaries', () => {
   const events = [
     { type: 'ADDED', object: { kind: 'Pod', apiVersion: 'v1', metadata: { name: 'ü', resourceVersion: '5' } } },
     {

@@ -84,7 +84,7 @@ it("replaces the session's retry budget for one request", async () => {
   expect(times()).toHaveLength(4)
 })
 
-it('prefers deadlineMs to the wait that timeoutMs implies', async () => {
+it('does not retry with deadlineMs: 0, even with a long timeoutMs', async () => {
   const clock = new FakeClock()
   const { fetch, sent } = scriptedFetch(clock, [{ status: 503 }, configMap('a', '7')])
   const kube = new KubeClient({ baseURL: BASE, session: new FreshReadSession({ clock }), fetch })

@@ -22,16 +22,16 @@ describe('the session', () => {
     ['warn', 'x'],
     ['retries', 3],
     ['toString', 3],
-  ])('refuses the option %s: %j by name', (name, value) => {
+  ])('throws a TypeError for the option %s: %j', (name, value) => {
     expect(() => new FreshReadSession({ [name]: value } as never)).toThrow(new RegExp(`TypeError|${name}`))
     expect(() => new FreshReadSession({ [name]: value } as never)).toThrow(TypeError)
   })
 
-  it('takes undefined for the default', () => {
+  it('uses the default for an option that is undefined', () => {
     expect(new FreshReadSession({ rv0: undefined } as never).options.rv0).toBe('pin')
   })
 
-  it('keeps a listener’s error out of the request', async () => {
+  it('does not fail a request if a listener throws', async () => {
     const thrown: unknown[] = []
     const original = globalThis.queueMicrotask
     vi.stubGlobal('queueMicrotask', (callback: () => void) =>
@@ -56,7 +56,7 @@ describe('the session', () => {
     }
   })
 
-  it('counts what it did', async () => {
+  it('counts requests and events in stats()', async () => {
     const { fetch, clock, session } = setup([configMap('a', '7'), NOT_YET, NOT_YET, configMap('a', '8')])
     await fetch(LIST, write)
     await after(clock, 7000, fetch(OBJECT))
@@ -80,7 +80,7 @@ describe('the session', () => {
     })
   })
 
-  it('does not wait for the waits of a session further down', async () => {
+  it("does not multiply the retries if it wraps another session's fetch", async () => {
     const { clock } = setup([])
     const server = scriptedFetch(clock, [{ status: 503, body: '' }])
     const inner = wrapFetch(server.fetch, new FreshReadSession({ clock }))
@@ -114,7 +114,7 @@ describe('conflicts', () => {
     expect(queries().at(-1)).toBe(PINNED_GET)
   })
 
-  it('surface, and the object is next read as it is now, until the cache has had time to follow', async () => {
+  it('are returned, and make reads of the object consistent for one second', async () => {
     const { fetch, queries, clock } = setup([configMap('a', '7'), conflict, configMap('a', '9')], { plainReads: 'pin' })
     await fetch(LIST, write)
     expect((await fetch(OBJECT, { method: 'PUT', body: '{}' })).status).toBe(409)
@@ -126,8 +126,8 @@ describe('conflicts', () => {
   })
 })
 
-describe('gone', () => {
-  it('is surfaced, and told with both ways on', async () => {
+describe('410 Gone', () => {
+  it('is returned, and emits gone with the continue token', async () => {
     const { fetch, session } = setup([
       { status: 410, body: { kind: 'Status', reason: 'Expired', metadata: { continue: 'abc' }, code: 410 } },
     ])

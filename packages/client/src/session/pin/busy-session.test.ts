@@ -16,14 +16,17 @@ async function start(...[script, options]: Parameters<typeof setup>) {
 }
 
 describe('after a 504', () => {
-  it.each([{}, GATE])("a busy session's list at its write's version takes the lag, with %j", async (options) => {
-    const { maps, server, timed, keepWriting } = await startLagging(8000, { server: options })
-    const created = await keepWriting(maps)
-    const { value, ms } = await timed(maps.list({ resourceVersion: created.metadata.resourceVersion! }).all())
-    expect(value?.items).toContainEqual(created)
-    expect(ms).toBe(8000)
-    expect(server.journal.reads().at(-1)).toMatchObject({ source: 'cache', stale: true })
-  })
+  it.each([{}, GATE])(
+    "a busy session's list at its write's resourceVersion takes as long as the lag, with %j",
+    async (options) => {
+      const { maps, server, timed, keepWriting } = await startLagging(8000, { server: options })
+      const created = await keepWriting(maps)
+      const { value, ms } = await timed(maps.list({ resourceVersion: created.metadata.resourceVersion! }).all())
+      expect(value?.items).toContainEqual(created)
+      expect(ms).toBe(8000)
+      expect(server.journal.reads().at(-1)).toMatchObject({ source: 'cache', stale: true })
+    },
+  )
 
   describe.each([{}, GATE])('with %j', (options) => {
     it.each([
@@ -78,7 +81,7 @@ describe('after a 504', () => {
     ['a list at version 0', POLL, {}, listAt(8)],
     ['a get', OBJECT, {}, '?resourceVersion=8'],
     ['a get that cannot fall back', OBJECT, { fallback: 'error' }, '?resourceVersion=8'],
-  ] as const)('%s follows later writes', async (_, url, options, expected) => {
+  ] as const)('%s is retried at the version of a later write', async (_, url, options, expected) => {
     const { fetch, clock, queries } = await start([NOT_YET, SECOND, LISTED], options)
     const read = fetch(url)
     await clock.step(1000)
@@ -91,7 +94,7 @@ describe('after a 504', () => {
     ['during the Retry-After', 8000, 2400],
     ['during a retry that fails', 8000, 3000],
     ['during a retry that succeeds', 5000, 3000],
-  ])('a list that cannot fall back starts %s, and includes its own write', async (_, lagMs, delayMs) => {
+  ])("a list with fallback: 'error' that starts %s includes its own write", async (_, lagMs, delayMs) => {
     const { clock, maps, timed } = await startLagging(lagMs, { session: { fallback: 'error' } })
     await maps.create(GENERATED)
     const first = maps.list().all()
@@ -208,7 +211,7 @@ describe('after the 429 of a lagging cache', () => {
     expect(queries().slice(1)).toEqual(['', listAt(20), listAt(20)])
   })
 
-  it('a later write does not raise the named version', async () => {
+  it('a later write does not raise the version that the 429 named', async () => {
     const { fetch, clock, queries } = await start([NOT_YET, NAMES_20, configMap('a', '25'), LISTED])
     const read = fetch(LIST, { signal: new AbortController().signal })
     await clock.step(5000)
@@ -222,7 +225,7 @@ describe('after the 429 of a lagging cache', () => {
     expect((await after(clock, 35_000, fetch(OBJECT))).status).toBe(429)
   })
 
-  it('a shared read uses the named version', async () => {
+  it('a shared read is retried at the version that the 429 named', async () => {
     const busy = { status: 429, headers: { 'retry-after': '1' } }
     const script = [NOT_YET, NOT_YET, busy, SECOND, NAMES_20, configMap('a', '10'), configMap('a', '25')]
     const { fetch, clock, queries, session } = await start(script)

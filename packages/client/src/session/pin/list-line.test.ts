@@ -85,7 +85,7 @@ describe.each(['fetch', 'KubeClient'] as const)('through %s', (client) => {
     expect(atServer()).toEqual(['a', 'b'])
   })
 
-  it('gives the place to one list at a time, in order', async () => {
+  it('sends one list at a time after a 504, in call order', async () => {
     const { lineUp, respond, atServer } = start(client)
     await lineUp()
     for (const name of ['a', 'b', 'c', 'd']) {
@@ -127,7 +127,7 @@ describe.each(['fetch', 'KubeClient'] as const)('through %s', (client) => {
   })
 })
 
-it("forms a line after a get's miss", async () => {
+it('queues lists after a get has received a 504', async () => {
   const { miss, read, atServer } = start()
   await miss('/a?resourceVersion=0')
   await read('a')
@@ -186,11 +186,11 @@ describe('under a steady lag', () => {
     return Math.max(...value!)
   }
 
-  it('a list takes at most one more attempt than the lag', async () => {
+  it('the slowest list takes at most the lag plus one attempt', async () => {
     expect(await slowestListMs({ lagMs: 18_000, count: 20, gapMs: 2000 })).toBeLessThanOrEqual(22_000)
   })
 
-  it('no list of a crowd takes a second longer than the lag', async () => {
+  it('each of 40 overlapping lists takes at most a second longer than the lag', async () => {
     expect(await slowestListMs({ lagMs: 9000, count: 40, gapMs: 100 })).toBeLessThanOrEqual(10_000)
   })
 })
@@ -206,7 +206,7 @@ it('keeps a shared list in line if its first caller aborts', async () => {
   expect(atServer()).toEqual(['a'])
 })
 
-it('a 200 without a version counts as its own pin', async () => {
+it('a 200 without a resourceVersion releases the lists with the same pin', async () => {
   const { miss, read, respond, atServer } = start()
   await miss()
   for (const name of ['a', 'b', 'c']) await read(name)
@@ -214,7 +214,7 @@ it('a 200 without a version counts as its own pin', async () => {
   expect(atServer()).toHaveLength(2)
 })
 
-it('a version from a list that etcd may have served releases no list', async () => {
+it('a list that etcd may have served releases no queued list', async () => {
   const { lineUp, read, respond, atServer } = start()
   await lineUp()
   await read('plain', { target: '?limit=5' })
@@ -222,7 +222,7 @@ it('a version from a list that etcd may have served releases no list', async () 
   expect(atServer()).toEqual(['a'])
 })
 
-it('needs no place for a served version, until a newer one is missed', async () => {
+it('does not queue lists at a version that the cache has served, until a newer version gets a 504', async () => {
   const { miss, write, read, respond, atServer } = start()
   await miss()
   await read('first')
@@ -257,7 +257,7 @@ it.each([
   expect(atServer()).toEqual(expected)
 })
 
-it('releases the lists that have lost their pins at clear(), when the place is free', async () => {
+it('sends all queued lists after clear(), once the list in flight has ended', async () => {
   const { lineUp, respond, session, atServer } = start()
   await lineUp()
   session.clear()
@@ -277,7 +277,7 @@ it.each([
   expect(atServer()).toEqual(expected)
 })
 
-it('passes the place on if its list is aborted', async () => {
+it('sends the next queued list if the list in flight is aborted', async () => {
   const { miss, read, atServer, clock } = start()
   const controller = new AbortController()
   await miss()
@@ -289,7 +289,7 @@ it('passes the place on if its list is aborted', async () => {
   expect(atServer()).toEqual(['b'])
 })
 
-it('passes the place on before its 504 is due, and ends ten seconds after the miss', async () => {
+it('sends the next queued list before a 504 is due, and stops queueing ten seconds after the last 504', async () => {
   const { lineUp, read, atServer, clock } = start()
   await lineUp()
   await read('e')
@@ -304,7 +304,7 @@ it('passes the place on before its 504 is due, and ends ten seconds after the mi
   }
 })
 
-it('reports the time in line', async () => {
+it('a queued list emits wait, and adds its time to waitedMs', async () => {
   const { miss, read, respond, session, clock } = start()
   await miss()
   await read('a')

@@ -56,7 +56,7 @@ async function startMock(emulatedVersion = '1.37') {
   return { ...cluster, mapsOf, poll }
 }
 
-describe('a pin never costs a result', () => {
+describe('a pinned read still succeeds', () => {
   it.each<[string, Scripted[], string]>([
     ['two 504s', [NOT_YET, NOT_YET], '200 after 8000'],
     ['a rejection', [{ status: 400 }], '200 after 1000'],
@@ -76,7 +76,7 @@ describe('a pin never costs a result', () => {
     expect(clock.pendingTimers).toBe(0)
   })
 
-  it('and that response is not shared with a read of a later write', async () => {
+  it("and an abandoned attempt's response is not shared with a read that follows a later write", async () => {
     const { fetch, clock } = await start([{ ...OK, after: 1500 }, retryAfter(429, 3), configMap('a', '8')])
     void withDeadline(clock, { timeoutMs: 7000 }, (signal) => fetch(OBJECT, { signal: signal! }))
     await clock.step(1000)
@@ -86,7 +86,7 @@ describe('a pin never costs a result', () => {
   })
 
   it.each([Infinity, 0])(
-    'if an initializing cache needs the limit, with a pinTimeoutMs of %d',
+    'if an initializing cache accepts only lists with a limit, with a pinTimeoutMs of %d',
     async (pinTimeoutMs) => {
       const respond = ({ searchParams }: URL) => (searchParams.has('limit') ? configMapList('7') : INITIALIZING)
       const { read } = await start([respond], { pinTimeoutMs })
@@ -94,7 +94,7 @@ describe('a pin never costs a result', () => {
     },
   )
 
-  it('if a healthy cache needs longer for a list than the pin may take, and etcd longer still', async () => {
+  it("if a healthy cache's list outlasts the pin's time limit, and a list from etcd would time out", async () => {
     const { read } = await start([({ search }) => ({ ...configMapList('7'), after: search ? 900 : 2500 })])
     for (let i = 0; i < 3; i++) expect(await read(POLL, { timeoutMs: 2000 })).toBe('200 after 900')
   })
@@ -105,7 +105,7 @@ describe('a pin never costs a result', () => {
     expect(await read(OBJECT, { signal: timeoutSignal(clock, 1000) })).toBe('200 after 850')
   })
 
-  it('if a gateway cuts it off while the retry budget is empty', async () => {
+  it('if a gateway returns 502 while the retry budget is empty', async () => {
     const { read } = await start([{ status: 502, after: 2000 }, OK], { retryBudget: { capacity: 0 } })
     expect(await read(OBJECT)).toBe('200 after 2250')
   })
@@ -116,7 +116,7 @@ describe('a pin never costs a result', () => {
     expect(await read(`${POLL}&limit=500`)).toBe('200 after 0')
   })
 
-  it('if only pinned lists need the initializing cache', async () => {
+  it('if an initializing cache returns 429 only for pinned lists', async () => {
     const { read } = await start([({ search }) => (search ? { ...INITIALIZING, after: 5 } : configMapList('7'))])
     expect(await read(LIST)).toBe('200 after 30005')
   })
@@ -151,7 +151,7 @@ describe('the sessions of freshReadToken()', () => {
     return { ...mock, createAndGet }
   }
 
-  it('lose only the first read of a stall', async () => {
+  it('time out only on the first read of a stall', async () => {
     const { kube, createAndGet } = await startService()
     kube.control.freeze()
     const outcomes = []
@@ -159,7 +159,7 @@ describe('the sessions of freshReadToken()', () => {
     expect(outcomes).toEqual(['TimeoutError', ...Array(11).fill(200)])
   })
 
-  it("each keep their attempts with fallback: 'error'", async () => {
+  it("each retry until the cache catches up with fallback: 'error'", async () => {
     const { kube, clock, mapsOf } = await startMock()
     const shared = new FreshReadSession()
     kube.control.lag(4000)
@@ -237,24 +237,27 @@ describe('pinning resumes', () => {
     expect(sent.at(-1)).toContain('NotOlderThan')
   })
 
-  it.each([Infinity, 250])('or warns once of an idle cache, with a pinTimeoutMs of %d', async (pinTimeoutMs) => {
-    const { clock, kube, mapsOf, poll } = await startMock('1.30')
-    const warn = vi.fn()
-    const session = new FreshReadSession({ clock, warn, pinTimeoutMs })
-    await mapsOf(session).create({ metadata: { name: 'a' } })
-    await mapsOf(session).delete('a')
-    await kube.load({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'other', namespace: 'default' } })
-    for (let i = 0; i < 2; i++) await poll(session)
-    for (let i = 0; i < 5; i++) {
-      await clock.step(40_000)
-      const startedAt = clock.now()
-      await poll(session)
-      expect(clock.now() - startedAt).toBeLessThanOrEqual(300)
-    }
-    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('scans etcd'))
-  })
+  it.each([Infinity, 250])(
+    'or the session warns once that lists scan etcd if the cache is idle, with a pinTimeoutMs of %d',
+    async (pinTimeoutMs) => {
+      const { clock, kube, mapsOf, poll } = await startMock('1.30')
+      const warn = vi.fn()
+      const session = new FreshReadSession({ clock, warn, pinTimeoutMs })
+      await mapsOf(session).create({ metadata: { name: 'a' } })
+      await mapsOf(session).delete('a')
+      await kube.load({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'other', namespace: 'default' } })
+      for (let i = 0; i < 2; i++) await poll(session)
+      for (let i = 0; i < 5; i++) {
+        await clock.step(40_000)
+        const startedAt = clock.now()
+        await poll(session)
+        expect(clock.now() - startedAt).toBeLessThanOrEqual(300)
+      }
+      expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('scans etcd'))
+    },
+  )
 
-  it.each([500, 5000])('and a slow body does not end it, with a signal of %d ms', async (timeoutMs) => {
+  it.each([500, 5000])('and is not paused by a slow response body, with a signal of %d ms', async (timeoutMs) => {
     const { clock, session } = await start([])
     const fetch = wrapFetch(async (_, init) => {
       const gate = new TransformStream({ start: () => delay(clock, 1000, init?.signal) })
@@ -300,13 +303,13 @@ describe('the error of a timeout', () => {
   it.each([
     ['between attempts', 500, [429]],
     ['during a later attempt', 1500, [429, 0]],
-  ])('%s has the attempts', async (_, ms, expected) => {
+  ])('%s lists the attempts in triesOf()', async (_, ms, expected) => {
     const { fetch, clock } = setup([retryAfter(429, 1), { after: 5000 }])
     const result = fetch(LIST, { ...write, signal: timeoutSignal(clock, ms) }).catch(statusesOf)
     expect(await settle(clock, result)).toEqual(expected)
   })
 
-  it('has them with axios, which replaces the error', async () => {
+  it('lists the attempts with axios, which replaces the error', async () => {
     const { session, clock } = setup([])
     const http = create({
       baseURL: BASE,
@@ -317,7 +320,7 @@ describe('the error of a timeout', () => {
     expect(await settle(clock, result)).toEqual([429])
   })
 
-  it('has those of all the calls that it has ended', async () => {
+  it('lists the attempts of every call that shares the signal', async () => {
     const { fetch, clock } = setup([retryAfter(429, 1)])
     const init = { ...write, signal: timeoutSignal(clock, 500) }
     expect(await settle(clock, Promise.all([fetch(LIST, init), fetch(LIST, init)]).catch(statusesOf))).toEqual([
@@ -325,7 +328,7 @@ describe('the error of a timeout', () => {
     ])
   })
 
-  it('has none if it also ended a write whose outcome is unknown', async () => {
+  it('lists no attempts if the signal also aborted a write whose outcome is unknown', async () => {
     const { fetch, clock } = setup([{ after: 5000 }, retryAfter(429, 1)])
     const init = { ...write, signal: timeoutSignal(clock, 500) }
     const results = Promise.all([1, 2].map(() => fetch(LIST, init).catch(statusesOf)))

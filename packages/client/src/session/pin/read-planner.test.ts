@@ -39,7 +39,7 @@ describe('plainReads: after-write', () => {
     expect(queries().slice(1)).toEqual([PINNED_LIST, '', ''])
   })
 
-  it('keeps the pin on a retry after the window, which a new call does not join', async () => {
+  it('keeps the pin on a retry after pinWindowMs, and sends a new read separately without a pin', async () => {
     const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET, configMap('a', '7')])
     await after(clock, 9000, fetch(LIST, write))
     const early = fetch(OBJECT)

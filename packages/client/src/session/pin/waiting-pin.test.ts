@@ -62,7 +62,7 @@ describe.each([WAIT, RECOMMENDED])('with %j', (session) => {
     expect(pins).not.toContain(undefined)
   })
 
-  it('a pin is not overdue within 30 seconds, even with a shorter maxWaitMs', async () => {
+  it('gets keep their pins during a lag under 30 seconds, even with a shorter maxWaitMs', async () => {
     const { maps, pins, timed } = await start(28_000, { session: { ...session, maxWaitMs: 10_000 } })
     const { metadata } = await maps.create(A)
     const get = () => timed(maps.get('a', CACHED))
@@ -74,7 +74,7 @@ describe.each([WAIT, RECOMMENDED])('with %j', (session) => {
     expect(pins).toEqual([metadata.resourceVersion, metadata.resourceVersion])
   })
 
-  it('a watch drops its pin as with unpin', async () => {
+  it("a watch drops its pin as it does with fallback: 'unpin'", async () => {
     const pinsWith = async (fallback: 'wait' | 'unpin') => {
       const { maps, pins, server, timed, ...cluster } = await start(0, { session: { ...session, fallback } })
       await maps.create(A)
@@ -89,7 +89,7 @@ describe.each([WAIT, RECOMMENDED])('with %j', (session) => {
     expect(await pinsWith('wait')).toEqual(unpinning)
   })
 
-  it('polls scan once after a delete', async () => {
+  it('repeated lists scan etcd only once after a delete', async () => {
     const { maps, others, list, scans, timed, keepWriting, warnings } = await start(6000, { session })
     await keepWriting(others)
     await maps.create(A)
@@ -120,14 +120,17 @@ describe.each([WAIT, RECOMMENDED])('with %j', (session) => {
     expect(pins).toEqual([...Array(attempts).fill(metadata.resourceVersion), undefined])
   })
 
-  it.each([1000, 5000, 7900])('a timeout of %d ms behaves as with unpin', async (timeoutMs) => {
-    const timeWith = async (fallback: string) => {
-      const { maps, timed } = await start(FROZEN, { session })
-      await maps.create(A)
-      return (await timed(maps.get('a', { ...CACHED, timeoutMs, fallback: fallback as never }))).ms
-    }
-    expect(await timeWith('wait')).toBe(await timeWith('unpin'))
-  })
+  it.each([1000, 5000, 7900])(
+    "a get with a timeoutMs of %d takes as long as with fallback: 'unpin'",
+    async (timeoutMs) => {
+      const timeWith = async (fallback: string) => {
+        const { maps, timed } = await start(FROZEN, { session })
+        await maps.create(A)
+        return (await timed(maps.get('a', { ...CACHED, timeoutMs, fallback: fallback as never }))).ms
+      }
+      expect(await timeWith('wait')).toBe(await timeWith('unpin'))
+    },
+  )
 
   it.each([1000, 5000])('polls with a signal of %d ms notice a restore', async (ms) => {
     const { maps, list, server, timed, signalAfter } = await start(0, { session })
@@ -146,7 +149,7 @@ describe.each([WAIT, RECOMMENDED])('with %j', (session) => {
 describe('a waiting read', () => {
   const WAITING = { session: RECOMMENDED }
 
-  it('can be one read of another session', async () => {
+  it("can be requested for one call with fallback: 'wait', without the session option", async () => {
     const { maps, list, timed } = await start(10_000, { session: { resilient: true } })
     await maps.create(A)
     expect((await timed(list(WAIT))).ms).toBe(10_000)
@@ -162,7 +165,7 @@ describe('a waiting read', () => {
   it.each([
     [{}, { value: A, ms: 10_000 }],
     [{ waitForVersion: false }, { error: { code: 504 }, ms: 7000 }],
-  ])("at the caller's version obeys %j", async (options, expected) => {
+  ])("at the caller's resourceVersion waits unless waitForVersion is false: %j", async (options, expected) => {
     const { maps, timed } = await start(10_000, WAITING)
     const resourceVersion = (await maps.create(A)).metadata.resourceVersion!
     expect(await timed(maps.get('a', { resourceVersion, ...options }))).toMatchObject(expected)
@@ -183,7 +186,7 @@ describe('a waiting read', () => {
     expect(pins).not.toContain(undefined)
   })
 
-  it('has its whole time after a long outage', async () => {
+  it('keeps its pin and outlasts the lag after 40 seconds of 502s', async () => {
     const { clock, maps, list, pins, server, timed } = await start(50_000, WAITING)
     await maps.create(A)
     clock.setTimeout(server.control.fail({ status: 502 }), 40_000)
@@ -237,7 +240,7 @@ describe('a waiting read', () => {
     expect(pins.at(-1)).toBe(metadata.resourceVersion)
   })
 
-  it('does not count an earlier stall that has ended', async () => {
+  it('keeps its pin on a 504 a minute after an earlier stall has ended', async () => {
     const { clock, maps, list, pins, server, timed } = await start(5000, WAITING)
     await maps.create(A)
     await timed(list())
@@ -264,7 +267,7 @@ describe('a waiting read', () => {
   it.each([
     ['TimeoutError', [expect.stringMatching(/^(?!.*pinTimeoutMs).*outlasts the lag/)]],
     ['AbortError', []],
-  ])('warns only of a timeout: %s', async (name, expected) => {
+  ])('warns after a timeout, but not after a cancellation: %s', async (name, expected) => {
     const { maps, list, timed, signalAfter, warnings } = await start(FROZEN, WAITING)
     await maps.create(A)
     await timed(list({ signal: signalAfter(5000, name) }))

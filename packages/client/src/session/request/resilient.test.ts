@@ -78,7 +78,7 @@ function start(
   return { clock, warn, session, fetch, kube, maps, at, seen, writes, probes }
 }
 
-describe('the switch', () => {
+describe('the option resilient', () => {
   it('sets the defaults of a session', () => {
     const expected = { waitForServerMs: 60_000, pinTimeoutMs: 5, plainReads: 'keep' }
     expect(new FreshReadSession({ resilient: true, pinTimeoutMs: 5 }).options).toMatchObject(expected)
@@ -103,17 +103,20 @@ describe('the switch', () => {
   it.each([
     [{ resilient: true }, {}],
     [{}, { resilient: true }],
-  ])('of %j and %j stays with a derived client that has another session', async (client, session) => {
-    const { kube, at, clock, seen } = start(({ now }) => (now < 1000 ? OK : HANGS), client, session)
-    const maps = kube
-      .with({ session: new FreshReadSession({ clock }) })
-      .resource('v1', 'configmaps', { namespace: 'a' })
-    at(0, () => maps.create(NEW))
-    const end = at(1000, () => maps.get('a'))
-    await clock.step(200_000)
-    expect(end).toMatchObject({ ms: 121_000, error: { name: 'TimeoutError' } })
-    expect(seen[1]!.path).not.toContain('resourceVersion')
-  })
+  ])(
+    'set on the client (%j) or the session (%j) is inherited by a derived client with another session',
+    async (client, session) => {
+      const { kube, at, clock, seen } = start(({ now }) => (now < 1000 ? OK : HANGS), client, session)
+      const maps = kube
+        .with({ session: new FreshReadSession({ clock }) })
+        .resource('v1', 'configmaps', { namespace: 'a' })
+      at(0, () => maps.create(NEW))
+      const end = at(1000, () => maps.get('a'))
+      await clock.step(200_000)
+      expect(end).toMatchObject({ ms: 121_000, error: { name: 'TimeoutError' } })
+      expect(seen[1]!.path).not.toContain('resourceVersion')
+    },
+  )
 
   it.each([
     [500, 'get', true, 4],
@@ -161,7 +164,7 @@ describe('a failure of admission', () => {
   })
 
   it.each(['configmaps', 'pods/a'])(
-    'does not make a delete of %s wait, which may have stored something',
+    'fails a delete of %s at once, and reports that it may have been applied',
     async (path) => {
       const { at, kube, clock } = start(() => WEBHOOK)
       const end = at(0, () => kube.request({ method: 'DELETE', path: `/api/v1/namespaces/default/${path}` }))
@@ -234,7 +237,7 @@ describe('new writes', () => {
     expect(probes()).toEqual([])
   })
 
-  it("wait one round trip behind another caller's slow request, and share the probe", async () => {
+  it('wait for one shared probe while another request is slow', async () => {
     const { maps, at, clock, probes } = start((request) => (request.path.endsWith('/slow') ? HANGS : healthy(request)))
     at(0, () => maps.get('slow'))
     const ends = [2000, 2000, 2000, 5000].map((ms) => at(ms, () => maps.create(NEW)))
@@ -243,7 +246,7 @@ describe('new writes', () => {
     expect(probes().map(({ path }) => path)).toEqual(['/api/v1/namespaces/default/configmaps/freshread-probe'])
   })
 
-  it("that are never sent fail with the interruption's cause, and emit their wait", async () => {
+  it("that are never sent fail with the outage's 502, and each emit a wait event", async () => {
     const { maps, at, clock, writes, session, warn } = start(() => GATEWAY)
     at(0, () => maps.create(NEW))
     const ends = Array.from({ length: 300 }, () => at(10, () => maps.create(NEW)))
@@ -275,7 +278,7 @@ describe('new writes', () => {
     ['a dry run', { path: '/api/v1/namespaces/default/configmaps', query: { dryRun: 'All' } }, {}],
     ['an access review', { path: '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews' }, {}],
     ['a write that may not wait', { path: '/api/v1/namespaces/default/configmaps' }, { waitForServerMs: 0 }],
-  ])('do not include %s', async (_, request, options) => {
+  ])('are not held in the case of %s', async (_, request, options) => {
     const { kube, maps, at, clock, writes } = start(() => GATEWAY)
     at(0, () => maps.create(NEW))
     at(10, () => kube.request({ method: 'POST', body: {}, ...request }, options))
@@ -290,7 +293,7 @@ describe('new writes', () => {
     expect(end).toHaveProperty('value')
   })
 
-  it.each([5000, 17_000])('wait for one round trip of a busy server that takes %d ms', async (after) => {
+  it.each([5000, 17_000])('wait for only one round trip if a busy server takes %d ms to respond', async (after) => {
     const { maps, at, clock } = start((request) => ({ ...healthy(request), after }))
     for (let ms = 0; ms < 40_000; ms += 900) at(ms, () => maps.get(`a-${ms}`))
     const end = at(1200, () => maps.create(NEW))
@@ -335,7 +338,7 @@ describe('new writes', () => {
     expect(writes().map(({ user }) => user)).toEqual(['Bearer first', 'Bearer denied'])
   })
 
-  it('to an unavailable aggregated API wait alone', async () => {
+  it('to an unavailable aggregated API are held without delaying writes to other APIs', async () => {
     const unavailable = { status: 503, body: 'service unavailable', headers: { 'audit-id': '1' } }
     const { kube, maps, at, clock, probes } = start((request) =>
       request.path.startsWith(METRICS) && request.now < 20_000 ? unavailable : healthy(request),
@@ -373,7 +376,7 @@ describe('new writes', () => {
   it.each([
     ['lost probes', HANGS, 57_000],
     ['throttled probes', { status: 429, headers: { 'retry-after': '8' } }, 20_000],
-  ])('outlast %s', async (_, response, downMs) => {
+  ])('succeed after an outage with %s', async (_, response, downMs) => {
     const { maps, at, clock, writes } = start((request) =>
       request.now === 0 ? GATEWAY : request.now < downMs ? response : healthy(request),
     )
@@ -402,7 +405,7 @@ describe('new writes', () => {
     expect(writes()).toHaveLength(1)
   })
 
-  it('then outlast caches that initialize', async () => {
+  it('succeed if an outage is followed by 429s from initializing caches', async () => {
     const throttled = { status: 429, headers: { 'retry-after': '1' } }
     const { maps, at, clock } = start(({ now }) => (now < 45_000 ? GATEWAY : now < 55_000 ? throttled : OK))
     at(0, () => maps.create(NEW))
@@ -416,7 +419,7 @@ it.each([
   [true, (gapMs: number) => gapMs <= 3000],
   [false, (gapMs: number) => gapMs > 10_000],
 ])(
-  'with resilient: %s, an informer pauses briefly or long in an outage that ends in 403s',
+  'an informer retries within three seconds during a long outage only with resilient (resilient: %s)',
   async (resilient, isExpected) => {
     const { maps, clock, seen } = start(({ now }) => (now < 120_000 ? GATEWAY : failure(403, 'denied')), { resilient })
     const informer = new Informer(maps).on('error', () => {})
@@ -498,7 +501,7 @@ describe('on a working cluster', () => {
     expect(writes().map(({ now }) => now)).toEqual([2000, 2040, 2080])
   })
 
-  it('a slow link fails only the write that waits longest for the first response', async () => {
+  it('with a round trip of 2.5 s and a timeoutMs of 4 s, only one of 20 writes fails', async () => {
     const { maps, at, clock } = start((request) => ({ ...healthy(request), after: 2500 }))
     const ends = Array.from({ length: 20 }, (_, index) => at(index * 500, () => maps.create(NEW, { timeoutMs: 4000 })))
     await clock.step(20_000)
@@ -539,19 +542,22 @@ describe('on a working cluster', () => {
   it.each([
     [100, true],
     [0, false],
-  ])('with a budget of %d, a default retry overtakes the GETs of dead pods: %s', async (capacity, overtakes) => {
-    const respond = ({ path, now }: Seen) => {
-      if (path.includes('/proxy')) return failure(503, 'error trying to reach service')
-      return now === 5000 ? ETCD_ERROR : OK
-    }
-    const { kube, maps, at, clock } = start(respond, undefined, { retryBudget: { capacity } })
-    for (let pod = 0; pod < 25; pod++)
-      at(0, () => kube.request({ method: 'GET', path: `/api/v1/namespaces/a/pods/${pod}/proxy/` }))
-    const end = at(5000, () => maps.get('a'))
-    await clock.step(15_000)
-    expect(end).toHaveProperty('value')
-    expect(end.ms < 5500).toBe(overtakes)
-  })
+  ])(
+    "with a retry budget of %d, a get's retry is sent before those of 25 failing pod proxy requests: %s",
+    async (capacity, overtakes) => {
+      const respond = ({ path, now }: Seen) => {
+        if (path.includes('/proxy')) return failure(503, 'error trying to reach service')
+        return now === 5000 ? ETCD_ERROR : OK
+      }
+      const { kube, maps, at, clock } = start(respond, undefined, { retryBudget: { capacity } })
+      for (let pod = 0; pod < 25; pod++)
+        at(0, () => kube.request({ method: 'GET', path: `/api/v1/namespaces/a/pods/${pod}/proxy/` }))
+      const end = at(5000, () => maps.get('a'))
+      await clock.step(15_000)
+      expect(end).toHaveProperty('value')
+      expect(end.ms < 5500).toBe(overtakes)
+    },
+  )
 })
 
 describe('if a gateway hides every error response', () => {
@@ -572,7 +578,7 @@ describe('if a gateway hides every error response', () => {
     expect(end).toHaveProperty('value')
   })
 
-  it('a slow list ends the doubt, although probes fail meanwhile', async () => {
+  it('a slow successful list releases a held write, although probes fail meanwhile', async () => {
     const { maps, at, clock } = start((request) => ({ ...respond(request), after: request.isProbe ? 0 : 600 }))
     at(0, () => maps.create(NEW))
     const end = at(700, () => maps.create(NEW))
@@ -585,7 +591,7 @@ describe('if a gateway hides every error response', () => {
     [5000, 60_000],
     [60_000, 60_000],
     [90_000, 90_000],
-  ])('with waitForServerMs: %d, the oldest write is a trial after %d ms', async (waitForServerMs, ms) => {
+  ])('with waitForServerMs: %d, the oldest held write is sent alone after %d ms', async (waitForServerMs, ms) => {
     const { kube, maps, at, clock, writes } = start(
       (request) => ({ ...respond(request), after: request.user && !request.isProbe ? 100 : 0 }),
       { resilient: true, waitForServerMs },
@@ -602,7 +608,7 @@ describe('held writes', () => {
   it.each([
     ['a 502 confirms the doubt', GATEWAY, 20_100],
     ['a CORS error does not', { broken: true }, 3000],
-  ])('behind a slow write depend on their probes: %s', async (_, probe, ms) => {
+  ])('behind a slow write stay held only if their probes show an outage: %s', async (_, probe, ms) => {
     const { maps, at, clock, writes } = start((request) => {
       if (!request.isProbe) return { ...OK, after: 3000 }
       return request.now < 20_000 ? probe : ABSENT
@@ -623,7 +629,7 @@ describe('held writes', () => {
     expect(end).toHaveProperty('value')
   })
 
-  it('are not all released by a probe that later ones have contradicted', async () => {
+  it('are not all released by a slow successful probe if later probes have failed', async () => {
     const { maps, at, clock, writes } = start(({ now }) => (now === 10 ? { ...ABSENT, after: 1500 } : GATEWAY))
     for (const ms of [0, 10, 10, 10, 10]) at(ms, () => maps.create(NEW))
     await clock.step(5000)
@@ -703,7 +709,7 @@ describe('held writes', () => {
     expect(end).toHaveProperty('value')
   })
 
-  it('wait for a ready server that hangs, while they have time', async () => {
+  it('stay held until the server responds, if /readyz succeeds but other requests hang', async () => {
     const { maps, at, clock } = start(({ now, path }) => (path === '/readyz' || now >= 75_000 ? READY : HANGS))
     at(0, () => maps.create(NEW, { timeoutMs: 1 }))
     const end = at(30_000, () => maps.create(NEW))
@@ -711,7 +717,7 @@ describe('held writes', () => {
     expect(end).toHaveProperty('value')
   })
 
-  it.each([1, 2, 50])('send /readyz as every other probe, if there are %d', async (count) => {
+  it.each([1, 2, 50])('alternate their probes with /readyz, with %d writes held', async (count) => {
     const { maps, at, clock, seen } = start(() => GATEWAY)
     for (const ms of [0, ...Array(count).fill(30_000)]) at(ms, () => maps.create(NEW))
     await clock.step(100_000)
@@ -837,7 +843,7 @@ describe('held writes', () => {
     await fc.assert(property, { numRuns: 15 })
   })
 
-  it('ramp up without waiting for a response, and a write that may not wait passes them', async () => {
+  it('are released in growing batches without waiting for responses, and one with waitForServerMs: 0 skips the queue', async () => {
     const { maps, at, clock, writes } = start(({ now, isProbe }) => (now < 1000 ? GATEWAY : isProbe ? ABSENT : HANGS))
     for (const ms of [0, ...Array(200).fill(500)]) at(ms, () => maps.create(NEW))
     at(1050, () => maps.create(NEW, { waitForServerMs: 0 }))
@@ -883,7 +889,7 @@ it.each([
   expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(cause))
 })
 
-it('a create that times out while it looks up its kind is not in doubt', async () => {
+it('mayHaveBeenApplied() is false for a create that times out during discovery', async () => {
   const { kube, clock } = start(() => GATEWAY, { resilient: true, timeoutMs: 10_000 })
   const leases = kube.resource('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
   const isInDoubt = leases.create(NEW).catch(mayHaveBeenApplied)

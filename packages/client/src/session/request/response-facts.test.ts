@@ -46,7 +46,7 @@ it.each<[string, Scripted, string[]]>([
   [`${LIST}?watch=true`, bookmarks, ['read a version 7']],
   [`${LIST}?watch=true&sendInitialEvents=true`, bookmarks, ['read a version 7', 'read * version 8']],
   [`${LIST}?watch=true`, { body: ' \nnot JSON\n' }, ['read * unknown']],
-])('GET %s with %j shows %j', async (url, response, expected) => {
+])('GET %s with the response %j records the facts %j', async (url, response, expected) => {
   const { fetch, facts } = setup([response])
   await fetch(url)
   expect(facts).toEqual(expected)
@@ -77,7 +77,7 @@ it.each<[string, string, Scripted, string[], object?]>([
   ['POST', `${POD}/eviction?dryRun=All`, DELETED, [], {}],
   ['POST', `${POD}/binding`, DELETED, ['write a unknown']],
   ['POST', `${BASE}/apis/example.com/v1/bindings`, configMap('a', '7'), ['write a version 7']],
-])('%s %s with %j shows %j', async (method, url, response, expected, body) => {
+])('%s %s with the response %j records the facts %j', async (method, url, response, expected, body) => {
   const { fetch, facts } = setup([response])
   await fetch(url, { method, ...(body && { body: JSON.stringify(body) }) })
   expect(facts).toEqual(expected)
@@ -86,7 +86,7 @@ it.each<[string, string, Scripted, string[], object?]>([
 it.each([
   ['uid-a', 'write a gone 5'],
   ['earlier', 'write a gone'],
-])('gives a deletion the last version seen of %s only if that was deleted', async (uid, expected) => {
+])('records a delete with the last version seen only if the uid matches: %s', async (uid, expected) => {
   const { fetch, facts } = setup([configMap('a', '5', { uid }), DELETED])
   await fetch(OBJECT)
   await fetch(OBJECT, { method: 'DELETE' })
@@ -112,7 +112,7 @@ it.each([
   [{ [BASE]: { pods: '7!', secrets: '!' } }, ['write * unknown']],
   [{ alias: { secrets: '7' } }, Array(3).fill('write * unknown')],
   [{ '*': { '*': '!' } }, Array(3).fill('write * unknown')],
-])('importing %j shows %j, and exports the same', (servers, expected) => {
+])('importing the pins %j records the facts %j, and exports the same pins', (servers, expected) => {
   const { session, facts } = setup([])
   session.importPins({ version: 1, servers })
   expect([facts, session.exportPins().servers]).toEqual([expected, servers])
@@ -123,7 +123,7 @@ it.each([
   ['Scale', undefined],
   ['Table', undefined],
   ['Status', undefined],
-])('takes the labels of a %s as %j', (kind, labels) => {
+])('stateOfObject() returns the labels of a %s as %j', (kind, labels) => {
   const metadata = { resourceVersion: '7', uid: 'u', labels: { app: 'web' } }
   expect(stateOfObject({ kind, metadata }, 'widgets')).toEqual({
     kind: 'object',
@@ -138,6 +138,6 @@ it.each([
   ['default', 'spec.metadata.name=ab', undefined],
   ['default', 'metadata.name=a\\,b', undefined],
   ['', 'metadata.name=ab', undefined],
-])('a list in "%s" with %s shows only the object %s', (inNamespace, selector, name) => {
+])('listedName() in the namespace "%s" with the field selector %s returns %s', (inNamespace, selector, name) => {
   expect(listedName(inNamespace, selector)).toBe(name ?? '')
 })

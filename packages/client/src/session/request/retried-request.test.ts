@@ -61,7 +61,7 @@ describe.each(Object.entries(OWNERS))('%s', (_, begin) => {
     expect(started.session.stats().waitedMs).toBe(started.times().at(-1))
   })
 
-  it('emits a wait only for a request that had a try, even if two share it', async () => {
+  it('emits wait only for a request that has emitted try, even if two reads are shared', async () => {
     const started = start([THROTTLED])
     const tried = new WeakSet()
     const known = new Set<boolean>()
@@ -152,7 +152,7 @@ it.each([
   expect(lines).toContain(`freshread #1 ${line}`)
 })
 
-it('triesOf has the version of an attempt that its own retry listener aborts', async () => {
+it("triesOf() has each attempt's resourceVersion if a retry listener aborts the call", async () => {
   const { maps, session } = start([configMap('a', '7'), { status: 400 }])
   const stop = new AbortController()
   await maps.create({ metadata: { name: 'a' } })

@@ -20,7 +20,7 @@ function setup(
 }
 
 describe('a token', () => {
-  it('is short after whatever was done, and what it leaves out is read without a resource version', async () => {
+  it('stays within 1,024 characters after 800 deletes, and makes reads of the omitted resources consistent', async () => {
     const { session, fetch } = setup([DELETED])
     for (let i = 0; i < 400; i++) {
       await fetch(`https://h/api/v1/namespaces/a-namespace-${i}/pods/p`, { method: 'DELETE' })
@@ -35,7 +35,7 @@ describe('a token', () => {
     expect(other.urls()).toEqual(asked.map((path) => `https://h${path}`))
   })
 
-  it('holds any text and fits into a header', async () => {
+  it('is a valid header value for a namespace with non-ASCII characters and punctuation', async () => {
     const { session, fetch } = setup([DELETED])
     await fetch(`https://h/api/v1/namespaces/${encodeURIComponent('日本 ü!,;"')}/pods/p`, { method: 'DELETE' })
     const token = session.toToken()
@@ -44,7 +44,7 @@ describe('a token', () => {
     expect(other.exportPins()).toEqual(session.exportPins())
   })
 
-  it('is understood whatever its names are', () => {
+  it('can be imported and stays within 1,024 characters for any server and resource names', () => {
     const values = dictionary(string({ unit: 'binary' }), string({ unit: 'binary' }))
     assert(
       property(uniqueArray(string({ unit: 'binary' })), values, (servers, names) => {
@@ -59,7 +59,7 @@ describe('a token', () => {
     )
   })
 
-  it('made under another URL of the server holds: the first read of each resource is the newest', async () => {
+  it('from another URL of the server makes the first read consistent, and the next one pinned', async () => {
     const page = setup([configMap('a', '7')])
     await page.fetch(`https://proxy/k8s${PATH}`, write)
     const { session, fetch, urls } = setup([configMap('a', '7')])
@@ -68,7 +68,7 @@ describe('a token', () => {
     expect(urls().map((url) => new URL(url).search)).toEqual(['', '?resourceVersion=7'])
   })
 
-  it('raises what a session knew already', async () => {
+  it("raises the session's existing pin", async () => {
     const { session, fetch, urls } = setup([configMap('a', '5')])
     await fetch(`https://h${PATH}`, write)
     session.importPins({ version: 1, servers: { 'https://h': { configmaps: '100' } } })
@@ -76,7 +76,7 @@ describe('a token', () => {
     expect(new URL(urls()[1]!).search).toBe('?resourceVersion=100')
   })
 
-  it('names servers by their ids, where they have some', async () => {
+  it('names a server by its id in the option servers, so it applies under another URL', async () => {
     const page = setup([configMap('a', '7')], { servers: { prod: 'https://proxy/k8s' } })
     await page.fetch(`https://proxy/k8s${PATH}`, write)
     expect(page.session.exportPins().servers).toEqual({ prod: { configmaps: '7' } })

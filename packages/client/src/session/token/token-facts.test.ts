@@ -10,11 +10,11 @@ import { trackerOf } from '../tracker/version-tracker.ts'
 const address = { cluster: 'https://kube.test', resource: 'configmaps' }
 const factsOf = (session: FreshReadSession) => trackerOf(session).scopes.factsAbout(address)
 
-it('keeps the hashes that stored tokens contain', () => {
+it('digest() returns the same hashes that existing tokens contain', () => {
   expect(['', 'default', '日本'].map(digest)).toEqual(['', '4Goefhms', 'wHxTAvQY'])
 })
 
-it('covers every fact of a session within 1 kB, and names nothing', () => {
+it('a token covers every fact of a session within 1 kB, and contains no names or label values', () => {
   const change = tuple(
     constantFrom('object', 'gone', 'changed'),
     record({

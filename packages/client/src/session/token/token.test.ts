@@ -120,7 +120,7 @@ describe('a token that cannot describe every object', () => {
     expect(objectVersionsOf(passOn(session))).toEqual(Array.from({ length: 13 }, (_, index) => String(188 + index)))
   })
 
-  it('leaves room, so that the next writes do not change the folded fact', () => {
+  it('leaves spare room, so that five more writes do not change the summary of the older objects', () => {
     const session = new FreshReadSession()
     for (let version = 101; version <= 200; version++) create(session, version)
     const next = passOn(session)
@@ -143,7 +143,7 @@ describe('a token that cannot describe every object', () => {
     expect(objectVersionsOf(passOn(session), { ...MAPS, resource: 'secrets' })).toEqual(['1'])
   })
 
-  it('prefers the resource that was written last, also after it has been passed on', () => {
+  it('keeps the object of the most recently written resource, even after two exports and imports', () => {
     const session = new FreshReadSession()
     for (let version = 1; version <= 24; version++) create(session, version, { resource: `things-${version}` })
     create(session, 25, { resource: 'things-1' })

@@ -21,7 +21,7 @@ import { FreshReadSession } from '../fresh-read-session.ts'
 import { type Evidence, HEALTHY, admissionOf, isBehind, nextLag } from './cache-lag.ts'
 
 describe('ResourceVersionTooLarge', () => {
-  it('is waited out once on a GET, which is then read unpinned', async () => {
+  it('is retried once for a GET, which then drops its pin', async () => {
     const { fetch, clock, queries, times, events } = setup([configMap('a', '7'), NOT_YET, NOT_YET, configMap('a', '8')])
     await fetch(LIST, write)
     const response = await after(clock, 7000, fetch(OBJECT))
@@ -33,7 +33,7 @@ describe('ResourceVersionTooLarge', () => {
     expect(triesOf(response)).toBeUndefined()
   })
 
-  it('is waited out four times on a list, which is then sent unpinned', async () => {
+  it('is retried four times for a list, which then drops its pin', async () => {
     const { fetch, clock, queries, times } = setup([
       configMap('a', '7'),
       ...Array<Scripted>(5).fill(NOT_YET),
@@ -45,7 +45,7 @@ describe('ResourceVersionTooLarge', () => {
     expect(times().slice(1)).toEqual([0, 4000, 8000, 12_000, 16_000, 19_000])
   })
 
-  it('spreads the unpinned lists of a herd over a second', async () => {
+  it('adds jitter before a list is sent without its pin', async () => {
     const { fetch, clock, times } = setup(
       [configMap('a', '7'), ...Array<Scripted>(5).fill(NOT_YET), configMapList('8')],
       { random: () => 0.5 },
@@ -55,7 +55,7 @@ describe('ResourceVersionTooLarge', () => {
     expect(times().at(-1)! - times().at(-2)!).toBe(3500)
   })
 
-  it('ends in what the unpinned read says, with the history attached', async () => {
+  it('returns the error of the unpinned read, with every attempt in triesOf()', async () => {
     const { fetch, clock, events } = setup([configMap('a', '7'), NOT_YET, NOT_YET, { status: 503, body: {} }], {
       maxWaitMs: 7000,
     })
@@ -70,7 +70,7 @@ describe('ResourceVersionTooLarge', () => {
     expect(events.at(-1)).toBe('give-up')
   })
 
-  it('ends for a type that never changes', async () => {
+  it('falls back to a consistent list if the cache never reaches the pin', async () => {
     const { fetch, clock, queries } = setup([
       configMap('a', '7'),
       (url) => (url.searchParams.has('resourceVersion') ? NOT_YET : configMapList('6')),
@@ -80,7 +80,7 @@ describe('ResourceVersionTooLarge', () => {
     expect(queries()).toHaveLength(7)
   })
 
-  it('surfaces with fallback: error', async () => {
+  it("is returned as a 504 with fallback: 'error'", async () => {
     const { fetch, clock } = setup([configMap('a', '7'), NOT_YET], { fallback: 'error' })
     await fetch(LIST, write)
     const response = await after(clock, 7000, fetch(OBJECT))
@@ -95,7 +95,7 @@ describe('ResourceVersionTooLarge', () => {
       'an older server',
       { status: 500, body: { kind: 'Status', message: 'rpc error: mvcc: required revision is a future revision' } },
     ],
-  ])('from %s is read unpinned at once', async (_, answer) => {
+  ])('from %s drops the pin without a pinned retry', async (_, answer) => {
     const { fetch, queries, events } = setup([configMap('a', '7'), answer, configMapList('6')])
     await fetch(LIST, write)
     await fetch(LIST)
@@ -103,27 +103,27 @@ describe('ResourceVersionTooLarge', () => {
     expect(events).toEqual(['pin', 'unpin', 'retry', 'rewind'])
   })
 
-  it('of a consistent list is waited out', async () => {
+  it('is retried for a consistent list, at the version that the response names', async () => {
     const { fetch, clock, queries, times } = setup([LIST_NOT_YET, LIST_NOT_YET, configMapList('7')])
     expect((await after(clock, 8000, fetch(LIST))).status).toBe(200)
     expect(queries()).toEqual(['', PINNED_LIST, PINNED_LIST])
     expect(times()).toEqual([0, 4000, 8000])
   })
 
-  it('to a caller’s own version is waited out, and never unpinned', async () => {
+  it("for the caller's own resourceVersion is retried at that version, then returned", async () => {
     const { fetch, clock, queries } = setup([NOT_YET])
     expect((await after(clock, 7000, fetch(`${OBJECT}?resourceVersion=99`))).status).toBe(504)
     expect(queries()).toEqual(['?resourceVersion=99', '?resourceVersion=99'])
   })
 
-  it('is not waited out when its Retry-After goes beyond the deadline: the object is read unpinned at once', async () => {
+  it('drops the pin at once if its Retry-After would exceed maxWaitMs', async () => {
     const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET, configMap('a', '8')], { maxWaitMs: 3900 })
     await fetch(LIST, write)
     expect((await after(clock, 3000, fetch(OBJECT))).status).toBe(200)
     expect(queries().slice(1, 3)).toEqual([PINNED_GET, ''])
   })
 
-  it('costs one read its attempts; while that is fresh, others are read unpinned at once', async () => {
+  it('makes later reads skip their pins after one read has fallen back, until one read probes again', async () => {
     const { fetch, clock, queries, times } = setup(
       [configMap('a', '7'), (url) => (url.searchParams.has('resourceVersion') ? NOT_YET : configMap('a', '7'))],
       { plainReads: 'pin' },
@@ -143,7 +143,7 @@ describe('ResourceVersionTooLarge', () => {
     expect(queries().slice(sent + 51, sent + 54)).toEqual([PINNED_GET, '', ''])
   })
 
-  it('is forgotten when the cache has caught up', async () => {
+  it('does not stop later reads from being pinned if the retry succeeds', async () => {
     const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET, configMap('a', '8')], { plainReads: 'pin' })
     await fetch(LIST, write)
     await after(clock, 4000, fetch(OBJECT))
@@ -151,7 +151,7 @@ describe('ResourceVersionTooLarge', () => {
     expect(queries().slice(1)).toEqual([PINNED_GET, PINNED_GET, '?resourceVersion=8'])
   })
 
-  it('to what only a list has shown ends pins of lists’ versions: the server may never reach them', async () => {
+  it("for a list's version stops pinning at list versions, which the cache may never reach", async () => {
     const { fetch, clock, queries } = setup(
       [
         configMap('a', '7'),
@@ -168,7 +168,7 @@ describe('ResourceVersionTooLarge', () => {
     expect(queries().slice(2)).toEqual(['?resourceVersion=9&resourceVersionMatch=NotOlderThan', '', ''])
   })
 
-  it('shows a rewind to a session that only GETs', async () => {
+  it('lets a session that sends only GETs detect a rewind', async () => {
     const { fetch, clock, session, events } = setup([
       configMap('a', '700'),
       ({ searchParams }) =>
@@ -184,7 +184,7 @@ describe('ResourceVersionTooLarge', () => {
     expect(session.exportPins().servers).toEqual({})
   })
 
-  it('is about what was written: a pin raised meanwhile is asked for next', async () => {
+  it('is retried at the newer version if the session writes during the delay', async () => {
     const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET, configMap('a', '8')])
     await fetch(LIST, write)
     const read = fetch(OBJECT)
@@ -195,19 +195,22 @@ describe('ResourceVersionTooLarge', () => {
   })
 })
 
-describe('a pin that is refused', () => {
+describe('a pin that the server rejects', () => {
   const refused = (url: URL, status: number): Scripted =>
     url.searchParams.has('resourceVersion') ? { status, body: { kind: 'Status', code: status } } : configMap('a', '8')
 
-  it.each([400, 422, 500, 501])('with %i is taken off, and that resource is not pinned again', async (status) => {
-    const { fetch, queries } = setup([configMap('a', '7'), (url) => refused(url, status)])
-    await fetch(LIST, write)
-    expect((await fetch(OBJECT)).status).toBe(200)
-    expect((await fetch(`${OBJECT}?resourceVersion=0`)).status).toBe(200)
-    expect(queries().slice(1)).toEqual([PINNED_GET, '', ''])
-  })
+  it.each([400, 422, 500, 501])(
+    'with %i is dropped for the retry and for the next read of that resource',
+    async (status) => {
+      const { fetch, queries } = setup([configMap('a', '7'), (url) => refused(url, status)])
+      await fetch(LIST, write)
+      expect((await fetch(OBJECT)).status).toBe(200)
+      expect((await fetch(`${OBJECT}?resourceVersion=0`)).status).toBe(200)
+      expect(queries().slice(1)).toEqual([PINNED_GET, '', ''])
+    },
+  )
 
-  it('is not to blame for what is refused without it too', async () => {
+  it('is still used for the next read if the request also fails without it', async () => {
     const { fetch, queries } = setup([configMap('a', '7'), { status: 400, body: { kind: 'Status' } }])
     await fetch(LIST, write)
     expect((await fetch(`${LIST}?labelSelector=(`)).status).toBe(400)
@@ -217,7 +220,7 @@ describe('a pin that is refused', () => {
 })
 
 describe('timing', () => {
-  it('has no limit with maxWaitMs: Infinity, and no wait that a timer cannot hold', async () => {
+  it('waits for a Retry-After beyond the range of setTimeout with maxWaitMs: Infinity', async () => {
     const { fetch, clock, queries } = setup(
       [{ status: 429, body: '', headers: { 'retry-after': '5000000' } }, configMap('a', '7')],
       { maxWaitMs: Infinity },
@@ -230,7 +233,7 @@ describe('timing', () => {
   })
 
   it.each([{ maxWaitMs: Number.NaN }, { maxWait: 5 }, { pin: 'yes' }, { share: 1 }])(
-    'and all else of one request is checked: %j',
+    'rejects the invalid request options %j before sending',
     async (freshRead) => {
       const { fetch, queries } = setup([configMap('a', '7')])
       await expect(fetch(OBJECT, { freshRead } as never)).rejects.toThrow(Object.keys(freshRead)[0]!)
@@ -238,7 +241,7 @@ describe('timing', () => {
     },
   )
 
-  it('never retries before Retry-After has passed, with jitter only above', async () => {
+  it('never retries before Retry-After has passed, and adds at most 500 ms of jitter', async () => {
     for (const random of [0, 0.3, 0.999]) {
       const { fetch, clock, times } = setup([configMap('a', '7'), NOT_YET, NOT_YET, NOT_YET, configMapList('8')], {
         random: () => random,
@@ -253,7 +256,7 @@ describe('timing', () => {
     }
   })
 
-  it('rejects in the same turn when aborted in a wait, and leaves no timer', async () => {
+  it('rejects at once when aborted during a retry delay, and leaves no timer', async () => {
     const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET], { warn: vi.fn() })
     await fetch(LIST, write)
     const controller = new AbortController()
@@ -268,7 +271,7 @@ describe('timing', () => {
     expect(queries()).toHaveLength(2)
   })
 
-  it('warns once of a deadline that hides the server’s own', () => {
+  it("warns once of timeouts that end before the server's three-second wait", () => {
     const warn = vi.fn()
     const session = new FreshReadSession({ maxWaitMs: 3000, warn })
     session.checkTimeout(100)
@@ -287,7 +290,7 @@ describe('nextLag', () => {
     ['Retry-After', 14_000, 8000, 22_000],
     ['the length of the outage', 33_000, 1000, 56_000],
     ['a minute at most', 203_000, 1000, 263_000],
-  ])('probes again after %s, with one read', (_, now, retryAfterMs, probeAt) => {
+  ])('admits one probe after %s', (_, now, retryAfterMs, probeAt) => {
     const evidence = { version: '7', sentAt: now - 3000, retryAfterMs }
     const lag = nextLag(lagAfter(['missed', '7', 13_000]), { ...evidence, kind: 'missed' }, now)
     expect(admissionOf(lag, '7', probeAt - 1)).toBe('bypass')
@@ -300,7 +303,7 @@ describe('nextLag', () => {
     expect(lagAfter(['missed', '7'], ['missed', '9'], ['caught-up', '7']).name).toBe('healthy')
   })
 
-  it('closes for a much later write with a lower version, as after a restore', () => {
+  it('becomes healthy when a much later write with a lower version is served, as after a restore', () => {
     expect(lagAfter(['missed', '700'], ['caught-up', '6', 64_000]).name).toBe('healthy')
   })
 
@@ -320,7 +323,7 @@ describe('nextLag', () => {
     [['missed', 'served-slowly'], 'suspect'],
     [['lost', 'served-slowly'], 'lagging'],
     [['lost', 'caught-up'], 'healthy'],
-  ])('after %j is %s', (kinds, name) => {
+  ])('after the evidence %j, the state is %s', (kinds, name) => {
     expect(lagAfter(...kinds.map((kind): [Evidence['kind'], string] => [kind, '7'])).name).toBe(name)
   })
 })

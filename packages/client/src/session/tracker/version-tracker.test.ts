@@ -20,7 +20,7 @@ describe('pins', () => {
     ['status', 'PUT', `${OBJECT}/status`, ''],
     ['scale', 'PATCH', `${OBJECT}/scale`, ''],
     ['delete', 'DELETE', OBJECT, ''],
-  ])('come from a %s', async (_, method, url) => {
+  ])('are set by the response to a %s', async (_, method, url) => {
     const { fetch, session, queries } = setup([configMap('a', '7'), configMap('a', '8')])
     await fetch(url, { method, body: '{}' })
     expect(session.exportPins().servers).toEqual({ [BASE]: { configmaps: '7' } })
@@ -34,14 +34,14 @@ describe('pins', () => {
     expect(session.exportPins().servers[BASE]).toEqual({ configmaps: '100000' })
   })
 
-  it('hold beyond 2^53', async () => {
+  it('compare versions above 2^53 exactly', async () => {
     const { fetch, queries } = setup([configMap('a', '9007199254740993'), configMap('a', '9007199254740992')])
     for (let i = 0; i < 2; i++) await fetch(LIST, write)
     await fetch(OBJECT)
     expect(queries()[2]).toBe('?resourceVersion=9007199254740993')
   })
 
-  it('go on a list with its match, and not on what follows its first page', async () => {
+  it("are sent with resourceVersionMatch on a list's first page, and not with a continue token", async () => {
     const { fetch, queries } = setup([configMap('a', '7'), configMapList('8')])
     await fetch(LIST, write)
     await fetch(`${LIST}?limit=5`)
@@ -58,33 +58,36 @@ describe('pins', () => {
     expect(queries().slice(1)).toEqual([PINNED_LIST, '', ''])
   })
 
-  it('are one for core events and those of events.k8s.io', async () => {
+  it('are shared by core Events and those of events.k8s.io', async () => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await fetch(`${BASE}/apis/events.k8s.io/v1/namespaces/x/events`, write)
     await fetch(`${BASE}/api/v1/namespaces/x/events`)
     expect(queries()[1]).toBe(PINNED_LIST)
   })
 
-  it.each(['MTIz', '', '0', '007', undefined])('are never %j', async (resourceVersion) => {
-    const { fetch, queries, session } = setup([{ body: { kind: 'Odd', metadata: { name: 'a', resourceVersion } } }])
-    await fetch(LIST, write)
-    await fetch(OBJECT)
-    expect(queries()[1]).toBe('')
-    expect(session.exportPins().servers).toEqual({})
-  })
+  it.each(['MTIz', '', '0', '007', undefined])(
+    'are not set by a response with the resourceVersion %j',
+    async (resourceVersion) => {
+      const { fetch, queries, session } = setup([{ body: { kind: 'Odd', metadata: { name: 'a', resourceVersion } } }])
+      await fetch(LIST, write)
+      await fetch(OBJECT)
+      expect(queries()[1]).toBe('')
+      expect(session.exportPins().servers).toEqual({})
+    },
+  )
 
   it.each([
     ['a dry run', 'POST', `${LIST}?dryRun=All`, '{}'],
     ['a dry run asked for in the body', 'DELETE', OBJECT, '{"dryRun":["All"]}'],
     ['a token', 'POST', `${BASE}/api/v1/namespaces/default/configmaps/sa/token`, '{}'],
-  ])('do not come from %s', async (_, method, url, body) => {
+  ])('are not set by %s', async (_, method, url, body) => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await fetch(url, { method, body })
     await fetch(OBJECT)
     expect(queries()[1]).toBe('')
   })
 
-  it('come from what reads have shown', async () => {
+  it("are set by a list's response with plainReads: 'pin'", async () => {
     const { fetch, queries } = setup([configMapList('7'), configMap('a', '6')], { plainReads: 'pin' })
     await fetch(LIST)
     await fetch(OBJECT)
@@ -92,14 +95,14 @@ describe('pins', () => {
     expect(queries()).toEqual(['', PINNED_GET, PINNED_LIST])
   })
 
-  it('of one object are not asked for when another is read', async () => {
+  it('from a write to one object are not sent with a GET of another', async () => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await fetch(LIST, write)
     await fetch(`${LIST}/b`)
     expect(queries()[1]).toBe('')
   })
 
-  it('survive a read that they were satisfied by', async () => {
+  it('still apply after a pinned read has succeeded', async () => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await fetch(LIST, write)
     await fetch(OBJECT)
@@ -107,7 +110,7 @@ describe('pins', () => {
     expect(queries().slice(1)).toEqual([PINNED_GET, PINNED_GET])
   })
 
-  it('end with clear()', async () => {
+  it('are removed by clear()', async () => {
     const { fetch, session, queries } = setup([configMap('a', '7')])
     await fetch(LIST, write)
     session.clear()
@@ -115,7 +118,7 @@ describe('pins', () => {
     expect(queries()[1]).toBe('')
   })
 
-  it('raise a caller’s 0 and leave any other version alone', async () => {
+  it('replace resourceVersion=0, and leave any other resourceVersion unchanged', async () => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await fetch(LIST, write)
     const asked = [
@@ -128,7 +131,7 @@ describe('pins', () => {
     expect(queries().slice(1)).toEqual([PINNED_LIST, ...asked.slice(1).map((query) => `?${query}`)])
   })
 
-  it('leave a caller’s 0 alone with rv0: leave', async () => {
+  it("do not replace resourceVersion=0 with rv0: 'leave'", async () => {
     const { fetch, queries } = setup([configMap('a', '7')], { rv0: 'leave' })
     await fetch(LIST, write)
     await fetch(`${OBJECT}?resourceVersion=0`)
@@ -136,14 +139,14 @@ describe('pins', () => {
     expect(queries().slice(1)).toEqual(['?resourceVersion=0', PINNED_GET])
   })
 
-  it('stay off a request that says so', async () => {
+  it('are not sent with pin: false', async () => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await fetch(LIST, write)
     await fetch(OBJECT, { freshRead: { pin: false } })
     expect(queries()[1]).toBe('')
   })
 
-  it('give way to resource version 0 where there are none, with unpinned: any', async () => {
+  it("take precedence over unpinned: 'any', which otherwise lists at resourceVersion=0", async () => {
     const { fetch, queries } = setup(
       [configMapList('5'), configMapList('5'), configMap('a', '7'), configMapList('7')],
       { unpinned: 'any' },
@@ -155,14 +158,14 @@ describe('pins', () => {
     expect(queries()).toEqual(['?resourceVersion=0', '?watch=1', 'POST ', PINNED_LIST])
   })
 
-  it.each(['log', 'exec', 'proxy', 'proxy/a/b'])('stay off %s', async (subresource) => {
+  it.each(['log', 'exec', 'proxy', 'proxy/a/b'])('are not sent to the subresource %s', async (subresource) => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await fetch(`${BASE}/api/v1/namespaces/default/pods`, write)
     await fetch(`${BASE}/api/v1/namespaces/default/pods/p/${subresource}`)
     expect(queries()[1]).toBe('')
   })
 
-  it('go on a watch only with sendInitialEvents and resource version 0', async () => {
+  it('are sent on a watch only with sendInitialEvents and resourceVersion=0', async () => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await fetch(LIST, write)
     const match = 'resourceVersionMatch=NotOlderThan'
@@ -181,7 +184,7 @@ describe('pins', () => {
     ])
   })
 
-  it('travel as JSON and as a token', async () => {
+  it('are restored by importPins() from JSON, and by fromToken()', async () => {
     const { fetch, session } = setup([configMap('a', '7'), DELETED])
     await fetch(LIST, write)
     await fetch(`${BASE}/apis/apps/v1/namespaces/x/deployments/d`, { method: 'DELETE' })
@@ -206,7 +209,7 @@ describe('pins', () => {
     }
   })
 
-  it('take nothing but pins from a token that somebody made up', () => {
+  it('from a token with __proto__ keys do not pollute Object.prototype', () => {
     const { session } = setup([])
     session.fromToken(btoa('{"__proto__":{"polluted":"7"},"h":{"__proto__":"8"}}'))
     expect(({} as Record<string, unknown>)['polluted']).toBeUndefined()
@@ -215,7 +218,7 @@ describe('pins', () => {
     expect(({} as Record<string, unknown>)['polluted']).toBeUndefined()
   })
 
-  it('keep the newer when imported', () => {
+  it('keep the newer version when an older one is imported', () => {
     const { session } = setup([])
     const pins = (configmaps: string): Parameters<FreshReadSession['importPins']>[0] => ({
       version: 1,
@@ -233,19 +236,22 @@ describe('pins', () => {
     { version: 1, servers: { a: { pods: 7 } } },
     { version: 1, servers: { a: { pods: '7!<script>' } } },
     { version: 1, servers: 'x' },
-  ])('refuse to import %j', (exported) => {
+  ])('are not imported from the invalid value %j, which throws a TypeError', (exported) => {
     const { session } = setup([])
     expect(() => session.importPins(exported as never)).toThrow(TypeError)
     expect(session.exportPins().servers).toEqual({})
   })
 
-  it.each(['', 'x', '!!!', btoa('7'), btoa('{"a":{"pods":"07"}}'), btoa('null')])('refuse the token %j', (token) => {
-    expect(() => setup([]).session.fromToken(token)).toThrow(TypeError)
-  })
+  it.each(['', 'x', '!!!', btoa('7'), btoa('{"a":{"pods":"07"}}'), btoa('null')])(
+    'are not imported from the invalid token %j, which throws a TypeError',
+    (token) => {
+      expect(() => setup([]).session.fromToken(token)).toThrow(TypeError)
+    },
+  )
 })
 
 describe('deletes', () => {
-  it('send reads unpinned until a list of the scope has succeeded, whose version is the next pin', async () => {
+  it('make reads consistent until a list of their namespace succeeds, whose version becomes the pin', async () => {
     const { fetch, queries, session } = setup(
       [
         configMap('a', '7'),
@@ -283,7 +289,7 @@ describe('deletes', () => {
     expect(queries().slice(3)).toEqual(['', '?resourceVersion=9&resourceVersionMatch=NotOlderThan'])
   })
 
-  it('in two namespaces need a list of each, or one of all', async () => {
+  it('in two namespaces are confirmed only once lists have covered both', async () => {
     const other = `${BASE}/api/v1/namespaces/other/configmaps`
     const { fetch, session } = setup([DELETED, DELETED, configMapList('9'), configMapList('10')])
     await fetch(OBJECT, { method: 'DELETE' })
@@ -294,7 +300,7 @@ describe('deletes', () => {
     expect(session.exportPins().servers[BASE]).toEqual({ configmaps: '10' })
   })
 
-  it('of a collection count as well', async () => {
+  it('of a collection make a GET at resourceVersion=0 consistent', async () => {
     const { fetch, queries } = setup([configMap('a', '7'), configMapList('8'), configMap('a', '7')])
     await fetch(LIST, write)
     await fetch(LIST, { method: 'DELETE' })
@@ -302,7 +308,7 @@ describe('deletes', () => {
     expect(queries().slice(1)).toEqual(['DELETE ', ''])
   })
 
-  it('that were refused have shown something', async () => {
+  it('that return 404 make the next GET consistent', async () => {
     const { fetch, queries } = setup([
       configMap('a', '7'),
       { status: 404, body: { kind: 'Status' } },
@@ -314,16 +320,19 @@ describe('deletes', () => {
     expect(queries()[2]).toBe('')
   })
 
-  it.each(['exec', 'proxy/x', 'token'])('are not what a failing %s is', async (subresource) => {
-    const pods = `${BASE}/api/v1/namespaces/default/pods`
-    const { fetch, queries } = setup([configMap('a', '7'), { status: 500, body: 'oops' }, configMap('a', '7')])
-    await fetch(pods, write)
-    await fetch(`${pods}/a/${subresource}`, write)
-    await fetch(`${pods}/a`)
-    expect(queries()[2]).toBe(PINNED_GET)
-  })
+  it.each(['exec', 'proxy/x', 'token'])(
+    'do not include a POST to %s that returns 500, so the next GET stays pinned',
+    async (subresource) => {
+      const pods = `${BASE}/api/v1/namespaces/default/pods`
+      const { fetch, queries } = setup([configMap('a', '7'), { status: 500, body: 'oops' }, configMap('a', '7')])
+      await fetch(pods, write)
+      await fetch(`${pods}/a/${subresource}`, write)
+      await fetch(`${pods}/a`)
+      expect(queries()[2]).toBe(PINNED_GET)
+    },
+  )
 
-  it('by an update that takes the last finalizer off are read as they are now', async () => {
+  it('by a patch that removes the last finalizer make the next reads consistent', async () => {
     const { fetch, session, queries } = setup([
       configMap('a', '8', { deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: ['x/y'] }),
       configMap('a', '8', { deletionTimestamp: '2026-01-01T00:00:00Z', finalizers: ['x/y'] }),
@@ -340,7 +349,7 @@ describe('deletes', () => {
     expect(session.exportPins().servers[BASE]).toEqual({ configmaps: '9' })
   })
 
-  it('by an eviction that may have happened are read as they are now', async () => {
+  it('by an eviction that returns 503 make the next GET consistent', async () => {
     const pods = `${BASE}/api/v1/namespaces/default/pods`
     const { fetch, queries } = setup([configMap('a', '7'), { status: 503, body: '' }, configMap('a', '9')])
     await fetch(pods, write)
@@ -349,7 +358,7 @@ describe('deletes', () => {
     expect(queries()[2]).toBe('')
   })
 
-  it('by a binding that was created the old way count for the pod', async () => {
+  it("are not the only writes without a version: a POST to /bindings makes the pod's next GET consistent", async () => {
     const pods = `${BASE}/api/v1/namespaces/default/pods`
     const { fetch, queries } = setup([
       configMap('a', '7'),
@@ -362,7 +371,7 @@ describe('deletes', () => {
     expect(queries()[2]).toBe('')
   })
 
-  it('by eviction pin nothing, and reads ask for the newest', async () => {
+  it('by a successful eviction make the next GET consistent', async () => {
     const pods = `${BASE}/api/v1/namespaces/default/pods`
     const { fetch, queries, session } = setup([
       configMap('a', '7'),

@@ -34,7 +34,7 @@ describe('a consistent read that gets the 429 of a lagging cache', () => {
     },
   )
 
-  it('adds no match to a get, and records only the version of its response', async () => {
+  it('is retried without resourceVersionMatch if it is a get, and records only the version of its response', async () => {
     const { fetch, clock, queries } = setup([LIST_NOT_YET, configMap('a', '3')])
     await after(clock, 4000, fetch(OBJECT, { freshRead: { consistent: true } }))
     await fetch(`${OBJECT}?resourceVersion=0`)
@@ -48,13 +48,13 @@ describe('a consistent read that gets the 429 of a lagging cache', () => {
     ['a watch', '?watch=1', {}, 3000],
     ['a write', '', { method: 'DELETE' }, 3000],
     ['a 429 within a second', '', {}, 999],
-  ])('stays as written for %s', async (_, query, init, ms) => {
+  ])('is retried unchanged for %s', async (_, query, init, ms) => {
     const { fetch, clock, queries } = setup([{ ...LIST_NOT_YET, after: ms }, LISTED])
     await after(clock, 4000, fetch(LIST + query, init))
     expect(queries()[1]).toBe(queries()[0])
   })
 
-  it('stays as written for a Request that would lose its dispatcher', async () => {
+  it('is retried unchanged for a Request that would lose its dispatcher', async () => {
     class Opaque {
       method = 'GET'
       url = LIST
@@ -79,7 +79,7 @@ describe('a consistent read that gets the 429 of a lagging cache', () => {
     },
   )
 
-  it('sends one attempt without the version if the cache has gone back', async () => {
+  it('sends one attempt without the version if a 504 reports an older cache than the 429 did', async () => {
     const older = { ...NOT_YET, body: JSON.stringify(NOT_YET.body).replace('current: 5', 'current: 2') }
     const { fetch, clock, queries } = setup([LIST_NOT_YET, older, LIST_NOT_YET, older, LISTED])
     await after(clock, 16_000, fetch(LIST))

@@ -66,7 +66,7 @@ describe('a pinned read that times out', () => {
     [2000, undefined],
     [500, undefined],
   ])(
-    'after %d ms with the reason %s is the only one that fails, and warns unless it was cancelled',
+    'after %d ms with the reason %s makes later reads bypass the cache, and warns unless it was cancelled',
     async (timeoutMs, reason) => {
       const { read, update, warn } = await start(frozen)
       const outcomes = []
@@ -76,7 +76,7 @@ describe('a pinned read that times out', () => {
     },
   )
 
-  it('spares the read of an older write too', async () => {
+  it('also makes the read of an older write bypass the cache', async () => {
     const other = setup(
       [configMap('a', '7'), configMap('b', '8'), (url) => (isPinned(url) ? NOT_YET : configMap('a', '7'))],
       { warn() {} },
@@ -95,7 +95,7 @@ describe('a pinned read that times out', () => {
     expect(warn).not.toHaveBeenCalled()
   })
 
-  it('is not a quick cancellation', async () => {
+  it('does not include an abort after 300 ms, which leaves the next read pinned', async () => {
     const { read, queries } = await start(frozen)
     await read(OBJECT, 300)
     await read(OBJECT, 300)
@@ -108,7 +108,7 @@ describe('the first 504', () => {
     ['a get', OBJECT, 5000, '200 after 4000'],
     ['a list', LIST, 10_000, '200 after 7000'],
     ["a get with the server's timeout", `${OBJECT}?timeout=5s`, undefined, '200 after 4000'],
-  ])('ends the pin of %s that may time out', async (_, url, timeoutMs, expected) => {
+  ])('drops the pin of %s that may time out', async (_, url, timeoutMs, expected) => {
     const { read, warn } = await start(frozen)
     expect(await read(url, timeoutMs)).toBe(expected)
     expect(warn).not.toHaveBeenCalled()
@@ -118,26 +118,29 @@ describe('the first 504', () => {
     ['no signal', undefined, 2],
     ["the library's signal", ownSignal(new AbortController().signal), 2],
     ["the application's signal", new AbortController().signal, 1],
-  ])('of a KubeClient call with a long timeoutMs and %s decides its pinned attempts', async (_, signal, expected) => {
-    const { session, fetch, clock } = await start(frozen)
-    const kube = new KubeClient({
-      baseURL: BASE,
-      fetch: (url, init) => fetch(url, { ...init, freshRead: false }),
-      session,
-    })
-    const read = kube.request({ method: 'GET', path: OBJECT.slice(BASE.length) }, { signal, timeoutMs: 60_000 })
-    await clock.step(10_000)
-    await read
-    expect(session.stats().pinned).toBe(expected)
-  })
+  ])(
+    "drops the pin of a KubeClient call with a long timeoutMs only if the signal is the application's: %s",
+    async (_, signal, expected) => {
+      const { session, fetch, clock } = await start(frozen)
+      const kube = new KubeClient({
+        baseURL: BASE,
+        fetch: (url, init) => fetch(url, { ...init, freshRead: false }),
+        session,
+      })
+      const read = kube.request({ method: 'GET', path: OBJECT.slice(BASE.length) }, { signal, timeoutMs: 60_000 })
+      await clock.step(10_000)
+      await read
+      expect(session.stats().pinned).toBe(expected)
+    },
+  )
 
-  it('ends the pin of a read with a signal that starts beside one without', async () => {
+  it('drops the pin of a read with a signal, even if an identical read without one is in flight', async () => {
     const { read, fetch } = await start(frozen)
     void fetch(OBJECT)
     expect(await read(OBJECT, 5000)).toBe('200 after 4000')
   })
 
-  it('is not waited out by a read with a signal if it asks for more than a second', async () => {
+  it('drops the pin of a read with a signal at once if Retry-After exceeds a second', async () => {
     const { read } = await start(() => ({ ...NOT_YET, headers: { 'retry-after': '5' } }))
     expect(await read(OBJECT, 5000)).toBe('200 after 3000')
   })
@@ -189,7 +192,7 @@ describe('a steady lag', () => {
     expect(queries().at(-1)).toBe('?resourceVersion=13')
   })
 
-  it('is not ended by a probe for an old write', async () => {
+  it('keeps reads bypassing the cache after a probe for an old write succeeds', async () => {
     let lagMs = 2000
     const { read, update, clock } = await start(() => ({ after: lagMs }))
     await read(OBJECT, 1000)
@@ -226,7 +229,7 @@ describe('a probe', () => {
     expect(await read(LIST, 3500)).toBe('200 after 3010')
   })
 
-  it('ends the bypass if a distant server responds to it first', async () => {
+  it('resumes pinning if its response arrives before that of the consistent read', async () => {
     const far = { ...configMap('a', '8'), after: 200 }
     const context = setup([configMap('a', '7'), NOT_YET, configMap('a', '8'), far, far, configMap('a', '9')], {
       warn() {},

@@ -74,7 +74,7 @@ it.each<[string, string, FreshRequestInit?, SessionOptions?]>([
   ["the caller's Pragma", CACHED, { headers: { pragma: 'no-cache' } }],
   ['pin: false', CACHED, { freshRead: { pin: false } }],
   ["rv0: 'leave'", CACHED, {}, { rv0: 'leave' }],
-])('leaves %s alone', async (_, url, init, options) => {
+])('does not change the cache mode for %s', async (_, url, init, options) => {
   const { fetch, modes } = setup(undefined, options)
   await Promise.all([fetch(url, init), fetch(url, init)])
   expect(modes()).toEqual([init?.cache, init?.cache])

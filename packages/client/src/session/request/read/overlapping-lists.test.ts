@@ -17,7 +17,7 @@ async function queryAfter(count: number, read: number[]) {
   return query
 }
 
-it('the next list is pinned exactly if every body has been read, in any order', async () => {
+it('the next list is pinned only once the bodies of all earlier lists have been read, in any order', async () => {
   await fc.assert(
     fc.asyncProperty(fc.shuffledSubarray([0, 1, 2], { minLength: 2 }), async (read) => {
       expect((await queryAfter(3, read)).includes('resourceVersion=7')).toBe(read.length === 3)

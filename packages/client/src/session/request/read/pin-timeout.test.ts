@@ -120,7 +120,7 @@ describe('timeoutMs', () => {
     expect(await outcomes(maps.get('a', { timeoutMs: 5000 }))).toEqual([expected])
   })
 
-  it('sends a slow server only the first of several reads twice', async () => {
+  it('sends only the first of two gets twice to a slow server', async () => {
     const { maps, attempts, outcomes } = await start([(url) => resultOf(url, 1500)])
     const get = () => maps.get('a', { timeoutMs: 5000 })
     await outcomes(get().then(get))
@@ -178,13 +178,13 @@ describe('pinTimeoutMs', () => {
     [3500, ['pinned 0', 'plain 3000']],
     [5000, ['pinned 0', 'pinned 4000', 'plain 5000']],
     [Infinity, ['pinned 0', 'pinned 4000', 'plain 7000']],
-  ])('of %d ms covers the attempts and their delays', async (pinTimeoutMs, expected) => {
+  ])('of %d ms limits the total time of the pinned attempts and their delays', async (pinTimeoutMs, expected) => {
     const { maps, attempts, outcomes } = await start([frozen], { pinTimeoutMs: 1 })
     await outcomes(maps.get('a', { pinTimeoutMs }))
     expect(attempts()).toEqual(expected)
   })
 
-  it('serves a timeout of three seconds or less, without a warning', async () => {
+  it('lets a get succeed within a timeoutMs of one second, without a warning', async () => {
     const { maps, warn, outcomes } = await start([frozen], { pinTimeoutMs: 250 })
     expect(await outcomes(maps.get('a', { timeoutMs: 1000 }))).toEqual(['ok 250'])
     expect(warn).not.toHaveBeenCalled()
@@ -203,7 +203,7 @@ describe('pinTimeoutMs', () => {
     expect(clock.pendingTimers).toBe(0)
   })
 
-  it('spares the next reads the wait', async () => {
+  it('makes the next read skip its pin once it has expired', async () => {
     const { maps, attempts, outcomes } = await start([frozen], { pinTimeoutMs: 250 })
     await outcomes(maps.get('a').then(() => maps.get('a')))
     expect(attempts()).toEqual(['pinned 0', 'plain 250', 'plain 250'])
@@ -233,7 +233,7 @@ describe('pinTimeoutMs', () => {
     expect(send.mock.calls).toEqual([[`${OBJECT}?resourceVersion=7`]])
   })
 
-  it('is not confused with timeoutMs', () => {
+  it('is not the suggested fix for timeoutMs on a session', () => {
     expect(() => new FreshReadSession({ timeoutMs: 5000 } as never)).toThrow('pass it to a KubeClient')
   })
 
@@ -245,7 +245,7 @@ describe('pinTimeoutMs', () => {
     expect(() => new FreshReadSession({ [name]: 250 })).toThrow('did you mean "pinTimeoutMs"?')
   })
 
-  it("does not replace a call's advice for another timeout", async () => {
+  it("is not suggested for a call's readTimeoutMs, where the error suggests timeoutMs", async () => {
     const { kube } = await start([], {})
     await expect(kube.version({ readTimeoutMs: 5000 } as never)).rejects.toThrow('did you mean "timeoutMs"?')
   })
@@ -298,7 +298,7 @@ describe('shared reads', () => {
     [undefined, /^ok/],
     [3500, /^ok/],
     [2500, /^TimeoutError/],
-  ])('end in time after a first caller with a timeout of %s', async (timeoutMs, expected) => {
+  ])("succeed within the second caller's timeoutMs if the first caller's is %s", async (timeoutMs, expected) => {
     const { maps, outcomes } = await start([frozen])
     const list = (limit?: number) => maps.list({ timeoutMs: limit, maxWaitMs: 30_000 }).all()
     expect(await outcomes(list(timeoutMs), list(5000))).toEqual([
@@ -325,7 +325,7 @@ describe('shared reads', () => {
     expect(attempts()).toEqual(['pinned 0', 'plain 2000'])
   })
 
-  it('with one timeout drop their pin together', async () => {
+  it('with equal timeoutMs drop their pin together', async () => {
     const { maps, attempts, outcomes } = await start([frozen])
     const lists = [1, 2, 3].map(() => maps.list({ timeoutMs: 5000 }).all())
     expect(await outcomes(...lists)).toEqual(['ok 3800', 'ok 3800', 'ok 3800'])

@@ -41,7 +41,7 @@ it.each([
   [false, '9'],
   [true, '9!'],
 ])(
-  'requires consistent reads until the body of a list is read, and keeps a delete from meanwhile: %s',
+  "requires consistent reads until a list's body is read, and afterwards if a delete intervened: %s",
   async (deletes, pin) => {
     const session = new FreshReadSession()
     const fetch = wrapFetch(
@@ -107,13 +107,16 @@ describe('a shared read', () => {
     ['its deadline', { maxWaitMs: 300 }, 0, 2],
     ['the policy', {}, 0, 4],
     ['the policy, before a later caller has had its own retries,', {}, 100, 8],
-  ])('that gives up because of %s has a fixed number of attempts', async (_, options, joinsAfterMs, attempts) => {
-    const { fetch, clock, queries } = setup([{ status: 503 }], options)
-    const leader = fetch(OBJECT)
-    if (joinsAfterMs) await clock.step(joinsAfterMs)
-    await after(clock, 5000, Promise.all([leader, fetch(OBJECT)]))
-    expect(queries()).toHaveLength(attempts)
-  })
+  ])(
+    'that gives up because of %s sends the expected number of attempts',
+    async (_, options, joinsAfterMs, attempts) => {
+      const { fetch, clock, queries } = setup([{ status: 503 }], options)
+      const leader = fetch(OBJECT)
+      if (joinsAfterMs) await clock.step(joinsAfterMs)
+      await after(clock, 5000, Promise.all([leader, fetch(OBJECT)]))
+      expect(queries()).toHaveLength(attempts)
+    },
+  )
 
   it('passes a network error to every caller', async () => {
     const { fetch } = setup([{ broken: true }], { maxWaitMs: 0 })
@@ -126,7 +129,7 @@ describe('a shared read', () => {
 it.each([
   ['a name beyond Latin-1', { 'ü→': { pods: '7' } }, { 'ü→': { pods: '7' } }],
   ['more than 2 kB', { ['x'.repeat(2000)]: { pods: '7' } }, { '*': { '*': '!' } }],
-])('carries %s through a token', (_, servers, expected) => {
+])('a token with %s in its pins can be imported', (_, servers, expected) => {
   const token = new FreshReadSession().importPins({ version: 1, servers }).toToken()
   expect(new FreshReadSession().fromToken(token).exportPins().servers).toEqual(expected)
 })
@@ -138,7 +141,7 @@ describe('the pin window of lists', () => {
     ['an apply that creates', 'PATCH', { ...configMap('a', '7'), status: 201 }, PINNED_LIST],
     ['a delete that returns the last state', 'DELETE', configMap('a', '7'), PINNED_LIST],
     ['a delete of a terminating object', 'DELETE', configMap('a', '7', terminating), ''],
-  ])('after %s', async (_, method, response, query) => {
+  ])("opens only if the write's version is new: %s", async (_, method, response, query) => {
     const { fetch, queries } = setup([response, configMapList('7')])
     await fetch(OBJECT, { method })
     await fetch(LIST)
@@ -157,7 +160,7 @@ it('keeps pinning other objects after a write returns 404', async () => {
 it.each([
   ['another uid', 'other', 'uid-a'],
   ['no uid', undefined, undefined],
-])('does not take an older object with %s for a rewind', async (_, first, uid) => {
+])('detects no rewind from an older object with %s', async (_, first, uid) => {
   const { fetch, session } = setup([configMap('a', '7', { uid: first }), configMap('a', '5', { uid })])
   for (const __ of [1, 2]) await fetch(OBJECT)
   expect(session.stats().rewind).toBe(0)
@@ -170,7 +173,7 @@ it('stops pinning every resource at list versions once the server has rejected o
   expect(queries().slice(2)).toEqual([PINNED_LIST, '', ''])
 })
 
-it('returns the rejection of a pinned watch, which had a version of its own', async () => {
+it('does not retry a pinned watch at resourceVersion=0 after a 422', async () => {
   const { fetch, queries } = setup([configMap('a', '7'), { status: 422 }])
   await fetch(LIST, write)
   await fetch(`${LIST}${ANY}&watch=true&sendInitialEvents=true`)
@@ -214,7 +217,7 @@ it.each([
   expect(queries()).toEqual([query])
 })
 
-it('raises cached reads with a token that may be outdated, but does not pin plain ones', async () => {
+it('pins reads at resourceVersion=0, but not plain reads, after a token with mayBeOutdated: true', async () => {
   const writer = setup([configMap('a', '7')])
   await writer.fetch(LIST, write)
   const { fetch, session, queries } = setup([{}], { plainReads: 'pin' })
@@ -241,7 +244,7 @@ it.each([
   expect(session.stats().rewind).toBe(1)
 })
 
-it('clear() drops the clusters behind one server, and the mark of an overflow', () => {
+it("clear(server) drops only that server's clusters, and clear() also drops the wildcard entry", () => {
   const { session } = setup([])
   const pods = { pods: '7' }
   session.importPins({ version: 1, servers: { a: pods, 'a#one': pods, ab: pods } })

@@ -3,7 +3,7 @@ import { type Scripted, configMap, configMapList } from '../../../../test/suppor
 import { BASE, LIST, OBJECT, setup, write, after } from '../../../../test/support/stubs/scripted-session.ts'
 
 describe('rewind', () => {
-  it('is seen in a list older than the pin it was sent under', async () => {
+  it("is detected from a consistent list that is older than the session's pin", async () => {
     const { fetch, session, queries, events } = setup([
       configMap('a', '700'),
       configMapList('500'),
@@ -18,7 +18,7 @@ describe('rewind', () => {
     expect(queries().at(-1)).toBe('')
   })
 
-  it('is not seen in a list sent before a write and answered after it', async () => {
+  it('is not detected from a list that was in flight during a write', async () => {
     const { fetch, session, clock, events } = setup([
       configMap('a', '7'),
       { ...configMapList('8'), after: 100 },
@@ -32,7 +32,7 @@ describe('rewind', () => {
     expect(session.exportPins().servers[BASE]).toEqual({ configmaps: '9' })
   })
 
-  it('is seen in an object older than it was last written', async () => {
+  it("is detected from a consistent GET that is older than the object's last write", async () => {
     const { fetch, session, events } = setup([configMap('a', '700'), configMap('a', '500')])
     await fetch(LIST, write)
     await fetch(OBJECT, { freshRead: { pin: false } })
@@ -40,7 +40,7 @@ describe('rewind', () => {
     expect(session.stats().rewind).toBe(1)
   })
 
-  it('is not seen in an older object that is another one, in a pinned read, or in a 404', async () => {
+  it("is not detected from another object's older version, a read at a resourceVersion, or a 404", async () => {
     const { fetch, events } = setup([
       configMap('a', '700'),
       configMap('b', '500'),
@@ -56,7 +56,7 @@ describe('rewind', () => {
     expect(events).not.toContain('rewind')
   })
 
-  it('is not seen in a GET sent before a write and answered after it', async () => {
+  it('is not detected from a GET that was in flight during a write', async () => {
     const { fetch, clock, events } = setup([
       configMap('a', '7'),
       { ...configMap('a', '7'), after: 100 },
@@ -69,7 +69,7 @@ describe('rewind', () => {
     expect(events).not.toContain('rewind')
   })
 
-  it('is not seen in tables, which do not say which object they show', async () => {
+  it('is not detected from a Table, which does not identify its object', async () => {
     const table = (resourceVersion: string): Scripted => ({ body: { kind: 'Table', metadata: { resourceVersion } } })
     const { fetch, events } = setup([table('9'), table('5')])
     await fetch(LIST, write)
@@ -92,7 +92,7 @@ describe('rewind', () => {
     expect(session.exportPins().servers).toEqual({ 'https://other': { secrets: '700' } })
   })
 
-  it('remembers only so many objects', async () => {
+  it('is not detected for an object that was evicted because of maxObjects', async () => {
     const { fetch, events } = setup([configMap('a', '700'), configMap('b', '701'), configMap('a', '500')], {
       maxObjects: 1,
     })

@@ -6,7 +6,7 @@ import { wrapFetch } from '../../../adapters/fetch/fetch.ts'
 import { FreshReadSession } from '../../fresh-read-session.ts'
 
 describe('reads in flight', () => {
-  it('that are identical are one request', async () => {
+  it('share one request if they are identical', async () => {
     const { fetch, clock, queries, session } = setup([configMap('a', '7'), NOT_YET, configMapList('8')])
     await fetch(LIST, write)
     const reads = Promise.all([fetch(LIST), fetch(LIST), fetch(LIST)])
@@ -16,7 +16,7 @@ describe('reads in flight', () => {
     expect(session.stats().shared).toBe(2)
   })
 
-  it('that differ in headers or credentials are not', async () => {
+  it('are not shared if their headers or credentials differ', async () => {
     const { fetch, queries } = setup([configMapList('8')])
     await Promise.all([
       fetch(LIST),
@@ -26,7 +26,7 @@ describe('reads in flight', () => {
     expect(queries()).toHaveLength(3)
   })
 
-  it('that differ in anything that can be set are not', async () => {
+  it('are not shared if a fetch option such as redirect or cache differs', async () => {
     const { fetch, queries } = setup([configMapList('8')])
     const ways: RequestInit[] = [
       {},
@@ -42,7 +42,7 @@ describe('reads in flight', () => {
     expect(queries()).toHaveLength(ways.length * 2)
   })
 
-  it('do not answer one that began after they were sent: somebody may have written since', async () => {
+  it("are not shared with a later consistent read, which must include other clients' writes", async () => {
     const { fetch, clock, queries } = setup([{ ...configMap('a', '7'), after: 100 }, configMap('a', '8')])
     const early = fetch(OBJECT)
     await clock.step(50)
@@ -51,7 +51,7 @@ describe('reads in flight', () => {
     expect(queries()).toHaveLength(2)
   })
 
-  it('answer one that asks for no more than they do', async () => {
+  it('are shared with a later read that has the same pin', async () => {
     const { fetch, clock, queries } = setup([configMap('a', '7'), { ...configMap('a', '7'), after: 100 }])
     await fetch(LIST, write)
     const early = fetch(OBJECT)
@@ -71,7 +71,7 @@ describe('reads in flight', () => {
     expect(shared.queries()).toHaveLength(2)
   })
 
-  it('do not answer a read that began after a later write or delete', async () => {
+  it('are not shared with a read that starts after a later write or delete', async () => {
     for (const method of ['POST', 'DELETE']) {
       const { fetch, clock, queries } = setup([
         { ...configMapList('7'), after: 100 },
@@ -86,13 +86,13 @@ describe('reads in flight', () => {
     }
   })
 
-  it('that differ in method are not', async () => {
+  it('are not shared if their methods differ', async () => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await Promise.all([fetch(OBJECT), fetch(OBJECT, { method: 'HEAD' })])
     expect(queries().toSorted()).toEqual(['', 'HEAD '])
   })
 
-  it('give the others a body of their own when the one that led is aborted while it arrives', async () => {
+  it('give the other callers a complete body if the first caller aborts during the download', async () => {
     const session = new FreshReadSession({ clock: new FakeClock(0), share: true })
     const leader = new AbortController()
     let sent = 0
@@ -115,7 +115,7 @@ describe('reads in flight', () => {
     expect(await second).toEqual(configMapList('7').body)
   })
 
-  it('let one caller go without the others', async () => {
+  it('continue for the remaining caller when the others abort', async () => {
     const { fetch, clock, queries } = setup([configMap('a', '7'), NOT_YET, configMapList('8')], { warn: () => {} })
     await fetch(LIST, write)
     const leader = new AbortController()
@@ -133,7 +133,7 @@ describe('reads in flight', () => {
     expect(queries()).toHaveLength(3)
   })
 
-  it('share an error as well', async () => {
+  it('share their retries, and all reject on a network error', async () => {
     const { fetch, clock, queries } = setup([{ broken: true }])
     const reads = Promise.allSettled([fetch(OBJECT), fetch(OBJECT)])
     expect((await after(clock, 2000, reads)).map(({ status }) => status)).toEqual(['rejected', 'rejected'])

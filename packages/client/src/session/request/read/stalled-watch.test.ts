@@ -48,13 +48,13 @@ it("leaves the mock server's next fault to the watch when it probes the cache fi
   expect((await settle(clock, fetch(WATCH))).status).toBe(418)
 })
 
-it('restores the version 0 that a deletion had removed', async () => {
+it('falls back to resourceVersion=0 after a 504 event, even after a delete', async () => {
   const { watch, fetch } = await start()
   await fetch(`${BASE}${CONFIG_MAPS}/a`, { method: 'DELETE' })
   expect([await watch(), await watch()]).toEqual(['ERROR', 'BOOKMARK'])
 })
 
-it('keeps the match that the caller left to the session', async () => {
+it('sends a valid watch without the pin if the caller omitted resourceVersionMatch', async () => {
   const { watch, fetch, clock } = await start()
   await watch()
   const response = await settle(clock, fetch(WATCH.replace('&resourceVersionMatch=NotOlderThan', '')))

@@ -35,7 +35,7 @@ it.each([
   [{}, 31_000],
   [{ maxWaitMs: 10_000 }, 11_000],
   [{ maxWaitMs: 60_000 }, 63_000],
-])('the wait ends with the 504 with %j', async (call, ms) => {
+])('returns the 504 once maxWaitMs has passed, with %j', async (call, ms) => {
   const { maps, timed } = await startLagging(0, WAITING)
   expect(await timed(maps.get('a', { ...IMPOSSIBLE, ...call }))).toMatchObject({ error: { code: 504 }, ms })
 })
@@ -107,7 +107,7 @@ it.each(CHOSEN)('reads that start a moment apart share a request with %j and %j'
   expect(session.stats()).toMatchObject({ shared: 3, sent: 1 })
 })
 
-it('simultaneous reads with and without the option share two requests', async () => {
+it('simultaneous reads are shared only if they agree on waitForVersion', async () => {
   const { maps, session, timed } = await startLagging(0)
   const reads = [WAIT, {}, WAIT, {}].map((call) => maps.get('a', { ...IMPOSSIBLE, ...call }))
   await timed(Promise.allSettled(reads))

@@ -85,7 +85,7 @@ describe('a create whose body must be read first', () => {
   it.each<[string, () => Call]>([
     ['Request', () => [new Request(LIST, { method: 'POST', body: NAMED })]],
     ['Blob', () => [LIST, { method: 'POST', body: new Blob([NAMED]) }]],
-  ])('keeps its place with a %s', async (_, create) => {
+  ])('keeps its position in the queue with a %s', async (_, create) => {
     const { clock, server, fetch } = start()
     server.next.push(THROTTLED)
     const calls = [fetch(...create()), fetch(OBJECT, DELETE), fetch(`${LIST}/b`, PUT), fetch(...create())]
@@ -95,7 +95,7 @@ describe('a create whose body must be read first', () => {
     expect(server.writes).toEqual(['POST', 'PUT', 'POST', 'DELETE', 'POST'])
   })
 
-  it('holds up its collection for at most a second', async () => {
+  it('delays other writes to its collection by at most a second', async () => {
     const { clock, server, fetch } = start()
     void fetch(new Request(LIST, { method: 'POST', body: new ReadableStream(), duplex: 'half' } as RequestInit))
     void fetch(OBJECT, PUT)
@@ -104,7 +104,7 @@ describe('a create whose body must be read first', () => {
   })
 })
 
-it('reports the wait, and takes no place in the write limit', async () => {
+it('a queued write emits wait, and does not count towards maxConcurrentWrites', async () => {
   const { clock, server, session, fetch } = await behindSlowWrite(500, { maxConcurrentWrites: 2 })
   const [onWait, log] = [vi.fn(), vi.fn()]
   attachDebugLog(session.on('wait', onWait), log)
@@ -126,7 +126,7 @@ it('restarts the default maxWaitMs after the wait', async () => {
   expect((await second).status).toBe(200)
 })
 
-it('lets no write pass the first when one leaves early', async () => {
+it('keeps later writes queued behind the first when a queued write is aborted', async () => {
   const { clock, server, fetch } = await behindSlowWrite(5000)
   const controller = new AbortController()
   const aborted = outcomeOf(fetch(OBJECT, { ...PUT, signal: controller.signal }))
@@ -143,7 +143,7 @@ it.each([
   [{}, 30_000],
   [{ resilient: true }, 60_000],
   [{ resilient: true, maxWaitMs: 2000 }, 2000],
-])("with %o, fails unsent after %d ms, in each client's form", async (options, limitMs) => {
+])("with %o, a queued write fails unsent after %d ms, with each client's error type", async (options, limitMs) => {
   const { clock, server, session, fetch, http, configMaps } = await behindSlowWrite(100_000, options)
   const calls = [fetch(OBJECT, PUT), http.put(OBJECT), configMaps.delete('a', { idempotent: true })].map(outcomeOf)
   await clock.step(limitMs - 1)
@@ -187,7 +187,7 @@ it('sends none of a burst whose signals time out together', async () => {
 
 describe('a KubeClient', () => {
   it.each([200, 401])(
-    'keeps the place of a write that it resends after a 401, and frees it after a %d',
+    'keeps later writes queued while it resends a write after a 401, and sends them after a %d',
     async (status) => {
       const { clock, server, session, fetch } = start()
       const kube = new KubeClient({ baseURL: BASE, session, fetch, headers: () => ({}) })
@@ -198,7 +198,7 @@ describe('a KubeClient', () => {
     },
   )
 
-  it("lets a refresh of the credentials write the rejected write's object", async () => {
+  it('does not deadlock if the credential refresh after a 401 writes to the same object', async () => {
     const { clock, server, session } = start()
     // A custom transport would already have started the tracking of nested requests.
     const tracking = sharedState<{ storage?: unknown }>('nestedRequests', () => ({}))
@@ -218,7 +218,7 @@ describe('a KubeClient', () => {
     expect(server.writes).toEqual(['PUT', 'PATCH', 'PUT'])
   })
 
-  it('keeps the place if its transport throws the 401, as a login through another client does', async () => {
+  it('keeps the order of writes if its fetch throws a 401, as a login through another client does', async () => {
     const { clock, server, session, configMaps, fetch } = start()
     server.next.push({ status: 401 })
     const errors = [await outcomeOf(configMaps.get('token'))]
@@ -233,7 +233,7 @@ describe('a KubeClient', () => {
     expect(server.writes).toEqual(['PUT', 'DELETE'])
   })
 
-  it('frees the place at a timeout, even if its fetch ignores the signal', async () => {
+  it('sends the next queued write after a timeout, even if its fetch ignores the signal', async () => {
     const { clock, server, session, fetch } = start()
     const kube = new KubeClient({ baseURL: BASE, session, fetch: () => new Promise(() => {}) })
     void outcomeOf(kube.request({ ...PUT, path: new URL(OBJECT).pathname }, { timeoutMs: 1000 }))
@@ -243,7 +243,7 @@ describe('a KubeClient', () => {
     expect(server.writes).toEqual(['DELETE'])
   })
 
-  it('names the option in a timeout, and sends none of a burst that times out together', async () => {
+  it('names orderWrites in a timeout, and sends none of the queued writes that time out together', async () => {
     const { clock, server, configMaps } = start()
     server.always = { after: 5000 }
     const calls = [1000, 1001, 1002].map((timeoutMs) => outcomeOf(configMaps.delete('a', { timeoutMs })))

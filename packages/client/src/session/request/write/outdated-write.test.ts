@@ -41,7 +41,7 @@ it.each<[string, RequestInit]>([
   ['a strategic merge patch', patch('strategic-merge-patch+json', { metadata: { resourceVersion: '9' } })],
   ['a JSON patch that tests it', jsonPatch({ op: 'test', path: VERSION_PATH, value: '9' })],
   ['a JSON patch that sets it', jsonPatch({ op: 'replace', path: VERSION_PATH, value: '9' }, { path: '/data' })],
-])('with an outdated version, %s is sent but gives up its place', async (_, init) => {
+])('with an outdated resourceVersion, %s is sent but does not block the next write', async (_, init) => {
   expect(await sentAfterFirst(init)).toEqual([init.method, 'DELETE'])
   expect(await sentAfterFirst(init, true)).toEqual([init.method, 'DELETE'])
 })
@@ -65,11 +65,11 @@ it.each<[string, RequestInit]>([
     jsonPatch({ op: 'add', path: VERSION_PATH, value: '9' }, { op: 'move', from: VERSION_PATH, path: '/data/a' }),
   ],
   ['a body that is not JSON', { method: 'PUT', body: '"resourceVersion":"9"' }],
-])('%s keeps its place', async (_, init) => {
+])('%s blocks the next write to its object', async (_, init) => {
   expect(await sentAfterFirst(init)).toEqual([init.method])
 })
 
-it("an update keeps its place if only a bookmark of the object's watch is newer", async () => {
+it("an update blocks the next write if only a bookmark of the object's watch is newer", async () => {
   const { clock, server, fetch } = startSwitchable({ orderWrites: true })
   const bookmark = { type: 'BOOKMARK', object: { kind: 'ConfigMap', metadata: { resourceVersion: '20' } } }
   server.next.push({ body: `${JSON.stringify(bookmark)}\n` }, { after: 100 })
@@ -80,7 +80,7 @@ it("an update keeps its place if only a bookmark of the object's watch is newer"
   expect(server.writes).toEqual(['PUT'])
 })
 
-it("an update gives up its place if a custom resource's watch has reported the newer version first", async () => {
+it("an outdated update does not block the next write if a custom resource's watch reported the newer version first", async () => {
   const { clock, server, fetch } = startSwitchable({ orderWrites: true })
   // A custom resource has sorted keys, and the session parses an event only up to its version.
   const object = { metadata: { name: 'a', namespace: 'default', resourceVersion: '10', uid: 'uid-a' } }

@@ -58,7 +58,7 @@ describe.each([
     expect(queries().at(-1)).toBe(query)
   })
 
-  it('is not in doubt if it is a dry run', async () => {
+  it('cannot have been applied if it is a dry run', async () => {
     const { fetch, clock } = setup([LAG], { maxWaitMs: 0 })
     expect(mayHaveBeenApplied(await after(clock, 60_000, fetch(`${url}?dryRun=All`, { method })))).toBe(false)
   })

@@ -31,7 +31,7 @@ describe('the list that follows a silent probe', () => {
   it.each([
     ['a 200 at the first version', listAt('1')],
     ['a 410 for a compacted version', EXPIRED],
-  ])('releases the write with %s', async (_, response) => {
+  ])('releases the held write if it gets %s', async (_, response) => {
     const { clock, sentAt } = await holdWrite(response)
     await clock.step(1000)
     expect(sentAt(/^POST/)).toEqual([1750])
@@ -43,7 +43,7 @@ describe('the list that follows a silent probe', () => {
     ["a gateway's 410", { status: 410, body: 'Gone' }],
     ['a 403', { status: 403, body: { kind: 'Status', reason: 'Forbidden' } }],
     ['a 404', { status: 404, body: { kind: 'Status', details: { name: 'freshread-probe' } } }],
-  ])('proves nothing with %s, and is not sent again', async (_, response) => {
+  ])('keeps the write held if it gets %s, and is not sent again', async (_, response) => {
     const { clock, sentAt } = await holdWrite(response)
     await clock.step(10_000)
     expect(sentAt(/^POST/)).toEqual([])
