@@ -52,7 +52,7 @@ describe.each(versions)('on Kubernetes %s', (emulatedVersion) => {
       expect([await run(view.list()), reads]).toEqual([[], []])
     })
 
-    it('waits neither for unselected objects, nor for other names, nor for later writes', async () => {
+    it('does not wait for writes outside its selector, to other names, or after it began', async () => {
       const { view, maps, run, reads, control } = await lagging(['a'])
       control.freeze()
       await run(maps.create(labelled('other', 'db')))
@@ -81,16 +81,19 @@ describe.each(versions)('on Kubernetes %s', (emulatedVersion) => {
       expect(reads).toEqual(['metadata get'])
     })
 
-    it.each([{}, { dryRun: 'All' } as const])('is current after a conflict, with %j', async (options) => {
-      const { view, maps, others, run } = await lagging(['a'])
-      const outdated = (await view.get('a'))!
-      const current = await run(others.patch('a', { data: { n: '1' } }))
-      await expect(run(maps.update(outdated, options))).rejects.toMatchObject({ code: 409 })
-      expect(await run(Promise.all([view.get('a'), maps.get('a', { resourceVersion: '0' })]))).toEqual([
-        current,
-        current,
-      ])
-    })
+    it.each([{}, { dryRun: 'All' } as const])(
+      'returns the current object after a 409 for an update with %j',
+      async (options) => {
+        const { view, maps, others, run } = await lagging(['a'])
+        const outdated = (await view.get('a'))!
+        const current = await run(others.patch('a', { data: { n: '1' } }))
+        await expect(run(maps.update(outdated, options))).rejects.toMatchObject({ code: 409 })
+        expect(await run(Promise.all([view.get('a'), maps.get('a', { resourceVersion: '0' })]))).toEqual([
+          current,
+          current,
+        ])
+      },
+    )
 
     it('is not older than a live read', async () => {
       const { view, maps, others, run } = await lagging(['a', 'b'])
@@ -150,7 +153,7 @@ describe.each(versions)('on Kubernetes %s', (emulatedVersion) => {
     })
 
     it.each([{}, WEB])(
-      'is never followed by an object that was deleted before it arrived, with %j',
+      'is followed by no late event for an object that was already deleted, with %j',
       async (selection) => {
         const { maps, others, run, follow, control } = await setUpCache({ emulatedVersion })
         const { informer, events } = await follow(selection)
@@ -176,7 +179,7 @@ describe.each(versions)('on Kubernetes %s', (emulatedVersion) => {
       expect(informer.store.get('a')).toEqual(created)
     })
 
-    it('lets a controller hand out each number once', async () => {
+    it('lets a controller count its own children without a duplicate, although the watch lags', async () => {
       const { maps, run, follow, control } = await setUpCache({ emulatedVersion })
       const count = usesRealServer ? 200 : 10
       for (let index = 0; index < count; index++) await run(maps.create(labelled(`parent-${index}`)))
@@ -215,7 +218,7 @@ describe.each(versions)('on Kubernetes %s', (emulatedVersion) => {
       },
     )
 
-    it('knows that a DELETE with a body ignores dryRun in its query', async () => {
+    it('treats a DELETE with a body as a real delete, despite dryRun in its query', async () => {
       const { view, run, kube } = await lagging(['a'])
       await run(kube.request({ method: 'DELETE', path: `${CONFIG_MAPS}/a`, query: { dryRun: 'All' }, body: {} }))
       expect(await run(view.list())).toEqual([])
@@ -225,19 +228,22 @@ describe.each(versions)('on Kubernetes %s', (emulatedVersion) => {
       ['cookie', 'after-write'],
       ['cookie', 'pin'],
       ['freshread-token', 'after-write'],
-    ] as const)('does not weaken a plain read by an outdated %s, with plainReads: %s', async (header, plainReads) => {
-      const { view, maps, others, run, cluster, kube } = await lagging()
-      await run(maps.create(labelled('a')))
-      const token = kube.session.toToken()
-      await run(view.waitForSession())
-      await run(others.create(labelled('b')))
-      const middleware = freshReadToken({ session: () => new FreshReadSession({ clock: cluster.clock, plainReads }) })
-      const request = new Request('http://app/', {
-        headers: { [header]: header === 'cookie' ? `freshread=${token}` : token },
-      })
-      const send = (input: RequestInfo | URL, init?: RequestInit) => cluster.fetch(new Request(input, init))
-      const response = await run(middleware(request, (session) => wrapFetch(send, session)(BASE + CONFIG_MAPS)))
-      expect(namesOf((await response.json()).items)).toEqual(['a', 'b'])
-    })
+    ] as const)(
+      'keeps a plain read consistent with an outdated token in the header %s, with plainReads: %s',
+      async (header, plainReads) => {
+        const { view, maps, others, run, cluster, kube } = await lagging()
+        await run(maps.create(labelled('a')))
+        const token = kube.session.toToken()
+        await run(view.waitForSession())
+        await run(others.create(labelled('b')))
+        const middleware = freshReadToken({ session: () => new FreshReadSession({ clock: cluster.clock, plainReads }) })
+        const request = new Request('http://app/', {
+          headers: { [header]: header === 'cookie' ? `freshread=${token}` : token },
+        })
+        const send = (input: RequestInfo | URL, init?: RequestInit) => cluster.fetch(new Request(input, init))
+        const response = await run(middleware(request, (session) => wrapFetch(send, session)(BASE + CONFIG_MAPS)))
+        expect(namesOf((await response.json()).items)).toEqual(['a', 'b'])
+      },
+    )
   })
 })

@@ -123,7 +123,7 @@ describe.each<[string, KubeServerOptions, boolean]>([
     expect(cache.stats().fromServer).toBeGreaterThan(0)
   })
 
-  it('does not take a sharded list for a complete one', async () => {
+  it('does not treat a list with a shardSelector as a list of all objects', async () => {
     const { cache, cluster, maps, others, run, control } = await setUp()
     const all = cache.of(maps)
     await run(all.waitForSession())
