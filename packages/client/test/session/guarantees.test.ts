@@ -215,7 +215,7 @@ describe('a session does no harm:', () => {
     expect(await story({ plainReads: 'keep' })).toEqual(without)
   })
 
-  it('what others write is seen at once with plainReads: keep, and within the cache’s lag without', async () => {
+  it("a get returns another client's write at once with plainReads: 'keep', and may lag by default", async () => {
     const story: Story = async (session) => {
       const { me, other } = await start(session, 2)
       await me('POST', '', map('a'))

@@ -185,7 +185,7 @@ const frozen = (server: ServerVersion, path: string, timeoutMs: number): Scenari
 // The xhr adapter needs a global that the behaviour matrix installs.
 const transports = adapters.filter(({ name }) => name !== 'axios (xhr)')
 
-it.each(transports)('a stalled cache costs no read its result with $name', { timeout: 300_000 }, async (adapter) => {
+it.each(transports)('a read succeeds despite a stalled cache with $name', { timeout: 300_000 }, async (adapter) => {
   const isMain = adapter.name === 'KubeClient with fetch'
   const versions = isMain ? serverVersions : serverVersions.filter((one) => one.emulatedVersion === '1.37').slice(0, 1)
   const examples = versions.flatMap((server): [Scenario][] => [

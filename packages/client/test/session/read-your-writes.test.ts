@@ -155,7 +155,7 @@ describe('a read through a session', () => {
     )
   })
 
-  it('is needed: plain reads at resource version 0 do show older states', async () => {
+  it('is fresh in a scenario where reads at resourceVersion=0 without a session are stale', async () => {
     const cluster = await startCluster({ replicas: 2 })
     // The second replica stands still; requests take turns.
     const script: Step[] = [
