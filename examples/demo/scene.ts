@@ -37,7 +37,11 @@ export function printRetries(session: FreshReadSession, timeline: Timeline): voi
   session.on('response', ({ status, url }) => {
     if (status >= 400) timeline.note(`FreshRead: ${status} for ${queryOf(url)}`)
   })
-  session.on('wait', ({ delayMs }) => timeline.note(`FreshRead: retrying in ${Math.round(delayMs)} ms`))
+  session.on('wait', ({ queue, delayMs }) =>
+    timeline.note(
+      queue ? `FreshRead: waits in the ${queue} queue` : `FreshRead: retrying in ${Math.round(delayMs)} ms`,
+    ),
+  )
   session.on('retry', ({ url }) => timeline.note(`FreshRead: sends ${queryOf(url)}`))
 }
 

@@ -2,7 +2,8 @@
 import { spawn } from 'node:child_process'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { KubeCache } from '../../packages/client/src/index.ts'
 import { GENERATED, startLagging } from '../../packages/client/test/support/clusters/lagging-cluster.ts'
 import { serve } from '../../packages/mock-server/src/hosts/http.ts'
 import { ROOT } from '../../scripts/packaging/workspace.ts'
@@ -98,16 +99,31 @@ it('ends the waiting calls and exits after SIGTERM', async () => {
   expect(await saved).toBe('disconnected')
 })
 
-it.each([7000, 10_000, 15_000, 20_000, 30_000])(
-  'a list under a stuck cache meets a deadline of %i ms',
-  async (deadlineMs) => {
-    const { maps, timed } = await startLagging(600_000, { session: { defaults: '2027-01' } })
-    await maps.create(GENERATED)
-    const { signal } = new AbortController()
+describe.each([7000, 10_000, 15_000, 20_000, 30_000])('under a stuck cache, with a timeoutMs of %i', (timeoutMs) => {
+  const start = () => startLagging(600_000, { session: { defaults: '2027-01' } })
+  const { signal } = new AbortController()
 
-    const { value, ms } = await timed(maps.list({ resourceVersion: '0', maxWaitMs: deadlineMs - 6000, signal }).all())
+  it('a cached list succeeds in time', async () => {
+    const { maps, timed } = await start()
+    await maps.create(GENERATED)
+
+    const { value, ms } = await timed(maps.list({ resourceVersion: '0', timeoutMs, signal }).all())
 
     expect(value?.items).toHaveLength(1)
-    expect(ms).toBeLessThanOrEqual(deadlineMs)
-  },
-)
+    expect(ms).toBeLessThanOrEqual(timeoutMs)
+  })
+
+  it("a view's list succeeds in time", async () => {
+    const { maps, timed } = await start()
+    const cache = new KubeCache()
+    onTestFinished(() => cache.close())
+    const view = cache.of(maps)
+    await timed(view.list())
+    await maps.create(GENERATED)
+
+    const { value, ms } = await timed(view.list({ timeoutMs, signal }))
+
+    expect(value).toHaveLength(1)
+    expect(ms).toBeLessThanOrEqual(timeoutMs)
+  })
+})

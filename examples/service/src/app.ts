@@ -34,7 +34,8 @@ export async function createApp(kube: KubeClient, cache: KubeCache): Promise<Exp
   })
 
   app.get('/settings', async (_request, response) => {
-    const items = await settings.list({ signal: signalFor(response) })
+    // With `timeoutMs`, the list stops waiting for a lagging watch in time to ask the server.
+    const items = await settings.list({ signal: signalFor(response), timeoutMs: DEADLINE_MS })
     response.json(items.map(({ metadata }) => metadata?.name))
   })
 
