@@ -1,5 +1,5 @@
 // The state machine of one read's pin. `nextPin` is pure, and is the only code that drops a pin, except that
-// `waiting-pin.ts` replaces it for `fallback: 'wait'`. README.md has a diagram.
+// `waiting-pin.ts` replaces it for `fallback: 'wait'`. docs/internals/pin-states.md has a diagram.
 //
 // Dropping a pin cannot make a get or list stale, because a consistent read follows. These rules therefore only trade the
 // caller's time against load on etcd.

@@ -1,4 +1,4 @@
-// An example of each rule behind the properties in README.md. The stall checker combines them.
+// An example of each rule behind the properties in docs/internals/pin-states.md. The stall checker combines them.
 import { create } from 'axios'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { CONFIG_MAPS, settle, startCluster } from '../../../test/support/clusters/cluster.ts'

@@ -1,5 +1,5 @@
 // A circuit breaker for one resource's watch cache, so that a stall delays one read instead of every read.
-// It is pure, and its times are monotonic. ../pin/README.md has a diagram.
+// It is pure, and its times are monotonic. docs/internals/pin-states.md has a diagram.
 import { isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
 
 /** How long to wait before probing the cache again if the last probe was inconclusive. */
