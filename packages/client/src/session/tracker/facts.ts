@@ -1,4 +1,5 @@
-// A fact is something that a session has learned and that reads from views must reflect. See cache/freshness/README.md.
+// A fact is something that a session has learned and that reads from views must reflect.
+// See docs/internals/view-reads.md.
 import { digest } from '../../lib/digest.ts'
 import { nextSequence } from '../../lib/sequence.ts'
 import { isNewer, isOlder, newerOf } from '../../protocol/resource-version.ts'
