@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { stripTypeScriptTypes } from 'node:module'
 import { runInNewContext } from 'node:vm'
 import { expect, it, onTestFinished } from 'vitest'
-import { FreshReadSession, KubeClient } from '../../packages/client/src/index.ts'
+import { FreshReadSession, KubeClient, type SessionOptions } from '../../packages/client/src/index.ts'
 import { createKubeServer, FakeClock } from '../../packages/mock-server/src/index.ts'
 import { nodesOf, parseMarkdown } from '../../scripts/packaging/markdown.ts'
 import { expectWarning } from '../setup/warnings.ts'
@@ -13,11 +13,11 @@ const blocks = nodesOf(parseMarkdown(page), 'code').map(({ value }) => value)
 const index = blocks.findIndex((code) => code.includes('durationMs'))
 const listener = stripTypeScriptTypes(`${blocks[index]}\n${blocks[index + 2]!.replace(/^.*FreshReadSession.*/gm, '')}`)
 
-async function setup() {
+async function setup(options: SessionOptions = {}) {
   const clock = new FakeClock()
   const server = createKubeServer({ clock })
   onTestFinished(() => server.close())
-  const session = new FreshReadSession({ clock, resilient: true, random: () => 0 })
+  const session = new FreshReadSession({ clock, defaults: '2027-01', random: () => 0, ...options })
   const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session })
   const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
   const create = () => configMaps.create({ metadata: { generateName: 'a-' } })
@@ -68,11 +68,21 @@ it('logs no attempts for a write that is held until its timeout', async () => {
 })
 
 it('shows that a slow list has dropped its pin', async () => {
-  const { clock, control, configMaps, create, lines } = await setup()
+  const { clock, control, configMaps, create, lines } = await setup({ fallback: 'unpin' })
   control.lag(1500)
   await create()
   await Promise.all([configMaps.list({ resourceVersion: '0' }).all(), clock.step(2000)])
   expect(lines).toEqual([expect.stringContaining('attempts: 2, failures: 0 behind')])
+})
+
+it('shows no banner for overlapping patches on a healthy server', async () => {
+  const { clock, control, configMaps, create, banner } = await setup()
+  const { name } = (await create()).metadata!
+  control.latency(100)
+  const patches = ['a', 'b'].map((value) => configMaps.patch(name!, { data: { value } }))
+  await clock.step(50)
+  expect(banner.hidden).toBe(true)
+  await Promise.all([...patches, clock.step(1000)])
 })
 
 it('shows the banner until the last waiting call is aborted', async () => {

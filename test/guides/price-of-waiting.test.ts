@@ -1,14 +1,14 @@
-// Checks the advice under "The price of waiting" in docs/client/retries.md, and on `waitMs` in cache.md.
+// Checks "When a list still reaches etcd" in docs/client/retries.md, and the reference's advice on `waitMs` and old servers.
 import { expect, it, onTestFinished } from 'vitest'
 import { KubeCache, KubeClient, type SessionOptions } from '../../packages/client/src/index.ts'
 import { BASE } from '../../packages/client/test/support/clusters/cluster.ts'
 import { GENERATED, startLagging } from '../../packages/client/test/support/clusters/lagging-cluster.ts'
+import { RECOMMENDED, THREE_FLAGS } from '../consistency/wiring/recommended.ts'
 
-const RECOMMENDED: SessionOptions = { resilient: true, fallback: 'wait', orderWrites: true }
 const LISTS = 10
 
-async function setup(options?: SessionOptions) {
-  const cluster = await startLagging(0, { session: { ...RECOMMENDED, share: false, ...options } })
+async function setup(options: SessionOptions = RECOMMENDED) {
+  const cluster = await startLagging(0, { session: { share: false, ...options } })
   const { server, session, timed } = cluster
   const kube = new KubeClient({ baseURL: BASE, fetch: server.fetch, session })
   const mapsIn = (namespace: string) => kube.resource('v1', 'configmaps', { namespace })
@@ -39,10 +39,18 @@ it('reading an optional object as a list keeps the other lists on the cache', as
 })
 
 it.each([
+  [15_000, LISTS],
+  [20_000, 0],
+])('under a lag of 8 s, lists with a timeoutMs of %i scan etcd %i times', async (timeoutMs, scans) => {
+  const { countScans } = await setup({ ...RECOMMENDED, timeoutMs })
+  expect(await countScans()).toBe(scans)
+})
+
+it.each([
   [{}, LISTS],
   [{ maxObjects: 5000 }, 0],
 ])('after a get in each of 520 namespaces, a session with %o scans etcd %i times', async (options, scans) => {
-  const { server, mapsIn, countScans } = await setup(options)
+  const { server, mapsIn, countScans } = await setup({ ...RECOMMENDED, ...options })
   for (let index = 0; index < 520; index++) {
     const namespace = `team-${index}`
     await server.load([
@@ -57,26 +65,29 @@ it.each([
 it.each([
   [{}, 8],
   [{ waitMs: 30_000 }, 0],
-])('under a lag of 8 s, 20 lists from a view with %o scan etcd %i times', async (options, count) => {
-  const { server, clock, maps, timed } = await setup()
-  const cache = new KubeCache(options)
-  onTestFinished(() => cache.close())
-  const view = cache.of(maps)
-  await timed(view.list())
-  server.control.lag(8000)
+])(
+  'under a lag of 8 s, 20 lists from a view with the three flags and %o scan etcd %i times',
+  async (options, count) => {
+    const { server, clock, maps, timed } = await setup(THREE_FLAGS)
+    const cache = new KubeCache(options)
+    onTestFinished(() => cache.close())
+    const view = cache.of(maps)
+    await timed(view.list())
+    server.control.lag(8000)
 
-  const lists = []
-  for (let user = 0; user < 20; user++) {
-    await maps.create(GENERATED)
-    lists.push(view.list())
-    await clock.step(1000)
-  }
-  const { value } = await timed(Promise.all(lists))
+    const lists = []
+    for (let user = 0; user < 20; user++) {
+      await maps.create(GENERATED)
+      lists.push(view.list())
+      await clock.step(1000)
+    }
+    const { value } = await timed(Promise.all(lists))
 
-  expect(value?.at(-1)).toHaveLength(20)
-  const scans = server.journal.reads().filter(({ verb, source }) => verb === 'list' && source === 'storage')
-  expect(scans).toHaveLength(count)
-})
+    expect(value?.at(-1)).toHaveLength(20)
+    const scans = server.journal.reads().filter(({ verb, source }) => verb === 'list' && source === 'storage')
+    expect(scans).toHaveLength(count)
+  },
+)
 
 it.each(['a delete', 'a 404', 'a plain list'])(
   'before Kubernetes 1.31, a poll after %s can take 30 seconds',

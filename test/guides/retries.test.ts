@@ -1,7 +1,7 @@
 // Runs each row of the manual's tables of retries and of a pin's timing.
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import type { SessionOptions } from '../../packages/client/src/index.ts'
+import { FreshReadSession, type SessionOptions } from '../../packages/client/src/index.ts'
 import { withDeadline } from '../../packages/client/src/lib/deadline.ts'
 import { LIST, OBJECT, setup, write } from '../../packages/client/test/support/stubs/scripted-session.ts'
 import {
@@ -77,7 +77,22 @@ const RESULTS: Record<string, Scripted[][]> = {
 }
 const REQUESTS: Record<string, RequestInit[]> = { Read: [{}], Write: [write], Any: [{}, write] }
 
-const [pinnedRow, ...retryRows] = rowsOf('reference/retry-rules.md', ['Request', 'Result'])
+const datedRows = rowsOf('reference/retry-rules.md', ['Request', 'Result'])
+const originalRows = rowsOf('reference/original-defaults.md', ['Request', 'Result'])
+const isSameCase = (a: string[], b: string[]) => a[0] === b[0] && a[1] === b[1]
+
+it("the original defaults' table has only rows of the date's table", () => {
+  expect(originalRows.filter((row) => !datedRows.some((dated) => isSameCase(row, dated)))).toEqual([])
+})
+
+// The checker in test/consistency/operations runs the original table, also with the date.
+it("under the date, an operation outlasts a failure as with the original table's options", () => {
+  const original = rowsOf('reference/original-defaults.md', ['Kind', 'Outage'])
+  const seconds = new FreshReadSession({ defaults: '2027-01' }).options.waitForServerMs / 1000
+  expect(rowsOf('reference/retry-rules.md', ['Kind', 'Examples']).map((row) => row.toSpliced(1, 1))).toEqual(
+    original.map((row) => row.map((cell) => (/waitForServerMs|resilient/.test(cell) ? `${seconds} s` : cell))),
+  )
+})
 
 /** The seconds between each response and the next attempt. */
 const delaysOf = (times: number[], { after = 0 }: Scripted) =>
@@ -94,16 +109,16 @@ function expand(cell: string): string {
   return delays.join(', ')
 }
 
-const RECOMMENDED: SessionOptions = { resilient: true, fallback: 'wait', orderWrites: true, warn: () => {} }
+describe.each<[string, SessionOptions, string[][]]>([
+  ['without options', {}, originalRows],
+  ['with the date', { defaults: '2027-01', warn: () => {} }, []],
+  ['with the three flags', { resilient: true, fallback: 'wait', orderWrites: true, warn: () => {} }, []],
+])('%s', (_name, options, differences) => {
+  const [pinnedRow, ...retryRows] = datedRows.map((row) =>
+    row.with(3, differences.find((other) => isSameCase(row, other))?.[2] ?? expand(row[3]!)),
+  )
 
-describe.each([
-  ['the default session', {}],
-  ['the recommended session', RECOMMENDED],
-])('%s', (_name, options) => {
-  const expectedDelays = (byDefault: string, recommended: string) =>
-    options === RECOMMENDED && recommended !== 'Same' ? expand(recommended) : byDefault
-
-  it.each([pinnedRow!])('%s: %s', async (_request, _result, reason, byDefault, recommended) => {
+  it.each([pinnedRow!])('%s: %s', async (_request, _result, reason, expected) => {
     const respond = ({ searchParams }: URL) => (searchParams.has('resourceVersion') ? NOT_YET : configMap('a', '7'))
     const { fetch, clock, session, times } = setup([respond], options)
     const reasons = new Set<string>()
@@ -111,13 +126,12 @@ describe.each([
     await fetch(LIST, write)
     const [response] = await Promise.all([fetch(`${LIST}?resourceVersion=0`), clock.step(300_000)])
     const delays = delaysOf(times().slice(1, -1), NOT_YET)
-    expect(`${delays.join(', ')}, then it drops the pin`).toBe(expectedDelays(byDefault, recommended))
+    expect(`${delays.join(', ')}, then it drops the pin`).toBe(expected)
     expect([...reasons].join()).toBe(reason)
     expect(response.status).toBe(200)
   })
 
-  it.each(retryRows)('%s: %s', async (request, result, reason, byDefault, recommended) => {
-    const delays = expectedDelays(byDefault, recommended)
+  it.each(retryRows)('%s: %s', async (request, result, reason, delays) => {
     for (const init of REQUESTS[request]!) {
       for (const script of RESULTS[result]!) {
         const { fetch, clock, session, times } = setup(script, options)
@@ -131,8 +145,8 @@ describe.each([
   })
 })
 
-it('a resilient read retries a 503 with Retry-After for 90 seconds', async () => {
-  const { fetch, clock, times } = setup([retryAfter(503, 1)], { resilient: true, warn: () => {} })
+it('a read retries a 503 with Retry-After for 90 seconds', async () => {
+  const { fetch, clock, times } = setup([retryAfter(503, 1)], { defaults: '2027-01', warn: () => {} })
   await Promise.all([fetch(LIST), clock.step(300_000)])
   expect(times().at(-1)).toBeGreaterThan(85_000)
   expect(times().at(-1)).toBeLessThanOrEqual(90_000)

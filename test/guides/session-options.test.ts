@@ -6,7 +6,7 @@ import { FreshReadSession } from '../../packages/client/src/index.ts'
 import { readTable } from '../../scripts/packaging/markdown.ts'
 
 const read = (path: string) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8')
-const rows = readTable(read('docs/client/session-options.md'), ['Option', 'Default'])
+const rows = readTable(read('docs/reference/options.md'), ['Option', 'Default'])
 const codeOf = (cell = '') => cell.slice(1, -1)
 
 function optionsOf(type: string): string[] {
@@ -19,18 +19,23 @@ it('lists every option', () => {
   expect(new Set(rows.map(([name]) => codeOf(name)))).toEqual(new Set(optionsOf('SessionOptions')))
 })
 
-it.each(rows.filter(([, value]) => value!.startsWith('`')))(
-  '%s is %s, and with resilient: %s',
-  (name, plain, changed) => {
-    for (const resilient of [false, true]) {
-      const expected = runInNewContext(codeOf(resilient && changed !== 'Same' ? changed : plain))
-      expect(new FreshReadSession({ resilient }).options).toHaveProperty(codeOf(name), expected)
-    }
+it.each(rows.filter(([, value]) => value!.startsWith('`')))('under the date, %s is %s', (name, value) => {
+  const { options } = new FreshReadSession({ defaults: '2027-01' })
+  expect(options).toHaveProperty(codeOf(name), runInNewContext(codeOf(value)))
+})
+
+it.each(readTable(read('docs/reference/original-defaults.md'), ['Option', 'No options']))(
+  'without a date, %s is %s, and with resilient %s',
+  (name, ...cells) => {
+    const values = [{}, { resilient: true }].map((each) =>
+      Reflect.get(new FreshReadSession(each).options, codeOf(name)),
+    )
+    expect(values).toEqual(cells.map((cell) => (cell === 'Off' ? undefined : runInNewContext(codeOf(cell)))))
   },
 )
 
 it('names every request option under "For one request"', () => {
-  const [, section] = read('docs/client/session-options.md').split('## For one request')
+  const [, section] = read('docs/reference/options.md').split('## For one request')
   for (const name of optionsOf('RequestOptions')) expect(section).toMatch(new RegExp(`\`${name}\\b`))
 })
 

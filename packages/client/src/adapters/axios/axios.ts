@@ -27,7 +27,7 @@ interface Registration {
 
 const IGNORED_OPTIONS =
   'FreshRead: attachFreshRead() ignores its third argument. ' +
-  'Pass options to the session instead, as in new FreshReadSession({ defaults: "2027-01" })'
+  'Pass options to the session instead, as in new FreshReadSession({ resilient: true })'
 
 const registrations = sharedState('axiosRegistrations', () => new WeakMap<object, Registration>())
 

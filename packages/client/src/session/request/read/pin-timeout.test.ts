@@ -233,12 +233,12 @@ describe('pinTimeoutMs', () => {
     expect(send.mock.calls).toEqual([[`${OBJECT}?resourceVersion=7`]])
   })
 
-  it('is not the suggested fix for timeoutMs on a session', () => {
-    expect(() => new FreshReadSession({ timeoutMs: 5000 } as never)).toThrow('pass it to a KubeClient')
+  it("is not changed by a session's timeoutMs", () => {
+    expect(new FreshReadSession({ timeoutMs: 5000 }).options.pinTimeoutMs).toBe(Infinity)
   })
 
   it.each(['timeout', 'timeOut', 'timeoutMS', 'readTimeoutMs'])('is not suggested for %s', (name) => {
-    expect(() => new FreshReadSession({ [name]: 5000 })).toThrow('; use the timeout of your HTTP client')
+    expect(() => new FreshReadSession({ [name]: 5000 })).toThrow('; did you mean "timeoutMs"?')
   })
 
   it.each(['pinTimeout', 'pnTimeoutMs'])('is suggested for %s', (name) => {
