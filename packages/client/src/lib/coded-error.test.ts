@@ -18,7 +18,7 @@ it('ErrorCode lists exactly the codes that the source sets', () => {
     .filter((file) => /(?<!\.test|\.generated)\.ts$/.test(file) && file !== LIST)
     .flatMap((file) => [...read(file).matchAll(SETS_CODE)])
     .flatMap(([, argument, value]) => codesIn(argument ?? value!))
-    // This one is axios's, and is only put back on its own error.
-    .filter((code) => code !== 'ERR_BAD_RESPONSE')
+    // These are axios's, and appear only on its own errors.
+    .filter((code) => code !== 'ERR_BAD_RESPONSE' && code !== 'ECONNABORTED')
   expect(new Set(codesIn(read(LIST)))).toEqual(new Set(used))
 })
