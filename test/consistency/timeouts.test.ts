@@ -2,7 +2,7 @@
 import { FreshReadSession, mayHaveBeenApplied } from '@freshread/client'
 import { FakeClock, createKubeServer } from '@freshread/mock-server'
 import fc from 'fast-check'
-import { expect, it } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { RECOMMENDED } from './wiring/recommended.ts'
 import { CLIENTS, SENDERS } from './wiring/senders.ts'
 
@@ -25,13 +25,15 @@ function startFault({ control }: ReturnType<typeof createKubeServer>, fault: (ty
   if (fault === 'outage') return control.outage()
   if (fault === 'freeze') return (control.freeze(), () => control.thaw())
   if (fault === 'latency') return (control.latency(8000), () => control.latency(0))
-  return control.failNext({ status: 429, retryAfterSeconds: 2, times: Infinity })
+  control.failNext({ status: 429, retryAfterSeconds: 2, times: Infinity })
+  return () => control.clearFaults()
 }
 
 it.each(CLIENTS)('through %s, calls end within timeoutMs, and say whether they were applied', async (client) => {
   const property = fc.asyncProperty(scenario, async ({ timeoutMs, fault, calls }) => {
     const clock = new FakeClock(0)
-    await using server = createKubeServer({ clock })
+    const server = createKubeServer({ clock })
+    onTestFinished(() => server.close())
     await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'shared' } })
     const session = new FreshReadSession({ ...RECOMMENDED, timeoutMs, clock, random: () => 0.5, warn() {} })
     const send = SENDERS[client]({ baseURL: 'https://cluster.test', fetch: server.fetch, clock, session })

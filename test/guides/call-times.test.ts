@@ -1,11 +1,11 @@
 // Runs each row of "How long can a call take?" in docs/client/retries.md, with the README's axios instance.
 import { readFileSync } from 'node:fs'
-import { FakeClock } from '@freshread/core/testing'
 import { type AxiosInstance, create } from 'axios'
 import { describe, expect, it } from 'vitest'
 import { FreshReadSession, type SessionOptions, attachFreshRead } from '../../packages/client/src/axios.ts'
 import { BASE, LIST, OBJECT } from '../../packages/client/test/support/stubs/scripted-session.ts'
 import { NOT_YET, configMap, configMapList, scriptedFetch } from '../../packages/client/test/support/stubs/scripted.ts'
+import { FakeClock } from '../../packages/mock-server/src/index.ts'
 import { readTable } from '../../scripts/packaging/markdown.ts'
 import { axiosAdapter } from '../consistency/wiring/transports.ts'
 

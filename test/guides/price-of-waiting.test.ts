@@ -41,8 +41,13 @@ it('reading an optional object as a list keeps the other lists on the cache', as
 it.each([
   [15_000, LISTS],
   [20_000, 0],
-])('under a lag of 8 s, lists with a timeoutMs of %i scan etcd %i times', async (timeoutMs, scans) => {
-  const { countScans } = await setup({ ...RECOMMENDED, timeoutMs })
+])('under a lag of 8 s and other writes, lists with a timeoutMs of %i scan etcd %i times', async (timeoutMs, scans) => {
+  const { server, clock, countScans } = await setup({ ...RECOMMENDED, timeoutMs })
+  // Without these writes, the cache would catch up while the consistent list waits.
+  for (let second = 1; second < 15; second++) {
+    const metadata = { name: `other-${second}`, namespace: 'kube-system' }
+    clock.setTimeout(() => void server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata }), second * 1000)
+  }
   expect(await countScans()).toBe(scans)
 })
 
