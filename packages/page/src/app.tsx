@@ -44,8 +44,16 @@ function Header({ offersThaw }: { readonly offersThaw: boolean }): JSX.Element {
       {state !== undefined && (
         <dl class="facts">
           <Fact name="resourceVersion" value={state.revision} />
-          <Fact name="changes held" value={total('pending')} />
-          <Fact name="waiting reads" value={total('waiting')} />
+          <Fact
+            name="changes held"
+            value={total('pending')}
+            title="Changes in storage that a freeze or lag is holding back from the watch caches"
+          />
+          <Fact
+            name="waiting reads"
+            value={total('waiting')}
+            title="Reads that are waiting for a watch cache to catch up with the resourceVersion that they need"
+          />
           <Fact name="watches" value={state.watches} />
         </dl>
       )}
@@ -75,9 +83,16 @@ function namesOf(some: readonly CacheStatus[], all: readonly CacheStatus[]): str
   return some.length === 1 ? some[0]!.resource : `${some.length} caches`
 }
 
-function Fact({ name, value }: { readonly name: string; readonly value: number }): JSX.Element {
+interface FactProps {
+  readonly name: string
+  readonly value: number
+  /** The tooltip, for a name that does not explain itself. */
+  readonly title?: string
+}
+
+function Fact({ name, value, title }: FactProps): JSX.Element {
   return (
-    <div class={value > 0 ? '' : 'weak'}>
+    <div class={value > 0 ? '' : 'weak'} title={title}>
       <dt>{name}</dt>
       <dd>{value.toLocaleString('en')}</dd>
     </div>

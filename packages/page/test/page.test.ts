@@ -143,6 +143,15 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
       await expect.poll(() => total('changes held'), POLL).toBe('2')
     })
 
+    it('explains "changes held" and "waiting reads" in a tooltip each', async () => {
+      const { url } = await startServer()
+      const { page } = await openDashboard(url)
+      const tooltip = (name: string): Promise<string | null> =>
+        page.locator(`header div:has(> dt:text-is("${name}"))`).getAttribute('title')
+      expect(await tooltip('changes held')).toContain('a freeze or lag is holding back')
+      expect(await tooltip('waiting reads')).toContain('waiting for a watch cache to catch up')
+    })
+
     it("labels a frozen cache in the chart with the table's count of changes", async () => {
       const { url, server } = await startServer()
       const { page } = await openDashboard(url)
