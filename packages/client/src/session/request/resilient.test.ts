@@ -152,7 +152,7 @@ describe('a failure of admission', () => {
     ['a quota', quota, true],
     ['a denial', denial, false],
     ['a conversion', conversion, false],
-  ])('in %s is waited out, and shows that nothing was stored', async (_, response, expected) => {
+  ])('in %s is waited out only if it shows that nothing was stored', async (_, response, expected) => {
     const respond = ({ now }: Seen) => (now < 8000 ? response : OK)
     const [waiting, plain] = [start(respond), start(respond, {})]
     const ends = [waiting, plain].map(({ at, maps }) => at(0, () => maps.create(NEW)))
