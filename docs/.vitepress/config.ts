@@ -103,6 +103,7 @@ const manualSidebar = [
     items: [
       { text: 'Test set-up', link: '/testing/setup' },
       { text: 'Writing tests', link: '/testing/writing-tests' },
+      { text: 'Webhooks, replicas and HTTP controls', link: '/testing/advanced-setups' },
       { text: 'Loading and dumping objects', link: '/testing/loading' },
       { text: 'Simulated cluster', link: '/testing/cluster' },
       { text: 'Containers', link: '/testing/containers' },

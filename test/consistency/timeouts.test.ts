@@ -11,7 +11,7 @@ const LAST_CALL_MS = 10_000
 const FAULTS = ['freeze', 'latency', 'outage', 'throttling'] as const
 
 const call = fc.record({
-  verb: fc.constantFrom('create', 'patch', 'list'),
+  verb: fc.constantFrom('create', 'update', 'list'),
   atMs: fc.nat(LAST_CALL_MS),
   abortAfterMs: fc.option(fc.nat(10_000), { freq: 2 }),
 })
@@ -25,7 +25,7 @@ function startFault({ control }: ReturnType<typeof createKubeServer>, fault: (ty
   if (fault === 'outage') return control.outage()
   if (fault === 'freeze') return (control.freeze(), () => control.thaw())
   if (fault === 'latency') return (control.latency(8000), () => control.latency(0))
-  control.failNext({ status: 429, retryAfterSeconds: 2, times: Infinity })
+  control.fail({ status: 429, retryAfterSeconds: 2 })
   return () => control.clearFaults()
 }
 
@@ -34,14 +34,14 @@ it.each(CLIENTS)('through %s, calls end within timeoutMs, and say whether they w
     const clock = new FakeClock(0)
     const server = createKubeServer({ clock })
     onTestFinished(() => server.close())
-    await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'shared' } })
+    const [shared] = await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'shared' } })
+    const start = shared!.metadata!.resourceVersion
     const session = new FreshReadSession({ ...RECOMMENDED, timeoutMs, clock, random: () => 0.5, warn() {} })
     const send = SENDERS[client]({ baseURL: 'https://cluster.test', fetch: server.fetch, clock, session })
-    const headers = { 'Content-Type': 'application/merge-patch+json' }
     const requestOf = (verb: string, mark: string) =>
       ({
         create: { method: 'POST', path: LIST, body: { metadata: { name: mark } } },
-        patch: { method: 'PATCH', path: `${LIST}/shared`, headers, body: { data: { [mark]: '' } } },
+        update: { method: 'PUT', path: `${LIST}/shared`, body: { metadata: { name: 'shared' }, data: { mark } } },
       })[verb] ?? { method: 'GET', path: `${LIST}?resourceVersion=0` }
     const endFault = startFault(server, fault)
 
@@ -58,15 +58,17 @@ it.each(CLIENTS)('through %s, calls end within timeoutMs, and say whether they w
     })
     await clock.step(LAST_CALL_MS + timeoutMs)
     await endFault()
-    await clock.step(120_000)
+    await clock.step(20_000)
 
-    const patched = send(requestOf('patch', 'recovered'))
+    const updated = send(requestOf('update', 'recovered'))
     await clock.step(timeoutMs)
-    expect((await patched).ok, 'a write after the recovery').toBe(true)
-    const stored = await (await server.fetch(`https://cluster.test${LIST}`)).text()
+    expect((await updated).ok, 'a write after the recovery').toBe(true)
+    const watch = server.fetch(`https://cluster.test${LIST}?watch=true&resourceVersion=${start}&timeoutSeconds=1`)
+    const [history] = await Promise.all([watch.then((response) => response.text()), clock.step(2000)])
+    expect(history).toContain('recovered')
     for (const { mark, ms, isUnapplied } of await Promise.all(results)) {
       expect(ms).toBeLessThanOrEqual(timeoutMs)
-      if (isUnapplied) expect(stored).not.toContain(mark)
+      if (isUnapplied) expect(history).not.toContain(mark)
     }
   })
   await fc.assert(property, { numRuns: 6 })
