@@ -16,6 +16,7 @@ import {
 import { connect, portForward, runOperator } from '@freshread/client/node'
 import { attachFreshRead } from '@freshread/client/axios'
 import { create } from 'axios'
+import { RECOMMENDED } from '../wiring/recommended.ts'
 import { changingMap, mapsOf, pod, podsOf, startPod } from './fixtures.ts'
 import { type Context, MB, type Workload } from './workload.ts'
 
@@ -57,7 +58,8 @@ function requests(tls: boolean): Workload {
     operations: 2000,
     server: { tls },
     async start(context) {
-      const kube = clientOf(context)
+      // One protocol checks the date, and the other a client without options.
+      const kube = connect({ ...(tls && RECOMMENDED), config: context.kubeconfig })
       const change = await changingMap(kube)
       return async (index) => {
         await change(index)
