@@ -147,7 +147,7 @@ export interface KubeClientOptions {
    * Keeps calls working through a cluster's interruptions, such as a restart behind a gateway. It also applies if you
    * pass your own `session`, and to clients from `with()`. Options that you set explicitly take precedence.
    *
-   * @default false
+   * @default false, or true with `defaults`
    * @see `docs/client/restarts.md`
    */
   readonly resilient?: boolean | undefined

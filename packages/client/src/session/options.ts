@@ -153,7 +153,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
   readonly defaults?: '2027-01' | undefined
   /**
    * Makes calls wait out interruptions, such as an API server restart. Options that you set explicitly override the
-   * values below. Default false.
+   * values below. Default false, or true with `defaults`.
    *
    * - `waitForServerMs` is 60,000, `pinTimeoutMs` is 250, and `plainReads` is `keep`. A client's `timeoutMs` is 120,000.
    * - During an interruption, new writes wait before they are sent.
@@ -187,9 +187,10 @@ export interface SessionOptions extends DeprecatedSessionOptions {
   readonly resilient?: boolean
   /**
    * When to pin a plain read, which is a read without a `resourceVersion`. Without a pin, such a read is consistent.
-   * - `after-write` (default): only within `pinWindowMs` of the session's own write, and at that write's version.
+   * - `after-write` (default without `defaults` or `resilient`): only within `pinWindowMs` of the session's own write,
+   *   and at that write's version.
    * - `pin`: whenever the session has a pin. Other clients' writes appear once the watch cache has them.
-   * - `keep`: never.
+   * - `keep` (default with either of those): never.
    */
   readonly plainReads?: 'after-write' | 'pin' | 'keep'
   /**
@@ -209,8 +210,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
   readonly unpinned?: 'consistent' | 'any'
   /**
    * What to do if the watch cache does not reach a read's pin.
-   * - `unpin` (default): send a consistent read after a few attempts, or after `pinTimeoutMs`. etcd may have to serve it.
-   * - `wait`: keep the pin from the start of the call, and retry until `maxWaitMs`. This implies `waitForVersion`.
+   * - `unpin` (default without `defaults`): send a consistent read after a few attempts, or after `pinTimeoutMs`. etcd may have to serve it.
+   * - `wait` (default with `defaults`): keep the pin, and retry until `maxWaitMs`. This implies `waitForVersion`.
    * - `error`: fail the read after a few attempts.
    *
    * A waiting read ends with one consistent read in these cases:
@@ -300,7 +301,8 @@ export interface SessionOptions extends DeprecatedSessionOptions {
   /**
    * How long a call keeps retrying while the server is unreachable or unavailable, in milliseconds from the call's
    * start. A write is retried only if it provably was not processed, or is `idempotent`. If you set `maxWaitMs`, that
-   * also ends the wait. With the default of 0, a read is retried three times.
+   * also ends the wait. The default is 60,000 with `defaults` or `resilient`. Otherwise it is 0, and a read is retried
+   * three times.
    *
    * Calls that share a retry budget wait in one queue, which sends at most five retries a second. If the error came
    * from the API server itself, a call's three default retries skip the queue while the budget lasts. Calls start to
@@ -318,7 +320,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
   readonly waitForServerMs?: number
   /**
    * Sends a write only after the session's earlier writes to the same object have ended, so that a retry cannot undo a
-   * newer write. Default false, even with `resilient`.
+   * newer write. Default false, even with `resilient`, or true with `defaults`.
    *
    * An object is a cluster, group, resource, namespace and name. Its API versions, users and subresources share one
    * queue. The new session of `kube.with({ session })` inherits the option, but has its own queues.
@@ -357,7 +359,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
   readonly orderWrites?: boolean
   /**
    * The most writes in flight for each cluster and identity. Set it for a bulk job, so that the server refuses few
-   * requests and stays usable for others. Default: no limit, even with `resilient`.
+   * requests and stays usable for others. Default: no limit, even with `defaults`.
    *
    * The actual limit starts at four, and grows with each success while writes wait. A throttling 429 halves it, and it
    * then grows by one a second. Other writes wait in call order, and retries go first.
