@@ -35,7 +35,12 @@ export const LATE_EVENT_PROGRAMS = {
       controller.enqueue('default/steps')
     }
     // The key has no object, so that only the controller's barrier makes a reconcile wait for the watch.
-    const controller = new Controller({ for: view, filter: () => false, reconcile() {}, reconcileMissing: advance })
+    const controller = new Controller({
+      for: view,
+      filter: () => false,
+      async reconcile() {},
+      reconcileMissing: advance,
+    })
     const failed = new Promise<never>((_, reject) => controller.on('error', reject))
     controller.enqueue('default/steps')
     await Promise.race([controller.run({ signal: done.signal }), failed]).finally(() => done.abort())
