@@ -14,7 +14,7 @@ export interface Client {
 
 /** The README's set-up. */
 const RECOMMENDED = {
-  session: { resilient: true, fallback: 'wait', orderWrites: true },
+  session: { defaults: '2027-01' },
   attemptTimeoutMs: 10_000,
 } as const
 

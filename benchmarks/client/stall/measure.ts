@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { isAxiosError } from 'axios'
 import type { RealServer } from '../../../test/support/real-server/real-server.ts'
-import { type Client, COLLECTION } from './clients.ts'
+import { type Client, COLLECTION, httpOf } from './clients.ts'
 
 /**
  * How long to wait for background requests. It exceeds the time that the server waits for its cache before reading
@@ -71,6 +71,24 @@ export async function etcdRequests(server: RealServer): Promise<Map<string, numb
 export async function etcdLists(server: RealServer): Promise<number> {
   const counts = [...(await etcdRequests(server))]
   return counts.reduce((sum, [operation, count]) => sum + (operation.startsWith('list') ? count : 0), 0)
+}
+
+/** Counts the objects of a core resource that the server's lists have fetched from etcd. */
+export async function fetchedObjects(server: RealServer, resource: string): Promise<number> {
+  const lines = (await request(`${server.base}/metrics`)).split('\n')
+  const series = lines.filter((line) => line.startsWith('apiserver_storage_list_fetched_objects_total{'))
+  if (series.length === 0) throw new Error('The server reports no apiserver_storage_list_fetched_objects_total')
+  return series
+    .filter((line) => line.includes(`resource="${resource}"`) && line.includes('storage="etcd"'))
+    .reduce((sum, line) => sum + Number(line.split(' ').at(-1)), 0)
+}
+
+/** Creates empty objects of a core resource, so that a whole list is easy to tell from a probe of one object. */
+export async function fillCollection(server: RealServer, resource: string, count: number): Promise<void> {
+  const http = httpOf(server.base)
+  for (let index = 0; index < count; index++) {
+    await http.post(`/api/v1/namespaces/default/${resource}`, { metadata: { name: `filler-${index}` } })
+  }
 }
 
 export async function request(url: string, method = 'GET'): Promise<string> {

@@ -13,18 +13,21 @@ import type { V1ConfigMapList } from '@kubernetes/client-node'
 import { axiosSender, kubeClientSender } from '../../../packages/client/test/support/http-clients.ts'
 import { axiosFor, connectTo } from '../../../test/consistency/restarts/clients.ts'
 import { GATEWAY_URL } from '../../../test/consistency/restarts/gateways.ts'
+import { LATE_EVENT_PROGRAMS, type LateEventProgram } from '../../../test/consistency/stalls/late-events.ts'
 import { RECOMMENDED } from '../../../test/consistency/wiring/recommended.ts'
 import type { RealServer } from '../../../test/support/real-server/real-server.ts'
 import { adminToken } from '../../../test/support/real-server/users.ts'
 import { quantile } from '../../statistics.ts'
 import { COLLECTION, type Client, httpOf } from './clients.ts'
 import { poll } from './measure-pollers.ts'
-import { etcdLists } from './measure.ts'
+import { etcdLists, fetchedObjects, fillCollection } from './measure.ts'
 
 const USERS = 60
 const USER_INTERVAL_MS = 250
 const LONE_LISTS = 5
 const WRITE_INTERVAL_MS = 1000
+const FILLER_OBJECTS = 100
+const STEPS = 5
 const MAX_WATCH_MS = 60_000
 const TARGET = { url: GATEWAY_URL, token: adminToken }
 const CACHED = '?resourceVersion=0'
@@ -50,6 +53,8 @@ export const SCENES: readonly Scene[] = [
   { title: 'lone user, connect(), plain lists, 429 gate', hasGate: true, measure: loneUser('connect()', '') },
   { title: 'lone view, connect()', measure: watcher(readOwnWrites) },
   { title: 'lone controller, connect()', measure: watcher(reconcileWithWrites) },
+  { title: 'lone view that lists its writes, connect()', measure: lateEvents(LATE_EVENT_PROGRAMS.view) },
+  { title: 'lone controller that creates objects, connect()', measure: lateEvents(LATE_EVENT_PROGRAMS.controller) },
   ...(['axios', 'connect()'] as const).flatMap((library): Scene[] => [
     { title: `crowd, ${library}, TCP`, measure: crowd(library, 0) },
     { title: `crowd, ${library}, TCP, after the first 504`, measure: crowd(library, 3000) },
@@ -101,6 +106,32 @@ function crowd(library: Library, lateMs: number): Scene['measure'] {
       'over 1 s': times.filter((seconds) => seconds > 1).length,
       'etcd lists': (await etcdLists(stalled)) - before,
       'stale or failed': USERS - lists.filter(({ value }) => value).length,
+    }
+  }
+}
+
+/** Measures a program that waits for its own writes. Only probes of one object may reach etcd. */
+function lateEvents(program: LateEventProgram): Scene['measure'] {
+  return async (freeze) => {
+    const kube = connectTo(TARGET, new FreshReadSession(RECOMMENDED))
+    const objects = kube.resource<KubeObject>('v1', 'configmaps', { namespace: 'default' })
+    const cache = new KubeCache()
+    const view = cache.of(objects)
+    await view.list()
+    const stalled = await freeze(() => objects.create({ metadata: { name: 'own' } }))
+    await fillCollection(stalled, 'configmaps', FILLER_OBJECTS)
+    const before = await fetchedObjects(stalled, 'configmaps')
+    const startedAt = performance.now()
+    const stale = await program({ objects, view }, STEPS)
+    const seconds = (performance.now() - startedAt) / 1000
+    const fetched = (await fetchedObjects(stalled, 'configmaps')) - before
+    await cache.close()
+    await kube.close()
+    return {
+      'time, s': seconds.toFixed(1),
+      'objects from etcd': fetched,
+      'from server': cache.stats().fromServer,
+      stale,
     }
   }
 }

@@ -10,9 +10,8 @@ import { etcdRequests, request } from './measure.ts'
 import { SCENES, type Scene } from './replica-scenes.ts'
 
 const { values } = readOptions({ options: { only: { type: 'string', default: '' } } })
-const selected = SCENES.filter(({ title }) => title.includes(values.only))
-if (selected.length === 0)
-  throw new Error(`--only must be a part of one of: ${SCENES.map(({ title }) => title).join('; ')}`)
+const selected = SCENES.filter(({ title }) => new RegExp(values.only).test(title))
+if (selected.length === 0) throw new Error(`--only must match one of: ${SCENES.map(({ title }) => title).join('; ')}`)
 if (!findProgram('haproxy')) throw new Error('haproxy was not found. Install it, or add it to PATH')
 
 for (const hasGate of [false, true]) {
