@@ -178,6 +178,7 @@ const manualSidebar = [
       { text: 'One loop owns a request', link: '/decisions/retry-owners' },
       { text: 'Writes with preconditions', link: '/decisions/write-preconditions' },
       { text: 'Leaving a stalled replica', link: '/decisions/stalled-replicas' },
+      { text: 'Waiting for late events', link: '/decisions/late-events' },
       { text: 'Turns after a conflict', link: '/decisions/conflict-turns' },
       { text: 'Our own YAML and CEL', link: '/decisions/yaml-and-cel' },
       { text: 'Rejected libraries', link: '/decisions/rejected-libraries' },

@@ -1,11 +1,10 @@
 // The meaning of each value of the option `defaults`.
 import { type Rule, oneOf } from '../lib/validate.ts'
-import type { SessionOptions, Settings } from './options.ts'
 
-type DefaultsDate = NonNullable<SessionOptions['defaults']>
+type DefaultsDate = '2027-01'
 
 export interface DatedDefaults {
-  readonly options: Pick<SessionOptions, 'resilient' | 'fallback' | 'orderWrites'>
+  readonly options: { readonly resilient: boolean; readonly fallback: 'wait'; readonly orderWrites: boolean }
   /** With `fallback: 'wait'`, views and controllers wait for a late watch event instead of sending a list. */
   readonly waitsForLateEvents: boolean
 }
@@ -17,15 +16,18 @@ export const DATED_DEFAULTS: Readonly<Record<DefaultsDate, DatedDefaults>> = {
 
 export const DATE_RULE: Rule = /* @__PURE__ */ (() => oneOf(...Object.keys(DATED_DEFAULTS)))()
 
-export function waitsForLateEvents({ dated, fallback }: Settings): boolean {
-  return !!dated?.waitsForLateEvents && fallback === 'wait'
+export function waitsForLateEvents(settings: {
+  readonly dated?: DatedDefaults | undefined
+  readonly fallback: string
+}): boolean {
+  return !!settings.dated?.waitsForLateEvents && settings.fallback === 'wait'
 }
 
 /** Throws if `owner` has received a date that its session lacks, because the date would have no effect. */
 export function checkSessionDate(
   owner: string,
   defaults: DefaultsDate | undefined,
-  session: { readonly options: Pick<SessionOptions, 'defaults'> },
+  session: { readonly options: { readonly defaults?: string | undefined } },
 ): void {
   if (!defaults || defaults === session.options.defaults) return
   throw new TypeError(

@@ -188,7 +188,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     const options = currentRequestOptions(exchange.options, this)
     const route = this.#core.route(exchange, options)
     const current = exchange as Exchange<A & Answered>
-    const timeoutMs = options?.timeoutMs ?? (route && defaultTimeoutOf(current, route))
+    const timeoutMs = options?.timeoutMs ?? (route && defaultTimeoutOf(current, route.request, route.settings))
     if (timeoutMs === undefined) return await this.#send(current, route)
     const limitedRoute = route && { ...route, settings: withRetryLimit(route.settings, timeoutMs, options) }
     const { clock } = route?.settings ?? this.options

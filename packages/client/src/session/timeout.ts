@@ -6,17 +6,21 @@ import { recordDeadline } from '../lib/deadline.ts'
 import { standardSignal } from '../lib/signal.ts'
 import { timeoutError } from '../lib/timeout-error.ts'
 import { isPossibleResource } from '../protocol/core-resources.ts'
+import type { RequestInfo } from '../protocol/request-path.ts'
 import { type Answered, type OwnExchange, type SignalSend, acceptingSignal } from './exchange.ts'
 import type { Listener } from './observe-stream.ts'
 import { type RequestOptions, type Settings, hasOwnTimeout, overrideSettings } from './options.ts'
-import type { Route } from './request/call.ts'
 import { inheritHistory } from './write-outcome.ts'
 
 /** Matches all of a URL but its path. The other parts may hold credentials. */
 const AROUND_PATH = /^(\w+:)?\/\/[^/]*|[?#].*/g
 
 /** Returns the session's `timeoutMs`, unless the request is exempt from it. */
-export function defaultTimeoutOf(exchange: OwnExchange<Answered>, { request, settings }: Route): number | undefined {
+export function defaultTimeoutOf(
+  exchange: OwnExchange<Answered>,
+  request: RequestInfo,
+  settings: Settings,
+): number | undefined {
   // A `KubeClient` or an outer adapter's session has already applied its own limit.
   if (settings.timeoutMs === undefined || hasOwnTimeout(settings) || settings.isNested) return undefined
   // If the library returns only whole bodies, the limit would end a healthy stream.

@@ -10,10 +10,11 @@ import { deadlineOf } from '../../lib/deadline.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { STALLED_ATTEMPT_MS } from '../../retry/time-left.ts'
 import { waitsForLateEvents } from '../../session/dated-defaults.ts'
-import { STALLED_MS } from '../watch/reflector.ts'
-import { waitUnless } from '../watch/waiters.ts'
-import type { Goal } from './goal.ts'
-import type { Parts } from './parts.ts'
+import type { Store } from '../store/store.ts'
+import { type Reflector, STALLED_MS } from '../watch/reflector.ts'
+import { type Waiters, waitUnless } from '../watch/waiters.ts'
+import type { WatchStatus } from '../watch/watch-status.ts'
+import type { Goal, GoalJudge } from './goal.ts'
 
 /** With the list that follows, this stays below the 30 seconds after which a waiting controller fails its probes. */
 const MAX_LATE_MS = 25_000
@@ -45,7 +46,15 @@ interface Stall {
   reopenAt: number
 }
 
-type Sources<T extends KubeObject> = Omit<Parts<T>, 'lateEvents'>
+interface Sources<T extends KubeObject> {
+  readonly resource: { readonly client: KubeSender }
+  readonly store: Store<T>
+  readonly connection: WatchStatus
+  readonly goals: GoalJudge
+  readonly waiters: Waiters
+  readonly observers: Set<() => void>
+  reflector(): Reflector<T> | undefined
+}
 
 /** The waits for one informer's late events. */
 export class LateEvents<T extends KubeObject> {
