@@ -27,17 +27,35 @@ const rowOf = (corner: string, title: string) => rowsOf(performance, corner).fin
 const cellsOf = (corner: string, title: string) => CLIENTS.map((client) => rowOf(corner, title)?.[client])
 const failures = (title: string) => cellsOf('Interruption', title).map((cell) => cell?.split(' ')[0])
 const duplicates = (title: string) => cellsOf('Interruption', title).map((cell) => /\((\d+)\)/.exec(cell!)?.[1] ?? '0')
+/** The controller's rows precede the view's. */
+const controllerLists = (session: string) =>
+  rowsOf(performance, 'Program').find((row) => row['Session'] === session)?.['Collections downloaded from etcd']
 
-/** Looks up the expected cells of the README rows that have a different title in performance.md. */
+const STALLED_REPLICA = 'Plain lists that take over 1 s when one replica of three stalls, of 12'
+
+/** Looks up the expected cells of the README rows that have a different title or table in performance.md. */
 const RETITLED: Record<string, () => unknown[]> = {
-  'Failed creates under throttling, of 500': () => CLIENTS.map((client) => rowOf('Client', client)?.['Failed']),
-  'Failed calls when the server restarts behind nginx, of 300': () => failures('Restart behind nginx'),
+  'Stale lists at resourceVersion=0 under a lag of 20 ms, of 500': () =>
+    cellsOf('Measure', 'Stale lists at resourceVersion=0 under lag, of 500'),
+  [STALLED_REPLICA]: () => cellsOf('Lone user', STALLED_REPLICA),
+  "A controller's lists from etcd under a lag of 8 s, in 20 reconciles": () => [
+    controllerLists("defaults: '2027-01'"),
+    'No controller',
+    'No controller',
+  ],
   'Failed calls when a replica dies mid-write behind nginx, of 300': () => failures('Kill mid-write, nginx'),
-  'Writes that are duplicated when it dies': () => duplicates('Kill mid-write, nginx'),
 }
 
 test.each(rowsOf(readme, '').map((row) => Object.values(row)))('"%s" is as in performance.md', (title, ...cells) => {
   expect(cells).toEqual(RETITLED[title]?.() ?? cellsOf('Measure', title))
+})
+
+test("the controller's lists without the date are as in performance.md", () => {
+  expect(/Without the date, it sends (\d+)/.exec(readme)![1]).toBe(controllerLists('Without the date'))
+})
+
+test('the duplicated writes are as in performance.md', () => {
+  expect(duplicates('Kill mid-write, nginx')).toEqual(['0', '0', /duplicates (\d+) writes/.exec(readme)![1]])
 })
 
 test('the cost of a session on axios is as in performance.md', () => {

@@ -73,10 +73,13 @@ function axiosClient(
   }
 }
 
-function clientNode(server: string): Client {
+export function clientNode(server: string, token?: string): Client {
   const config = new KubeConfig()
   // client-node refuses plain HTTP without skipTLSVerify.
-  config.loadFromClusterAndUser({ name: 'benchmark', server, skipTLSVerify: true }, { name: 'benchmark' })
+  config.loadFromClusterAndUser(
+    { name: 'benchmark', server, skipTLSVerify: true },
+    { name: 'benchmark', ...(token && { token }) },
+  )
   const api = config.makeApiClient(CoreV1Api)
   return {
     create: (name) => api.createNamespacedConfigMap({ namespace, body: { metadata: { name } } }),

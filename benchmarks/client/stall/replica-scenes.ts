@@ -10,7 +10,8 @@ import {
   type ResourceClient,
 } from '@freshread/client'
 import type { V1ConfigMapList } from '@kubernetes/client-node'
-import { axiosSender, kubeClientSender } from '../../../packages/client/test/support/http-clients.ts'
+import axiosRetry, { exponentialDelay } from 'axios-retry'
+import { type Send, axiosSender, kubeClientSender } from '../../../packages/client/test/support/http-clients.ts'
 import { axiosFor, connectTo } from '../../../test/consistency/restarts/clients.ts'
 import { GATEWAY_URL } from '../../../test/consistency/restarts/gateways.ts'
 import { LATE_EVENT_PROGRAMS, type LateEventProgram } from '../../../test/consistency/stalls/late-events.ts'
@@ -18,13 +19,14 @@ import { RECOMMENDED } from '../../../test/consistency/wiring/recommended.ts'
 import type { RealServer } from '../../../test/support/real-server/real-server.ts'
 import { adminToken } from '../../../test/support/real-server/users.ts'
 import { quantile } from '../../statistics.ts'
-import { COLLECTION, type Client, httpOf } from './clients.ts'
+import { COLLECTION, type Client, clientNode, httpOf } from './clients.ts'
 import { poll } from './measure-pollers.ts'
 import { etcdLists, fetchedObjects, fillCollection } from './measure.ts'
 
 const USERS = 60
 const USER_INTERVAL_MS = 250
-const LONE_LISTS = 5
+/** A multiple of the three replicas, so that round robin favours none of them. */
+const LONE_LISTS = 12
 const WRITE_INTERVAL_MS = 1000
 const FILLER_OBJECTS = 100
 const STEPS = 5
@@ -44,12 +46,15 @@ export interface Scene {
   readonly measure: (freeze: Freeze) => Promise<object>
 }
 
-type Library = 'axios' | 'connect()'
+/** `axios` and `connect()` have a session. The other two have none. */
+type Library = 'axios' | 'connect()' | 'client-node' | 'axios-retry'
 
 export const SCENES: readonly Scene[] = [
   { title: 'lone user, axios, cached lists', measure: loneUser('axios', CACHED) },
   { title: 'lone user, connect(), cached lists', measure: loneUser('connect()', CACHED) },
   { title: 'lone user, connect(), plain lists', measure: loneUser('connect()', '') },
+  { title: 'lone user, client-node, plain lists', measure: loneUser('client-node', '') },
+  { title: 'lone user, axios-retry, plain lists', measure: loneUser('axios-retry', '') },
   { title: 'lone user, connect(), plain lists, 429 gate', hasGate: true, measure: loneUser('connect()', '') },
   { title: 'lone view, connect()', measure: watcher(readOwnWrites) },
   { title: 'lone controller, connect()', measure: watcher(reconcileWithWrites) },
@@ -63,9 +68,8 @@ export const SCENES: readonly Scene[] = [
 ]
 
 function clientOf(library: Library, query: string): Pick<Client, 'create' | 'list'> {
-  const session = new FreshReadSession(RECOMMENDED)
-  const send =
-    library === 'axios' ? axiosSender(axiosFor(TARGET, session)) : kubeClientSender(connectTo(TARGET, session))
+  if (library === 'client-node') return clientNode(TARGET.url, TARGET.token)
+  const send = senderOf(library)
   const call = async (method: string, path: string, body?: object): Promise<unknown> => {
     const response = await send({ method, path, body })
     return response.ok ? JSON.parse(await response.text()) : Promise.reject(response.native)
@@ -76,6 +80,16 @@ function clientOf(library: Library, query: string): Pick<Client, 'create' | 'lis
   }
 }
 
+function senderOf(library: Exclude<Library, 'client-node'>): Send {
+  if (library === 'axios-retry') {
+    const http = axiosFor(TARGET)
+    axiosRetry(http, { retries: 9, retryDelay: exponentialDelay })
+    return axiosSender(http)
+  }
+  const session = new FreshReadSession(RECOMMENDED)
+  return library === 'axios' ? axiosSender(axiosFor(TARGET, session)) : kubeClientSender(connectTo(TARGET, session))
+}
+
 function loneUser(library: Library, query: string): Scene['measure'] {
   return async (freeze) => {
     const client = clientOf(library, query)
@@ -84,6 +98,7 @@ function loneUser(library: Library, query: string): Scene['measure'] {
     while (lists.length < LONE_LISTS) lists.push((await poll(client, randomUUID())).list)
     return {
       'lists, s': lists.map((list) => list?.seconds.toFixed(2)).join(', '),
+      'over 1 s': lists.filter((list) => list && list.seconds > 1).length,
       'stale or failed': lists.filter((list) => !list?.value).length,
     }
   }

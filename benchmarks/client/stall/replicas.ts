@@ -1,6 +1,6 @@
 // Measures clients behind haproxy while the watch cache of one kube-apiserver of three is frozen.
 //   pnpm oracle build && node --conditions=@freshread/source benchmarks/client/stall/replicas.ts [--only lone]
-// It needs haproxy, and 22 ports from ORACLE_PORT on.
+// `--only` is a regular expression for the scenes' titles. It needs haproxy, and 22 ports from ORACLE_PORT on.
 import { readOptions } from '../../../scripts/options.ts'
 import { findProgram, startGateway } from '../../../test/consistency/restarts/gateways.ts'
 import { GATE_429 } from '../../../test/consistency/stalls/gate.ts'
