@@ -77,9 +77,11 @@ function expandListing(fact: Fact, { scope, siblings, hasReached }: Context): Fa
 }
 
 function toNamespaceFact(fact: Fact): Fact {
-  const { namespace, isHashed, sequence } = fact
-  const version = versionOf(fact)
+  const { namespace, isHashed, sequence, precedes, state } = fact
   // Include the version in the id, because all objects from one listing have the same fact id.
-  const id = `${idOf(fact)} ${version}`
-  return { ...createFact({ name: namespace, isHashed }, { kind: 'changed', version }), sequence, id }
+  const id = `${idOf(fact)} ${versionOf(fact)}`
+  // Keep `precedes` apart from the version. That bound was learned after `sequence`, so a lookup that covers this fact
+  // may be older than the bound. As a version, it would make `mergeFacts` drop the later facts below it.
+  const changed = createFact({ name: namespace, isHashed }, { kind: 'changed', version: state.version })
+  return { ...changed, sequence, precedes, id }
 }

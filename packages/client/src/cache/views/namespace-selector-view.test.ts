@@ -311,6 +311,17 @@ describe('namespaceSelector while the watch of the Namespaces lags', () => {
     expect(await run(view.get('mine', { namespace: 'c' }))).toHaveProperty('metadata.name', 'mine')
   })
 
+  it('lists an own write in a newly matching namespace, although it was checked after a collection delete', async () => {
+    const { view, maps, label, admin, run } = await setUpLagging()
+    await run(maps.in('c').deleteCollection({ labelSelector: 'app=db' }))
+    expect(namesOf(await run(view.list()))).toEqual(['in-a', 'in-b'])
+    await label('c', 'yes', admin)
+    await run(maps.in('c').patch('in-c', { data: { by: 'me' } }))
+    // The version of this create becomes the upper bound of the collection delete, and is newer than the patch.
+    await run(maps.in('a').create(labelled('later')))
+    expect(namesOf(await run(view.list()))).toContain('in-c')
+  })
+
   it('keeps showing an own write when an earlier removal of its namespace arrives', async () => {
     const { view, maps, admin, run, label, pass, control } = await setUp()
     await run(view.list())
