@@ -236,12 +236,13 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * Choose a minute or more, because a shorter limit leaves a list too little time to wait for a lagging cache. Give short
    * limits to single requests instead.
    *
-   * Even two minutes can cut proxied long polls, uploads, the queued writes of a bulk job, and tests that advance fake
-   * timers. Pass `freshRead: { timeoutMs: Infinity }` to lift the limit for such a request.
+   * Even two minutes can cut proxied long polls, uploads, downloads that axios buffers, the queued writes of a bulk job,
+   * and tests that advance fake timers. Pass `freshRead: { timeoutMs: Infinity }` to lift the limit for such a request.
    *
    * - It never ends a body that you stream, or a watch or log that axios buffers.
    * - It applies only to Kubernetes resources, and to client-node's discovery. Your application's own routes are exempt.
-   * - If it is below `maxWaitMs`, it replaces that limit too.
+   * - If it is below `maxWaitMs`, it replaces that limit too. If no further retry fits, you get the last response.
+   * - Reads from a view, and waits such as `waitFor`, have only their own `timeoutMs`.
    *
    * @see `docs/client/retries.md#how-long-can-a-call-take`
    */
@@ -551,9 +552,11 @@ export function isRequestOption(name: string): boolean {
 const DISTINCTIVE_OPTIONS = /* @__PURE__ */ optionsWith('warnsInConfig') as (keyof CallOverrides)[]
 
 /** Returns a warning if an axios config or a fetch init has a request option outside `freshRead`, or in `freshread`. */
-export function misplacedOptionWarning(config: object): string | undefined {
+export function misplacedOptionWarning(config: object, { dated }: Settings): string | undefined {
+  // Earlier programs may have their own `timeoutMs`. A new one probably expects the session to apply it.
+  const names = dated ? [...DISTINCTIVE_OPTIONS, 'timeoutMs' as const] : DISTINCTIVE_OPTIONS
   const given = config as CallOverrides & Partial<Record<'freshRead' | 'freshread', CallOverrides>>
-  const name = DISTINCTIVE_OPTIONS.find(
+  const name = names.find(
     (each) => CALL_RULES[each].test(given[each] ?? given.freshread?.[each]) && given.freshRead?.[each] === undefined,
   )
   return name && `FreshRead: ignoring the request option "${name}"; pass it as { freshRead: { ${name}: … } }`

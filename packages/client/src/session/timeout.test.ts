@@ -33,7 +33,7 @@ function setUp(options: SessionOptions, ...script: Parameters<typeof scriptedFet
   attachFreshRead(http, session)
   /** Returns the call's result or error, and the time at which it ended. */
   async function finish(call: Promise<unknown>) {
-    const ended = call.catch((error: unknown) => error).then((result: any) => ({ result, ms: clock.now() }))
+    const ended = call.catch((error: unknown) => error).then((result) => ({ result: result as Error, ms: clock.now() }))
     await new Promise(setImmediate)
     await clock.step(2 * HOUR_MS)
     return ended
@@ -64,7 +64,7 @@ describe("a session's timeoutMs", () => {
     const { http, finish } = setUp({ timeoutMs: 5000 }, THROTTLED, SILENT)
     const { result, ms } = await finish(http.get(OBJECT, { headers: { Authorization: 'Bearer secret' } }))
     expect(ms).toBe(5000)
-    expect(result.cause.message).toContain('429')
+    expect(String(result.cause)).toContain('429')
     expect(inspect(result.cause, { depth: null })).not.toContain('secret')
   })
 
@@ -141,7 +141,7 @@ describe("a session's timeoutMs", () => {
         return this.#reply
       }
       read = async () => ({})
-      heard = (reply: any) => reply
+      heard = (reply: { response: Response }) => reply
       isBroken = () => false
     }
     const { session } = setUp({ timeoutMs: 5000 })
@@ -173,7 +173,7 @@ describe("a request's timeoutMs", () => {
   })
 })
 
-it.each([0, -1, NaN, '5000'])('timeoutMs: %j throws, and says how to have no limit', async (timeoutMs: any) => {
+it.each([0, -1, NaN, '5000' as never])('timeoutMs: %j throws, and says how to have no limit', async (timeoutMs) => {
   expect(() => new FreshReadSession({ timeoutMs })).toThrow('above 0, or Infinity')
   await expect(setUp({}).fetch(OBJECT, { freshRead: { timeoutMs } })).rejects.toThrow('above 0, or Infinity')
 })
@@ -206,6 +206,13 @@ describe("with timeoutMs, the caller's signal", () => {
       expect(result.message).toBe((await plain).message)
     },
   )
+
+  it.each([204, 205, 304])('leaves a %i intact, although Chromium gives it a body', async (status) => {
+    const transport = async () => Object.defineProperty(new Response(''), 'status', { value: status })
+    const init = { method: 'POST', signal: new AbortController().signal, freshRead: { timeoutMs: 5000 } }
+    const fetch = wrapFetch(transport, setUp({}).session)
+    for (const url of [`${baseURL}/save`, OBJECT]) expect((await fetch(url, init)).status).toBe(status)
+  })
 
   it('rejects a fetch with its own reason', async () => {
     const { clock, fetch, finish } = setUp({ timeoutMs: 5000 }, SILENT)
@@ -248,6 +255,24 @@ describe.each([FreshReadSession, class Subclass extends FreshReadSession {}])('a
     const kube = new KubeClient({ baseURL, fetch: transport, session, ...client })
     expect(await finish(kube.resource('v1', 'nodes').get('a', call))).toMatchObject({ ms })
   })
+})
+
+it.each([
+  [
+    { defaults: '2027-01' } as const,
+    ['FreshRead: ignoring the request option "timeoutMs"; pass it as { freshRead: { timeoutMs: … } }'],
+  ],
+  [{}, []],
+])('with %o, a timeoutMs outside freshRead causes the warnings %j', async (options, expected) => {
+  const warnings: string[] = []
+  const { http } = setUp({ ...options, warn: (message) => warnings.push(message) }, configMap('a', '7'))
+  await http.get(OBJECT, { timeoutMs: 5000 } as AxiosRequestConfig)
+  expect(warnings).toEqual(expected)
+})
+
+it("the error for a call's timeoutMs of the wrong type names that option", async () => {
+  const kube = new KubeClient({ baseURL, fetch: setUp({}).transport })
+  await expect(kube.resource('v1', 'nodes').get('a', { timeoutMs: '50' as never })).rejects.toThrow('"timeoutMs" must')
 })
 
 it("a derived client's new session inherits timeoutMs", async () => {

@@ -107,16 +107,16 @@ class TimedCall<A extends Answered> {
 
   /** The caller's signal can abort the body, but may be long-lived. Detach from it once the body is read or dropped. */
   #observeBody(reply: A, inner?: Listener): A {
-    const linked = this.#linked
     const listener: Listener = {
       transform: (chunk, stream) => (inner ? inner.transform(chunk, stream) : stream?.enqueue(chunk)),
-      flush() {
-        linked.release()
+      // Through `this`, the body also retains the exchange, to which an adapter may have tied its own signals.
+      flush: () => {
+        this.#linked.release()
         inner?.flush()
       },
     }
     this.#needsObserver = false
-    releaseWith(listener, linked)
+    releaseWith(listener, this.#linked)
     // An exchange with the deprecated `view` lacks this method.
     return this.#exchange.heard?.(reply, listener) ?? reply
   }

@@ -1,8 +1,12 @@
 import { getEventListeners } from 'node:events'
+import { createServer } from 'node:http'
 import { setImmediate } from 'node:timers/promises'
 import { setFlagsFromString } from 'node:v8'
 import { runInNewContext } from 'node:vm'
-import { expect, it } from 'vitest'
+import axios, { create } from 'axios'
+import { expect, it, onTestFinished } from 'vitest'
+import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
+import { attachFreshRead } from '../../src/axios.ts'
 import { FreshReadSession, wrapFetch } from '../../src/index.ts'
 
 const MAPS = 'https://kube.invalid/api/v1/namespaces/shop/configmaps'
@@ -49,4 +53,18 @@ it("leaves the caller's signal once a pinned list is garbage", async () => {
   await fetch(MAPS, { signal }).then(({ body }) => body?.cancel())
   await collectGarbage()
   expect(getEventListeners(signal, 'abort')).toEqual([])
+})
+
+it("with timeoutMs and a cancel token, a signal aborts axios's followed log after a garbage collection", async () => {
+  const server = createServer((_request, response) => void response.write('\n'))
+  const url = `http://127.0.0.1:${await listenOnLoopback(server)}/api/v1/namespaces/shop/pods/web/log?follow=true`
+  onTestFinished(() => void server.close().closeAllConnections())
+  const http = create({ proxy: false, responseType: 'stream' })
+  attachFreshRead(http, new FreshReadSession({ timeoutMs: 600_000 }))
+  const stop = new AbortController()
+  const { data } = await http.get(url, { signal: stop.signal, cancelToken: axios.CancelToken.source().token })
+  data.on('error', () => {})
+  await collectGarbage()
+  stop.abort()
+  await expect.poll(() => data.destroyed).toBe(true)
 })

@@ -42,6 +42,11 @@ export async function readBytes(result: FetchResult): Promise<FetchResult['bytes
 
 /** The response that the caller receives, with an unread body. */
 export function responseForCaller({ response, bytes, listener }: FetchResult): Response {
+  // Chromium gives such a response an empty stream, but the constructor accepts no body with its status.
+  if (NULL_BODY_STATUSES.includes(response.status)) {
+    listener?.flush()
+    return bytes ? withBody(response, null) : response
+  }
   if (bytes) {
     listener?.transform(bytes)
     listener?.flush()
@@ -54,7 +59,7 @@ export function responseForCaller({ response, bytes, listener }: FetchResult): R
   return response
 }
 
-function withBody(original: Response, body: BodyInit): Response {
+function withBody(original: Response, body: BodyInit | null): Response {
   // Use the original's class, because undici and node-fetch have their own Response classes.
   const ResponseClass = (original.constructor === Object ? Response : original.constructor) as typeof Response
   const { status, statusText, headers } = original

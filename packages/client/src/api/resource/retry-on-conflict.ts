@@ -14,7 +14,7 @@ export interface RetryOnConflictOptions {
   readonly tries?: number
   /**
    * Ends the wait between two attempts. Pass it to your requests too. Because it may have a deadline, the call's first
-   * retry waits for no turn.
+   * retry waits for no turn, so it needs at least three `tries` to outlast its rivals.
    */
   readonly signal?: AbortSignal
   readonly clock?: Clock

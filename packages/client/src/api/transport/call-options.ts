@@ -15,7 +15,10 @@ export function sessionOptions(options: CallOptions, request?: KubeRequest): Req
       ),
     )
   }
-  return checkRequestOptions({ ...(timeoutMs !== undefined && timeoutMs >= 0 && { maxWaitMs: timeoutMs }), ...rest })
+  return checkRequestOptions({
+    ...(typeof timeoutMs === 'number' && timeoutMs >= 0 && { maxWaitMs: timeoutMs }),
+    ...rest,
+  })
 }
 
 /**
