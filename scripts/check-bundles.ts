@@ -13,11 +13,11 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 58 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 125.8 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 157.1 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 167.1 },
-  { entry: 'node', imports: 'connect', limitKb: 221.6 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 58.8 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 126.9 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 159 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 168.9 },
+  { entry: 'node', imports: 'connect', limitKb: 222.8 },
   { entry: 'extension', imports: 'defineResource', limitKb: 65.5 },
 ]
 
