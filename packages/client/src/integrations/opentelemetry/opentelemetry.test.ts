@@ -86,3 +86,12 @@ it('records the whole duration and the result of held writes', async () => {
     },
   ])
 })
+
+it('records the queue of a write that waits for an earlier one', async () => {
+  const { fetch, clock, reader } = await start([{ ...configMap('a', '7'), after: 1000 }])
+  const patch = () => fetch(OBJECT, { method: 'PATCH', freshRead: { orderWrites: true } })
+  await after(clock, 2000, Promise.all([patch(), patch()]))
+  const { metrics } = (await reader.collect()).resourceMetrics.scopeMetrics[0]!
+  const waits = metrics.find(({ descriptor }) => descriptor.name === 'freshread.wait.duration')!
+  expect(waits.dataPoints).toMatchObject([{ attributes: { 'freshread.queue': 'order' } }])
+})

@@ -44,7 +44,10 @@ const HTTP1_HEADERS = new Set(['connection', 'host', 'keep-alive', 'proxy-connec
 interface ConnectionListener {
   /** A caller has given up on a response, possibly because the connection is dead. */
   onAbandoned(): void
-  /** A GET is still waiting for its headers, possibly because this replica of the server has stalled. `ended` aborts when that wait ends. */
+  /**
+   * A GET is still waiting for its headers, possibly because this replica of the server has stalled. `ended` aborts when
+   * that wait ends.
+   */
   onSlowRead(request: HttpRequest, ended: AbortSignal): void
   onClose(): void
 }
