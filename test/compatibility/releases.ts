@@ -15,6 +15,7 @@ const COMMITS: Readonly<Record<string, string>> = {
   'v0.8.0': 'e4275f098c285444ec4c23078cfff2d7edfc7566',
   'v0.9.0': 'c12a824be919eb2e0cb513efb43528dbbf20ed90',
   'v0.10.0': '4f9b19ac9ff2b1a500d454f8746f51160e5b1aa0',
+  'v0.11.0': '002e0c76db0947f36861a764fc05f589984a1999',
 }
 
 /** Sorts the abbreviated commits first, and then the versions from the oldest: v0.9.0 comes before v0.10.0. */

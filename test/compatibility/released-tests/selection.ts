@@ -58,10 +58,13 @@ export const testHelpers: Readonly<Record<string, readonly string[]>> = {
 export const excludedFiles: Readonly<Record<string, string>> = {
   [`${client}/node/copy/file-systems.vite.test.ts`]: MOCKS_A_MODULE,
   [`${client}/node/http/mocked-http.vite.test.ts`]: MOCKS_A_MODULE,
+  'packages/client/test/browsers/back.test.ts': DRIVES_BROWSERS,
   'packages/client/test/browsers/browsers.test.ts': DRIVES_BROWSERS,
   'packages/client/test/browsers/cross-origin.test.ts': DRIVES_BROWSERS,
   'packages/client/test/browsers/http-cache.test.ts': DRIVES_BROWSERS,
   'packages/client/test/browsers/keepalive.test.ts': DRIVES_BROWSERS,
+  'packages/client/test/connections/comparison-exit.test.ts':
+    "Its child process replaces the transport's internal clock",
   'packages/client/test/integrations/tanstack-query-5.0.vite.test.ts': MOCKS_A_MODULE,
   'packages/core/src/clock.vite.test.ts': RELOADS_A_MODULE,
   [`${server}/hosts/msw/handlers-msw2.vite.test.ts`]: MOCKS_A_MODULE,
