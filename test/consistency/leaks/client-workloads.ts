@@ -27,7 +27,7 @@ const LONG_LEASE = { leaseDurationMs: 600_000, renewDeadlineMs: 300_000 }
 
 const logger: Logger = { debug() {}, info() {}, warn: console.error, error: console.error, child: () => logger }
 
-const clientOf = ({ kubeconfig }: Context): KubeClient => connect({ config: kubeconfig })
+const clientOf = ({ kubeconfig }: Context): KubeClient => connect({ ...RECOMMENDED, config: kubeconfig })
 
 /** Replaces 1% of the pods between lists, which moves the boundaries of the pages. */
 function pagedLists(count: number, limit: number, hasInformer: boolean): Workload {
@@ -78,7 +78,7 @@ function pinnedReads(
     operations: 3000,
     async start(context) {
       // With pinTimeoutMs, the session creates an AbortSignal for each attempt, which could leak.
-      const kube = clientOf(context).with({ session: new FreshReadSession({ pinTimeoutMs: 5000 }) })
+      const kube = clientOf(context).with({ session: new FreshReadSession({ ...RECOMMENDED, pinTimeoutMs: 5000 }) })
       const change = await changingMap(kube)
       const read = adapt(kube.session, context.signal)
       return async (index) => {
