@@ -8,6 +8,7 @@ import {
   KubeClient,
   LeaderElector,
   type Logger,
+  type SessionOptions,
   createKubeProxy,
   execInPod,
   followPodLogs,
@@ -70,15 +71,25 @@ function requests(tls: boolean): Workload {
   }
 }
 
+type Adapter = (session: FreshReadSession, signal: AbortSignal) => (url: string) => Promise<unknown>
+
+const throughFetch: Adapter = (session, signal) => async (url) => (await session.fetch(url, { signal })).text()
+
+const throughAxios: Adapter = (session, signal) => {
+  const axios = create()
+  attachFreshRead(axios, session)
+  return (url) => axios.get(url, { signal })
+}
+
+/** The session then creates an AbortSignal for each attempt, which could leak. It does not with `fallback: 'wait'`. */
+const TIMED_PINS: SessionOptions = { pinTimeoutMs: 5000 }
+
 /** Reads recent writes through an adapter. Every read passes the same long-lived AbortSignal to the session. */
-function pinnedReads(
-  adapt: (session: FreshReadSession, signal: AbortSignal) => (url: string) => Promise<unknown>,
-): Workload {
+function pinnedReads(adapt: Adapter, options: SessionOptions): Workload {
   return {
     operations: 3000,
     async start(context) {
-      // With pinTimeoutMs, the session creates an AbortSignal for each attempt, which could leak.
-      const kube = clientOf(context).with({ session: new FreshReadSession({ ...RECOMMENDED, pinTimeoutMs: 5000 }) })
+      const kube = clientOf(context).with({ session: new FreshReadSession(options) })
       const change = await changingMap(kube)
       const read = adapt(kube.session, context.signal)
       return async (index) => {
@@ -89,17 +100,37 @@ function pinnedReads(
   }
 }
 
+/** A view waits for its watch in different code with and without the date. */
+function cachedReads(options: Partial<typeof RECOMMENDED>): Workload {
+  return {
+    operations: 2000,
+    async start(context) {
+      const kube = connect({ ...options, config: context.kubeconfig })
+      const cache = new KubeCache()
+      const change = await changingMap(kube)
+      const limits = { signal: context.signal, timeoutMs: 60_000 }
+      return async (index) => {
+        // Write only occasionally. The cache remembers up to 10,000 changes, and filling that log would look like a
+        // leak.
+        if (index % 10 === 0) await change(index)
+        await cache.of(mapsOf(kube)).get('a', limits)
+        await cache
+          .of(mapsOf(kube), { namespaceSelector: 'kubernetes.io/metadata.name=default' })
+          .waitForSession(limits)
+      }
+    },
+  }
+}
+
 export const clientWorkloads: Readonly<Record<string, Workload>> = {
   'paged lists': pagedLists(2000, 100, false),
   'paged lists beside an informer': pagedLists(5000, 500, true),
   'requests over HTTP/1.1': requests(false),
   'requests over HTTP/2': requests(true),
-  'fetch adapter': pinnedReads((session, signal) => async (url) => (await session.fetch(url, { signal })).text()),
-  'axios adapter': pinnedReads((session, signal) => {
-    const axios = create()
-    attachFreshRead(axios, session)
-    return (url) => axios.get(url, { signal })
-  }),
+  'fetch adapter': pinnedReads(throughFetch, RECOMMENDED),
+  'fetch adapter with pinTimeoutMs': pinnedReads(throughFetch, TIMED_PINS),
+  'axios adapter': pinnedReads(throughAxios, RECOMMENDED),
+  'axios adapter with pinTimeoutMs': pinnedReads(throughAxios, TIMED_PINS),
   proxy: {
     operations: 1500,
     start(context) {
@@ -120,24 +151,8 @@ export const clientWorkloads: Readonly<Record<string, Workload>> = {
           .catch((error: Error) => messages.push(error.message))
     },
   },
-  'cached reads': {
-    operations: 2000,
-    async start(context) {
-      const kube = clientOf(context)
-      const cache = new KubeCache()
-      const change = await changingMap(kube)
-      const limits = { signal: context.signal, timeoutMs: 60_000 }
-      return async (index) => {
-        // Write only occasionally. The cache remembers up to 10,000 changes, and filling that log would look like a
-        // leak.
-        if (index % 10 === 0) await change(index)
-        await cache.of(mapsOf(kube)).get('a', limits)
-        await cache
-          .of(mapsOf(kube), { namespaceSelector: 'kubernetes.io/metadata.name=default' })
-          .waitForSession(limits)
-      }
-    },
-  },
+  'cached reads': cachedReads(RECOMMENDED),
+  'cached reads without the date': cachedReads({}),
   'short watches and waits': {
     operations: 700,
     async start(context) {
