@@ -1,7 +1,9 @@
+import { FakeClock } from '@freshread/core/testing'
 import { type HttpMethod, RequestContext, ResponseContext, wrapHttpLibrary } from '@kubernetes/client-node'
 import { create } from 'axios'
 import * as undici from 'undici'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { WAIT_TIMEOUT_MS } from '../../../../test/support/time-limits.ts'
 import {
   POD,
   PODS,
@@ -14,7 +16,7 @@ import {
 } from '../../test/support/stubs/recording-server.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import type { KubeError } from '../api/kube-error.ts'
-import type { FreshReadSession } from '../session/fresh-read-session.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
 import { attachFreshRead } from './axios/axios.ts'
 import { freshReadHttpLibrary } from './client-node/http-library.ts'
 import { wrapFetch } from './fetch/fetch.ts'
@@ -114,6 +116,25 @@ describe.each(Object.entries(layers))('%s', (_, outer) => {
     const other = instantSession()
     expect(await exercise((session) => outer(session, later(inner(other, network))))).toEqual(alone)
     expect(other.stats()).toMatchObject({ write: 1, retry: 0 })
+  })
+
+  // A KubeClient makes a call of its own, with its own limit.
+  const adapters = Object.entries(layers).filter(([name]) => name !== 'KubeClient')
+
+  it.each(adapters)("applies its timeoutMs, not that of another session's %s", async (_, inner) => {
+    const clock = new FakeClock(0)
+    const silent = vi.fn<Send>(() => new Promise(() => {}))
+    const below = inner(new FreshReadSession({ clock, timeoutMs: 1000 }), silent)
+    const send = outer(new FreshReadSession({ clock, timeoutMs: 5000 }), later(below))
+    const ended = vi.fn<() => void>()
+    const call = send('POST', server.url + PODS).then(ended, ended)
+    await vi.waitUntil(() => silent.mock.calls.length > 0, { timeout: WAIT_TIMEOUT_MS, interval: 1 })
+    await clock.step(4999)
+    await new Promise(setImmediate)
+    expect(ended).not.toHaveBeenCalled()
+    await clock.step(1)
+    await call
+    expect(silent).toHaveBeenCalledOnce()
   })
 })
 
