@@ -26,8 +26,11 @@ export function sortReleases(names: readonly string[]): string[] {
 /** Every release, by the name of its folder: a version or an abbreviated commit. */
 export const releases: readonly string[] = sortReleases(readdirSync(folder).filter((name) => !name.startsWith('.')))
 
+/** The releases that have a version, from the oldest. */
+export const versionedReleases: readonly string[] = sortReleases(Object.keys(COMMITS))
+
 /** The last two releases, whose samples run on each change. */
-export const recentReleases: readonly string[] = sortReleases(Object.keys(COMMITS)).slice(-2)
+export const recentReleases: readonly string[] = versionedReleases.slice(-2)
 
 export const lastRelease: string = recentReleases.at(-1)!
 

@@ -80,6 +80,11 @@ describe('judge', () => {
   it('reports each listed change that no longer occurs', () => {
     expect(judge([difference('get', 'a'), difference('list', 'b')], [entry]).unused).toEqual(['"b" (Why)'])
   })
+
+  it('permits the changes that a release has listed, and does not require them', () => {
+    const other = difference('list', 'a')
+    expect(judge([difference('get', 'a'), other], [], [entry])).toEqual({ unexplained: [other], unused: [] })
+  })
 })
 
 it.for([

@@ -89,20 +89,25 @@ function changedAmounts(before: Observation['amounts'], after: Observation['amou
   })
 }
 
-/** Returns the differences that no entry permits, and the permitted changes that did not occur. */
+/**
+ * Returns the differences that no entry permits, and the permitted changes that did not occur. An `inherited` entry need
+ * not occur, because it comes from a release's commit, where nobody can remove it.
+ */
 export function judge(
   differences: readonly Difference[],
   permitted: readonly PermittedDifference[],
+  inherited: readonly PermittedDifference[] = [],
 ): { unexplained: Difference[]; unused: string[] } {
-  const rules = permitted.flatMap(({ reason, cases, changes }) =>
+  const rulesOf = ({ reason, cases, changes }: PermittedDifference) =>
     changes.map((change) => ({
       name: `"${change}" (${reason})`,
       matches: (difference: Difference) => difference.change === change && cases.test(caseName(difference.case)),
-    })),
-  )
+    }))
+  const ownRules = permitted.flatMap(rulesOf)
+  const rules = [...ownRules, ...inherited.flatMap(rulesOf)]
   return {
     unexplained: differences.filter((difference) => !rules.some(({ matches }) => matches(difference))),
-    unused: rules.filter(({ matches }) => !differences.some(matches)).map(({ name }) => name),
+    unused: ownRules.filter(({ matches }) => !differences.some(matches)).map(({ name }) => name),
   }
 }
 
