@@ -36,7 +36,7 @@ jobs:
       - uses: ./.github/actions/pnpm
       - run: pnpm check recipes '${{ matrix.environment }}'
       - run: git diff --exit-code test/environments/recipes/README.md
-  # .ci/run has only the most common install routes, and the oldest React and Playwright.
+  # `.ci/run built` has only the most common install routes, and the oldest React and Playwright.
   installs:
     if: github.event_name != 'push'
     runs-on: ubuntu-latest

@@ -1,0 +1,25 @@
+// Usage: node test/compatibility/changed-tests/main.ts COMMAND [VITEST ARGUMENT]...
+// Runs a vitest command on the slow tier's files that have changed since the base, and on those that always run.
+// `list --filesOnly` prints them.
+import spawn from 'cross-spawn'
+import { findBase } from '../base.ts'
+import { commitOf } from '../releases.ts'
+import { selectTests } from './selection.ts'
+import { ROOT } from '../../../scripts/packaging/workspace.ts'
+
+const [command = 'run', ...options] = process.argv.slice(2)
+const base = findBase()
+const files = selectTests(ROOT, commitOf(base))
+console.log(`The slow tests that have changed since ${base}, and those that always run:`)
+
+// Ignore Ctrl-C and wait for vitest, which also receives the signal and needs time to stop its workers.
+process.on('SIGINT', () => {})
+
+// With this project filter, a quick file runs only its [slow] cases. vitest matches each path as a substring, which can
+// add a file whose path ends with a selected one, but cannot omit one.
+const { status, error } = spawn.sync('vitest', [command, '--project=!quick', ...files, ...options], {
+  cwd: ROOT,
+  stdio: 'inherit',
+})
+if (error) throw error
+process.exitCode = status ?? 1
