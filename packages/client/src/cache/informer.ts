@@ -8,6 +8,7 @@ import { findTransport, settingsOf } from '../api/transport/transport.ts'
 import { clusterKey } from '../protocol/cluster.ts'
 import { waitersBucket } from '../retry/budget.ts'
 import { type Clock, startTimer } from '../lib/clock.ts'
+import { closerOf } from '../lib/closer.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { Emitter } from '../lib/emitter.ts'
 import { isBrowserFetch, describeThrown } from '../lib/platform.ts'
@@ -406,6 +407,7 @@ export class Informer<T extends KubeObject = KubeObject> extends Emitter<Informe
       store: this.#store,
       useWatchList: this.#useWatchList,
       settings: streamSettingsOf(client),
+      closer: closerOf(client.session),
       // Bypass the retry budget while a caller is waiting, because a delayed retry could make that caller time out.
       trySpendRetry: () => hasWaiter() || settingsOf(client).retryBudget.trySpend(waitersBucket(clusterKey(client))),
       isAwaited: () => this.#freshness.isAwaited,

@@ -2,6 +2,10 @@ import { nodeModule } from './platform.ts'
 
 type Timers = Pick<typeof globalThis, 'setTimeout' | 'clearTimeout'>
 
+interface TimerPromises {
+  readonly scheduler: { wait(ms: number, options: { signal: AbortSignal }): Promise<void> }
+}
+
 /** The real timers, captured on import before a test can fake them. Jest never fakes those of `node:timers`. */
 const realTimers = /* @__PURE__ */ ((): Timers => {
   const { setTimeout, clearTimeout } = nodeModule<Timers>('node:timers') ?? globalThis
@@ -15,6 +19,25 @@ const realTimers = /* @__PURE__ */ ((): Timers => {
  */
 export function startRealTimer(callback: () => void, ms: number): () => void {
   const { setTimeout, clearTimeout } = realTimers
+  // Jest's and Vitest's fakes have a `clock` property. node:test's fake has a different function name.
+  if (setTimeout.name !== 'setTimeout' || 'clock' in setTimeout) return startWithoutSetTimeout(callback, ms)
   const handle = setTimeout(callback, ms)
   return () => clearTimeout(handle)
+}
+
+/** For fake timers that were installed before the import. The first of two timers wins, as each can be faked too. */
+function startWithoutSetTimeout(callback: () => void, ms: number): () => void {
+  const ended = new AbortController()
+  const { signal } = ended
+  const fire = (): void => {
+    if (signal.aborted) return
+    ended.abort()
+    callback()
+  }
+  // node:test fakes the first, and jsdom builds the second on `setTimeout`.
+  nodeModule<TimerPromises>('node:timers/promises')
+    ?.scheduler.wait(ms, { signal })
+    .then(fire, () => {})
+  AbortSignal.timeout(ms).addEventListener('abort', fire)
+  return () => ended.abort()
 }

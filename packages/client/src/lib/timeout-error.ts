@@ -4,13 +4,20 @@ import { messageOf } from './platform.ts'
 import { sharedState } from './shared-state.ts'
 import { fieldsOf } from './thrown.ts'
 
-/** The timeout errors that this package created. Other abort reasons are the application's, and are never changed. */
+/**
+ * The errors that this package created for a timeout or a closed session. Other abort reasons are the application's,
+ * and are never changed.
+ */
 const timeouts = /* @__PURE__ */ sharedState('timeouts', () => new WeakSet<object>())
 
 /** The error of a call that timed out. */
 export function timeoutError(timeoutMs: number, waitingFor?: string): DOMException {
   const subject = waitingFor ? ` waiting for ${waitingFor}` : ''
-  const error = ownError(new DOMException(`Timed out after ${timeoutMs} ms${subject}`, 'TimeoutError'))
+  return acceptLastFailure(ownError(new DOMException(`Timed out after ${timeoutMs} ms${subject}`, 'TimeoutError')))
+}
+
+/** Allows {@link withLastFailure} to change `error`, and returns it. */
+export function acceptLastFailure<E extends object>(error: E): E {
   timeouts.add(error)
   return error
 }
@@ -40,9 +47,10 @@ export function lastFailureOf(error: unknown): unknown {
   return timeouts.has(error as object) ? (error as Error).cause : undefined
 }
 
-/** Returns `error.cause`. For our timeouts it returns `undefined`, as their `cause` is an earlier attempt's error. */
+/** Returns `error.cause`, unless that is an earlier attempt's error, as after our timeouts and `session.close()`. */
 export function causeOf(error: unknown): unknown {
-  return timeouts.has(error as object) ? undefined : fieldsOf(error).cause
+  const { code, cause } = fieldsOf(error)
+  return timeouts.has(error as object) || code === 'ERR_CLIENT_CLOSED' ? undefined : cause
 }
 
 /** Returns the error's message plus its cause's code, because Node's fetch only says "fetch failed". */

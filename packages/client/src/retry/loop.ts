@@ -15,6 +15,7 @@
 import pRetry from 'p-retry'
 import { anySignal } from '../lib/any-signal.ts'
 import { type Clock, delay } from '../lib/clock.ts'
+import type { Closer } from '../lib/closer.ts'
 import type { CallTime } from './call-time.ts'
 import type { AttemptResponse, Outcome } from './classify.ts'
 import { nextDelay, ruleFor, waitFor } from './policy.ts'
@@ -41,6 +42,8 @@ export interface Retryable<T extends AttemptResponse> {
   readonly traffic: TrafficControl
   /** Aborts the retry loop. The property may return a different signal for a later attempt. */
   readonly retrySignal: AbortSignal | undefined
+  /** Closing ends a delay. Unlike `retrySignal`, it lets the attempt in flight deliver its result, even a failure. */
+  readonly closer?: Closer | undefined
   readonly overlap?: Overlap
   /** Sends one attempt. A rejection ends the loop. */
   attempt(): Promise<T>
@@ -54,6 +57,8 @@ export interface Retryable<T extends AttemptResponse> {
   onDelay?(failed: T): AbortSignal | undefined
   onGiveUp(reason: GiveUpReason): void
 }
+
+const SURFACE = { action: 'surface' } as const
 
 /** Thrown for a failed attempt, because p-retry calls `shouldRetry` only after an exception. */
 class AttemptFailed extends Error {}
@@ -107,6 +112,10 @@ export class RetryLoop<T extends AttemptResponse> {
   #decide(failed: T): NextStep {
     const request = this.#request
     const { time, traffic, settings, overlap } = request
+    if (request.closer?.isClosed) {
+      request.onFailure(failed, SURFACE, false)
+      return SURFACE
+    }
     const earlier = this.#retries[failed.outcome.kind] ?? 0
     const state = traffic.applyStartUpRule(request.describeFailure(failed, earlier))
     const rule = ruleFor(failed, { ...state, isOutOfBudget: this.#isOutOfBudget }, overlap?.minDelayMs ?? 0)
@@ -133,7 +142,8 @@ export class RetryLoop<T extends AttemptResponse> {
     const { time, traffic, settings } = request
     if (step.pacing === 'outage') traffic.recordOutage(failed)
     const skipped = request.overlap?.won ?? request.onDelay?.(failed)
-    const linked = skipped && anySignal([request.retrySignal, skipped])
+    const linked =
+      request.closer?.link(request.retrySignal, skipped) ?? (skipped && anySignal([request.retrySignal, skipped]))
     const signal = linked?.signal ?? request.retrySignal
     try {
       if (step.ms > 0) await delay(settings.clock, step.ms, signal)

@@ -15,6 +15,7 @@ import { type CompatibleExchange, sendLegacyExchange } from '../compat/legacy-ex
 import { HookedCore, type LegacyCall, type LegacyPlan, type LegacyResult } from '../compat/legacy-hooks.ts'
 import { currentRequestOptions, publicOptions, withCurrentNames } from '../compat/options.ts'
 import { isInstance, markInstances } from '../lib/across-copies.ts'
+import { CLOSER } from '../lib/closer.ts'
 import { Emitter } from '../lib/emitter.ts'
 import { instantNow } from '../lib/instant.ts'
 import { logWarning, shareLoggedWarnings, skipWarning } from '../lib/warnings.ts'
@@ -83,6 +84,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
     // Only a subclass can use the deprecated protected members.
     this.#core = new.target === FreshReadSession ? new SessionCore(this, settings) : new HookedCore(this, settings)
     this.#tracker = this.#core.context.tracker
+    Object.defineProperty(this, CLOSER, { value: this.#core.context.closer })
     if (this.#core instanceof HookedCore && !Reflect.has(this, 'knowledge')) this.knowledge = this.#core.knowledge
     if (new.target === FreshReadSession) ownFetches.set(this, this.fetch)
     markInstances(FreshReadSession, 'FreshReadSession')
@@ -98,6 +100,39 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
   clear(server?: string): void {
     this.#tracker.scopes.clear(server)
     this.#tracker.epoch++
+  }
+
+  /**
+   * Closes the session for good, so that it starts no further attempt or probe. Closing it twice is harmless.
+   *
+   * - Calls that wait for a retry or in a queue, and later calls, reject with the code `ERR_CLIENT_CLOSED`.
+   * - An adapter's attempts in flight deliver their results, its streams stay open, and other URLs pass through.
+   * - Each `KubeClient` that uses this session ends its calls, streams and informers. Only `kube.close()` releases its
+   *   connections. `view.list({ session })` continues, because the view's own client sends its requests.
+   *
+   * When to call it:
+   * - In a test, close the session first, before MSW or the server. Otherwise a retry can reach the real address. A
+   *   session that several tests share cannot be closed after each, so give its calls signals.
+   * - On SIGTERM, close it last, after the HTTP server has drained and `runOperator` has resolved. Closing drops queued
+   *   writes, and would leave the Lease held.
+   * - In React, create the session inside the effect that closes it, or never close it. StrictMode would end a memoized
+   *   session.
+   *
+   * Without `defaults`, `kube.close()` alone can still resend a throttled write, so close that client's session too.
+   *
+   * @returns a promise that resolves when the writes in flight have ended, or after one second of real time
+   * @example
+   * ```ts
+   * const session = new FreshReadSession({ defaults: '2027-01' })
+   * try {
+   *   await session.fetch('https://my.cluster/api/v1/pods')
+   * } finally {
+   *   await session.close()
+   * }
+   * ```
+   */
+  close(): Promise<void> {
+    return this.#core.context.closer.close()
   }
 
   /**

@@ -1,6 +1,7 @@
 // Applies the session's retry rules to requests that the session does not retry by itself. These are the single
 // attempts of an operation such as a wait, WebSocket handshakes, and URLs such as `/version`, which the session cannot
 // recognize as Kubernetes requests.
+import { closerOf, sessionClosedError } from '../lib/closer.ts'
 import { onAbort } from '../lib/signal.ts'
 import { withLastFailure } from '../lib/timeout-error.ts'
 import { clusterKey, resourceKey } from '../protocol/cluster.ts'
@@ -75,12 +76,16 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
   let log: CallLog | undefined
   let last: T | undefined
   let isInFlight = false
+  const closer = closerOf(session)
   const retryable: Retryable<T> = {
     settings,
     time,
     traffic: new TrafficControl(destination, time),
     retrySignal: signal,
+    closer,
     async attempt() {
+      // The first attempt of an adapter's discovery request passes through, like any other URL.
+      if (last) closer?.throwIfClosed()
       isInFlight = true
       passedThrough.started()
       const result = await attempts.attempt(retried.options)
@@ -117,9 +122,14 @@ export async function retryAttempts<T extends Result>(attempts: Attempts<T>): Pr
   let final: T | undefined
   try {
     return (final = await new RetryLoop(retryable).run())
+  } catch (error) {
+    if (!closer?.isReason(error)) throw error
+    const closed = withLastFailure(sessionClosedError(), last?.error)
+    rememberTries(closed, tries)
+    throw closed
   } finally {
     removeAbortListener()
-    const result = resultOf(final, signal)
+    const result = resultOf(final, signal, closer)
     retried.reset(result)
     passedThrough.settle(result)
   }

@@ -1,3 +1,4 @@
+import { Closer } from '../lib/closer.ts'
 import type { WarningSession } from '../lib/warnings.ts'
 import { selectCluster } from '../protocol/cluster.ts'
 import { type RequestInfo, isRead, parseWithKnownServers } from '../protocol/request-path.ts'
@@ -31,6 +32,7 @@ export class SessionCore {
     this.context = {
       tracker: new VersionTracker(settings.maxObjects, session),
       events: session,
+      closer: new Closer(),
       counters: createCounters(),
       sharedReads: new SharedReads(),
       doubtfulWrites: new DoubtfulWrites(),

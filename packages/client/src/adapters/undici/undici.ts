@@ -1,5 +1,6 @@
 import { ownSignal } from '../../lib/deadline.ts'
 import { anySignal } from '../../lib/any-signal.ts'
+import { closerOf } from '../../lib/closer.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import { type OwnExchange, type Requester, acceptingSignal } from '../../session/exchange.ts'
 import { expectNestedRequests, trackOutgoing } from '../../session/request/nested-requests.ts'
@@ -92,9 +93,11 @@ class SessionDispatcher {
   async send(options: DispatchOptions, signal: AbortSignal): Promise<UndiciResult> {
     const request = new UndiciRequest(options)
     // A request to a forward proxy has the whole URL as its path.
-    const origin = options.path.startsWith('/')
+    let origin = options.path.startsWith('/')
       ? (this.#origin ?? options.origin?.toString().replace(/\/$/, '') ?? this.#learnedOrigin)
       : ''
+    // Learning the origin would send the request before a closed session could reject it.
+    if (closerOf(this.#session)?.isClosed) origin ??= ''
     if (origin === undefined) return this.#sendAndLearnOrigin(request, signal)
     const sendGet: OwnExchange<UndiciResult>['sendGet'] = (url, ending) =>
       sendAttempt(this.#dispatch, request.optionsForGet(url.slice(origin.length)), ending).then(resultOf)

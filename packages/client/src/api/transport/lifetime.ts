@@ -1,4 +1,5 @@
 import type { LinkedSignal } from '../../lib/any-signal.ts'
+import { type ClientReference, type Closer, sessionClosedError } from '../../lib/closer.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { inheritDeadline } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
@@ -16,7 +17,10 @@ export interface BoundCall {
   readonly end: () => void
 }
 
-/** Whether a client is open. Closing a client also closes the clients derived from it, but not its parent. */
+/**
+ * Whether a client is open. Closing a client also closes the clients derived from it, but not its parent. Closing a
+ * session closes exactly the clients that use it.
+ */
 export class Lifetime {
   /**
    * This lifetime and its ancestors. A parent does not reference its children, so unclosed children can be collected.
@@ -24,9 +28,18 @@ export class Lifetime {
   readonly #chain: readonly Lifetime[]
   /** The abort functions of the open calls of this client and of the clients derived from it. */
   readonly #calls = new Set<(reason: unknown) => void>()
+  /** Unlike `#calls`, this omits the derived clients, which may have other sessions. */
+  readonly #ownCalls = new Set<(reason: unknown) => void>()
+  readonly #session: Pick<Closer, 'isClosed' | 'addClient'> | undefined
+  readonly #onSessionClose = (): void => {
+    for (const abort of this.#ownCalls) abort(sessionClosedError())
+  }
+  #reference: ClientReference | undefined
+  #leaveSession: (() => void) | undefined
   #isClosed = false
 
-  constructor(parent?: Lifetime) {
+  constructor(parent?: Lifetime, session?: Closer) {
+    this.#session = session
     this.#chain = [this, ...(parent ? parent.#chain : [])]
   }
 
@@ -40,7 +53,8 @@ export class Lifetime {
   }
 
   throwIfClosed(): void {
-    if (this.#isEnded) throw closedError()
+    const error = this.#closedError()
+    if (error) throw error
   }
 
   /**
@@ -57,19 +71,31 @@ export class Lifetime {
       removeAbortListener?.()
       onRelease?.()
       for (const lifetime of this.#chain) lifetime.#calls.delete(abort)
+      if (this.#ownCalls.delete(abort) && this.#ownCalls.size === 0) this.#leaveSession?.()
     }
     const abort = (reason: unknown): void => {
       release()
       controller.abort(reason)
     }
     for (const lifetime of this.#chain) lifetime.#calls.add(abort)
+    if (this.#ownCalls.add(abort).size === 1) this.#joinSession()
     removeAbortListener = onAbort(given, () => abort(given?.reason))
-    if (this.#isEnded) abort(closedError())
+    const error = this.#closedError()
+    if (error) abort(error)
     return { signal: controller.signal, release, abort, end: () => abort(undefined) }
   }
 
-  get #isEnded(): boolean {
-    return this.#chain.some((lifetime) => lifetime.#isClosed)
+  /** The session references this client weakly, because an unread stream must not keep a dropped client alive. */
+  #joinSession(): void {
+    const end = this.#onSessionClose
+    // Some edge runtimes have no weak references.
+    this.#reference ??= typeof WeakRef === 'undefined' ? { deref: () => end } : new WeakRef(end)
+    this.#leaveSession = this.#session?.addClient(this.#reference)
+  }
+
+  #closedError(): Error | undefined {
+    if (this.#session?.isClosed) return sessionClosedError()
+    return this.#chain.some((lifetime) => lifetime.#isClosed) ? closedError() : undefined
   }
 }
 

@@ -3,6 +3,7 @@ import { type HttpTransport, type TransportRequest, fetchTransport } from '../..
 import { sendKeepingMethod } from '../../adapters/redirected-write.ts'
 import { withoutBodyTimeout } from '../../adapters/undici/internals.ts'
 import type { LinkedSignal } from '../../lib/any-signal.ts'
+import { closerOf } from '../../lib/closer.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { describeSecret } from '../../lib/validate.ts'
 import { shareLoggedWarnings } from '../../lib/warnings.ts'
@@ -93,7 +94,7 @@ export class Transport {
     this.link = link
     this.session = session
     this.identity = identity
-    this.lifetime = new Lifetime(parent)
+    this.lifetime = new Lifetime(parent, closerOf(session))
     if (session !== link.session) shareLoggedWarnings(session, link.session)
     rememberServer(session, link.baseURL)
     this.#http = http ?? fetchTransport(globalFetch)

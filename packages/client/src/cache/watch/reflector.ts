@@ -3,6 +3,7 @@ import { canOutlast, failedAttempt } from '../../api/transport/failed-attempt.ts
 import { isClientClosed } from '../../api/transport/lifetime.ts'
 import type { streamSettingsOf } from '../../api/transport/stream-settings.ts'
 import { delay, monotonicNow, startTimer } from '../../lib/clock.ts'
+import type { Closer } from '../../lib/closer.ts'
 import { type Instant, elapsedMs, instantNow } from '../../lib/instant.ts'
 import { ON_CHUNK } from '../../protocol/json-lines.ts'
 import type { KubeList, KubeObject } from '../../protocol/kube-types.ts'
@@ -79,6 +80,7 @@ interface ReflectorOptions<T extends KubeObject> {
   readonly listWatch: ListWatch<T>
   readonly store: Store<T>
   readonly useWatchList: boolean
+  readonly closer?: Closer | undefined
   readonly settings: ReturnType<typeof streamSettingsOf>
   /** Takes a token of the retry budget. Returns false if none is left. */
   trySpendRetry(): boolean
@@ -176,9 +178,12 @@ export class Reflector<T extends KubeObject> {
       const delayMs = await this.#connect()
       if (!delayMs || signal.aborted) continue
       this.#backoff = new AbortController()
-      const backoff = delay(clock, delayMs, this.#backoff.signal)
+      // After `session.close()`, the next connection fails at once, which stops the informer.
+      const linked = this.#options.closer?.link(this.#backoff.signal)
+      const backoff = delay(clock, delayMs, linked?.signal ?? this.#backoff.signal)
       if (this.#options.isAwaited()) this.onAwaited()
       await backoff.catch(() => {})
+      linked?.release()
       this.#backoff = undefined
     }
     this.#request.reset('aborted')

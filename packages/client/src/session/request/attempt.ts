@@ -1,4 +1,5 @@
 import { ownError } from '../../lib/caller-stack.ts'
+import type { Closer } from '../../lib/closer.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { type RequestInfo, isUnstoredSubresource } from '../../protocol/request-path.ts'
@@ -23,6 +24,7 @@ export interface AttemptInput<A extends Answered> extends Omit<PlanInput, 'calle
   readonly tracker: VersionTracker
   readonly exchange: OwnExchange<A>
   readonly signal: AbortSignal | undefined
+  readonly context: { readonly closer: Closer }
   /** The request is a list, whose body is read as part of the attempt. */
   readonly buffersList?: boolean
 }
@@ -41,6 +43,7 @@ export function outgoingOf({ session, exchange }: AttemptInput<Answered>, { url 
 
 /** Sends an auxiliary GET through a read's transport, without retries or events. */
 export function sendCheck<A extends Answered>(read: AttemptInput<A>, plan: Plan): Promise<AttemptResponse<A>> {
+  if (read.context.closer.isClosed) return Promise.resolve(noResponse())
   const reply = trackOutgoing(outgoingOf(read, plan), () => read.exchange.send(plan.url))
   return receive(read, plan, reply)
 }

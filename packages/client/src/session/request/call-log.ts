@@ -1,4 +1,5 @@
 // Reports one call's progress as the session's events and counters, and as the history that `triesOf` returns.
+import type { Closer } from '../../lib/closer.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { withoutCredentials } from '../../lib/without-credentials.ts'
 import type { RequestInfo } from '../../protocol/request-path.ts'
@@ -35,9 +36,17 @@ function reasonOf(why: DropReason): Outcome['kind'] {
 
 export type EndResult = Parameters<SessionEvents['end']>[0]['result']
 
-/** @param last the final attempt, or `undefined` if the retry loop has rejected */
-export function resultOf(last: AttemptResponse | undefined, signal: AbortSignal | undefined): EndResult {
+/**
+ * @param last the final attempt, or `undefined` if the retry loop has rejected
+ * @param closer the session's, whose `close()` may have caused that rejection
+ */
+export function resultOf(
+  last: AttemptResponse | undefined,
+  signal: AbortSignal | undefined,
+  closer?: Closer,
+): EndResult {
   if (last?.outcome.kind === 'ok') return 'succeeded'
+  if (!last && closer?.isClosed) return 'aborted'
   return signal?.aborted && !isTimeout(signal.reason) ? 'aborted' : 'failed'
 }
 

@@ -70,7 +70,8 @@ export class Race<A extends Answered> implements Overlap {
     if (this.isOpen) return this.#firstOf(this.#start(plan))
     if (limits.abandonMs === Infinity) return this.#read.send(plan)
     const pinned = this.#start(plan)
-    if (await this.#endsWithin(pinned, limits.abandonMs)) return pinned
+    // A closed session sends no hedge, so the pinned attempt must deliver its result.
+    if ((await this.#endsWithin(pinned, limits.abandonMs)) || this.#read.closer?.isClosed) return pinned
     this.#abandon(pinned, limits)
     this.#read.retrySignal?.throwIfAborted()
     // The pin has been dropped, so this sends the consistent read.
@@ -84,6 +85,8 @@ export class Race<A extends Answered> implements Overlap {
   /** Sends a request that ends if the caller aborts, or if the other request wins. */
   #start(plan: Plan): Cancellable<A> {
     const read = this.#read
+    // Check before linking, or the caller's signal would keep the link.
+    read.closer?.throwIfClosed()
     const controller = new AbortController()
     // Link only the caller's signal. The controller's abort listener references the call, so linking the controller too
     // would keep the call in memory for as long as the caller's signal lives.

@@ -91,9 +91,9 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
     this.#queue.add(this)
   }
 
-  /** Resolves when the write may be sent, or when its time has run out. */
-  async wait(onProbe: (result: AttemptResponse<A>) => void): Promise<HoldResult<A>> {
-    const { signal, settings, time } = this.#write
+  /** Resolves when the write may be sent, or when its time has run out. Rejects when `signal` aborts. */
+  async wait(onProbe: (result: AttemptResponse<A>) => void, signal: AbortSignal | undefined): Promise<HoldResult<A>> {
+    const { settings, time } = this.#write
     let heldAt: Instant | undefined
     let hasPlaceOnRamp = false
     for (;;) {
@@ -103,11 +103,11 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
       if (!scope) heldAt = undefined
       if (scope) {
         heldAt ??= instantNow(settings.clock)
-        const failure = await this.#runStep((ended) => this.#testScope(scope, ended, onProbe), scope.recovered)
+        const failure = await this.#runStep((ended) => this.#testScope(scope, ended, onProbe), signal, scope.recovered)
         const isOverdue = elapsedMs(heldAt, instantNow(settings.clock)) > time.serverWaitMs + OVERDUE_MS
         if (isOverdue || (!this.#startsTrial(scope) && failure)) return { failure, isOverdue }
       } else if (this.#queue.nextOf(this.flow) !== this) {
-        await this.#runStep((ended) => delay(settings.clock, RECHECK_MS, ended))
+        await this.#runStep((ended) => delay(settings.clock, RECHECK_MS, ended), signal)
       } else {
         const rampMs = hasPlaceOnRamp ? 0 : this.#queue.reserve(time.now)
         if (rampMs <= 0) return {}
@@ -155,10 +155,14 @@ export class HeldWrite<A extends Answered> implements QueuedWrite {
   }
 
   /** Runs one step of the wait. Resolves to `undefined` if `wake()` or the server's recovery interrupts it. */
-  async #runStep<T>(step: (signal: AbortSignal) => Promise<T>, recovered?: AbortSignal): Promise<T | undefined> {
+  async #runStep<T>(
+    step: (signal: AbortSignal) => Promise<T>,
+    ended: AbortSignal | undefined,
+    recovered?: AbortSignal,
+  ): Promise<T | undefined> {
     const { signal } = (this.#step = new AbortController())
     try {
-      return await withAnySignal([this.#write.signal, recovered, signal], step)
+      return await withAnySignal([ended, recovered, signal], step)
     } catch (error) {
       if (!signal.aborted && !recovered?.aborted) throw error
       return undefined

@@ -35,7 +35,7 @@ export class LimitedWrite {
     const { log, time } = this.#write
     const isRetry = log.tries.length > 0
     const startedAt = time.now
-    const place = await this.#write.waitIn('limit', () => this.#acquireInTime(isRetry || this.#hasWaited))
+    const place = await this.#write.waitIn('limit', (ended) => this.#acquireInTime(isRetry || this.#hasWaited, ended))
     this.#hasWaited = true
     if (!isRetry) time.postponeStart(time.now - startedAt)
     return place
@@ -47,12 +47,12 @@ export class LimitedWrite {
     return new Error('The write was still waiting for "maxConcurrentWrites"; raise "timeoutMs" for a long job')
   }
 
-  async #acquireInTime(goesFirst: boolean): Promise<Place> {
+  async #acquireInTime(goesFirst: boolean, ended: AbortSignal | undefined): Promise<Place> {
     const { settings, signal } = this.#write
-    const place = await this.#limit.acquire(this.#max, goesFirst, signal)
+    const place = await this.#limit.acquire(this.#max, goesFirst, ended)
     if (!isAboutToTimeOut(signal)) return place
     place.release()
-    await awaitTimeout(settings.clock, signal)
-    return this.#limit.acquire(this.#max, goesFirst, signal)
+    await awaitTimeout(settings.clock, ended)
+    return this.#limit.acquire(this.#max, goesFirst, ended)
   }
 }

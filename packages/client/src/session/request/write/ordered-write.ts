@@ -68,15 +68,21 @@ export class OrderedWrite {
 
   /** Resolves to true when the write may be sent, or to false if its time runs out. Rejects if the caller aborts. */
   async waitForTurn(): Promise<boolean> {
-    const { signal, exchange, time } = this.#write
+    const { signal, closer, exchange, time } = this.#write
     if (this.#pendingName) {
-      const [name] = await abortable(Promise.all([this.#pendingName, this.#untilFirst()]), signal)
+      const linked = closer?.link(signal)
+      let name: string | undefined
+      try {
+        ;[name] = await abortable(Promise.all([this.#pendingName, this.#untilFirst()]), linked?.signal ?? signal)
+      } finally {
+        linked?.release()
+      }
       this.leave()
       if (!name) return true
       this.#join(name)
     }
     if (this.#first === this || exchange.isAlreadySent) return true
-    const isInTime = await this.#write.waitIn('order', () => this.#waitWithinLimit())
+    const isInTime = await this.#write.waitIn('order', (ended) => this.#waitWithinLimit(ended))
     time.restartAfterOutage()
     return isInTime
   }
@@ -111,23 +117,23 @@ export class OrderedWrite {
     return first && first.#write.failureSummary
   }
 
-  async #waitWithinLimit(): Promise<boolean> {
+  async #waitWithinLimit(ended: AbortSignal | undefined): Promise<boolean> {
     const { settings, signal, time } = this.#write
     const { limitMs } = this
     // If the caller's timeout ends the wait, it also supplies the error.
     const timeoutMs = limitMs < time.initial.timeoutMs ? limitMs - time.elapsedMs : undefined
     let followsTimeout: boolean
     try {
-      followsTimeout = await withDeadline(settings.clock, { signal, timeoutMs }, (limited) =>
+      followsTimeout = await withDeadline(settings.clock, { signal: ended, timeoutMs }, (limited) =>
         abortable(this.#untilFirst(), limited),
       )
     } catch {
-      signal?.throwIfAborted()
+      ended?.throwIfAborted()
       return false
     }
     // The deadline of an `AbortSignal.timeout()` is hidden, but is probably close to that of the previous write.
     if (isAboutToTimeOut(signal) || (followsTimeout && hasHiddenDeadline(signal)))
-      await awaitTimeout(settings.clock, signal)
+      await awaitTimeout(settings.clock, ended)
     // The timer does not fire in time if the page was frozen, or the machine was asleep.
     return elapsedMs(time.start, instantNow(settings.clock)) <= limitMs
   }

@@ -116,6 +116,7 @@ export class Probes<A extends Answered> {
     const plan = { url, resourceVersion: undefined }
     const outgoing = { ...outgoingOf(get, plan), method: 'GET', body: undefined }
     const send = async (signal: AbortSignal | undefined): Promise<AttemptResponse<A>> => {
+      this.#write.context.closer.throwIfClosed()
       const reply = trackOutgoing(outgoing, () => exchange.sendGet!(url, signal!))
       const result = await abortable(receive(get, plan, reply), signal)
       if (isTimeout(result.error) && url === this.#url) this.transportError = result.error

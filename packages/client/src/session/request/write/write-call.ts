@@ -70,7 +70,9 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       if (!this.#recordDoubt(reason)) this.exchange.onAborted?.(this.lastError)
       this.#recordEffect()
     })
+    let wasClosed = false
     try {
+      this.closer?.throwIfClosed()
       this.#ordered = OrderedWrite.of(this, this.context.objectQueues)
       if (this.#ordered) this.exchange.keepPlace?.(() => this.#ordered!.leave())
       if (this.#ordered?.mustWait) this.#isOverdue = !(await this.#ordered.waitForTurn())
@@ -80,13 +82,19 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       const last = await this.createLoop().run()
       if (last.outcome.kind !== 'ok') this.#recordDoubt(last.reply ?? last.error)
       return this.withHistory(last)
+    } catch (error) {
+      wasClosed = this.context.closer.isReason(error)
+      if (!wasClosed) throw error
+      const closed = await this.closedError()
+      this.#recordDoubt(closed)
+      throw closed
     } finally {
       removeAbortListener()
       // An aborted caller may have ended before it received the place.
       if (!this.exchange.keepPlace || this.signal?.aborted) this.#ordered?.leave()
       // Record the write even after an exception: a custom clock, budget or adapter may throw after it was applied.
       this.#recordEffect()
-      this.log.settle(resultOf(this.lastAttempt, this.signal))
+      this.log.settle(wasClosed ? 'aborted' : resultOf(this.lastAttempt, this.signal))
     }
   }
 
@@ -126,8 +134,10 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
     const { exchange, log } = this
     // Log in after the queues, in which credentials could expire. Writes that share a login resume in order.
     if (exchange.loginBeforeSend) await this.login()
+    this.closer?.throwIfClosed()
     const stopWatching = watchForRepeats(exchange.method, this.url)
     let repeat: Repeat | undefined
+    this.context.closer.startWrite()
     try {
       const plan = this.plan()
       const sent = this.sentNow(plan, true)
@@ -143,6 +153,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       log.received(event, this.lastAttempt, this.msSince(sent))
       recordAvailability?.(this.lastAttempt)
     } finally {
+      this.context.closer.endWrite()
       repeat = stopWatching()
     }
     const attempt = (this.lastAttempt = { ...this.lastAttempt, repeat })
@@ -164,7 +175,7 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       this.lastFailure = probe
       this.traffic.recordOutage(probe)
     }
-    const { failure, isOverdue = false } = await this.waitIn('outage', () => held.wait(onProbe))
+    const { failure, isOverdue = false } = await this.waitIn('outage', (ended) => held.wait(onProbe, ended))
     this.time.restartAfterOutage()
     this.#isOverdue = isOverdue
     if (failure) return this.#unsent(failure)
@@ -191,6 +202,8 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
   }
 
   override get lastError(): unknown {
+    // A queue's error advises a longer timeout, which would not have helped.
+    if (this.context.closer.isClosed) return super.lastError
     const queueError = this.lastFailure ? undefined : (this.#ordered?.waitError ?? this.#limited?.waitError)
     // A silent server causes a hold before any request has failed.
     return queueError ?? super.lastError ?? (this.queue === 'outage' ? new Error(STILL_HELD) : undefined)

@@ -1,0 +1,99 @@
+// The state behind `session.close()`.
+//
+// Only waits subscribe to it, so a request that is sent at once costs nothing, and no transport gets a new signal. It
+// has no `AbortSignal` of its own, because Cloudflare Workers forbid sharing one between requests.
+import { type LinkedSignal, anySignal } from './any-signal.ts'
+import { codedError } from './coded-error.ts'
+import { startRealTimer } from './real-timer.ts'
+import { acceptLastFailure } from './timeout-error.ts'
+
+/** How long `close()` waits for writes in flight. Without a limit, a write that a test holds would block its teardown. */
+const DRAIN_MS = 1000
+
+/** The key of a session's `Closer`. Clients of other installed versions call its `isClosed` and `addClient`. */
+export const CLOSER: unique symbol = /* @__PURE__ */ Symbol.for('freshread.closer')
+
+/** Returns `undefined` for an application's own `Requester`, and for a session of a version without `close()`. */
+export function closerOf(session: object): Closer | undefined {
+  return (session as { [CLOSER]?: Closer })[CLOSER]
+}
+
+export function sessionClosedError(): Error {
+  const message = 'The session is closed; call close() after its last use, or create a new session'
+  return acceptLastFailure(codedError('ERR_CLIENT_CLOSED', message))
+}
+
+/** A weak reference to the function that ends a client's calls. */
+export type ClientReference = Pick<WeakRef<() => void>, 'deref'>
+
+export class Closer {
+  /** Ends the waits. Each call replaces it with an error of its own. */
+  #reason: Error | undefined
+  #waits: Set<() => void> | undefined
+  #clients: Set<ClientReference> | undefined
+  #pruneAt = 0
+  #writesInFlight = 0
+  #onDrained: (() => void) | undefined
+  #closing: Promise<void> | undefined
+
+  get isClosed(): boolean {
+    return !!this.#reason
+  }
+
+  /** Resolves when no write is in flight, or after a second of real time. */
+  close(): Promise<void> {
+    this.#reason ??= sessionClosedError()
+    this.#closing ??= new Promise((resolve) => {
+      if (this.#writesInFlight === 0) return resolve()
+      const cancelTimer = startRealTimer(resolve, DRAIN_MS)
+      this.#onDrained = () => {
+        cancelTimer()
+        resolve()
+      }
+    })
+    for (const client of this.#clients ?? []) client.deref()?.()
+    for (const endWait of this.#waits ?? []) endWait()
+    return this.#closing
+  }
+
+  throwIfClosed(): void {
+    if (this.#reason) throw this.#reason
+  }
+
+  /** Whether `error` comes from `throwIfClosed` or from the signal of `link`. */
+  isReason(error: unknown): boolean {
+    return this.isClosed && error === this.#reason
+  }
+
+  /** Returns a signal for a wait, which aborts when a source does or the session closes. The caller must release it. */
+  link(...sources: (AbortSignal | undefined)[]): Omit<LinkedSignal, 'abort'> {
+    const linked = anySignal(sources)
+    const endWait = (): void => linked.abort(this.#reason)
+    const waits = (this.#waits ??= new Set()).add(endWait)
+    if (this.#reason) endWait()
+    const release = (): void => {
+      waits.delete(endWait)
+      linked.release()
+    }
+    return { signal: linked.signal, release }
+  }
+
+  /** Registers a client for as long as it has open calls. Returns a function that removes it. */
+  addClient(client: ClientReference): () => void {
+    const clients = (this.#clients ??= new Set()).add(client)
+    // A client that was dropped with an unread stream never removes itself.
+    if (clients.size > this.#pruneAt) {
+      for (const each of clients) if (!each.deref()) clients.delete(each)
+      this.#pruneAt = 2 * clients.size
+    }
+    return () => clients.delete(client)
+  }
+
+  startWrite(): void {
+    this.#writesInFlight++
+  }
+
+  endWrite(): void {
+    if (--this.#writesInFlight === 0) this.#onDrained?.()
+  }
+}
