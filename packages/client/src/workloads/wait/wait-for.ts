@@ -61,6 +61,8 @@ export function validateLimits<O extends CallLimits>(
  *
  * For a pod or a workload, the message of a timeout gives the cause, as described for {@link waitForRollout}.
  *
+ * Each call opens its own watch. For hundreds of objects, use `waitForManifests` or a view.
+ *
  * @example
  * await waitFor(pods, 'web', (pod) => pod?.status?.phase === 'Running', { timeoutMs: 60_000 })
  */
