@@ -11,8 +11,8 @@ const [FEW, MANY] = [500, 5000]
 const ROUNDS = 7
 /** The allowed ratio of the costs per call. Linear growth gives 1, and quadratic growth 10. */
 const MAX_RATIO = 2
-/** A retry has joined its queue after this time. */
-const BACKOFF_MS = 20
+/** A second retry has joined its queue after this time. */
+const BACKOFF_MS = 60
 const OBJECT = 'http://kube.test/api/v1/namespaces/default/configmaps/a'
 
 type Cost = Record<'bytes' | 'microseconds', number>
@@ -37,7 +37,7 @@ function orderedWrites(opened: Promise<void>): () => Promise<unknown> {
 
 function conflictingCalls(opened: Promise<void>): () => Promise<unknown> {
   const conflict = new KubeError(409, undefined, undefined, { method: 'PUT', url: OBJECT })
-  return () => retryOnConflict((attempt) => (attempt === 1 ? Promise.reject(conflict) : opened))
+  return () => retryOnConflict((attempt) => (attempt <= 2 ? Promise.reject(conflict) : opened))
 }
 
 async function compare(title: string, queue: Queue): Promise<void> {

@@ -1,4 +1,4 @@
-import { KubeClient, retryOnConflict } from '@freshread/client'
+import { KubeClient, KubeError, retryOnConflict } from '@freshread/client'
 import { expect, test } from 'vitest'
 import { explore } from './explore.ts'
 
@@ -15,7 +15,12 @@ test("a crashed run's retries do not delay those of a later run", async () => {
         const stored = await configMaps.get('shared')
         if (!stored.data?.[key]) await configMaps.update({ ...stored, data: { ...stored.data, [key]: '1' } })
       }
-      await Promise.all(KEYS.map((key) => retryOnConflict(() => add(key))))
+      // A first retry takes no turn, so start each call with a conflict of its own.
+      const conflict = () =>
+        Promise.reject(new KubeError(409, undefined, undefined, { method: 'PUT', url: 'https://cluster.test/' }))
+      await Promise.all(
+        KEYS.map((key) => retryOnConflict((attempt) => (attempt === 1 ? conflict() : add(key)), { tries: 6 })),
+      )
     },
     async eventually(server) {
       const stored = (await server.dump('configmaps')).find(({ metadata }) => metadata.name === 'shared')

@@ -1,4 +1,4 @@
-// After a conflict, a process's retries for that object take turns, so that they do not defeat each other again.
+// After a second conflict, a process's retries for that object take turns, so that they do not defeat each other again.
 //
 // A turn is not a lock, because the resourceVersion already protects the data. A turn can therefore end before its
 // attempt, and a retry that has waited for too long runs without one.
