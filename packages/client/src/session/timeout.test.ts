@@ -68,6 +68,42 @@ describe("a session's timeoutMs", () => {
     expect(inspect(result.cause, { depth: null })).not.toContain('secret')
   })
 
+  describe.each<[string, Scripted]>([
+    ['a 503', { status: 503, body: 'no healthy upstream' }],
+    ['a network error', { broken: true }],
+  ])('after %s', (_, failure) => {
+    // The failure lasts for over a minute, so the held write also sends lists and requests `/readyz`.
+    it.each([
+      ['at once', [failure]],
+      ['late', [failure, { ...failure, after: 500 }]],
+    ])('with probes that fail %s, the cause of a held write has no query', async (_when, script) => {
+      allowWarning('calls keep trying')
+      const options = { defaults: '2027-01', timeoutMs: 70_000, waitForServerMs: 120_000 } as const
+      const { clock, session, transport, http, fetch, sent, finish } = setUp(options, ...script)
+      const events: unknown[] = []
+      session.on('response', ({ error }) => events.push(error))
+      void http.get(OBJECT).catch(() => {})
+      await new Promise(setImmediate)
+      await clock.step(1000)
+      const path = '/api/v1/namespaces/default/configmaps/c?token=secret'
+      const send = clientNodeSender(baseURL, freshReadHttpLibrary(session, httpLibraryOver(transport)))
+      const calls = [
+        http.patch(OBJECT, {}, { params: { token: 'secret' } }),
+        http.patch(`${LIST}/b?token=secret`, {}),
+        send({ method: 'PATCH', path }),
+        fetch(`${LIST}/d?token=secret`, { method: 'PATCH' }),
+      ]
+      const { result } = await finish(Promise.all(calls.map((call) => call.catch((error: unknown) => error))))
+      expect(sent.filter(({ method }) => method === 'PATCH')).toEqual([])
+      for (const { message, stack, cause } of result as unknown as Error[]) {
+        expect(message).toContain('Timed out after 70000 ms')
+        expect(cause).toBeDefined()
+        const printed = inspect([message, stack, cause, events], { depth: null, showHidden: true })
+        expect(printed + JSON.stringify(cause)).not.toContain('secret')
+      }
+    })
+  })
+
   it('ends a transport that ignores its signal', async () => {
     const { session, finish } = setUp({ timeoutMs: 5000 })
     expect(await finish(wrapFetch(() => new Promise(() => {}), session)(OBJECT))).toMatchObject({ ms: 5000 })
