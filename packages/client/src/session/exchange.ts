@@ -73,6 +73,8 @@ export interface OwnExchange<A extends Answered> extends Exchange<A> {
   readonly hasTimeout?: boolean | undefined
   /** `send` resolves only after the whole body, even that of a watch or a log. */
   readonly buffersBody?: boolean
+  /** `send` resolves before a list's body, but the caller cannot stream it, so `timeoutMs` must cover that body. */
+  readonly buffersLists?: boolean
   /** The request has fetch's `keepalive` option. */
   readonly keepalive?: boolean | undefined
   /** The first attempt is already in flight, and `send` only returns its result. */

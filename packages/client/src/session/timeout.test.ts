@@ -23,6 +23,11 @@ const HOUR_MS = 3_600_000
 const SILENT: Scripted = { after: HOUR_MS, body: {} }
 const THROTTLED: Scripted = { status: 429, headers: { 'retry-after': '1' }, body: { kind: 'Status', code: 429 } }
 
+function stalledResponse(): Response {
+  const body = new ReadableStream({ start: (stream) => stream.enqueue(new TextEncoder().encode('{"items":[')) })
+  return new Response(body, { headers: { 'content-type': 'application/json' } })
+}
+
 function setUp(options: SessionOptions, ...script: Parameters<typeof scriptedFetch>[1]) {
   const clock = new FakeClock(0)
   const session = new FreshReadSession({ clock, random: () => 0, ...options })
@@ -158,6 +163,35 @@ describe("a session's timeoutMs", () => {
     const send = clientNodeSender(baseURL, freshReadHttpLibrary(session, httpLibraryOver(transport)))
     const ended = await finish(send({ method: 'GET', path: '/apis' }))
     expect(ended).toMatchObject({ result: { name: 'TimeoutError' }, ms: 5000 })
+  })
+
+  it.each(['/api/v1/namespaces/default/configmaps', '/api/v1/pods?resourceVersion=0', '/apis', '/version'])(
+    'limits a stalled body of %s through client-node',
+    async (path) => {
+      const { session, finish } = setUp({ timeoutMs: 2000 })
+      const signals: AbortSignal[] = []
+      const library = httpLibraryOver(async (_, { signal }) => (signals.push(signal!), stalledResponse()))
+      const send = clientNodeSender(baseURL, freshReadHttpLibrary(session, library))
+      const ended = await finish(send({ method: 'GET', path }))
+      expect(ended).toMatchObject({ result: { name: 'TimeoutError' }, ms: 2000 })
+      expect(signals.map(({ aborted }) => aborted)).toEqual([true])
+    },
+  )
+
+  it.each(['/api/v1/pods?watch=true', '/api/v1/namespaces/default/pods/a/log'])(
+    'does not wait for the body of %s through client-node',
+    async (path) => {
+      const { session, finish } = setUp({ timeoutMs: 2000 })
+      const library = httpLibraryOver(async () => stalledResponse())
+      const send = clientNodeSender(baseURL, freshReadHttpLibrary(session, library))
+      expect(await finish(send({ method: 'GET', path }))).toMatchObject({ result: { status: 200 }, ms: 0 })
+    },
+  )
+
+  it('does not wait for the body of a list that a caller of fetch streams', async () => {
+    const { session, finish } = setUp({ timeoutMs: 2000 })
+    const fetch = wrapFetch(async () => stalledResponse(), session)
+    expect(await finish(fetch(LIST))).toMatchObject({ result: { status: 200 }, ms: 0 })
   })
 
   it('does not raise maxWaitMs', async () => {

@@ -1,5 +1,6 @@
 import { jsonOf } from '../../lib/platform.ts'
 import { standardSignal } from '../../lib/signal.ts'
+import { hasFiniteBody } from '../../protocol/headers.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import { type AttemptResponse, classified, noResponse } from '../../retry/classify.ts'
 import type { Answered, Exchange, Requester } from '../../session/exchange.ts'
@@ -40,7 +41,9 @@ async function retryDiscovery<A extends Answered>(
     try {
       const reply = await session.request(exchange)
       const { status, headers } = reply.response
-      const body = status < 400 ? undefined : jsonOf(await exchange.read(reply))
+      // Read a successful body too, so that `timeoutMs` covers it.
+      const content = status >= 400 || hasFiniteBody(reply.response) ? await exchange.read(reply) : undefined
+      const body = status < 400 ? undefined : jsonOf(content)
       return classified({ status, headers, reply, body }, settings.clock.now())
     } catch (error) {
       const isNetworkFailure = !signal?.aborted && exchange.isBroken(error)
