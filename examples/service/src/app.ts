@@ -3,7 +3,8 @@ import { type KubeCache, type KubeClient, isKubeError } from '@freshread/client'
 import express, { type ErrorRequestHandler, type Express, type Response } from 'express'
 
 const NAME = /^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/
-const DEADLINE_MS = 10_000
+/** A list keeps eight seconds of this for etcd, so a shorter deadline would leave a lagging watch little time. */
+const DEADLINE_MS = 20_000
 /** This is below the deadline, so that an outage fails with its own error. */
 const WAIT_FOR_SERVER_MS = 5000
 
