@@ -31,7 +31,8 @@ export function cronJobController(kube: KubeClient, cache: KubeCache): Controlle
   async function reconcile(cronJob: CronJobObject, { signal }: { signal: AbortSignal }) {
     const { spec, metadata: { uid = '', namespace = '' } = {} } = cronJob
     const remove = (job: Job) => jobs.in(namespace).delete(nameOf(job), { propagationPolicy: 'Background', signal })
-    const children = await owned.byIndex('owner', uid)
+    // A view can wait for a lagging cache. The signal ends that wait when the operator stops.
+    const children = await owned.byIndex('owner', uid, { signal })
     children.sort((a, b) => scheduledAt(b) - scheduledAt(a))
     let active = children.filter((job) => !has(job, 'Complete') && !has(job, 'Failed'))
     // The newest Job may be ahead of the status after a crash, and the history limits may have deleted it.

@@ -60,7 +60,8 @@ export interface CommonControllerOptions<T> extends Omit<SourceOptions<T>, 'sign
    * Chooses which writes the sources must reflect before a reconcile starts:
    * - `false`: all the session's writes.
    * - `true`: only the writes of the same key's last reconcile. This is faster. It is safe if no reconcile reads
-   *   objects that are written by other keys' reconciles or by other code.
+   *   objects that are written by other keys' reconciles or by other code. In a reconcile, a view's `get` waits only
+   *   for the writes of its object, but a `list` or `byIndex` still waits for all the session's writes to that view.
    *
    * Default: `false` for a controller that uses the `for` option.
    */

@@ -101,7 +101,8 @@ type Mutate<T, Extras> = Method<T, AdmissionContext<T> & Extras>
  * `{ deny: (message: string) => never }` as `MutateExtras`. Inline options have `deny` already.
  *
  * To check other objects without a request for each review, read them from a view of a `KubeCache`. It can lag behind
- * other clients' writes, and needs permission to `get`, `list` and `watch`.
+ * other clients' writes, and needs permission to `get`, `list` and `watch`. Pass the review's `signal` to each read, or
+ * its wait for a lagging cache can outlast the review.
  *
  * An admission review may have up to 7 MiB. A conversion review may have up to 256 MiB, because it can hold a whole
  * list. `runOperator` also refuses a review that exceeds 4% of its heap limit. With the generated Deployment, that is
