@@ -26,6 +26,7 @@ import {
 import type { VersionTracker } from '../../session/tracker/version-tracker.ts'
 import { subjectOf } from '../store/object-key.ts'
 import type { Departure } from './departure.ts'
+import type { FactSnapshot } from './fact-log.ts'
 import { type Judge, isInPage, overlaps, uidHash } from './judge.ts'
 import { Selector } from './selector.ts'
 import type { ReadScope } from './read-scope.ts'
@@ -35,7 +36,7 @@ import type { ViewHistory } from './view-history.ts'
 interface Read {
   readonly scope: ReadScope
   /** The facts that the reader's session and the informer's session have recorded. */
-  readonly facts: readonly Fact[]
+  readonly facts: FactSnapshot
   readonly tracker: VersionTracker
 }
 
@@ -56,12 +57,12 @@ export class Departures<T extends KubeObject> {
   factsFor(read: Read): Fact[] {
     // An informer without selectors already watches every object, so no object can start to match it.
     if (this.#feed.judge.selector.isEmpty) return []
-    return [...this.#ofKnownObjects(read), ...this.#ofDroppedItems(read)]
+    const listings = [...read.facts((fact) => this.#mayShowDepartures(fact, read.scope))] as Fact<ListingState>[]
+    return [...this.#ofKnownObjects(listings, read), ...this.#ofDroppedItems(listings, read)]
   }
 
-  #ofDroppedItems({ scope, facts, tracker }: Read): Fact[] {
+  #ofDroppedItems(listings: readonly Fact<ListingState>[], { tracker }: Read): Fact[] {
     const { address, judge } = this.#feed
-    const listings = facts.filter((fact) => this.#mayShowDepartures(fact, scope))
     if (listings.length === 0 || !tracker.scopes.resolve(address).resource.hasDroppedItems) return []
     return listings
       .flatMap((fact): Fact[] => {
@@ -71,15 +72,15 @@ export class Departures<T extends KubeObject> {
       .map((fact) => ({ ...fact, id: idOf(fact), state: { kind: 'changed', version: fact.state.version } }))
   }
 
-  #ofKnownObjects(read: Read): Fact[] {
+  #ofKnownObjects(listings: readonly Fact[], read: Read): Fact[] {
     const { scope, facts } = read
-    const shown = new Set(facts.flatMap((fact) => this.#shownBy(fact, read)))
+    const shown = new Set(listings.flatMap((fact) => this.#shownBy(fact, read)))
     const relevant = [...shown].filter(
       (departure) => overlaps(departure.fact, scope) && this.#mayHaveEntered(departure),
     )
     if (relevant.length === 0) return []
     const known = new Map<string, Fact[]>()
-    for (const fact of facts) if (fact.name) known.set(keyOf(fact), [...(known.get(keyOf(fact)) ?? []), fact])
+    for (const fact of facts()) if (fact.name) known.set(keyOf(fact), [...(known.get(keyOf(fact)) ?? []), fact])
     const judges = this.#judges()
     return relevant.flatMap((departure) => {
       const own = [keyOf(departure.fact), hashedKeyOf(departure.fact)].flatMap((key) => known.get(key) ?? [])

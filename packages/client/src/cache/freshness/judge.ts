@@ -35,7 +35,7 @@ import { digest } from '../../lib/digest.ts'
 import { LruMap } from '../../lib/lru-map.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { labelRequirements, meetsRequirement } from '../../protocol/label-selector.ts'
-import { newerOf } from '../../protocol/resource-version.ts'
+import { isOlder, newerOf } from '../../protocol/resource-version.ts'
 import type { Attributes } from '../../session/tracker/attributes.ts'
 import {
   type ChangedState,
@@ -56,6 +56,7 @@ import { type ReadScope, selectorsOf } from './read-scope.ts'
 import { type Match, Selector } from './selector.ts'
 import { subjectOf } from '../store/object-key.ts'
 import type { Store } from '../store/store.ts'
+import type { AwaitedChange } from '../watch/waiter-index.ts'
 import { type Verdict, worstOf } from './verdict.ts'
 import { ViewHistory } from './view-history.ts'
 
@@ -129,6 +130,21 @@ export class Judge {
       case 'changed':
         return this.#judgeChange(fact, state, scope)
     }
+  }
+
+  /** Names the change that a fact lacks if it is not met. Returns `undefined` if any event could change its verdict. */
+  awaitedChange(fact: Fact, scope: Subject): AwaitedChange | undefined {
+    const { state } = fact
+    const version = versionOf(fact)
+    if (fact.name) {
+      const lastVersion = state.kind === 'gone' ? state.lastVersion : undefined
+      return { object: fact, version: this.store.hasReached(lastVersion) ? version : lastVersion }
+    }
+    if (state.kind !== 'listing' || scope.name || this.store.hasReached(state.newest)) return undefined
+    // The watch is certain to deliver the listing's newest change only if it selects everything that the listing did.
+    const isInScope = !scope.namespace || (fact.namespace !== '' && overlaps(fact, scope))
+    if (!isInScope || !this.#differenceFrom(state).ours.isEmpty) return undefined
+    return { version: isOlder(version, state.newest) ? version : state.newest }
   }
 
   /** Whether a fact can apply to an object that is in `scope` and that the store could hold. */

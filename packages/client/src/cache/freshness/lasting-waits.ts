@@ -5,7 +5,8 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isComparable, isOlder } from '../../protocol/resource-version.ts'
 import { CHANGED, type Fact, createFact } from '../../session/tracker/facts.ts'
 import { waitUnless } from '../watch/waiters.ts'
-import { type Finding, type Goal, MAX_RECHECKED } from './goal.ts'
+import type { FactSnapshot } from './fact-log.ts'
+import { type Finding, type Goal, MAX_RECHECKED, goalFacts } from './goal.ts'
 import type { Parts } from './parts.ts'
 import { MAX_PENDING_OBJECTS } from './pending-facts.ts'
 import { reachGoal } from './reach-goal.ts'
@@ -50,7 +51,7 @@ export class LastingWaits<T extends KubeObject> {
       judge: () => goals.judge(goal),
       onFresh: (findings) => {
         this.#makeLasting(findings)
-        if (target === 'server') this.#warnIfUnproven('waitForServer', goal.facts[0]!)
+        if (target === 'server') for (const change of goal.facts()) this.#warnIfUnproven('waitForServer', change)
         for (const write of writes) this.#warnIfUnproven('waitForSession', write)
       },
       async onDue() {
@@ -65,7 +66,7 @@ export class LastingWaits<T extends KubeObject> {
         }
         const onSlow = (waitedMs: number): void => void reflector()?.reloadIfStalled(lateMs + waitedMs)
         const waitOrReload = (ended: AbortSignal | undefined): Promise<void> =>
-          waiters.until(() => goals.judge(goal).verdict !== 'due', ended, onSlow)
+          waiters.until(goals.checkOf(goal), ended, onSlow)
         // A watch that opens again gets the rest of the caller's time.
         return late ? waitUnless(observers, late.canWait, waitOrReload, signal) : waitOrReload(signal)
       },
@@ -83,18 +84,21 @@ export class LastingWaits<T extends KubeObject> {
       await lookups.send(lookups.plan(this.#goalOf(this.#factsOf('server'))), undefined)
     }
     const onSlow = (waitedMs: number): void => void reflector()?.catchUp(version, waitedMs, requestCheckpoint)
-    return waiters.until(() => hasReached(version), signal, onSlow)
+    return waiters.until(() => hasReached(version) || { version }, signal, onSlow)
   }
 
-  #factsOf(target: Exclude<WaitTarget, { resourceVersion: string }>): readonly Fact[] {
-    if (target === 'server') return [createFact({}, CHANGED)]
-    if (target !== 'session') return target.facts
+  #factsOf(target: Exclude<WaitTarget, { resourceVersion: string }>): FactSnapshot {
+    if (target === 'server') return goalFacts([createFact({}, CHANGED)])
+    if (target !== 'session') return goalFacts(target.facts)
     const { pending, newestSelected, judge } = this.#parts.feed
-    const facts = pending.select(judge.subject).filter(isAwaited)
-    return newestSelected ? [...facts, newestSelected] : facts
+    const facts = pending.select(judge.subject)
+    const awaited: FactSnapshot = function* (test) {
+      for (const fact of facts(test)) if (isAwaited(fact)) yield fact
+    }
+    return goalFacts(newestSelected ? [newestSelected] : [], awaited)
   }
 
-  #goalOf(facts: readonly Fact[]): Goal {
+  #goalOf(facts: FactSnapshot): Goal {
     const { judge, tracker } = this.#parts.feed
     return { scope: judge.subject, facts, tracker, isLasting: true, startedAt: nextSequence(), sentAfter: 0 }
   }

@@ -22,20 +22,20 @@ export class Lookups<T extends KubeObject> {
   async waitBriefly(goal: Goal, findings: readonly Finding[], signal: AbortSignal | undefined): Promise<boolean> {
     const { goals, waiters } = this.#sources
     if (!findings.every((finding) => this.#isLikelyToBeDecided(finding))) return false
-    const isDecided = (): boolean => goals.judge(goal).verdict !== 'undecided'
-    await waiters.untilTimeout(isDecided, GRACE_MS, signal)
-    return isDecided()
+    const check = goals.checkOf(goal, (verdict) => verdict !== 'undecided')
+    await waiters.untilTimeout(check, GRACE_MS, signal)
+    return check() === true
   }
 
   plan(goal: Goal): LookupPlan<T> {
-    const findings = goal.facts.map((fact) => this.#sources.goals.find(fact, goal))
+    const findings = Array.from(goal.facts(), (fact) => this.#sources.goals.find(fact, goal)).reverse()
     return new LookupPlan(goal, findings, this.#sources)
   }
 
   /** Sends a plan's requests. Resolves when they finish, or earlier if the watch makes the store fresh enough. */
   send(plan: LookupPlan<T>, signal: AbortSignal | undefined): Promise<void> {
     const { goals, waiters } = this.#sources
-    return waiters.untilSettled(() => isFresh(goals.judge(plan.goal).verdict), plan.send(signal), signal)
+    return waiters.untilSettled(goals.checkOf(plan.goal, isFresh), plan.send(signal), signal)
   }
 
   #isLikelyToBeDecided({ fact, verdict, needsVersion }: Finding): boolean {

@@ -1,5 +1,7 @@
 import { type Fact, type Subject, foldFacts, keyOf, mergeFact, slotOf } from '../../session/tracker/facts.ts'
 import { SweepSchedule, itemBytes, overBudget } from '../../session/tracker/item-budget.ts'
+import { concat } from '../store/sorted-map.ts'
+import { FactLog, type FactSnapshot } from './fact-log.ts'
 
 export const MAX_PENDING_OBJECTS = 10_000
 /** The size limit of `PendingFacts.#others`. It is low because every read checks all of those entries. */
@@ -20,72 +22,90 @@ type Slots = Map<string, readonly Fact[]>
  * The session summarizes its old facts to save space. This class keeps their details, up to its own memory limits.
  */
 export class PendingFacts {
+  /** The highest sequence number of any fact so far. */
+  lastSequence = 0
   readonly #isMet: (fact: Fact) => boolean
   readonly #store: StoreState
   readonly #objects: Slots = new Map()
   /** Facts about collections, and about objects that are known only by their hashes. */
   readonly #others: Slots = new Map()
+  /** The facts of both maps, for reads of more than one object. */
+  readonly #log: FactLog
   readonly #sweeps = new SweepSchedule()
 
   /** @param isMet whether the store reflects a fact now and in the future */
   constructor(isMet: (fact: Fact) => boolean, store: StoreState = EMPTY_STORE) {
     this.#isMet = isMet
     this.#store = store
+    this.#log = new FactLog(isMet, (fact) => this.#remove(fact))
   }
 
   add(fact: Fact): void {
-    const isObject = fact.name && !fact.isHashed
-    const slots = isObject ? this.#objects : this.#others
+    const slots = this.#slotsOf(fact)
     const slot = slotOf(fact)
-    const facts = mergeFact(slots.get(slot) ?? [], fact)
+    const before = slots.get(slot) ?? []
+    const facts = mergeFact(before, fact)
     // Delete the entry first, so that the Map stays ordered by last change.
     slots.delete(slot)
     slots.set(slot, facts)
-    const limit = isObject ? MAX_PENDING_OBJECTS : MAX_PENDING_OTHERS
+    for (const each of before) if (!facts.includes(each)) this.#log.delete(each)
+    for (const each of facts) if (!before.includes(each)) this.#log.add(each)
+    this.lastSequence = Math.max(this.lastSequence, fact.sequence)
+    const limit = slots === this.#objects ? MAX_PENDING_OBJECTS : MAX_PENDING_OTHERS
     if (slots.size > limit) this.#shrink(slots, limit / 2)
     if (this.#sweeps.isDueAfter(fact)) this.#sweepListings()
   }
 
-  /** Returns the pending facts that may concern `scope`, and discards those that the store now reflects. */
-  select(scope: Subject): Fact[] {
-    const found: Fact[] = []
-    if (scope.name && this.#objects.size > 0) this.#collect(this.#objects, [keyOf(scope)], found)
-    else this.#collect(this.#objects, this.#objects.keys(), found)
-    return this.#collect(this.#others, this.#others.keys(), found)
+  /** Returns the pending facts that may concern `scope`. Those that the store reflects are discarded when found. */
+  select(scope: Subject): FactSnapshot {
+    if (!scope.name) return this.#log.snapshot()
+    const facts = this.#discardMet([...(this.#objects.get(keyOf(scope)) ?? []), ...factsIn(this.#others)]).reverse()
+    return (test) => (test ? facts.filter(test) : facts)
   }
 
-  #collect(slots: Slots, keys: Iterable<string>, found: Fact[] = []): Fact[] {
-    for (const key of keys) {
-      const facts = slots.get(key) ?? []
-      const unmet = facts.filter((fact) => !this.#isMet(fact))
-      if (unmet.length === 0) slots.delete(key)
-      else if (unmet.length < facts.length) slots.set(key, unmet)
-      found.push(...unmet)
+  #slotsOf({ name, isHashed }: Fact): Slots {
+    return name && !isHashed ? this.#objects : this.#others
+  }
+
+  #remove(fact: Fact): void {
+    const slots = this.#slotsOf(fact)
+    const slot = slotOf(fact)
+    const kept = slots.get(slot)?.filter((each) => each !== fact)
+    if (kept?.length) slots.set(slot, kept)
+    else slots.delete(slot)
+    this.#log.delete(fact)
+  }
+
+  /** Returns the facts that remain. */
+  #discardMet(facts: readonly Fact[]): Fact[] {
+    const unmet: Fact[] = []
+    for (const fact of facts) {
+      if (this.#isMet(fact)) this.#remove(fact)
+      else unmet.push(fact)
     }
-    return found
+    return unmet
   }
 
   /** Drops recorded lists that the store has caught up with, and summarizes lists that exceed the memory budget. */
   #sweepListings(): void {
     // Compare versions first, to avoid a slow `isMet` call: checking a newer list scans the whole store.
-    this.#removeOthers((fact) => itemBytes(fact) > 0 && this.#store.hasReached(fact.state.version) && this.#isMet(fact))
-    const excess = overBudget([...this.#others.values()].flat(), this.#store.size)
-    this.#removeOthers((fact) => excess.has(fact))
-    for (const fact of foldFacts([...excess])) this.add(fact)
-  }
-
-  #removeOthers(shouldRemove: (fact: Fact) => boolean): void {
-    for (const [key, facts] of this.#others) {
-      const kept = facts.filter((fact) => !shouldRemove(fact))
-      if (kept.length === 0) this.#others.delete(key)
-      else this.#others.set(key, kept)
-    }
+    const isPassed = (fact: Fact): boolean => itemBytes(fact) > 0 && this.#store.hasReached(fact.state.version)
+    this.#discardMet(factsIn(this.#others).filter(isPassed))
+    this.#fold([...overBudget(factsIn(this.#others), this.#store.size)])
+    this.#log.compact()
   }
 
   #shrink(slots: Slots, size: number): void {
-    this.#collect(slots, slots.keys())
-    const oldest = [...slots].slice(0, Math.max(0, slots.size - size))
-    for (const [key] of oldest) slots.delete(key)
-    for (const fact of foldFacts(oldest.flatMap(([, facts]) => facts))) this.add(fact)
+    this.#discardMet(factsIn(slots))
+    this.#fold([...slots.values()].slice(0, Math.max(0, slots.size - size)).flat())
   }
+
+  #fold(facts: readonly Fact[]): void {
+    for (const fact of facts) this.#remove(fact)
+    for (const fact of foldFacts(facts)) this.add(fact)
+  }
+}
+
+function factsIn(slots: Slots): Fact[] {
+  return concat([...slots.values()])
 }

@@ -36,7 +36,7 @@ export class Reporter<T extends KubeObject> {
     const report = guest?.onShown ?? ((fact: Fact): void => feed.report(tracker, fact))
     for (const { fact, verdict, basis } of findings) {
       // Also record the lookup result that the read relied on, because it may be newer than the store's version.
-      if (basis !== fact && verdict === 'met-for-now' && !guest?.hidden.has(fact)) report(basis)
+      if (basis !== fact && verdict === 'met-for-now' && !guest?.isHidden(fact)) report(basis)
     }
     for (const fact of judge.store.exclusions.hiding(scope)) report(fact)
     const { latest } = judge.history
