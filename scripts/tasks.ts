@@ -87,6 +87,7 @@ export const groups: Readonly<Record<string, Group>> = {
         'The memory, sockets and timers of long-lived objects',
         `${SOURCE} test/consistency/leaks/cli.ts`,
       ),
+      crowds: task('The cost of thousands of waiting callers', `${SOURCE} --expose-gc test/consistency/crowds/cli.ts`),
       operator: afterBuild('Real operator processes under faults', `${SOURCE} test/consistency/operator/cli.ts`),
       cronjob: task(
         'The CronJob example and its webhooks on a real server',
