@@ -270,6 +270,35 @@ describe('the text of a Kubernetes request reaches the network', () => {
   })
 })
 
+describe('the error of a blocked request omits the query', () => {
+  const target = `${MAP}?access_token=secret`
+  const blockedWithoutQuery = /^Blocked \S+ \S+configmaps\/a: (?!.*secret)/
+
+  it('for the guard', async () => {
+    const real = await startListener('http')
+    await startGuard()
+    await expect(send(real.url + target, {})).rejects.toThrow(blockedWithoutQuery)
+  })
+
+  it("for onUnhandledRequest: 'error'", async () => {
+    const real = await startListener('http')
+    await startMock({ baseUrl: 'https://cluster.test', onUnhandledRequest: 'error' })
+    await expect(send(real.url + target, {})).rejects.toThrow(blockedWithoutQuery)
+  })
+
+  it('for a request that MSW cannot parse', async () => {
+    const real = await startListener('http')
+    await startMock()
+    await expect(write(real.connect(), head('patch', target))).rejects.toThrow(blockedWithoutQuery)
+  })
+
+  it.runIf(reportsHttp2)('for node:http2', async () => {
+    const real = await startListener('h2')
+    await startGuard()
+    await expect(sendHttp2(connectHttp2(real.url), { ':path': target })).rejects.toThrow(blockedWithoutQuery)
+  })
+})
+
 describe.runIf(reportsHttp2)('node:http2', () => {
   it('is blocked on a session that connected before the set-up', async () => {
     const real = await startListener('h2')
@@ -278,6 +307,35 @@ describe.runIf(reportsHttp2)('node:http2', () => {
     await startGuard()
     await expect(sendHttp2(session, { ':method': 'DELETE', ':path': MAP })).rejects.toThrow('Blocked DELETE')
     expect(await real.received()).not.toContain(MAP)
+  })
+
+  // Node 22.17 and 24.1 report these arguments as they are, without their own defaults.
+  describe.each(['connecting', 'connected'])('on a session that is %s', (state) => {
+    async function start() {
+      const real = await startListener('h2')
+      await startGuard()
+      const session = connectHttp2(real.url)
+      if (state === 'connected') await once(session, 'connect')
+      return { real, request: (headers?: unknown) => text(session.request(headers as never).end()) }
+    }
+
+    it.each([
+      ['DELETE', [':method', 'DELETE', ':path', MAP]],
+      ['GET', [':path', MAP, 'Accept', 'application/json']],
+      ['GET', { ':path': MAP }],
+    ])('is blocked as a %s with the headers %j', async (method, headers) => {
+      const { real, request } = await start()
+      await expect(request(headers)).rejects.toThrow(`Blocked ${method} ${real.url}${MAP}: `)
+      expect(await real.received()).not.toContain(MAP)
+    })
+
+    it.each([[undefined], [[]], [[':path', '/orders']], [[':path', MAP, 'Accept', 'msw/passthrough']]])(
+      'reaches the network with the headers %j',
+      async (headers) => {
+        const { request } = await start()
+        expect(await request(headers)).toBe('real')
+      },
+    )
   })
 
   it('reaches an allowed cluster, whatever its authority', async () => {

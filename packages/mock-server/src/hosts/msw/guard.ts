@@ -1,6 +1,7 @@
 import { applicationRequests } from './connection.ts'
 import { isClusterOnlyPath, isClusterPath } from './match.ts'
 import { beforePassthrough, bypassedRequests, type RequestRouter, type Route } from './router.ts'
+import { withoutQuery } from '../without-query.ts'
 
 const NO_SERVER =
   'no mock server is running at this address, so it could reach a real cluster. ' +
@@ -31,7 +32,7 @@ export function guardRoute(router: RequestRouter, alsoBlocks: (url: URL) => bool
       beforePassthrough(event, async () => {
         if (bypassedRequests.has(event.request) || (await router.isMockedLater?.(url))) return
         throw new TypeError(
-          `Blocked ${method} ${url}: ${reason} To use that server on purpose, set the environment variable ` +
+          `Blocked ${method} ${withoutQuery(url)}: ${reason} To use that server on purpose, set the environment variable ` +
             `FRESHREAD_ALLOW_CLUSTERS=${new URL(url).origin}, or wrap the request in msw's bypass().`,
         )
       })

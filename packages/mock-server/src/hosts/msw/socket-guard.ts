@@ -11,6 +11,7 @@ import { printError, printWarning } from '../../lib/terminal.ts'
 import { ABNORMAL_CLOSURE, toHttpUrl } from '../websocket.ts'
 import { isAllowedCluster } from './allowed-clusters.ts'
 import { isClusterSocket } from './match.ts'
+import { withoutQuery } from '../without-query.ts'
 
 /** MSW's two ends of an intercepted socket. */
 export type SocketConnection = Parameters<WebSocketHandler['run']>[0]
@@ -121,7 +122,7 @@ function warnUnlessSeen(socket: WebSocket): void {
     if (hasWarned || seenSockets.has(socket)) return
     hasWarned = true
     printWarning(
-      `FreshRead: WebSocket ${socket.url} is not guarded, so it could reach a real cluster. ` +
+      `FreshRead: WebSocket ${withoutQuery(socket.url)} is not guarded, so it could reach a real cluster. ` +
         'Call blockRealClusters() before MSW or any other code replaces the WebSocket class.',
     )
   }
@@ -178,7 +179,7 @@ function isGuarded(url: URL): boolean {
 
 function blockedError(url: URL): Error {
   return new TypeError(
-    `Blocked WebSocket ${url.href}: no mock server serves this address, so it could reach a real cluster. ` +
+    `Blocked WebSocket ${withoutQuery(url)}: no mock server serves this address, so it could reach a real cluster. ` +
       "Start the mock server first, and set baseUrl to the cluster's URL, including any path prefix. " +
       'To use that server on purpose, first call the function that blockRealClusters() returned. ' +
       "If you run no worker of your own and no ws.link() matches, onUnhandledRequest can return 'bypass' instead.",

@@ -7,6 +7,7 @@ import { printWarning } from '../../lib/terminal.ts'
 import { toHttpUrl } from '../websocket.ts'
 import { isClusterPath, isClusterSocket, isObjectPath } from './match.ts'
 import { bypassedSockets, failSocket, isRealWebSocket, type SocketConnection } from './socket-guard.ts'
+import { withoutQuery } from '../without-query.ts'
 
 type Verdict = 'bypass' | 'error' | void
 
@@ -82,7 +83,7 @@ export function unhandledPolicy(caller: string, options: UnhandledOptions): Unha
     else if (given === 'error') error()
     else if (!isAsset(request)) warn()
 
-    const problem = `${request.method} ${request.url}: no handler matches it`
+    const problem = `${request.method} ${withoutQuery(request.url)}: no handler matches it`
     const remedy = 'Add a handler, or set baseUrl if this is the cluster.'
     if (verdicts.has('error')) throw new BlockedError(`Blocked ${problem}, and ${name} rejects it. ${remedy}`)
     if (verdicts.has('warn')) printWarning(`FreshRead: ${problem}. ${remedy}`)

@@ -4,6 +4,7 @@ import { subscribeAll } from '../../diagnostics.ts'
 import { isForLocalApplication } from './local-applications.ts'
 import { connectOptionsOf } from './node-internals.ts'
 import { isTracked } from './sockets.ts'
+import { withoutQuery } from '../../without-query.ts'
 
 /** The diagnostics message that undici and FreshRead's HTTP/2 client publish just before they write a request. */
 interface SendHeaders {
@@ -40,7 +41,7 @@ export function captureEarlierConnections(matches: (url: URL) => boolean): () =>
     else if (isForCluster) {
       // MSW cannot intercept HTTP/2, so fail the request rather than let it reach a real cluster.
       const reason = 'its HTTP/2 connection was opened before setupKubeServer(). Create the client after the set-up.'
-      socket.destroy(new Error(`Blocked ${request.method} ${url.href}: ${reason}`))
+      socket.destroy(new Error(`Blocked ${request.method} ${withoutQuery(url)}: ${reason}`))
     }
   }
   return subscribeAll({ 'undici:client:sendHeaders': onSendHeaders, 'freshread:http2:sendHeaders': onSendHeaders })

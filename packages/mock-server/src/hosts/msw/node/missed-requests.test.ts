@@ -34,16 +34,20 @@ it.each([
   expect(warn.mock.calls).toEqual([[expect.stringMatching(/configmaps\/a .*close\(\).*blockRealClusters/)]])
 })
 
-it('warns of an HTTP/2 request after close()', async () => {
-  expectWarning(/DELETE http:\S+nodes\/a .*close\(\)/)
-  const server = createServer((_, response) => response.end()).listen(0, '127.0.0.1')
-  await once(server, 'listening')
-  await setUpAndClose()
-  const session = connect(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
-  await once(session.request({ ':method': 'DELETE', ':path': '/api/v1/nodes/a' }).resume(), 'end')
-  session.close()
-  server.close()
-})
+it.each([[{ ':method': 'DELETE', ':path': '/api/v1/nodes/a' }], [[':method', 'DELETE', ':path', '/api/v1/nodes/a']]])(
+  'warns of an HTTP/2 request with the headers %j after close()',
+  async (headers) => {
+    expectWarning(/DELETE http:\S+nodes\/a .*close\(\)/)
+    const server = createServer((_, response) => response.end()).listen(0, '127.0.0.1')
+    await once(server, 'listening')
+    await setUpAndClose()
+    const session = connect(`http://127.0.0.1:${(server.address() as AddressInfo).port}`)
+    await once(session.request().resume(), 'end')
+    await once(session.request(headers as never).resume(), 'end')
+    session.close()
+    server.close()
+  },
+)
 
 // An undeclared warning fails these tests.
 it("does not warn after close() about requests for an application's own paths", async () => {

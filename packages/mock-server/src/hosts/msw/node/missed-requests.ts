@@ -10,6 +10,7 @@ import { isAllowedCluster } from '../allowed-clusters.ts'
 import { isWebSocketIntercepted } from '../socket-guard.ts'
 import { isClusterOnlyPath, type UrlMatcher } from '../match.ts'
 import type { Addresses } from '../setup.ts'
+import { headersOf, namedUrlOf, type StreamCreated } from './http2-request.ts'
 
 /** The diagnostics message that every copy of undici, including the one behind `fetch`, publishes for a new request. */
 interface OutgoingMessage {
@@ -69,8 +70,10 @@ function warnOfFirst({ matchers }: Addresses, when: string, remedy: string): () 
     'undici:request:create': onOutgoing,
     // Observe HTTP/2 through Node's own diagnostics channel. Subscribing to `freshread:http2:sendHeaders` would make
     // FreshRead's client assume that its requests are being intercepted.
-    'http2.client.stream.created': ({ headers }: { headers: Readonly<Record<string, string>> }) =>
-      check(headers[':method']!, URL.parse(headers[':path']!, `${headers[':scheme']}://${headers[':authority']}`)),
+    'http2.client.stream.created': (created: StreamCreated) => {
+      const headers = headersOf(created)
+      check(headers.get(':method')!, namedUrlOf(created.stream, headers))
+    },
     'http.client.request.created': ({ request }: { request: ClientRequest }) =>
       check(
         request.method,

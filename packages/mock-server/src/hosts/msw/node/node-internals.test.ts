@@ -2,7 +2,7 @@ import { connect as connectHttp2 } from 'node:http2'
 import { connect as connectTcp, createServer } from 'node:net'
 import { connect } from 'node:tls'
 import { expect, onTestFinished, test } from 'vitest'
-import { connectOptionsOf, resourcesOf, socketOfSession } from './node-internals.ts'
+import { connectOptionsOf, defaultsOfSession, resourcesOf, socketOfSession } from './node-internals.ts'
 import { listenOnLoopback } from '../../../../../../test/support/net/listen.ts'
 
 test("connectOptionsOf and resourcesOf find a socket's TLS options, handle and idle timer in Node's internals", async () => {
@@ -18,7 +18,7 @@ test("connectOptionsOf and resourcesOf find a socket's TLS options, handle and i
   expect(resourcesOf(socket)).toMatchObject([closable, closable])
 })
 
-test("socketOfSession finds an HTTP/2 session's socket in Node's internals", async () => {
+test("socketOfSession and defaultsOfSession find an HTTP/2 session's socket and origin in Node's internals", async () => {
   const server = createServer((peer) => peer.destroy())
   const socket = connectTcp({ host: '127.0.0.1', port: await listenOnLoopback(server) })
   const session = connectHttp2('http://127.0.0.1', { createConnection: () => socket }).on('error', () => {})
@@ -27,4 +27,5 @@ test("socketOfSession finds an HTTP/2 session's socket in Node's internals", asy
     server.close()
   })
   expect(socketOfSession(session)).toBe(socket)
+  expect(defaultsOfSession(session)).toEqual({ scheme: 'http', authority: '127.0.0.1:80' })
 })

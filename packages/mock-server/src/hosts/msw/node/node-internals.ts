@@ -19,6 +19,14 @@ export function socketOfSession(session: Http2Session): Socket | undefined {
   return symbolProperty(session, 'socket') as Socket | undefined
 }
 
+/** The `:scheme` and `:authority` that an HTTP/2 session sends by default. It has no public origin while it connects. */
+export function defaultsOfSession(session: Http2Session): { readonly scheme: string; readonly authority: string } {
+  return {
+    scheme: String(symbolProperty(session, 'protocol')).replace(/:$/, ''),
+    authority: String(symbolProperty(session, 'authority')),
+  }
+}
+
 /** A socket's native handle and idle timer, if it has them. */
 export function resourcesOf(socket: Socket): { close(): unknown }[] {
   const resources = [Reflect.get(socket, '_handle'), symbolProperty(socket, 'timeout')] as ({

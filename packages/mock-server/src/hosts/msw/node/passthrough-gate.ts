@@ -20,6 +20,7 @@ import { isBypass, isPending } from '../router.ts'
 import { SOCKET_STATE, type ConnectionEvent } from './interceptors-internals.ts'
 import { closingAfter } from './last-response.ts'
 import { headerOf, RequestHeads, type RequestHead } from './request-heads.ts'
+import { withoutQuery } from '../../without-query.ts'
 
 /** The gate's view of its connection. */
 interface GatedConnection extends Pick<ConnectionEvent, 'socket' | 'controller'> {
@@ -213,7 +214,7 @@ export class PassthroughGate {
   }
 
   #block({ method, url }: { readonly method: string; readonly url: URL | string }, reason: string): void {
-    const error = new TypeError(`Blocked ${method} ${String(url)}: ${reason}`)
+    const error = new TypeError(`Blocked ${method} ${withoutQuery(url)}: ${reason}`)
     // After a mocked response, MSW emits `error` in a microtask and `close` in the next tick. Outside a microtask,
     // `close` would come first, so the client would report a closed socket, and the error would be uncaught.
     void Promise.resolve().then(() => this.#connection.socket.destroy(error))
