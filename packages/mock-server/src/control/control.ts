@@ -134,7 +134,13 @@ export interface Control {
    * @throws Error if the server is closed, or belongs to `explore()`
    */
   outage(): () => Promise<void>
-  /** Restores the initial objects, and removes any freeze, lag, faults, throttles and outages. Keeps the journal. */
+  /**
+   * Restores the initial objects, and removes any freeze, lag, faults, throttles and outages. Keeps the journal.
+   *
+   * Open watches end, and get 410 when they resume. A watch that allows bookmarks first receives a newer one, so that
+   * its informer's backoff does not grow with each reset. No such bookmark is sent with `initialResourceVersion` or
+   * `storage`.
+   */
   reset(): Promise<void>
   /** Returns the current lag and cache versions. Rejects if storage does not respond within 2 s. */
   state(): Promise<ControlState>

@@ -1,9 +1,12 @@
+import { FinalBookmarks } from '../apiserver/resources/final-bookmarks.ts'
 import { kubeServerOver, type KubeServer } from '../server/kube-server.ts'
 import { checkOptions, type KubeServerOptions } from '../server/options.ts'
-import { Server } from '../server/server.ts'
+import { hasRisingVersions, Server } from '../server/server.ts'
 
 const running = new Set<Server>()
 let highestOfClosed = 0
+/** The bookmarks that servers have sent on closing. Only the next server can start at their version. */
+let bookmarksOfClosed = new FinalBookmarks()
 
 function versionFloor(): number {
   return Math.max(highestOfClosed, ...[...running].map((server) => server.highestRevision))
@@ -16,7 +19,13 @@ function versionFloor(): number {
  */
 export function createSuccessorServer(options: KubeServerOptions): KubeServer {
   checkOptions(options)
-  const server = new Server(options, { versionFloor })
+  const finalBookmarks = hasRisingVersions(options) ? bookmarksOfClosed : undefined
+  const server = new Server(options, {
+    versionFloor,
+    finalBookmarks,
+    onFinalBookmarks: (version, watchers) => bookmarksOfClosed.record(version, watchers),
+  })
+  if (finalBookmarks !== undefined) bookmarksOfClosed = new FinalBookmarks()
   running.add(server)
   server.onClose(() => {
     highestOfClosed = versionFloor()

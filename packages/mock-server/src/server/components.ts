@@ -19,6 +19,7 @@ import { withStorageTimeout } from '../control/faults/storage-timeout.ts'
 import { Faults } from '../control/faults/faults.ts'
 import { Journal } from '../control/journal/journal.ts'
 import type { Outages } from '../control/faults/outages.ts'
+import { FinalBookmarks, type Watcher } from '../apiserver/resources/final-bookmarks.ts'
 import { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
 import { AdmissionFollower } from './controllers/admission-follower.ts'
 import { AuthenticationTrustController } from './controllers/authentication-trust.ts'
@@ -76,6 +77,10 @@ export interface InternalOptions {
    * storage starts above it, because a reused client may still remember that version.
    */
   readonly versionFloor?: (() => number) | undefined
+  /** The bookmarks that earlier servers sent when they closed. A replica uses the main server's record. */
+  readonly finalBookmarks?: FinalBookmarks | undefined
+  /** If set, closing the server ends watches with a bookmark, and reports them here for the next server. */
+  readonly onFinalBookmarks?: ((version: number, watchers: readonly Watcher[]) => void) | undefined
   /**
    * If true, this server serves the resources of stored CRDs. Another server must write the CRDs' status and finalize
    * deleted CRDs.
@@ -96,6 +101,7 @@ export class Components {
   readonly audit: MemoryAuditLog
   readonly faults: Faults
   readonly streams: OpenStreams = new OpenStreams()
+  readonly finalBookmarks: FinalBookmarks
   readonly verbs: VerbHost
   readonly loopback: LoopbackClient
   readonly backend: Backend
@@ -117,6 +123,7 @@ export class Components {
       kinds,
       jitter,
       versionFloor,
+      finalBookmarks = new FinalBookmarks(),
       nodeRuntime,
       isPassive,
       mutatedObjects,
@@ -125,6 +132,7 @@ export class Components {
     outages: Outages,
   ) {
     this.#outages = outages
+    this.finalBookmarks = finalBookmarks
     this.jitter = options.seed === undefined ? jitter : () => 0.5
     this.#identifiers = identifiers
     this.idleWorkloads = options.cluster ? undefined : new IdleWorkloads()
@@ -322,7 +330,12 @@ export class Components {
       discovery,
       flowControl,
       health,
-      verbs: { ...verbs, storageOf: (resource) => this.#storageOf(resource), expiredVersions: backend.expiredVersions },
+      verbs: {
+        ...verbs,
+        storageOf: (resource) => this.#storageOf(resource),
+        expiredVersions: backend.expiredVersions,
+        finalBookmarks: this.finalBookmarks,
+      },
       loopbackVerbs: verbs,
     })
   }

@@ -1,5 +1,6 @@
 import type { Clock, KubeObject, MemoryKVSnapshot } from '@freshread/core'
 import type { MemoryAuditLog } from '../apiserver/audit/audit-log.ts'
+import type { Watcher } from '../apiserver/resources/final-bookmarks.ts'
 import type { RestartOptions } from './backend.ts'
 import { createControl, type Control } from '../control/control.ts'
 import { qualifiedName, storagePrefixOf } from '../control/cache-status.ts'
@@ -24,6 +25,11 @@ import { clusterControls } from './cluster-controls.ts'
 import { ClusterHost } from './cluster-host.ts'
 import { Components, type InternalOptions } from './components.ts'
 
+/** Whether a server with these options starts each of its storages above the versions that clients have seen. */
+export function hasRisingVersions({ storage, initialResourceVersion }: KubeServerOptions): boolean {
+  return storage === undefined && initialResourceVersion === undefined
+}
+
 /** The lifecycle of an API server: restart, reset and close. {@link Components} builds its parts. */
 export class Server {
   readonly preset: KubeServerOptions['preset']
@@ -41,6 +47,8 @@ export class Server {
   })
   readonly #parts: Components
   readonly #createReplica: () => Server
+  readonly #hasRisingVersions: boolean
+  readonly #onFinalBookmarks: InternalOptions['onFinalBookmarks']
   #replica: Server | undefined
   readonly #onRestart = new Set<() => void>()
   readonly #onClose = new Set<() => void>()
@@ -48,9 +56,11 @@ export class Server {
   constructor(given: KubeServerOptions, internal: InternalOptions = {}) {
     const options = withPreset(given)
     this.preset = options.preset
+    this.#hasRisingVersions = hasRisingVersions(options)
+    this.#onFinalBookmarks = internal.onFinalBookmarks
     const nodeRuntime = options.cluster ? async () => (await this.cluster.handles()).runtime : internal.nodeRuntime
     this.#parts = new Components(options, { ...internal, nodeRuntime }, this.outages)
-    const { clock, journal, audit, verbs, faults, registry } = this.#parts
+    const { clock, journal, audit, verbs, faults, registry, finalBookmarks } = this.#parts
     this.cluster = new ClusterHost(this.#parts, options)
     this.clusterControls = clusterControls(this.cluster)
     this.clock = clock
@@ -62,7 +72,13 @@ export class Server {
       const tokens = options.tokens && { ...options.tokens, [this.adminToken]: ADMIN }
       return new Server(
         { ...options, ...(tokens && { tokens }), cluster: false, customKinds: [], storage: this.#parts.backend.kv },
-        { ...internal, nodeRuntime, mutatedObjects: verbs.mutatedObjects, identifiers: verbs.identifiers },
+        {
+          ...internal,
+          nodeRuntime,
+          finalBookmarks,
+          mutatedObjects: verbs.mutatedObjects,
+          identifiers: verbs.identifiers,
+        },
       )
     }
     this.control = createControl({
@@ -127,8 +143,30 @@ export class Server {
 
   async #prepareReset({ storage, allowForeignReset }: KubeServerOptions): Promise<void> {
     if (storage !== undefined && allowForeignReset !== true) await assertNoForeignData(storage)
+    if (this.#hasRisingVersions) this.#parts.finalBookmarks.record(...this.#endWatchesWithBookmark())
     this.#disconnect()
     await this.#endReplica()
+  }
+
+  /**
+   * Ends the watches with a bookmark at the version where the next storage starts. An informer gets 410 from that
+   * storage, and its backoff would grow with each test unless its last watch made progress.
+   */
+  #endWatchesWithBookmark(): [version: number, watchers: readonly Watcher[]] {
+    const version = this.highestRevision + 1
+    const servers = this.#replica === undefined ? [this] : [this, this.#replica]
+    return [version, servers.flatMap((server) => server.#parts.streams.endWithBookmark(version))]
+  }
+
+  /**
+   * Ends the watches with a bookmark if a later server continues this one's versions. Returns whether it ended any.
+   * `close()` calls it, but a host that closes its connections first must do so itself.
+   */
+  handOverWatches(): boolean {
+    if (this.#onFinalBookmarks === undefined || !this.#hasRisingVersions) return false
+    const [version, watchers] = this.#endWatchesWithBookmark()
+    this.#onFinalBookmarks(version, watchers)
+    return watchers.length > 0
   }
 
   async #endReplica(): Promise<void> {
@@ -288,6 +326,7 @@ export class Server {
   }
 
   async close(): Promise<void> {
+    this.handOverWatches()
     this.outages.close()
     this.#parts.faults.close()
     this.#parts.streams.dropPodStreams()

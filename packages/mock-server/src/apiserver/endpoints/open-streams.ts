@@ -1,10 +1,11 @@
 import type { BodySink, BodyStream } from '../wire/message.ts'
+import type { Watcher } from '../resources/final-bookmarks.ts'
 import type { Resource } from '../resources/resource.ts'
 import { WatchBody } from '../wire/watch-stream.ts'
 
 /** Tracks the open response streams of watches and pods (such as logs and exec), so that the server can end them. */
 export class OpenStreams {
-  readonly #streams = new Map<TrackedStream, Resource>()
+  readonly #streams = new Map<TrackedStream, { readonly resource: Resource; readonly watcher: Watcher | undefined }>()
   readonly #podStreams = new Map<TrackedStream, { readonly endsCleanly: boolean }>()
 
   get size(): number {
@@ -12,9 +13,9 @@ export class OpenStreams {
   }
 
   /** Tracks a watch's response body until it ends. Returns a wrapper, which the caller must send instead of `body`. */
-  track(body: BodyStream, resource: Resource): BodyStream {
+  track(body: BodyStream, resource: Resource, watcher?: Watcher): BodyStream {
     const stream = new TrackedStream(body, () => this.#streams.delete(stream))
-    this.#streams.set(stream, resource)
+    this.#streams.set(stream, { resource, watcher })
     return stream
   }
 
@@ -56,14 +57,21 @@ export class OpenStreams {
 
   /** Ends the watches that match `filter`, or all watches, with a 410 ERROR event. */
   expire(filter: ((resource: Resource) => boolean) | undefined): void {
-    for (const [stream, resource] of this.#streams) {
+    for (const [stream, { resource }] of this.#streams) {
       if (filter === undefined || filter(resource)) stream.expire()
     }
   }
 
+  /** Ends each watch that can accept a bookmark with one, and returns those watchers. */
+  endWithBookmark(resourceVersion: number): Watcher[] {
+    return [...this.#streams].flatMap(([stream, { watcher }]) =>
+      watcher !== undefined && stream.endWithBookmark(resourceVersion) ? [watcher] : [],
+    )
+  }
+
   /** Ends the watches that match `filter`, or all watches. Unless `clean` is true, clients see a broken connection. */
   drop(filter: ((resource: Resource) => boolean) | undefined, clean: boolean): void {
-    for (const [stream, resource] of this.#streams) {
+    for (const [stream, { resource }] of this.#streams) {
       if (filter === undefined || filter(resource)) stream.drop(clean)
     }
   }
@@ -123,6 +131,10 @@ class TrackedStream implements BodyStream, BodySink {
 
   expire(): void {
     if (this.#body instanceof WatchBody) this.#body.expire()
+  }
+
+  endWithBookmark(resourceVersion: number): boolean {
+    return this.#body instanceof WatchBody && this.#body.endWithBookmark(resourceVersion)
   }
 
   drop(clean: boolean, error?: Error): void {

@@ -64,6 +64,7 @@ export class ResourceHandler {
       return { ...response, body: this.#streams.trackPodStream(body, subresource?.name === 'log') }
     }
     if (!(route.verb === 'watch' || watchPath || query.has('watch'))) return response
-    return { ...response, body: this.#streams.track(body, resource) }
+    const watcher = result.type === 'watch' ? result.watcher : undefined
+    return { ...response, body: this.#streams.track(body, resource, watcher) }
   }
 }

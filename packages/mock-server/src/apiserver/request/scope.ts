@@ -26,6 +26,7 @@ import type { WebhookTargets } from '../resources/webhook-target.ts'
 import type { AdmissionObjects } from '../resources/admission-objects.ts'
 import type { AdmissionPluginName } from '../resources/admission-plugins.ts'
 import type { ExpiredVersions } from '../resources/expired-versions.ts'
+import type { FinalBookmarks, Watcher } from '../resources/final-bookmarks.ts'
 import type { MutableRegistry } from '../resources/mutable-registry.ts'
 import type { Resource, SubresourceInfo } from '../resources/resource.ts'
 import type { AskedRight, StrategyContext } from '../resources/strategy.ts'
@@ -74,6 +75,8 @@ export interface VerbHost {
    * a 410. Undefined for the server's own requests, which are exempt.
    */
   readonly expiredVersions?: ExpiredVersions
+  /** The bookmarks that ended the previous storage's watches. Undefined for the server's own requests. */
+  readonly finalBookmarks?: FinalBookmarks
   /** Returns the revision that the storage started at, before its first write. */
   readonly initialRevision: () => number
   readonly admissionObjects: AdmissionObjects
@@ -240,7 +243,14 @@ export type VerbResult =
    */
   | { readonly type: 'value'; readonly code: number; readonly object: KubeObject }
   | { readonly type: 'list'; readonly list: ListResult }
-  | { readonly type: 'watch'; readonly watch: Watch; readonly timeoutMs: number; readonly watchList: boolean }
+  | {
+      readonly type: 'watch'
+      readonly watch: Watch
+      readonly timeoutMs: number
+      readonly watchList: boolean
+      /** Set if the watch allows bookmarks, and has not expired. */
+      readonly watcher?: Watcher | undefined
+    }
   | { readonly type: 'status'; readonly code: number; readonly status: Status }
   | { readonly type: 'text'; readonly code: number; readonly text: string }
   /** A response from a pod: logs, exec, attach, port-forward or proxy. */

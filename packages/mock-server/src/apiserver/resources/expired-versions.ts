@@ -46,17 +46,15 @@ export class ExpiredVersions {
     if (oldest !== undefined && version < oldest) this.#oldest.set(resource.storageKey, version)
   }
 
-  /** Calls {@link allow} with the cache's current resourceVersion, which is the version that a streaming list returns. */
-  allowCached(resource: Resource): void {
-    this.allow(resource, this.#cacheVersion(resource) ?? Infinity)
+  /** The cache's current resourceVersion, which is the version that a streaming list returns. */
+  cacheVersion(resource: Resource): number {
+    return this.#cacheVersion(resource) ?? Infinity
   }
 
   /** If `version` has expired, returns a watch that emits one 410 error event and ends. Otherwise returns `undefined`. */
   reject(resource: Resource, version: number): Watch | undefined {
     const oldest = this.#oldest.get(resource.storageKey) ?? 0
-    if (version >= oldest) return undefined
-    const { status } = newResourceExpired(`too old resource version: ${version} (${oldest})`)
-    return finishedWatch([{ type: 'ERROR', status }])
+    return version >= oldest ? undefined : expiredWatch(version, oldest)
   }
 
   clear(): void {
@@ -64,7 +62,10 @@ export class ExpiredVersions {
   }
 }
 
-function finishedWatch(events: WatchEvent[]): Watch {
+/** Returns a watch that emits one 410 error event and ends. */
+export function expiredWatch(version: number, oldest: number): Watch {
+  const { status } = newResourceExpired(`too old resource version: ${version} (${oldest})`)
+  const events: WatchEvent[] = [{ type: 'ERROR', status }]
   return {
     onReadable: undefined,
     get ended() {

@@ -1,4 +1,5 @@
 import type * as Zlib from 'node:zlib'
+import { concatBytes } from '../../lib/concat-bytes.ts'
 import type { BodySink, BodyStream } from './message.ts'
 
 /**
@@ -50,10 +51,12 @@ export async function gzipFlushed(bytes: Uint8Array): Promise<Uint8Array> {
   const member = await new Promise<Uint8Array>((resolve, reject) => {
     zlib!.gzip(bytes, optionsFor(bytes), (error, result) => (error ? reject(error) : resolve(result)))
   })
-  const flushed = new Uint8Array(member.length + EMPTY_MEMBER.length)
-  flushed.set(member)
-  flushed.set(EMPTY_MEMBER, member.length)
-  return flushed
+  return concatBytes([member, EMPTY_MEMBER])
+}
+
+/** Compresses the last bytes of a stream, for a caller that cannot wait. */
+export function gzipLast(bytes: Uint8Array): Uint8Array {
+  return zlib!.gzipSync(bytes, optionsFor(bytes))
 }
 
 /** Compresses a body as one gzip stream. */

@@ -2,7 +2,7 @@ import type { Clock, ReadTrace, Watch, WatchEvent } from '@freshread/core'
 import { newResourceExpired, startTimer, toError } from '@freshread/core/apiserver'
 import { concatBytes } from '../../lib/concat-bytes.ts'
 import type { Resource } from '../resources/resource.ts'
-import { gzipFlushed } from './compression.ts'
+import { gzipFlushed, gzipLast } from './compression.ts'
 import type { OutputFormat } from './encode.ts'
 import type { BodySink, BodyStream, KubeResponse } from './message.ts'
 import { assertStreams } from './negotiation.ts'
@@ -62,6 +62,7 @@ export function respondWatch(
     isWatch: true,
     body: new WatchBody(watch, encoder, clock, {
       compress,
+      isWatchList: options.isWatchList,
       timeoutMs: options.timeoutMs,
       observer: options.observer,
       onEnd: options.onEnd,
@@ -84,6 +85,7 @@ function watchFormat(context: ResponseContext, watch: Watch, format: OutputForma
 
 interface WatchBodyOptions {
   readonly compress: boolean
+  readonly isWatchList?: boolean | undefined
   readonly timeoutMs: number | undefined
   readonly observer: WatchObserver | undefined
   readonly onEnd: (() => void) | undefined
@@ -102,8 +104,9 @@ export class WatchBody implements BodyStream {
   #full = false
   #pumping = false
   #finished = false
-  /** Set while a batch is being compressed. The next batch waits for this promise, so that events stay in order. */
-  #compressing: Promise<void> | undefined
+  /** Set while a batch is being compressed. The next batch waits for it, so that events stay in order. */
+  #compressing: { readonly batch: Uint8Array; readonly done: Promise<void> } | undefined
+  #hasEndedInitialEvents = false
 
   constructor(watch: Watch, encoder: WatchEncoder, clock: Clock, options: WatchBodyOptions) {
     this.#watch = watch
@@ -139,6 +142,29 @@ export class WatchBody implements BodyStream {
     const { status } = newResourceExpired('The resourceVersion for the provided watch is too old.')
     this.#finalEvents ??= [{ type: 'ERROR', status }]
     this.#pump()
+  }
+
+  /**
+   * Discards the queued events, and ends the stream with a bookmark. It writes synchronously and ignores backpressure,
+   * because the connection may close next. Returns false and does nothing if the watch cannot accept a bookmark.
+   */
+  endWithBookmark(resourceVersion: number): boolean {
+    const sink = this.#sink
+    // The first bookmark of a WatchList must be the one that ends its initial events.
+    const isLoading = this.#options.isWatchList === true && !this.#hasEndedInitialEvents
+    if (sink === undefined || isLoading || this.#finalEvents) return false
+    let bytes: Uint8Array
+    try {
+      bytes = this.#frame({ type: 'BOOKMARK', resourceVersion, initialEventsEnd: false })
+    } catch {
+      // As in `#pump`, an event that cannot be encoded is not sent.
+      return false
+    }
+    if (this.#compressing) bytes = concatBytes([this.#compressing.batch, bytes])
+    this.#finish()
+    sink.write(this.#options.compress ? gzipLast(bytes) : bytes)
+    sink.end()
+    return true
   }
 
   #poll(): WatchEvent | undefined {
@@ -191,9 +217,10 @@ export class WatchBody implements BodyStream {
   #frame(event: WatchEvent): Uint8Array {
     const bytes = this.#encoder.frame(event)
     const { observer } = this.#options
-    if (observer) {
-      observer.sent(bytes.length)
-      if (event.type === 'BOOKMARK' && event.initialEventsEnd) observer.initialEventsEnd()
+    observer?.sent(bytes.length)
+    if (event.type === 'BOOKMARK' && event.initialEventsEnd) {
+      this.#hasEndedInitialEvents = true
+      observer?.initialEventsEnd()
     }
     return bytes
   }
@@ -203,7 +230,7 @@ export class WatchBody implements BodyStream {
   }
 
   #compress(bytes: Uint8Array): void {
-    this.#compressing = gzipFlushed(bytes).then(
+    const done = gzipFlushed(bytes).then(
       (member) => {
         this.#compressing = undefined
         this.#write(member)
@@ -216,12 +243,13 @@ export class WatchBody implements BodyStream {
         sink?.fail(toError(error))
       },
     )
+    this.#compressing = { batch: bytes, done }
   }
 
   #end(): void {
     const sink = this.#sink
     this.#finish()
-    if (this.#compressing) void this.#compressing.then(() => sink?.end())
+    if (this.#compressing) void this.#compressing.done.then(() => sink?.end())
     else sink?.end()
   }
 
