@@ -1,0 +1,246 @@
+// Closes a session at a random moment among concurrent calls, through each HTTP client. The server is a stub, because the
+// checker must know the fate of every attempt.
+import { FakeClock } from '@freshread/core/testing'
+import { AxiosError, create } from 'axios'
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import {
+  type Send,
+  axiosSender,
+  clientNodeSender,
+  fetchSender,
+  httpLibraryOver,
+  kubeClientSender,
+} from '../../test/support/http-clients.ts'
+import { BASE } from '../../test/support/stubs/scripted-session.ts'
+import { NOT_YET, configMap, configMapList } from '../../test/support/stubs/scripted.ts'
+import { attachFreshRead } from '../adapters/axios/axios.ts'
+import { freshReadHttpLibrary } from '../adapters/client-node/http-library.ts'
+import { wrapFetch } from '../adapters/fetch/fetch.ts'
+import type { DispatchHandler, DispatchOptions } from '../adapters/undici/attempt.ts'
+import { freshReadInterceptor } from '../adapters/undici/undici.ts'
+import { KubeClient } from '../api/kube-client.ts'
+import { delay } from '../lib/clock.ts'
+import { FreshReadSession } from './fresh-read-session.ts'
+import type { SessionOptions } from './options.ts'
+import { mayHaveBeenApplied } from './write-outcome.ts'
+
+type Fetch = (input: string | URL | Request, init?: RequestInit) => Promise<Response>
+
+const MAPS = '/api/v1/namespaces/default/configmaps'
+const MAX_LATENCY_MS = 4000
+const DRAIN_MS = 1000
+
+const CLIENTS: Record<string, { connect(session: FreshReadSession, fetch: Fetch): Send; errorClass: unknown }> = {
+  fetch: { connect: (session, fetch) => fetchSender(BASE, wrapFetch(fetch, session)), errorClass: TypeError },
+  axios: {
+    connect(session, fetch) {
+      const http = create({ baseURL: BASE, adapter: 'fetch', env: { fetch, Request: null as never } })
+      attachFreshRead(http, session)
+      return axiosSender(http)
+    },
+    errorClass: AxiosError,
+  },
+  undici: { connect: undiciOver, errorClass: Error },
+  'client-node': {
+    connect: (session, fetch) => clientNodeSender(BASE, freshReadHttpLibrary(session, httpLibraryOver(fetch))),
+    errorClass: Error,
+  },
+  KubeClient: {
+    connect: (session, fetch) => kubeClientSender(new KubeClient({ baseURL: BASE, fetch, session })),
+    errorClass: Error,
+  },
+}
+
+/** Calls the interceptor as undici does, on a dispatcher that sends with `fetch`. */
+function undiciOver(session: FreshReadSession, fetch: Fetch): Send {
+  const dispatch = freshReadInterceptor(session)(({ method, path }: DispatchOptions, handler: DispatchHandler) => {
+    const ended = new AbortController()
+    const controller = { abort: (reason: unknown) => ended.abort(reason), pause() {}, resume() {} }
+    const respond = async (response: Response): Promise<void> => {
+      handler.onResponseStart!(controller, response.status, Object.fromEntries(response.headers))
+      handler.onResponseData!(controller, Buffer.from(await response.text()))
+      handler.onResponseEnd!(controller, {})
+    }
+    handler.onRequestStart!(controller, undefined)
+    fetch(BASE + path, { method, signal: ended.signal }).then(respond, (error: Error) =>
+      handler.onResponseError!(controller, error),
+    )
+    return true
+  })
+  const through = (url: string, { method = 'GET', signal }: RequestInit): Promise<Response> =>
+    new Promise((resolve, reject) => {
+      dispatch(
+        { origin: BASE, method, path: url.slice(BASE.length) },
+        {
+          onRequestStart: (controller) => signal?.addEventListener('abort', () => controller.abort(signal.reason)),
+          onResponseStart: (_, status) => resolve(new Response('{}', { status })),
+          onResponseError: (_, error) => reject(error),
+        },
+      )
+    })
+  return fetchSender(BASE, through)
+}
+
+const time = (max: number) => fc.oneof(fc.constant(0), fc.integer({ min: 0, max }))
+const programs = fc.record({
+  options: fc.constantFrom<SessionOptions>(
+    { defaults: '2027-01' },
+    { defaults: '2027-01', maxConcurrentWrites: 1, share: true },
+    { defaults: '2027-01', timeoutMs: 20_000 },
+    { pinTimeoutMs: 500, share: true },
+    {},
+  ),
+  calls: fc.array(
+    fc.record({
+      verb: fc.constantFrom('write', 'write', 'get', 'list'),
+      name: fc.constantFrom('a', 'b'),
+      idempotent: fc.boolean(),
+      startMs: time(8000),
+      abortAfterMs: fc.option(time(8000), { freq: 2 }),
+    }),
+    { minLength: 1, maxLength: 10, size: 'max' },
+  ),
+  /** The results of successive requests. The list repeats. */
+  results: fc.array(
+    fc.record({
+      kind: fc.constantFrom('ok', 'ok', 'throttled', 'behind', 'refused', 'reset', 'gateway'),
+      latencyMs: time(MAX_LATENCY_MS),
+    }),
+    { minLength: 1, maxLength: 6 },
+  ),
+  closeMs: time(10_000),
+})
+
+type Program = typeof programs extends fc.Arbitrary<infer T> ? T : never
+type Kind = Program['results'][number]['kind']
+
+interface Attempt {
+  readonly isWrite: boolean
+  readonly isProbe: boolean
+  /** Identifies a write's call, or the reads that may share the request. */
+  readonly key: string
+  readonly kind: Kind
+  state: 'open' | 'ended' | 'aborted'
+}
+
+function respond(kind: Kind, url: URL, version: number): Response {
+  const failure = (code: string): Error =>
+    new TypeError('fetch failed', { cause: Object.assign(new Error(code), { code, syscall: 'connect' }) })
+  const retryAfter = { 'retry-after': '2' }
+  if (kind === 'refused') throw failure('ECONNREFUSED')
+  if (kind === 'reset') throw new TypeError('fetch failed', { cause: new Error('ECONNRESET') })
+  if (kind === 'gateway') return new Response('Bad Gateway', { status: 502 })
+  if (kind === 'throttled') return Response.json({ kind: 'Status', code: 429 }, { status: 429, headers: retryAfter })
+  if (kind === 'behind' && Number(url.searchParams.get('resourceVersion')) > 0)
+    return Response.json(NOT_YET.body, { status: 504, headers: retryAfter })
+  const name = url.pathname.slice(MAPS.length + 1)
+  return Response.json((name ? configMap(name, `${version}`) : configMapList(`${version}`)).body)
+}
+
+const keyOf = ({ pathname, searchParams }: URL): string => searchParams.get('fieldManager') ?? pathname
+
+async function check(client: string, { options, calls, results, closeMs }: Program): Promise<number> {
+  const isAdapter = client !== 'KubeClient'
+  const clock = new FakeClock(0)
+  const session = new FreshReadSession({ clock, random: () => 0.5, warn: () => {}, ...options })
+  const attempts: Attempt[] = []
+  const send = CLIENTS[client]!.connect(session, async (input, init) => {
+    const url = new URL(input as string)
+    const { kind, latencyMs } = results[attempts.length % results.length]!
+    const isProbe = /freshread-probe|readyz/.test(url.href)
+    const attempt: Attempt = { isWrite: init?.method === 'PATCH', isProbe, key: keyOf(url), kind, state: 'open' }
+    const version = attempts.push(attempt) + 10
+    attempt.state = await delay(clock, latencyMs, init?.signal).then(
+      () => 'ended' as const,
+      () => 'aborted' as const,
+    )
+    init?.signal?.throwIfAborted()
+    return respond(kind, url, version)
+  })
+
+  let isClosed = false
+  const runs = calls.map(({ verb, name, idempotent, startMs, abortAfterMs }, index) => {
+    const isWrite = verb === 'write'
+    const query = isWrite ? `fieldManager=${index}` : 'resourceVersion=0'
+    const path = `${MAPS}${verb === 'list' ? '' : `/${name}`}?${query}`
+    const caller = abortAfterMs === null ? undefined : new AbortController()
+    const run = {
+      key: keyOf(new URL(BASE + path)),
+      isWrite,
+      caller,
+      state: 'unstarted',
+      isLate: false,
+      error: undefined as { code?: unknown } | undefined,
+    }
+    const start = (): void => {
+      const request = isWrite ? { method: 'PATCH', body: {}, idempotent } : { method: 'GET' }
+      run.state = 'running'
+      run.isLate = isClosed
+      void send({ ...request, path, signal: caller?.signal })
+        .then((response) => response.text())
+        .catch((error: object) => void (run.error = error))
+        .finally(() => (run.state = 'ended'))
+      if (caller) clock.setTimeout(() => caller.abort(), abortAfterMs!)
+    }
+    clock.setTimeout(start, startMs)
+    return run
+  })
+  const open = (): Attempt[] => attempts.filter(({ state }) => state === 'open')
+  const attemptsOf = ({ key }: { key: string }): Attempt[] => attempts.filter((each) => each.key === key && !each.isProbe)
+
+  await clock.step(closeMs)
+  const sent = attempts.length
+  const writesInFlight = open().filter(({ isWrite }) => isWrite)
+  const closedAt = performance.now()
+  let drained: { open: Attempt[]; realMs: number } | undefined
+  isClosed = true
+  void session.close().then(() => {
+    drained = { open: open().filter(({ isWrite }) => isWrite), realMs: performance.now() - closedAt }
+  })
+  await clock.step(0)
+
+  const waiting = runs.filter((run) => run.state === 'running' && !attemptsOf(run).some(({ state }) => state === 'open'))
+  expect(waiting, 'only a call with an attempt in flight continues').toEqual([])
+  expect(
+    open().filter(({ isProbe }) => isProbe),
+    'probes stop',
+  ).toEqual([])
+  if (!open().some(({ isWrite }) => isWrite)) expect(drained, 'close() waits for writes only').toBeDefined()
+
+  await clock.step(MAX_LATENCY_MS)
+  expect(drained, 'close() resolves when the writes have ended').toBeDefined()
+  // On a busy machine, the second can pass first.
+  if (drained!.realMs < DRAIN_MS - 10) expect(drained!.open, 'close() waits for every write').toEqual([])
+  expect(runs.filter(({ state }) => state === 'running')).toEqual([])
+
+  await clock.step(16_000)
+  expect(clock.pendingTimers, 'no timer is left').toBe(0)
+  expect(attempts.slice(sent), 'nothing is sent after close()').toEqual([])
+
+  const rejected = runs.filter(({ error }) => error?.code === 'ERR_CLIENT_CLOSED')
+  expect(new Set(rejected.map(({ error }) => error)).size, 'each call has its own error').toBe(rejected.length)
+  for (const run of runs) {
+    if (run.isLate) expect(rejected, 'a later call rejects').toContain(run)
+    if (isAdapter && writesInFlight.some(({ key }) => key === run.key)) {
+      expect(rejected, 'a write in flight delivers its result').not.toContain(run)
+      if (!run.caller) expect(attemptsOf(run).at(-1)!.state).toBe('ended')
+    }
+  }
+  for (const run of rejected) {
+    expect(run.error).toBeInstanceOf(CLIENTS[client]!.errorClass)
+    if (!run.isWrite) continue
+    const own = attemptsOf(run)
+    const isInDoubt = own.some(({ kind }) => kind !== 'throttled' && kind !== 'refused')
+    if (isAdapter || isInDoubt) expect(mayHaveBeenApplied(run.error)).toBe(isInDoubt)
+    if (isAdapter && own.length > 0) expect(run.error).toHaveProperty('cause')
+  }
+  return rejected.filter(({ isLate }) => !isLate).length
+}
+
+it.each(Object.keys(CLIENTS))('after session.close(), nothing is sent or left waiting through %s', async (client) => {
+  let endedWaits = 0
+  const property = fc.asyncProperty(programs, async (program) => void (endedWaits += await check(client, program)))
+  await fc.assert(property, { numRuns: 60 })
+  expect(endedWaits).toBeGreaterThan(10)
+})
