@@ -51,6 +51,7 @@ const manualSidebar = [
       { text: 'Session options', link: '/client/session-options' },
       { text: 'Retries', link: '/client/retries' },
       { text: 'Restarts', link: '/client/restarts' },
+      { text: 'Closing a session', link: '/client/closing' },
       { text: 'In a browser', link: '/client/browser' },
       { text: 'Consistency', link: '/client/consistency' },
       { text: 'Observability', link: '/client/observability' },

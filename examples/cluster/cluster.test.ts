@@ -1,6 +1,6 @@
 import { evictPod, FreshReadSession, KubeClient } from '@freshread/client'
 import { createKubeServer, FakeClock, type Images } from '@freshread/mock-server'
-import { afterAll, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { afterAll, afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { deploy } from './deploy.ts'
 import { runJob } from './run-job.ts'
 
@@ -19,12 +19,13 @@ const images: Images = {
 
 const clock = new FakeClock()
 const server = createKubeServer({ clock, cluster: { images } })
-const kube = new KubeClient({
-  baseURL: 'https://cluster.test',
-  fetch: server.fetch,
-  session: new FreshReadSession({ defaults: '2027-01', clock, random: () => 0.5 }),
+let kube: KubeClient
+beforeEach(async () => {
+  await server.control.reset()
+  const session = new FreshReadSession({ defaults: '2027-01', clock, random: () => 0.5 })
+  kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session })
 })
-beforeEach(() => server.control.reset())
+afterEach(() => kube.session.close())
 afterAll(() => server.close())
 
 async function podStates() {

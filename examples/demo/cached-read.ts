@@ -31,6 +31,7 @@ export async function showCachedRead({ control, baseURL, clock, timeline }: Stag
   )
   informer.stop()
   await cache.close()
+  await session.close()
 }
 
 function describe(site: { readonly data?: Readonly<Record<string, string>> } | undefined): string {

@@ -107,6 +107,7 @@ export async function run(): Promise<ClientOutcome> {
       timersLeft: clock.pendingTimers - idle,
     }
   } finally {
+    await session.close()
     await server.close()
   }
 }

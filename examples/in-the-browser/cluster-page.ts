@@ -19,6 +19,7 @@ async function run(): Promise<object> {
   const log = await podLogs(pods, 'web')
   const { stdout } = await execInPod(pods, 'web', ['cat'], { stdin: 'input' })
   const proxied = await (await fetch(`${baseUrl}/api/v1/namespaces/default/pods/web/proxy/`)).text()
+  await kube.session.close()
   await server.close()
   return { log, stdout, proxied }
 }

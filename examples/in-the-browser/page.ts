@@ -31,7 +31,7 @@ export async function run(): Promise<Outcome> {
   const server = await setupKubeBrowser({ baseUrl: URL_OF_CLUSTER, clock })
   const session = new FreshReadSession({ defaults: '2027-01', clock })
   const http = axios.create()
-  const detach = attachFreshRead(http, session)
+  attachFreshRead(http, session)
   let waits = 0
   session.on('wait', () => waits++)
   try {
@@ -61,7 +61,7 @@ export async function run(): Promise<Outcome> {
     await watching
     return { stale: anyState.data.data['level']!, fresh: fresh.data.data['level']!, waitedMs, waits, watched }
   } finally {
-    detach()
+    await session.close()
     await server.close()
   }
 }

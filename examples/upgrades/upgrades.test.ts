@@ -18,6 +18,7 @@ async function start() {
   onTestFinished(() => server.close())
   const baseURL = 'https://cluster.test'
   const kube = new KubeClient({ baseURL, fetch: server.fetch, defaults: '2027-01' })
+  onTestFinished(() => kube.session.close())
   const writer = new Writer('user', (path, init) => server.fetch(baseURL + path, init))
 
   /** Applies a release's CRD and configurations, and then injects a CA as cert-manager does. */

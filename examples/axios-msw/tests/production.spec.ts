@@ -9,6 +9,13 @@ import { baseURL, server } from './server.ts'
 
 const plainHttp = axios.create({ baseURL })
 
+/** Closes the session with its test. Otherwise a failed test's retry could reach the next test, or the real address. */
+const startHttp: typeof createHttp = (url, options) => {
+  const created = createHttp(url, options)
+  onTestFinished(() => created.session.close())
+  return created
+}
+
 vi.setConfig({ testTimeout: 60_000 })
 beforeEach(() => server.reset())
 afterAll(() => Promise.all([server, fastReplica, slowReplica].map((each) => each.close())))
@@ -23,7 +30,7 @@ test('a throttled burst loses no create', async () => {
   expect(await countStored(plainHttp, 'plain')).toBeLessThan(10)
 
   // Retries alone would store them all too, but the server would first refuse most of them.
-  const { http, session } = createHttp(baseURL, { maxConcurrentWrites: 50 })
+  const { http, session } = startHttp(baseURL, { maxConcurrentWrites: 50 })
   expect(await countStored(http, 'fresh')).toBe(20)
   expect(session.stats().throttled).toBeLessThan(12)
 })
@@ -40,7 +47,7 @@ test('a consistent list succeeds under a steady lag', async () => {
   await new Promise((resolve) => setTimeout(resolve, 1000)) // as Retry-After asks
   await expect(listSettings(plainHttp)).rejects.toMatchObject({ response: { status: 429 } })
 
-  expect(await listSettings(createHttp(baseURL).http)).toEqual(['theme'])
+  expect(await listSettings(startHttp(baseURL).http)).toEqual(['theme'])
 })
 
 test('a list includes the write, whichever replica receives it', async () => {
@@ -54,7 +61,7 @@ test('a list includes the write, whichever replica receives it', async () => {
   await addSetting(plain, 'theme')
   expect(await listTwice(plain)).toEqual([[], ['theme']])
 
-  const { http } = createHttp(balancerURL)
+  const { http } = startHttp(balancerURL)
   await addSetting(http, 'zoom')
   expect(await listTwice(http)).toEqual([
     ['theme', 'zoom'],
@@ -63,7 +70,7 @@ test('a list includes the write, whichever replica receives it', async () => {
 })
 
 test("the page lists the backend's write once it has the token", async () => {
-  const page = createHttp(baseURL)
+  const page = startHttp(baseURL)
   server.control.freeze()
   const { headers } = await axios.post(`${backendURL}/settings/theme`)
 
@@ -83,7 +90,7 @@ test('a read outlasts a restart', async () => {
 
   await expect(listSettings(plainHttp)).rejects.toThrow(/ECONNREFUSED|Network Error/)
 
-  const { http, session } = createHttp(baseURL)
+  const { http, session } = startHttp(baseURL)
   session.once('wait', () => void endOutage())
   expect(await listSettings(http)).toEqual(['theme'])
 })

@@ -1,6 +1,6 @@
 import { FakeClock } from '@freshread/mock-server'
 import axios from 'axios'
-import { afterAll, beforeEach, expect, test } from 'vitest'
+import { afterAll, beforeEach, expect, onTestFinished, test } from 'vitest'
 import { createHttp } from '../src/http.ts'
 import { addSetting, listSettings } from '../src/settings.ts'
 import { baseURL, server } from './server.ts'
@@ -12,6 +12,7 @@ function withFreshRead() {
   // Only the session gets the fake clock, because MSW delivers requests in real time. `random` removes the jitter.
   const clock = new FakeClock()
   const { http, session } = createHttp(baseURL, { clock, random: () => 0 })
+  onTestFinished(() => session.close()) // or a failed test's retry could reach the next test
 
   const statuses: number[] = []
   const waits: number[] = []

@@ -523,6 +523,9 @@ export class KubeClient implements KubeSender {
    * A client from `new KubeClient()` does not own its connections. It ends watches, logs, streams and calls with
    * `waitForServerMs`, but lets other requests in flight finish. With your own `fetch` or axios, a stream that has no
    * signal or timeout stays connected until its response begins.
+   *
+   * The session stays open, and without `defaults` it can still resend a throttled write. In a test, therefore await
+   * `kube.session.close()` first, before you close MSW or the server.
    */
   close(): Promise<void> {
     return this.#transport.close()

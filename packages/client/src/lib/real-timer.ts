@@ -2,6 +2,10 @@ import { nodeModule } from './platform.ts'
 
 type Timers = Pick<typeof globalThis, 'setTimeout' | 'clearTimeout'>
 
+interface Net {
+  readonly Socket: new () => { setTimeout(ms: number, callback: () => void): { destroy(): void } }
+}
+
 interface TimerPromises {
   readonly scheduler: { wait(ms: number, options: { signal: AbortSignal }): Promise<void> }
 }
@@ -25,7 +29,7 @@ export function startRealTimer(callback: () => void, ms: number): () => void {
   return () => clearTimeout(handle)
 }
 
-/** For fake timers that were installed before the import. The first of two timers wins, as each can be faked too. */
+/** For fake timers that were installed before the import. It uses other timers, and the first to fire wins. */
 function startWithoutSetTimeout(callback: () => void, ms: number): () => void {
   const ended = new AbortController()
   const { signal } = ended
@@ -34,10 +38,13 @@ function startWithoutSetTimeout(callback: () => void, ms: number): () => void {
     ended.abort()
     callback()
   }
-  // node:test fakes the first, and jsdom builds the second on `setTimeout`.
+  // Only the first keeps the process alive, but node:test fakes it. Nothing fakes the timeout of an unconnected socket.
   nodeModule<TimerPromises>('node:timers/promises')
     ?.scheduler.wait(ms, { signal })
     .then(fire, () => {})
-  AbortSignal.timeout(ms).addEventListener('abort', fire)
+  const net = nodeModule<Net>('node:net')
+  const socket = net && new net.Socket().setTimeout(ms, fire)
+  signal.addEventListener('abort', () => socket?.destroy())
+  if (!socket) AbortSignal.timeout(ms).addEventListener('abort', fire)
   return () => ended.abort()
 }

@@ -2,11 +2,9 @@ import { FakeClock } from '@freshread/core/testing'
 import { AxiosError, create } from 'axios'
 import axiosRetry from 'axios-retry'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { BASE, LIST, OBJECT, setup } from '../../test/support/stubs/scripted-session.ts'
+import { LIST, OBJECT, setup } from '../../test/support/stubs/scripted-session.ts'
 import { NOT_YET, type Scripted, configMap, configMapList, scriptedFetch } from '../../test/support/stubs/scripted.ts'
-import { clientNodeSender, httpLibraryOver } from '../../test/support/http-clients.ts'
 import { attachFreshRead } from '../adapters/axios/axios.ts'
-import { freshReadHttpLibrary } from '../adapters/client-node/http-library.ts'
 import { wrapFetch } from '../adapters/fetch/fetch.ts'
 import { freshReadInterceptor } from '../adapters/undici/undici.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
@@ -124,18 +122,6 @@ describe('a waiting call', () => {
     expect(new Set(errors).size).toBe(2000)
     expect(new Set(errors.map((error) => Reflect.get(error, 'code')))).toEqual(new Set([CLOSED.code]))
     expect(warnings).toEqual([])
-  })
-
-  it("rejects if it is client-node's discovery request", async () => {
-    const clock = new FakeClock(0)
-    const session = new FreshReadSession({ clock })
-    const server = scriptedFetch(clock, [THROTTLED])
-    const send = clientNodeSender(BASE, freshReadHttpLibrary(session, httpLibraryOver(server.fetch)))
-    const call = errorOf(send({ method: 'GET', path: '/apis' }))
-    await clock.step(100)
-    await session.close()
-    expect(await call).toMatchObject(CLOSED)
-    expect(server.sent).toHaveLength(1)
   })
 })
 

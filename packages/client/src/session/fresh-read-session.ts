@@ -121,6 +121,7 @@ export class FreshReadSession extends Emitter<SessionEvents> implements Requeste
    * Without `defaults`, `kube.close()` alone can still resend a throttled write, so close that client's session too.
    *
    * @returns a promise that resolves when the writes in flight have ended, or after one second of real time
+   * @see `docs/client/closing.md`
    * @example
    * ```ts
    * const session = new FreshReadSession({ defaults: '2027-01' })

@@ -7,7 +7,7 @@ import axios, { create } from 'axios'
 import { expect, it, onTestFinished } from 'vitest'
 import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 import { attachFreshRead } from '../../src/axios.ts'
-import { FreshReadSession, wrapFetch } from '../../src/index.ts'
+import { FreshReadSession, KubeClient, wrapFetch } from '../../src/index.ts'
 
 const MAPS = 'https://kube.invalid/api/v1/namespaces/shop/configmaps'
 
@@ -67,4 +67,19 @@ it("with timeoutMs and a cancel token, a signal aborts axios's followed log afte
   await collectGarbage()
   stop.abort()
   await expect.poll(() => data.destroyed).toBe(true)
+})
+
+it('a session does not keep a dropped client alive through its unread stream', async () => {
+  const session = new FreshReadSession({ defaults: '2027-01' })
+  async function openAndDrop(): Promise<WeakRef<object>> {
+    const body = new ReadableStream()
+    const kube = new KubeClient({ baseURL: 'https://kube.invalid', fetch: async () => new Response(body), session })
+    const { signal } = new AbortController()
+    await kube.stream({ method: 'GET', path: '/api/v1/pods', query: { watch: true } }, { signal })
+    return new WeakRef(signal)
+  }
+  const signal = await openAndDrop()
+  await collectGarbage()
+  expect(signal.deref()).toBeUndefined()
+  await session.close()
 })

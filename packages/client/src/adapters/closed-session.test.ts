@@ -13,17 +13,17 @@ import {
   kubeClientSender,
 } from '../../test/support/http-clients.ts'
 import { BASE } from '../../test/support/stubs/scripted-session.ts'
-import { NOT_YET, configMap, configMapList } from '../../test/support/stubs/scripted.ts'
-import { attachFreshRead } from '../adapters/axios/axios.ts'
-import { freshReadHttpLibrary } from '../adapters/client-node/http-library.ts'
-import { wrapFetch } from '../adapters/fetch/fetch.ts'
-import type { DispatchHandler, DispatchOptions } from '../adapters/undici/attempt.ts'
-import { freshReadInterceptor } from '../adapters/undici/undici.ts'
+import { NOT_YET, configMap, configMapList, scriptedFetch } from '../../test/support/stubs/scripted.ts'
+import { attachFreshRead } from './axios/axios.ts'
+import { freshReadHttpLibrary } from './client-node/http-library.ts'
+import { wrapFetch } from './fetch/fetch.ts'
+import type { DispatchHandler, DispatchOptions } from './undici/attempt.ts'
+import { freshReadInterceptor } from './undici/undici.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { delay } from '../lib/clock.ts'
-import { FreshReadSession } from './fresh-read-session.ts'
-import type { SessionOptions } from './options.ts'
-import { mayHaveBeenApplied } from './write-outcome.ts'
+import { FreshReadSession } from '../session/fresh-read-session.ts'
+import type { SessionOptions } from '../session/options.ts'
+import { mayHaveBeenApplied } from '../session/write-outcome.ts'
 
 type Fetch = (input: string | URL | Request, init?: RequestInit) => Promise<Response>
 
@@ -187,7 +187,8 @@ async function check(client: string, { options, calls, results, closeMs }: Progr
     return run
   })
   const open = (): Attempt[] => attempts.filter(({ state }) => state === 'open')
-  const attemptsOf = ({ key }: { key: string }): Attempt[] => attempts.filter((each) => each.key === key && !each.isProbe)
+  const attemptsOf = ({ key }: { key: string }): Attempt[] =>
+    attempts.filter((each) => each.key === key && !each.isProbe)
 
   await clock.step(closeMs)
   const sent = attempts.length
@@ -200,7 +201,9 @@ async function check(client: string, { options, calls, results, closeMs }: Progr
   })
   await clock.step(0)
 
-  const waiting = runs.filter((run) => run.state === 'running' && !attemptsOf(run).some(({ state }) => state === 'open'))
+  const waiting = runs.filter(
+    (run) => run.state === 'running' && !attemptsOf(run).some(({ state }) => state === 'open'),
+  )
   expect(waiting, 'only a call with an attempt in flight continues').toEqual([])
   expect(
     open().filter(({ isProbe }) => isProbe),
@@ -243,4 +246,16 @@ it.each(Object.keys(CLIENTS))('after session.close(), nothing is sent or left wa
   const property = fc.asyncProperty(programs, async (program) => void (endedWaits += await check(client, program)))
   await fc.assert(property, { numRuns: 60 })
   expect(endedWaits).toBeGreaterThan(10)
+})
+
+it("session.close() ends the retries of client-node's discovery request", async () => {
+  const clock = new FakeClock(0)
+  const session = new FreshReadSession({ clock })
+  const server = scriptedFetch(clock, [{ status: 429, headers: { 'retry-after': '5' }, body: { kind: 'Status' } }])
+  const send = CLIENTS['client-node']!.connect(session, server.fetch)
+  const call = send({ method: 'GET', path: '/apis' }).catch((error: unknown) => error)
+  await clock.step(100)
+  await session.close()
+  expect(await call).toMatchObject({ code: 'ERR_CLIENT_CLOSED' })
+  expect(server.sent).toHaveLength(1)
 })
