@@ -53,6 +53,7 @@ async function start(objects: Manifest[]) {
     fetch: server.fetch,
     session: new FreshReadSession({ defaults: '2027-01', clock }),
   })
+  onTestFinished(() => kube.session.close())
   return { server, kube, kubectl: (line: string) => promisify(execFile)(KUBECTL, line.split(' '), { env }) }
 }
 

@@ -17,6 +17,7 @@ async function start() {
   onTestFinished(async () => {
     stop.abort()
     await running
+    await kube.session.close()
     await cache.close()
     await server.close()
   })

@@ -19,6 +19,7 @@ async function runLifecycle(server: KubeServer) {
     namespace: 'default',
     defaults: '2027-01',
   })
+  onTestFinished(() => kube.session.close())
   const stop = new AbortController()
   const running = runOperator({
     name: MANAGER,

@@ -33,7 +33,9 @@ it.skipIf(!launchOptions)(
 
     await open('websocket')
     await page.getByText('has 0').nth(19).waitFor()
-    const configMaps = new KubeClient({ baseURL: server.url }).resource('v1', 'configmaps', { namespace: 'default' })
+    const kube = new KubeClient({ baseURL: server.url })
+    onTestFinished(() => kube.session.close())
+    const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
     for (let team = 0; team < 20; team++)
       await configMaps.create({ metadata: { name: `m${team}`, labels: { team: String(team) } } })
     await page.getByText('has 1').nth(19).waitFor()

@@ -4,13 +4,14 @@ import type { Server } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
-import { KubeCache } from '@freshread/client'
+import { KubeCache, type KubeClient } from '@freshread/client'
 import { connect } from '@freshread/client/node'
 import { type ServedKubeServer, serve } from '@freshread/mock-server/http'
 import { CLIENT_OPTIONS, createApp } from './app'
 
 let directory: string
 let cluster: ServedKubeServer
+let kube: KubeClient
 let cache: KubeCache
 let service: Server
 
@@ -20,13 +21,16 @@ beforeEach(async () => {
   const kubeconfig = join(directory, 'kubeconfig')
   writeFileSync(kubeconfig, cluster.kubeconfig)
   cache = new KubeCache()
-  service = (await createApp(connect({ ...CLIENT_OPTIONS, kubeconfig }), cache)).listen(0, '127.0.0.1')
+  kube = connect({ ...CLIENT_OPTIONS, kubeconfig })
+  service = (await createApp(kube, cache)).listen(0, '127.0.0.1')
   await once(service, 'listening')
 })
 
 afterEach(async () => {
+  await kube.session.close() // first, so that no retry outlives the test
   service.close()
   await cache.close()
+  await kube.close()
   await cluster.close()
   rmSync(directory, { recursive: true })
 })

@@ -12,8 +12,9 @@ async function main(): Promise<void> {
   const app = await createApp(kube, cache)
   const server = app.listen(Number(PORT), HOST)
   process.once('SIGTERM', () => {
-    // Finish the requests in flight, then close the watches so that the process can exit.
-    server.close(() => cache.close())
+    // Finish the requests in flight, then close the watches so that the process can exit. Close the session last,
+    // because that drops its queued writes.
+    server.close(() => void cache.close().then(() => kube.session.close()))
     // Closing a connection aborts the calls that are still waiting for it.
     setTimeout(() => server.closeAllConnections(), SHUTDOWN_GRACE_MS).unref()
   })

@@ -20,7 +20,7 @@ import { wrapFetch } from './fetch/fetch.ts'
 import type { DispatchHandler, DispatchOptions } from './undici/attempt.ts'
 import { freshReadInterceptor } from './undici/undici.ts'
 import { KubeClient } from '../api/kube-client.ts'
-import { delay } from '../lib/clock.ts'
+import { type Clock, delay } from '../lib/clock.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { SessionOptions } from '../session/options.ts'
 import { mayHaveBeenApplied } from '../session/write-outcome.ts'
@@ -143,7 +143,17 @@ const keyOf = ({ pathname, searchParams }: URL): string => searchParams.get('fie
 async function check(client: string, { options, calls, results, closeMs }: Program): Promise<number> {
   const isAdapter = client !== 'KubeClient'
   const clock = new FakeClock(0)
-  const session = new FreshReadSession({ clock, random: () => 0.5, warn: () => {}, ...options })
+  const timers = new Set<unknown>()
+  const sessionClock: Clock = {
+    now: () => clock.now(),
+    setTimeout(callback, ms) {
+      const handle = clock.setTimeout(() => timers.delete(handle) && callback(), ms)
+      timers.add(handle)
+      return handle
+    },
+    clearTimeout: (handle) => timers.delete(handle),
+  }
+  const session = new FreshReadSession({ clock: sessionClock, random: () => 0.5, warn: () => {}, ...options })
   const attempts: Attempt[] = []
   const send = CLIENTS[client]!.connect(session, async (input, init) => {
     const url = new URL(input as string)
@@ -209,6 +219,7 @@ async function check(client: string, { options, calls, results, closeMs }: Progr
     open().filter(({ isProbe }) => isProbe),
     'probes stop',
   ).toEqual([])
+  if (open().length === 0) expect(timers.size, 'only attempts in flight have timers').toBe(0)
   if (!open().some(({ isWrite }) => isWrite)) expect(drained, 'close() waits for writes only').toBeDefined()
 
   await clock.step(MAX_LATENCY_MS)
@@ -216,9 +227,9 @@ async function check(client: string, { options, calls, results, closeMs }: Progr
   // On a busy machine, the second can pass first.
   if (drained!.realMs < DRAIN_MS - 10) expect(drained!.open, 'close() waits for every write').toEqual([])
   expect(runs.filter(({ state }) => state === 'running')).toEqual([])
+  expect(timers.size, 'no timer is left').toBe(0)
 
   await clock.step(16_000)
-  expect(clock.pendingTimers, 'no timer is left').toBe(0)
   expect(attempts.slice(sent), 'nothing is sent after close()').toEqual([])
 
   const rejected = runs.filter(({ error }) => error?.code === 'ERR_CLIENT_CLOSED')
