@@ -6,6 +6,7 @@ import { runInNewContext } from 'node:vm'
 import axios, { create } from 'axios'
 import { expect, it, onTestFinished } from 'vitest'
 import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
+import { transportOf } from '../../src/api/transport/transport.ts'
 import { attachFreshRead } from '../../src/axios.ts'
 import { FreshReadSession, KubeClient, wrapFetch } from '../../src/index.ts'
 
@@ -74,12 +75,11 @@ it('a session does not keep a dropped client alive through its unread stream', a
   async function openAndDrop(): Promise<WeakRef<object>> {
     const body = new ReadableStream()
     const kube = new KubeClient({ baseURL: 'https://kube.invalid', fetch: async () => new Response(body), session })
-    const { signal } = new AbortController()
-    await kube.stream({ method: 'GET', path: '/api/v1/pods', query: { watch: true } }, { signal })
-    return new WeakRef(signal)
+    await kube.stream({ method: 'GET', path: '/api/v1/pods', query: { watch: true } })
+    return new WeakRef(transportOf(kube).lifetime)
   }
-  const signal = await openAndDrop()
+  const lifetime = await openAndDrop()
   await collectGarbage()
-  expect(signal.deref()).toBeUndefined()
+  expect(lifetime.deref()).toBeUndefined()
   await session.close()
 })
