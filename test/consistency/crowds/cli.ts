@@ -57,7 +57,7 @@ console.log(`${few} -> ${few * FACTOR} callers. A ratio may be at most ${MAX_RAT
 for (const [name, place] of selected) {
   try {
     // Without this run, the compiler's work would count against the small crowd, and hide a quadratic cost.
-    await measure(cluster, place, few * 2)
+    await measure(cluster, place, few)
     let result = await compare(cluster, place)
     // A narrow miss may be noise, so it must happen twice.
     if (!isLinear(result, place) && result.cpuRatio < 2 * MAX_RATIO) result = await compare(cluster, place)

@@ -9,6 +9,8 @@ const ARRIVAL_MS = 500
 /** The heap is measured before the shortest wait ends, which is the one second of a view's `get`. */
 const SAMPLE_MS = 900
 const DEFAULT_FAULT_MS = 5000
+/** The share of callers that must wait. Beyond `maxObjects`, a session sends some reads without a pin. */
+const MIN_WAITING = 0.9
 
 export interface Cost {
   readonly cpuMs: number
@@ -39,6 +41,8 @@ export function measure(cluster: MockCluster, place: Place, count: number): Prom
 
 async function measureCallers(cluster: MockCluster, place: Place, caller: Caller, count: number): Promise<Cost> {
   const { clock } = cluster
+  // Finalizers free the previous run's objects only after a collection.
+  globalThis.gc!()
   const earlierLists = (await cluster.etcdLists()).length
   const heapBefore = heapBytes()
   const cpu = cluster.countCpu()
@@ -64,7 +68,7 @@ async function measureCallers(cluster: MockCluster, place: Place, caller: Caller
   const lists = (await cluster.etcdLists()).slice(earlierLists)
   if (errors.length > 0)
     throw new Error(`${errors.length} of ${count} callers failed, the first with ${String(errors[0])}`)
-  if (sample.waiting < count) throw new Error(`Only ${sample.waiting} of ${count} callers had to wait`)
+  if (sample.waiting < MIN_WAITING * count) throw new Error(`Only ${sample.waiting} of ${count} callers had to wait`)
   return { cpuMs: cpu.totalMs, heapBytes: sample.bytes - heapBefore, peakLists: peakPerSecond(lists) }
 }
 

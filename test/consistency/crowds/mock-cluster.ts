@@ -18,6 +18,8 @@ export interface CpuUsage {
 }
 
 function threadCpuMs(): number {
+  // Linux updates a running thread's figure only every few milliseconds, or when the process's figure is read.
+  process.cpuUsage()
   const { user, system } = process.threadCpuUsage()
   return (user + system) / 1000
 }

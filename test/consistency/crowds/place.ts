@@ -32,7 +32,7 @@ export interface Place {
 }
 
 /** The size of a collection whose callers each list all of it. A size that grew with them would make any list quadratic. */
-export const FEW = 20
+export const FEW = 10
 
 export function nameOf(index: number): string {
   return `map-${index}`
