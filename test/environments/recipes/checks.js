@@ -20,7 +20,8 @@ export async function check({ setup, serve, KubeClient, Informer }) {
     result.server = error.message
     ;({ url, server: kube, close } = await serve({ port: 0 }))
   }
-  const maps = new KubeClient({ baseURL: url }).resource('v1', 'configmaps', { namespace: 'default' })
+  const client = new KubeClient({ baseURL: url })
+  const maps = client.resource('v1', 'configmaps', { namespace: 'default' })
 
   // A list right after a write must show that write, although the watch cache lags.
   kube.control.lag(200)
@@ -47,6 +48,7 @@ export async function check({ setup, serve, KubeClient, Informer }) {
   informer.stop()
   result.informer = 'works'
 
+  await client.session.close() // first, so that no retry outlives the server
   await close()
   console.log(`RECIPE ${JSON.stringify(result)}`)
 }

@@ -78,8 +78,8 @@ export async function setupKubeServer(options: SetupOptions = {}): Promise<Inter
 
 /**
  * Fails Kubernetes requests that no `setupKubeServer()` handles, so that hooks and leftover work cannot reach a real
- * cluster. Call it once in a setup file; the vitest fixture does so itself. Resolves to a function that stops the
- * blocking.
+ * cluster. In every test runner, call it in a setup file and in `globalSetup`. The vitest fixture guards only the files
+ * that import it. Resolves to a function that stops the blocking.
  *
  * While no mock server is running, every request for a Kubernetes resource or for discovery is blocked. While one is
  * running, only requests for Kubernetes resources at other addresses are blocked. Paths that could also belong to an

@@ -24,18 +24,21 @@ test('createKubeServer works without a port', async () => {
   await expect(kube.apply(rival, { fieldManager: 'rival', force: false })).rejects.toThrow('1 conflict')
   expect(await kube.request({ method: 'GET', path: '/openapi/v3/api/v1' })).toHaveProperty('components')
   expect(server).toHaveReceivedRequest({ verb: 'patch', resource: 'secrets' })
+  await kube.close()
   await server.close()
 })
 
 test('serve runs a pod behind TLS', async () => {
   const { kubeconfig, close } = await serve({ port: 0, tls: true, cluster: true })
+  writeFileSync('kubeconfig', kubeconfig)
+  const kube = connect({ kubeconfig: 'kubeconfig' })
   try {
-    writeFileSync('kubeconfig', kubeconfig)
-    const pods = await connect({ kubeconfig: 'kubeconfig' }).kind('v1', 'Pod')
+    const pods = await kube.kind('v1', 'Pod')
     await pods.create({ metadata: { name: 'a' }, spec: { containers: [{ name: 'main', image: 'nginx' }] } })
     await waitForCondition(pods, 'a', 'Ready')
     expect(await execInPod(pods, 'a', ['sh', '-c', 'echo hello'])).toMatchObject({ stdout: 'hello\n' })
   } finally {
+    await kube.close()
     await close()
   }
 })

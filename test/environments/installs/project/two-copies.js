@@ -37,5 +37,6 @@ for (const [one, other] of [
   await one.freshReadToken({ session: () => session })(new Request('http://app.test'), () => new Response())
   const proxy = other.createKubeProxy({ client: () => kube, resources: ['configmaps'] })
   assert.equal((await proxy(new Request('http://app.test/api/v1/configmaps'))).status, 200)
+  await kube.close()
   await server.close()
 }

@@ -9,7 +9,8 @@ test('requests of the test', () => check({ setup: setupKubeServer, serve, KubeCl
 test('requests of the page', async ({ page }) => {
   // The page runs in another process, so the server must listen on a port.
   const { url, server, close } = await serve({ port: 0 })
-  const maps = new KubeClient({ baseURL: url }).resource('v1', 'configmaps', { namespace: 'default' })
+  const client = new KubeClient({ baseURL: url })
+  const maps = client.resource('v1', 'configmaps', { namespace: 'default' })
   await maps.create({ metadata: { name: 'from-the-test' } })
   await page.goto(`/?cluster=${url}`)
   await expect(page.getByText('from-the-test')).toBeVisible()
@@ -18,5 +19,7 @@ test('requests of the page', async ({ page }) => {
   server.control.lag(500)
   await page.getByRole('button', { name: 'Add' }).click()
   await expect(page.getByText('from-the-page')).toBeVisible()
+  await page.close() // the clients first, so that no retry outlives the server
+  await client.session.close()
   await close()
 })

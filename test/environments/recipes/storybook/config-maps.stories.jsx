@@ -5,14 +5,20 @@ import { check } from './checks.js'
 import { ConfigMaps } from './config-maps.jsx'
 
 let kube
+let ended
 
 export default {
   component: ConfigMaps,
+  render: () => <ConfigMaps signal={ended.signal} />,
   /** Starts a new cluster for each story. */
   async beforeEach() {
     kube = await setupKubeServer()
     await kube.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'loaded' } })
-    return () => kube.close()
+    ended = new AbortController()
+    return () => {
+      ended.abort() // first, so that no retry outlives the server
+      return kube.close()
+    }
   },
 }
 

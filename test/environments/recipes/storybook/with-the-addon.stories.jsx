@@ -1,11 +1,16 @@
 import { userEvent, within } from 'storybook/test'
 import { ConfigMaps } from './config-maps.jsx'
 
+let ended
+
 export default {
   component: ConfigMaps,
+  render: () => <ConfigMaps signal={ended.signal} />,
   /** `kube` comes from preview.js. */
   async beforeEach({ kube }) {
     await kube.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'loaded' } })
+    ended = new AbortController()
+    return () => ended.abort() // so that no retry reaches the next story
   },
 }
 
