@@ -141,10 +141,15 @@ export class Judge {
       return { object: fact, version: this.store.hasReached(lastVersion) ? version : lastVersion }
     }
     if (state.kind !== 'listing' || scope.name || this.store.hasReached(state.newest)) return undefined
-    // The watch is certain to deliver the listing's newest change only if it selects everything that the listing did.
+    const { ours } = this.#differenceFrom(state)
+    // The watch is certain to deliver the listing's newest change if it selects everything that the listing did.
     const isInScope = !scope.namespace || (fact.namespace !== '' && overlaps(fact, scope))
-    if (!isInScope || !this.#differenceFrom(state).ours.isEmpty) return undefined
-    return { version: isOlder(version, state.newest) ? version : state.newest }
+    if (isInScope && ours.isEmpty) return { version: isOlder(version, state.newest) ? version : state.newest }
+    for (const [key, item] of state.items ?? []) {
+      const object = subjectOfKey(key)
+      if (overlaps(object, scope) && this.#judgeObject(object, item, ours) === 'due') return { object, version }
+    }
+    return undefined
   }
 
   /** Whether a fact can apply to an object that is in `scope` and that the store could hold. */
@@ -172,10 +177,11 @@ export class Judge {
 
   #judgeDeletion(subject: Subject, state: GoneState): Verdict {
     const stored = this.store.find(subject)
+    // If the watch has a selector, a late event may still add the deleted object, so later reads must check again.
+    if (!stored && !this.selector.isEmpty) return 'met-for-now'
     const lastVersion = this.lastVersionOf(subject, state)
     const isPastCreation = lastVersion !== undefined && this.store.hasReached(lastVersion)
-    // If the watch has a selector, a late event may still add the deleted object, so later reads must check again.
-    if (!stored) return isPastCreation && this.selector.isEmpty ? 'met' : 'met-for-now'
+    if (!stored) return isPastCreation ? 'met' : 'met-for-now'
     const { uid = '' } = stored.metadata ?? {}
     if (uid && [state.uid, state.staleUid].includes(subject.isHashed ? digest(uid) : uid)) return 'due'
     // The store has another object of that name. Only the deleted object's version shows which of them is newer.
