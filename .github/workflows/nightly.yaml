@@ -57,7 +57,7 @@ jobs:
     timeout-minutes: 30
     strategy:
       fail-fast: false
-      matrix: { suite: [cached-reads, sessions] }
+      matrix: { suite: [cached-reads, cached-reads --crowds, sessions] }
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
       - uses: ./.github/actions/pnpm

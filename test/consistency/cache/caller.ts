@@ -97,7 +97,7 @@ export class Caller {
     const isGet = step.do === 'cached get'
     const namespace = namespaceFor(step, subset)
     const selection = isGet ? subset : filtered(subset, step, namespace)
-    const options = { ...this.#limits(step), ...(!isOwn && { session: this.session }) }
+    const options = { timeoutMs: step.timeoutMs, ...this.#limits(step), ...(!isOwn && { session: this.session }) }
     const token = this.ticket?.forgery ? 'forged' : 'token'
     const guest = this.#process === replica.name ? token : 'other cache'
     const session = isOwn ? 'own' : guest
@@ -109,8 +109,9 @@ export class Caller {
     const read = async (): Promise<Subject[]> => {
       const view = replica.view(subset)
       const { inNamespace, app } = step.filter ?? {}
+      const labelSelector = [app && `app=${app}`, step.absentLabel && `!${step.absentLabel}`].filter(Boolean).join()
       if (!isGet)
-        return view.list({ ...options, ...(inNamespace && { namespace }), ...(app && { labelSelector: `app=${app}` }) })
+        return view.list({ ...options, ...(inNamespace && { namespace }), ...(labelSelector && { labelSelector }) })
       const object = await view.get(step.target.name, { ...options, namespace })
       return object ? [object] : []
     }

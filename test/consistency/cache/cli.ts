@@ -3,9 +3,11 @@
 //   pnpm suite cached-reads --seed 17     prints that whole history
 //   pnpm suite cached-reads --without exclusions     plants that bug of without.ts
 //   pnpm suite cached-reads --steady-lag     adds a long lag and another writer, so that lists get 429
+//   pnpm suite cached-reads --crowds     adds crowds of callers, freezes of minutes, and sessions that are full
 //   pnpm suite cached-reads --real 2      uses that many kube-apiservers on one etcd; --apiserver PATH names the binary
 import { readOptions } from '../../../scripts/options.ts'
 import { GATE_429 } from '../stalls/gate.ts'
+import { crowdScriptOf } from './crowds.ts'
 import { costOf } from './meter.ts'
 import { playCache } from './play.ts'
 import { RealServers } from './real-cluster.ts'
@@ -24,6 +26,7 @@ const { values } = readOptions({
     without: { type: 'string' },
     resilient: { type: 'string' },
     'steady-lag': { type: 'boolean', default: false },
+    crowds: { type: 'boolean', default: false },
     real: { type: 'string' },
     apiserver: { type: 'string' },
   },
@@ -31,8 +34,8 @@ const { values } = readOptions({
 if (values.profile !== undefined && !PROFILES.some((profile) => profile === values.profile)) {
   throw new TypeError(`--profile must be one of: ${PROFILES.join(', ')}; got ${values.profile}`)
 }
-if (values.profile !== undefined && values['steady-lag']) {
-  throw new TypeError('--steady-lag always uses the profile faults; remove --profile')
+if ([values.profile, values['steady-lag'], values.crowds].filter(Boolean).length > 1) {
+  throw new TypeError('--steady-lag and --crowds each replace the profile; use only one of them or --profile')
 }
 if (values.real !== undefined && !['1', '2'].includes(values.real)) {
   throw new TypeError(`--real must be 1 or 2; got ${values.real}`)
@@ -56,7 +59,8 @@ function count(table: Table, row: string, amounts: object): void {
   for (const [name, amount] of Object.entries(amounts)) totals[name] = (totals[name] ?? 0) + amount
 }
 
-const [scriptOf, gates] = values['steady-lag'] ? [steadyLagScriptOf, GATE_429] : [cacheScriptOf, {}]
+const usualScriptOf = values.crowds ? crowdScriptOf : cacheScriptOf
+const [scriptOf, gates] = values['steady-lag'] ? [steadyLagScriptOf, GATE_429] : [usualScriptOf, {}]
 await using real = values.real === undefined ? undefined : new RealServers(Number(values.real), values.apiserver, gates)
 await real?.start()
 const byProfile: Table = {}

@@ -65,7 +65,9 @@ export class Replica {
   /** Starts a new cache. The previous cache stays open, so that its pending reads can finish. */
   startCache(): void {
     const { cluster, script } = this.#context
-    const cache = new KubeCache(cluster.hasFakeTime || script.profile === 'faults' ? {} : { waitMs: REAL_WAIT_MS })
+    const limit = cluster.hasFakeTime || script.profile === 'faults' ? {} : { waitMs: REAL_WAIT_MS }
+    // A long script would unload a view before its final contents are checked.
+    const cache = new KubeCache({ ...limit, ...(script.hasCrowds && { idleMs: Infinity }) })
     this.#caches.push({ cache, resource: this.#resource(this.caller.session, this.name, this.#caches.length) })
   }
 

@@ -63,6 +63,8 @@ export interface CacheScript extends ServerVersion {
   readonly namespaceLagMs: number
   /** Both servers have this lag throughout, and no other fault. Every read must then succeed. */
   readonly steadyLagMs?: number
+  /** Crowds of callers wait under long faults. A resilient script then always has the date. */
+  readonly hasCrowds?: boolean
   readonly steps: readonly Step[]
 }
 

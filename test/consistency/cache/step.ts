@@ -46,6 +46,9 @@ export interface ReadStep {
   readonly selection: number
   /** Narrows a list to the target's namespace, or to a value of the label `app`. */
   readonly filter?: { readonly inNamespace?: boolean; readonly app?: string | undefined }
+  /** Adds a term to a list's selector that every object meets, so that it differs from the other lists of a crowd. */
+  readonly absentLabel?: string
+  readonly timeoutMs?: number
   /** How many identical reads start concurrently. */
   readonly copies: number
   readonly interruption?: 'timeout' | 'abort' | undefined
