@@ -81,7 +81,7 @@ export class Closer {
   /** Registers a client for as long as it has open calls. Returns a function that removes it. */
   addClient(client: ClientReference): () => void {
     const clients = (this.#clients ??= new Set()).add(client)
-    // A client that was dropped with an unread stream never removes itself.
+    // A client that was dropped with an open call never removes itself.
     if (clients.size > this.#pruneAt) {
       for (const each of clients) if (!each.deref()) clients.delete(each)
       this.#pruneAt = 2 * clients.size

@@ -70,12 +70,12 @@ it("with timeoutMs and a cancel token, a signal aborts axios's followed log afte
   await expect.poll(() => data.destroyed).toBe(true)
 })
 
-it('a session does not keep a dropped client alive through its unread stream', async () => {
-  const session = new FreshReadSession({ defaults: '2027-01' })
+it('a session does not keep a dropped client alive through a call that never ends', async () => {
+  const session = new FreshReadSession()
   async function openAndDrop(): Promise<WeakRef<object>> {
-    const body = new ReadableStream()
-    const kube = new KubeClient({ baseURL: 'https://kube.invalid', fetch: async () => new Response(body), session })
-    await kube.stream({ method: 'GET', path: '/api/v1/pods', query: { watch: true } })
+    const kube = new KubeClient({ baseURL: 'https://kube.invalid', fetch: () => new Promise(() => {}), session })
+    void kube.stream({ method: 'GET', path: '/api/v1/pods', query: { watch: true } })
+    await setImmediate()
     return new WeakRef(transportOf(kube).lifetime)
   }
   const lifetime = await openAndDrop()

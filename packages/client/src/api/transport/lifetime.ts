@@ -85,7 +85,7 @@ export class Lifetime {
     return { signal: controller.signal, release, abort, end: () => abort(undefined) }
   }
 
-  /** The session references this client weakly, because an unread stream must not keep a dropped client alive. */
+  /** The session references this client weakly, because a call that never ends must not keep a dropped client alive. */
   #joinSession(): void {
     const end = this.#onSessionClose
     // Some edge runtimes have no weak references.
