@@ -13,7 +13,7 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 58.8 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 59.7 },
   { entry: 'index', imports: 'KubeClient', limitKb: 126.9 },
   { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 159 },
   { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 168.9 },

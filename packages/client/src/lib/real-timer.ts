@@ -1,13 +1,10 @@
 import { nodeModule } from './platform.ts'
+import { onAbort } from './signal.ts'
 
 type Timers = Pick<typeof globalThis, 'setTimeout' | 'clearTimeout'>
 
 interface Net {
   readonly Socket: new () => { setTimeout(ms: number, callback: () => void): { destroy(): void } }
-}
-
-interface TimerPromises {
-  readonly scheduler: { wait(ms: number, options: { signal: AbortSignal }): Promise<void> }
 }
 
 /** The real timers, captured on import before a test can fake them. Jest never fakes those of `node:timers`. */
@@ -29,22 +26,14 @@ export function startRealTimer(callback: () => void, ms: number): () => void {
   return () => clearTimeout(handle)
 }
 
-/** For fake timers that were installed before the import. It uses other timers, and the first to fire wins. */
+/**
+ * For fake timers that were installed before the import. These timers do not keep the process alive, which a test runner
+ * does itself.
+ */
 function startWithoutSetTimeout(callback: () => void, ms: number): () => void {
-  const ended = new AbortController()
-  const { signal } = ended
-  const fire = (): void => {
-    if (signal.aborted) return
-    ended.abort()
-    callback()
-  }
-  // Only the first keeps the process alive, but node:test fakes it. Nothing fakes the timeout of an unconnected socket.
-  nodeModule<TimerPromises>('node:timers/promises')
-    ?.scheduler.wait(ms, { signal })
-    .then(fire, () => {})
   const net = nodeModule<Net>('node:net')
-  const socket = net && new net.Socket().setTimeout(ms, fire)
-  signal.addEventListener('abort', () => socket?.destroy())
-  if (!socket) AbortSignal.timeout(ms).addEventListener('abort', fire)
-  return () => ended.abort()
+  if (!net) return onAbort(AbortSignal.timeout(ms), callback)
+  // node:test and jsdom let a test fake `AbortSignal.timeout()`, but nothing fakes the timeout of an unconnected socket.
+  const socket = new net.Socket().setTimeout(ms, callback)
+  return () => socket.destroy()
 }

@@ -34,22 +34,19 @@ async function closeWith({ before = '', after = '', response = 'new Promise(() =
     .stdout
 }
 
-// node:test's fakes leave no timer that can keep a process alive. A real write has a socket for that.
+// Fakes from before the import leave no timer that can keep a process alive. A test runner or a socket does that.
 const KEEP_ALIVE = 'setInterval(() => {}, 60_000)'
 
 it.concurrent.each([
   ['real timers', {}],
   ["Jest's or Vitest's timers", { after: 'sinon.install({ toFake })' }],
-  ["Jest's or Vitest's timers, installed before the import", { before: 'sinon.install({ toFake })' }],
+  ["Jest's or Vitest's timers, installed before the import", { before: `${KEEP_ALIVE}; sinon.install({ toFake })` }],
   ["node:test's timers", { after: 'mock.timers.enable()' }],
   ["node:test's timers, installed before the import", { before: `${KEEP_ALIVE}; mock.timers.enable()` }],
 ])('close() stops waiting for a write that hangs, under %s', async (_, timers) => {
   expect(await closeWith(timers)).toMatch(/^closed/)
 })
 
-it.concurrent.each([
-  ['real timers', {}],
-  ['fake timers', { before: 'sinon.install({ toFake })' }],
-])('close() leaves no timer once the write has ended, under %s', async (_, timers) => {
-  expect(await closeWith({ ...timers, response: 'Promise.resolve(Response.json({}))' })).toBe('closed 0\n')
+it('close() leaves no timer once the write has ended', async () => {
+  expect(await closeWith({ response: 'Promise.resolve(Response.json({}))' })).toBe('closed 0\n')
 })

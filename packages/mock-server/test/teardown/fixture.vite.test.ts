@@ -1,9 +1,9 @@
 // The fixture's guard keeps a late request from the network, but the next test's server would receive it.
 import { createServer } from 'node:http'
-import { afterAll, afterEach, describe, expect } from 'vitest'
+import { afterAll, afterEach, describe } from 'vitest'
 import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 import { test as base } from '../../src/hosts/vitest.ts'
-import { CLIENTS, ENDINGS, Program, SERVER_OPTIONS } from './unfinished-tests.ts'
+import { CLIENTS, ENDINGS, Program, SERVER_OPTIONS, expectIdle } from './unfinished-tests.ts'
 
 const test = base.extend({ kubeOptions: SERVER_OPTIONS })
 const received: unknown[] = []
@@ -16,13 +16,13 @@ describe.each(Object.entries(CLIENTS))('the fixture and %s', (_, connect) => {
     const program = new Program(connect, url)
     afterEach(() => program.session.close())
 
-    test('a test ends too early', async ({ kube }) => {
+    test('a test ends too early', async ({ kube, expect }) => {
       await end(program, kube)
       expect(program.session.stats().sent).toBeGreaterThan(0)
     })
 
-    test('the next test receives nothing from it', async ({ kube }) => {
-      await program.expectIdle()
+    test('the next test receives nothing from it', async ({ kube, expect }) => {
+      await expectIdle(program)
       expect(kube).not.toHaveReceivedRequest({ resource: 'configmaps' })
       expect(received).toEqual([])
     })

@@ -34,7 +34,7 @@ export class Program {
   readonly clock: FakeClock = new FakeClock()
   readonly session: FreshReadSession = new FreshReadSession({ defaults: '2027-01', clock: this.clock, warn: () => {} })
   readonly send: Send
-  readonly #calls: Promise<unknown>[] = []
+  readonly calls: Promise<unknown>[] = []
 
   constructor(connect: Connect, baseURL: string, fetch?: KubeServer['fetch']) {
     this.send = connect(baseURL, this.session, fetch)
@@ -43,18 +43,18 @@ export class Program {
   /** Starts a call, and resolves at the session's next `event`. */
   startUntil(event: 'wait' | 'try', method: string, path: string): Promise<unknown> {
     const reached = new Promise((resolve) => this.session.once(event, resolve))
-    this.#calls.push(this.send(method, path).catch(() => {}))
+    this.calls.push(this.send(method, path).catch(() => {}))
     return reached
   }
+}
 
-  /** Checks that every call has ended, and that the session sends nothing in the next five minutes. */
-  async expectIdle(): Promise<void> {
-    const { sent } = this.session.stats()
-    await Promise.all(this.#calls)
-    expect(this.clock.pendingTimers).toBe(0)
-    await this.clock.step(300_000)
-    expect(this.session.stats().sent).toBe(sent)
-  }
+/** Checks that every call has ended, and that the session sends nothing in the next five minutes. */
+export async function expectIdle({ session, clock, calls }: Program): Promise<void> {
+  const { sent } = session.stats()
+  await Promise.all(calls)
+  expect(clock.pendingTimers).toBe(0)
+  await clock.step(300_000)
+  expect(session.stats().sent).toBe(sent)
 }
 
 export const ENDINGS: Record<string, (program: Program, server: KubeServer) => Promise<unknown>> = {
@@ -100,7 +100,7 @@ export function describeTeardown(name: string, setUp: () => Promise<SetUp>, clie
       await program.session.close()
       const received = await close()
 
-      await program.expectIdle()
+      await expectIdle(program)
       expect(await received()).toBe('')
     })
 
