@@ -10,7 +10,7 @@ import { acceptLastFailure } from './timeout-error.ts'
 /** How long `close()` waits for writes in flight. Without a limit, a write that a test holds would block its teardown. */
 const DRAIN_MS = 1000
 
-/** The key of a session's `Closer`. Clients of other installed versions call its `isClosed` and `addClient`. */
+/** The key of a session's `Closer`. Clients of other installed versions use its `isClosed` and `clients`. */
 export const CLOSER: unique symbol = /* @__PURE__ */ Symbol.for('freshread.closer')
 
 /** Returns `undefined` for an application's own `Requester`, and for a session of a version without `close()`. */
@@ -27,11 +27,11 @@ export function sessionClosedError(): Error {
 export type ClientReference = Pick<WeakRef<() => void>, 'deref'>
 
 export class Closer {
+  /** The clients that have open calls. They add and remove themselves. */
+  readonly clients: Set<ClientReference> = new Set()
   /** Ends the waits. Each call replaces it with an error of its own. */
   #reason: Error | undefined
-  #waits: Set<() => void> | undefined
-  #clients: Set<ClientReference> | undefined
-  #pruneAt = 0
+  readonly #waits = new Set<() => void>()
   #writesInFlight = 0
   #onDrained: (() => void) | undefined
   #closing: Promise<void> | undefined
@@ -51,8 +51,8 @@ export class Closer {
         resolve()
       }
     })
-    for (const client of this.#clients ?? []) client.deref()?.()
-    for (const endWait of this.#waits ?? []) endWait()
+    for (const client of this.clients) client.deref()?.()
+    for (const endWait of this.#waits) endWait()
     return this.#closing
   }
 
@@ -69,24 +69,13 @@ export class Closer {
   link(...sources: (AbortSignal | undefined)[]): Omit<LinkedSignal, 'abort'> {
     const linked = anySignal(sources)
     const endWait = (): void => linked.abort(this.#reason)
-    const waits = (this.#waits ??= new Set()).add(endWait)
+    this.#waits.add(endWait)
     if (this.#reason) endWait()
     const release = (): void => {
-      waits.delete(endWait)
+      this.#waits.delete(endWait)
       linked.release()
     }
     return { signal: linked.signal, release }
-  }
-
-  /** Registers a client for as long as it has open calls. Returns a function that removes it. */
-  addClient(client: ClientReference): () => void {
-    const clients = (this.#clients ??= new Set()).add(client)
-    // A client that was dropped with an open call never removes itself.
-    if (clients.size > this.#pruneAt) {
-      for (const each of clients) if (!each.deref()) clients.delete(each)
-      this.#pruneAt = 2 * clients.size
-    }
-    return () => clients.delete(client)
   }
 
   startWrite(): void {

@@ -30,12 +30,11 @@ export class Lifetime {
   readonly #calls = new Set<(reason: unknown) => void>()
   /** Unlike `#calls`, this omits the derived clients, which may have other sessions. */
   readonly #ownCalls = new Set<(reason: unknown) => void>()
-  readonly #session: Pick<Closer, 'isClosed' | 'addClient'> | undefined
+  readonly #session: Pick<Closer, 'isClosed' | 'clients'> | undefined
   readonly #onSessionClose = (): void => {
     for (const abort of this.#ownCalls) abort(sessionClosedError())
   }
   #reference: ClientReference | undefined
-  #leaveSession: (() => void) | undefined
   #isClosed = false
 
   constructor(parent?: Lifetime, session?: Closer) {
@@ -71,7 +70,7 @@ export class Lifetime {
       removeAbortListener?.()
       onRelease?.()
       for (const lifetime of this.#chain) lifetime.#calls.delete(abort)
-      if (this.#ownCalls.delete(abort) && this.#ownCalls.size === 0) this.#leaveSession?.()
+      if (this.#ownCalls.delete(abort) && this.#ownCalls.size === 0) this.#session?.clients.delete(this.#reference!)
     }
     const abort = (reason: unknown): void => {
       release()
@@ -90,13 +89,23 @@ export class Lifetime {
     const end = this.#onSessionClose
     // Some edge runtimes have no weak references.
     this.#reference ??= typeof WeakRef === 'undefined' ? { deref: () => end } : new WeakRef(end)
-    this.#leaveSession = this.#session?.addClient(this.#reference)
+    if (this.#session) removeCollected(this.#session.clients.add(this.#reference))
   }
 
   #closedError(): Error | undefined {
     if (this.#session?.isClosed) return sessionClosedError()
     return this.#chain.some((lifetime) => lifetime.#isClosed) ? closedError() : undefined
   }
+}
+
+/** The size of each session's set of clients after its last clean-up. */
+const cleanSizes = /* @__PURE__ */ new WeakMap<object, number>()
+
+/** A client that was dropped with an open call never removes itself, so clean up whenever the set has doubled. */
+function removeCollected(clients: Set<ClientReference>): void {
+  if (clients.size <= 2 * (cleanSizes.get(clients) ?? 1)) return
+  for (const client of clients) if (!client.deref()) clients.delete(client)
+  cleanSizes.set(clients, clients.size)
 }
 
 export function isClientClosed(error: unknown): error is Error {
