@@ -11,6 +11,7 @@ import {
 } from '../../../test/support/stubs/scripted.ts'
 import { FreshReadSession, KubeClient, type SessionOptions, attachDebugLog, wrapFetch } from '../../index.ts'
 import { delay } from '../../lib/clock.ts'
+import { ListLine } from './list-line.ts'
 
 const PATH = '/api/v1/namespaces/default/configmaps'
 const MISS = { ...NOT_YET, after: 0 }
@@ -377,4 +378,38 @@ describe('under a frozen cache', () => {
     expect(Math.min(...times)).toBeGreaterThanOrEqual(earliestMs)
     expect(Math.max(...times)).toBeLessThanOrEqual(latestMs)
   })
+})
+
+it.each([
+  ['rising', (index: number) => 10_001 + index],
+  ['falling', (index: number) => 19_999 - index],
+])('compares versions about as often for each list in a long line as in a short one, with %s pins', (_, pinOf) => {
+  const attemptAt = (pin: string) =>
+    ({
+      plan: { url: PATH, resourceVersion: pin, source: 'pin' },
+      outcome: { kind: 'ok' },
+      facts: {},
+      baseline: {},
+    }) as never
+  function checksPerList(count: number): number {
+    const clock = new FakeClock(0)
+    const line = new ListLine(clock)
+    line.recordMiss(attemptAt('10000'))
+    const pins = Array.from({ length: count }, (_list, index) => String(pinOf(index)))
+    const lists = new Map(
+      ['10000', ...pins].map((pin) => [pin, { retrySignal: undefined, claimPlace: () => ({ pin, leftMs: 5000 }) }]),
+    )
+    // Every comparison checks the format of its versions.
+    const checks = vi.spyOn(RegExp.prototype, 'test')
+    try {
+      for (const list of lists.values()) void line.enter(list)
+      expect(clock.pendingTimers).toBe(count + 1)
+      for (const pin of [...lists.keys()].toSorted()) line.leave(lists.get(pin)!, attemptAt(pin))
+      expect(clock.pendingTimers).toBe(0)
+      return checks.mock.calls.length / count
+    } finally {
+      checks.mockRestore()
+    }
+  }
+  expect(checksPerList(300)).toBeLessThan(1.5 * checksPerList(30))
 })
