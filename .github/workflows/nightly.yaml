@@ -90,6 +90,14 @@ jobs:
       - uses: ./.github/actions/pnpm
       - run: pnpm install --frozen-lockfile
       - run: pnpm suite leaks --node "$(command -v node)"
+  crowds:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+      - uses: ./.github/actions/pnpm
+      - run: pnpm install --frozen-lockfile
+      - run: pnpm suite crowds
   operator:
     runs-on: ubuntu-latest
     timeout-minutes: 120
