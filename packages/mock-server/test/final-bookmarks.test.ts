@@ -227,6 +227,19 @@ describe('after a final bookmark', () => {
     expect(await resume(server, version)).toMatchObject(EXPIRED)
   })
 
+  it.each(['1.29', '1.37'])(
+    'a new watcher with the same request does not use up the 410, and succeeds after another list, on %s',
+    async (emulatedVersion) => {
+      const server = start({ emulatedVersion })
+      const version = await resetWithWatch(server)
+      expect(await listVersion(server, 'resourceVersion=0')).toBe(version)
+      const newWatch = await server.fetch(`${WATCH}&resourceVersion=${version}`)
+      expect(parseEvents(await newWatch.text())).toMatchObject([EXPIRED])
+      expect(await resume(server, await listVersion(server, 'resourceVersion=0'))).toMatchObject({ type: 'ADDED' })
+      expect(await resume(server, version)).toMatchObject(EXPIRED)
+    },
+  )
+
   it('a view recovers within a second of each reset', async () => {
     const clock = new FakeClock()
     const server = start({ clock })

@@ -22,7 +22,8 @@ interface Recipients {
  * would then keep the old storage's objects.
  *
  * A cache that has had no event yet also returns that version in a list, and a watch that continues such a list must
- * succeed. After such a list, only the watchers that received the bookmark get 410, once each.
+ * succeed. After such a list, only the watchers that received the bookmark get 410. A new watcher with the same request
+ * is indistinguishable, so it gets 410 too. The cache then advances, and the next list returns a newer version.
  */
 export class FinalBookmarks {
   #version = 0
@@ -47,13 +48,14 @@ export class FinalBookmarks {
     if (recipients !== undefined) recipients.isListed = true
   }
 
-  /** Call it when a watch starts from `version`. Returns true if that watch must get 410. */
-  onResume(resource: Resource, version: number, watcher: Watcher | undefined): boolean {
+  /** Call it when a watch starts from `version`. Unless the result is `valid`, that watch must get 410. */
+  onResume(resource: Resource, version: number, watcher: Watcher | undefined): 'valid' | 'expired' | 'ambiguous' {
     const recipients = this.#at(resource, version)
-    if (recipients === undefined) return false
+    if (recipients === undefined) return 'valid'
     const index = watcher === undefined ? -1 : recipients.ids.indexOf(watcher.id)
+    if (recipients.isListed) return index >= 0 ? 'ambiguous' : 'valid'
     if (index >= 0) recipients.ids.splice(index, 1)
-    return index >= 0 || !recipients.isListed
+    return 'expired'
   }
 
   #at({ storageKey }: Resource, version: number): Recipients | undefined {

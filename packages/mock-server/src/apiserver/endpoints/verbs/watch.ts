@@ -58,7 +58,9 @@ function rejectIfExpired(scope: RequestScope, options: RequestListOptions, watch
   const { host, resource } = scope
   // Use the version as it was sent, because `storageVersion` turns 1 into the version of the final bookmarks.
   const sent = Number(options.resourceVersion)
-  if (host.finalBookmarks?.onResume(resource, sent, watcher)) return expiredWatch(sent, sent + 1)
+  const verdict = host.finalBookmarks?.onResume(resource, sent, watcher) ?? 'valid'
+  if (verdict === 'ambiguous') void host.storageOf(resource).requestWatchProgress()
+  if (verdict !== 'valid') return expiredWatch(sent, sent + 1)
   return host.expiredVersions?.reject(resource, Number(storageVersion(scope, options)))
 }
 
