@@ -1,6 +1,7 @@
-import { expect, it, onTestFinished } from 'vitest'
+import { FakeClock } from '@freshread/core/testing'
+import { expect, it, onTestFinished, vi } from 'vitest'
 import { item, manualServer, track } from '../../test/support/stubs/manual-server.ts'
-import { KubeCache, waitFor } from '../index.ts'
+import { FreshReadSession, KubeCache, KubeClient, waitFor } from '../index.ts'
 
 const CLOSED = { code: 'ERR_CLIENT_CLOSED' }
 
@@ -47,3 +48,21 @@ it('rejects a wait that is already watching', async () => {
   await clock.step(0)
   expect(waiting.state).toContain('The client is closed')
 })
+
+it.each([false, true])(
+  'session.close() ends the retries of an access review, with resilient: %s',
+  async (resilient) => {
+    const clock = new FakeClock()
+    const session = new FreshReadSession({ clock, resilient })
+    const fetch = vi.fn(async () => new Response('Too many requests', { status: 429, headers: { 'retry-after': '1' } }))
+    const kube = new KubeClient({ baseURL: 'https://kube.test', session, fetch })
+    const user = kube.with({ impersonate: { user: 'jane' }, session: new FreshReadSession({ clock, resilient }) })
+    const view = new KubeCache().of(kube.resource('v1', 'configmaps', { namespace: 'default' }))
+    const failure = view.list({ as: user }).catch((error: unknown) => error)
+    await clock.step(500)
+    await session.close()
+    await clock.step(20_000)
+    expect(fetch).toHaveBeenCalledOnce()
+    expect(await failure).toMatchObject({ code: 403, cause: CLOSED })
+  },
+)

@@ -7,6 +7,7 @@ import { jsonOf } from '../../lib/platform.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import { clusterKey, selectCluster } from '../../protocol/cluster.ts'
+import { closerOf } from '../../lib/closer.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { type AccessDecision, DecisionCache } from './decision-cache.ts'
 import { KubeError, responseError } from '../kube-error.ts'
@@ -123,9 +124,10 @@ function decide(
   const { session, decisions } = reviewsOf(link)
   const review = (): Promise<AccessDecision> => {
     const { resilient, waitForServerMs } = settingsOf(user)
-    if (!resilient) return sendReview(transport, session, headers, read)
-    const { signal, release } = bindToClient(owner, undefined)
-    return sendReview(transport, session, headers, read, { waitForServerMs, signal }).finally(release)
+    // Like the client's other calls, a review that is not resilient outlives `kube.close()`, but not the session.
+    const bound = resilient ? bindToClient(owner, undefined) : closerOf(owner.session)?.link()
+    const wait = resilient ? { waitForServerMs } : undefined
+    return sendReview(transport, session, headers, read, bound?.signal, wait).finally(bound?.release)
   }
   // Skip the cache if a custom transport may add credentials or impersonation headers. The cache key would lack those
   // headers, so one user could get another user's decision.
@@ -153,7 +155,8 @@ function sendReview(
   session: FreshReadSession,
   headers: Record<string, string>,
   read: ReadAttributes,
-  wait?: { readonly waitForServerMs: number; readonly signal: AbortSignal },
+  closed: AbortSignal | undefined,
+  wait: { readonly waitForServerMs: number } | undefined,
 ): Promise<AccessDecision> {
   const timeoutMs = REVIEW_TIMEOUT_MS + (wait?.waitForServerMs ?? 0)
   const fetch = wrapFetch(link.fetchFor(identity) ?? globalFetch, session)
@@ -172,7 +175,7 @@ function sendReview(
     if (typeof status?.allowed === 'boolean') return { allowed: status.allowed, reason: status.reason }
     throw ownError(new TypeError(`The response to POST ${url} is not an access review; check baseURL and any proxy`))
   }
-  const limits = { timeoutMs, signal: wait?.signal }
+  const limits = { timeoutMs, signal: closed }
   return withDeadline(
     session.options.clock,
     limits,
