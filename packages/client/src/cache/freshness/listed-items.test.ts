@@ -42,7 +42,7 @@ describe('an informer', () => {
     for (const listing of listings()) pending.add(listing)
     // Keeps `select` from forgetting anything itself.
     position = 0
-    return [...pending.select(ALL)()].reverse()
+    return [...pending.select(ALL)()].toReversed()
   }
 
   it("drops a list's items once its watch has passed that list's version, without a read", () => {

@@ -28,7 +28,7 @@ export class Lookups<T extends KubeObject> {
   }
 
   plan(goal: Goal): LookupPlan<T> {
-    const findings = Array.from(goal.facts(), (fact) => this.#sources.goals.find(fact, goal)).reverse()
+    const findings = Array.from(goal.facts(), (fact) => this.#sources.goals.find(fact, goal)).toReversed()
     return new LookupPlan(goal, findings, this.#sources)
   }
 

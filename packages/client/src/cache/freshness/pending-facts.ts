@@ -59,7 +59,7 @@ export class PendingFacts {
   /** Returns the pending facts that may concern `scope`. Those that the store reflects are discarded when found. */
   select(scope: Subject): FactSnapshot {
     if (!scope.name) return this.#log.snapshot()
-    const facts = this.#discardMet([...(this.#objects.get(keyOf(scope)) ?? []), ...factsIn(this.#others)]).reverse()
+    const facts = this.#discardMet([...(this.#objects.get(keyOf(scope)) ?? []), ...factsIn(this.#others)]).toReversed()
     return (test) => (test ? facts.filter(test) : facts)
   }
 
