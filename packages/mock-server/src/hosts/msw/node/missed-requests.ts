@@ -46,7 +46,8 @@ export function warnAfterClose(addresses: Addresses): void {
   if (process.env['JEST_WORKER_ID'] !== undefined) return
   const { key } = addresses
   afterClose.get(key)?.()
-  const remedy = 'Await each request, and stop informers and controllers, before you close the server.'
+  const remedy =
+    'Before you close the server, await each request or `session.close()`, and stop informers and controllers.'
   afterClose.set(key, warnOfFirst(addresses, "after the mock server's close()", remedy))
 }
 
