@@ -124,6 +124,18 @@ describe('a shared list', () => {
     expect(sent.list[9]).toBeGreaterThanOrEqual(27_000)
   })
 
+  it.each([
+    [120_000, 'n19'],
+    [Infinity, 429],
+  ])('is retried for as long as a list of its own, under 429s until %d ms', async (untilMs, expected) => {
+    const { list, listAll, lists, stub, run, elapsedMs } = await start()
+    const throttled = () => new Response('Too many requests', { status: 429, headers: { 'retry-after': '2' } })
+    stub.respond = (url) => (isShared(url) && elapsedMs() < untilMs ? throttled() : undefined)
+    listAll().catch(() => {})
+    expect(await run(list('n19').then(String, ({ code }) => code))).toBe(expected)
+    expect(lists.filter((url) => !isShared(url))).toHaveLength(8)
+  })
+
   it('continues if the caller that started it aborts', async () => {
     const { list, lists, run, pass } = await start()
     const caller = new AbortController()

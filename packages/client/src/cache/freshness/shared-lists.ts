@@ -57,7 +57,9 @@ export class SharedLists<T extends KubeObject> {
     signal: AbortSignal,
   ): Promise<SharedList<T> | undefined> {
     const resource = this.#resource.in(namespace)
-    const operation = { path: collectionPath(resource, namespace), signal, overrideStep: retryingOnlyAfter429() }
+    // As for any other call, the timeout also limits the retries.
+    const limits = { options: { maxWaitMs: options.timeoutMs }, overrideStep: retryingOnlyAfter429() }
+    const operation = { path: collectionPath(resource, namespace), signal, ...limits }
     const page = await outlast(resource.client, operation, async (attempt) => {
       for await (const first of resource.list({ ...options, ...attempt })) return first
       return undefined
