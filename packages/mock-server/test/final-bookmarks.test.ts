@@ -7,6 +7,8 @@ import { Agent, fetch as undiciFetch } from 'undici'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { WebSocket } from 'ws'
 import { freePort } from '../../../test/support/net/listen.ts'
+import { FinalBookmarks } from '../src/apiserver/resources/final-bookmarks.ts'
+import type { Resource } from '../src/apiserver/resources/resource.ts'
 import type { BodyStream } from '../src/apiserver/wire/message.ts'
 import { serve } from '../src/hosts/http.ts'
 import { setupKubeServer } from '../src/hosts/msw.ts'
@@ -87,7 +89,7 @@ describe('reset() ends a watch with a newer bookmark', () => {
     const response = await server.fetch(`${WATCH}&resourceVersion=${version}`, { headers: { accept } })
     await server.reset()
     const events = parseEvents(await response.text())
-    expect(events).toMatchObject([bookmarkAt(version + 1)])
+    expect(events).toMatchObject([bookmarkAt(version + 2)])
     expect(events[0]!.object.kind).toBe(kind)
   })
 
@@ -99,7 +101,7 @@ describe('reset() ends a watch with a newer bookmark', () => {
     await server.reset()
     const frame = Buffer.from(await response.arrayBuffer())
     expect(frame.readUInt32BE()).toBe(frame.length - 4)
-    expect(frame.toString('latin1')).toMatch(new RegExp(`BOOKMARK.*Secret.*${version + 1}`, 's'))
+    expect(frame.toString('latin1')).toMatch(new RegExp(`BOOKMARK.*Secret.*${version + 2}`, 's'))
   })
 
   it('after the batch that is being compressed', async () => {
@@ -108,7 +110,7 @@ describe('reset() ends a watch with a newer bookmark', () => {
     const { ended } = await openRaw(server, WATCH_LIST, { 'accept-encoding': 'gzip' })
     await server.reset()
     const events = parseEvents(String(gunzipSync(await ended)))
-    expect(events).toMatchObject([{ type: 'ADDED' }, bookmarkAt(version), bookmarkAt(version + 1)])
+    expect(events).toMatchObject([{ type: 'ADDED' }, bookmarkAt(version), bookmarkAt(version + 2)])
     expect(events[2]!.object.metadata!.annotations).toBeUndefined()
   })
 
@@ -118,7 +120,7 @@ describe('reset() ends a watch with a newer bookmark', () => {
     await create(server, 'b')
     const version = await create(server, 'c')
     await server.reset()
-    expect(parseEvents(String(await ended))).toMatchObject([{ type: 'ADDED' }, bookmarkAt(version + 1)])
+    expect(parseEvents(String(await ended))).toMatchObject([{ type: 'ADDED' }, bookmarkAt(version + 2)])
   })
 
   it.each([
@@ -130,8 +132,8 @@ describe('reset() ends a watch with a newer bookmark', () => {
     holdBack(server)
     const version = await create(server, 'held')
     await server.reset()
-    expect(parseEvents(await response.text())).toMatchObject([bookmarkAt(version + 1)])
-    expect(await resume(server, version + 1)).toMatchObject(EXPIRED)
+    expect(parseEvents(await response.text())).toMatchObject([bookmarkAt(version + 2)])
+    expect(await resume(server, version + 2)).toMatchObject(EXPIRED)
   })
 
   it('above the versions from before a restore', async () => {
@@ -142,7 +144,7 @@ describe('reset() ends a watch with a newer bookmark', () => {
     await server.control.restore(snapshot)
     const response = await server.fetch(`${WATCH}&resourceVersion=${restored}`)
     await server.reset()
-    expect(parseEvents(await response.text())).toMatchObject([bookmarkAt(version + 1)])
+    expect(parseEvents(await response.text())).toMatchObject([bookmarkAt(version + 2)])
   })
 
   it('with a simulated cluster', async () => {
@@ -155,8 +157,8 @@ describe('reset() ends a watch with a newer bookmark', () => {
     const version = await create(server, 'old')
     const { ended } = await openRaw(serverBehind(server)!.replica, WATCH_LIST)
     await server.reset()
-    expect(parseEvents(String(await ended)).at(-1)).toMatchObject(bookmarkAt(version + 1))
-    const resumed = await openRaw(serverBehind(server)!.replica, `${WATCH}&resourceVersion=${version + 1}`)
+    expect(parseEvents(String(await ended)).at(-1)).toMatchObject(bookmarkAt(version + 2))
+    const resumed = await openRaw(serverBehind(server)!.replica, `${WATCH}&resourceVersion=${version + 2}`)
     expect(parseEvents(String(await resumed.ended))).toMatchObject([EXPIRED])
   })
 })
@@ -210,35 +212,54 @@ describe('after a final bookmark', () => {
     expect(await resume(server, 1)).toMatchObject({ type: 'ADDED' })
   })
 
-  it('a client that lists at its version after the 410 can watch from there', async () => {
-    const server = start()
-    const version = await resetWithWatch(server)
-    const resumed = await server.fetch(`${WATCH}&resourceVersion=${version}`)
-    expect(parseEvents(await resumed.text())).toMatchObject([EXPIRED])
-    expect(await listVersion(server, `resourceVersion=${version}`)).toBe(version)
-    expect(await resume(server, version)).toMatchObject({ type: 'ADDED' })
-  })
-
-  it("another client's list and watch at its version succeed, and do not hide the 410", async () => {
-    const server = start()
-    const version = await resetWithWatch(server)
-    expect(await listVersion(server, 'resourceVersion=0')).toBe(version)
-    expect(await resume(server, version, `${WATCH}&labelSelector=!app`)).toMatchObject({ type: 'ADDED' })
-    expect(await resume(server, version)).toMatchObject(EXPIRED)
-  })
-
   it.each(['1.29', '1.37'])(
-    'a new watcher with the same request does not use up the 410, and succeeds after another list, on %s',
+    'a client can list at its version, and watch from the result, on %s',
     async (emulatedVersion) => {
       const server = start({ emulatedVersion })
       const version = await resetWithWatch(server)
-      expect(await listVersion(server, 'resourceVersion=0')).toBe(version)
-      const newWatch = await server.fetch(`${WATCH}&resourceVersion=${version}`)
-      expect(parseEvents(await newWatch.text())).toMatchObject([EXPIRED])
-      expect(await resume(server, await listVersion(server, 'resourceVersion=0'))).toMatchObject({ type: 'ADDED' })
-      expect(await resume(server, version)).toMatchObject(EXPIRED)
+      const listed = await listVersion(server, `resourceVersion=${version}&resourceVersionMatch=NotOlderThan`)
+      expect(await resume(server, listed)).toMatchObject({ type: 'ADDED' })
     },
   )
+
+  it.each([false, true])(
+    "the next test's identical list and watch succeed, and do not hide the 410, with a frozen cache: %s",
+    async (isFrozen) => {
+      const server = start()
+      const version = await resetWithWatch(server)
+      if (isFrozen) server.control.freeze()
+      const response = await server.fetch(`${WATCH}&resourceVersion=${await listVersion(server, 'resourceVersion=0')}`)
+      const resumed = await server.fetch(`${WATCH}&resourceVersion=${version}`)
+      expect(parseEvents(await resumed.text())).toMatchObject([EXPIRED])
+      await server.reset()
+      expect(parseEvents(await response.text())).toMatchObject([{ type: 'BOOKMARK' }])
+    },
+  )
+
+  it.each(['namespaces', 'configmaps', 'services', 'secrets'])(
+    'no list or object of %s has its version',
+    async (name) => {
+      const server = start()
+      const path = `/api/v1/${name}`
+      const watch = `${path}?watch=true&allowWatchBookmarks=true`
+      const response = await server.fetch(watch)
+      await server.reset()
+      const version = parseEvents(await response.text()).at(-1)!.object.metadata!.resourceVersion
+      const list = (await (await server.fetch(`${path}?resourceVersion=0`)).json()) as KubeObject & {
+        items: KubeObject[]
+      }
+      expect([list, ...list.items].map(({ metadata }) => metadata!.resourceVersion)).not.toContain(version)
+      expect(await resume(server, Number(version), watch)).toMatchObject(EXPIRED)
+    },
+  )
+
+  it('a watch from its version succeeds if a concurrent server has moved the next storage to that version', () => {
+    const bookmarks = new FinalBookmarks()
+    const secrets = { group: '', resource: 'secrets', storageKey: 'secrets' } as Resource
+    bookmarks.record(100, [secrets])
+    expect(bookmarks.has(secrets, 100, '101')).toBe(true)
+    expect(bookmarks.has(secrets, 101, '101')).toBe(false)
+  })
 
   it('a view recovers within a second of each reset', async () => {
     const clock = new FakeClock()
@@ -320,9 +341,9 @@ describe.each([
     const version = await create(host.server, 'old')
     const read = await open(host.url, version)
     await (action === 'reset()' ? host.server.reset() : host.close())
-    expect(parseEvents(await read()).at(-1)).toMatchObject(bookmarkAt(version + 1))
+    expect(parseEvents(await read()).at(-1)).toMatchObject(bookmarkAt(version + 2))
     if (action === 'close()') host = await startHost(port)
-    expect(await resume(host.server, version + 1)).toMatchObject(EXPIRED)
+    expect(await resume(host.server, version + 2)).toMatchObject(EXPIRED)
     expect(await resume(host.server, 1)).toMatchObject({ type: 'ADDED' })
   })
 })

@@ -23,7 +23,7 @@ export function createSuccessorServer(options: KubeServerOptions): KubeServer {
   const server = new Server(options, {
     versionFloor,
     finalBookmarks,
-    onFinalBookmarks: (version, watchers) => bookmarksOfClosed.record(version, watchers),
+    onFinalBookmarks: (start, resources) => bookmarksOfClosed.record(start, resources),
   })
   if (finalBookmarks !== undefined) bookmarksOfClosed = new FinalBookmarks()
   running.add(server)

@@ -19,7 +19,7 @@ import { withStorageTimeout } from '../control/faults/storage-timeout.ts'
 import { Faults } from '../control/faults/faults.ts'
 import { Journal } from '../control/journal/journal.ts'
 import type { Outages } from '../control/faults/outages.ts'
-import { FinalBookmarks, type Watcher } from '../apiserver/resources/final-bookmarks.ts'
+import { FinalBookmarks } from '../apiserver/resources/final-bookmarks.ts'
 import { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
 import { AdmissionFollower } from './controllers/admission-follower.ts'
 import { AuthenticationTrustController } from './controllers/authentication-trust.ts'
@@ -80,7 +80,7 @@ export interface InternalOptions {
   /** The bookmarks that earlier servers sent when they closed. A replica uses the main server's record. */
   readonly finalBookmarks?: FinalBookmarks | undefined
   /** If set, closing the server ends watches with a bookmark, and reports them here for the next server. */
-  readonly onFinalBookmarks?: ((version: number, watchers: readonly Watcher[]) => void) | undefined
+  readonly onFinalBookmarks?: FinalBookmarks['record'] | undefined
   /**
    * If true, this server serves the resources of stored CRDs. Another server must write the CRDs' status and finalize
    * deleted CRDs.

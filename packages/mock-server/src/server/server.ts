@@ -1,6 +1,6 @@
 import type { Clock, KubeObject, MemoryKVSnapshot } from '@freshread/core'
 import type { MemoryAuditLog } from '../apiserver/audit/audit-log.ts'
-import type { Watcher } from '../apiserver/resources/final-bookmarks.ts'
+import type { Resource } from '../apiserver/resources/resource.ts'
 import type { RestartOptions } from './backend.ts'
 import { createControl, type Control } from '../control/control.ts'
 import { qualifiedName, storagePrefixOf } from '../control/cache-status.ts'
@@ -149,13 +149,13 @@ export class Server {
   }
 
   /**
-   * Ends the watches with a bookmark at the version where the next storage starts. An informer gets 410 from that
-   * storage, and its backoff would grow with each test unless its last watch made progress.
+   * Ends the watches with a bookmark, and returns the version at which the next storage starts. An informer gets 410
+   * from that storage, and its backoff would grow with each test unless its last watch made progress.
    */
-  #endWatchesWithBookmark(): [version: number, watchers: readonly Watcher[]] {
-    const version = this.highestRevision + 1
+  #endWatchesWithBookmark(): [start: number, resources: readonly Resource[]] {
+    const start = this.highestRevision + 1
     const servers = this.#replica === undefined ? [this] : [this, this.#replica]
-    return [version, servers.flatMap((server) => server.#parts.streams.endWithBookmark(version))]
+    return [start, servers.flatMap((server) => server.#parts.streams.endWithBookmark(start))]
   }
 
   /**
@@ -164,9 +164,9 @@ export class Server {
    */
   handOverWatches(): boolean {
     if (this.#onFinalBookmarks === undefined || !this.#hasRisingVersions) return false
-    const [version, watchers] = this.#endWatchesWithBookmark()
-    this.#onFinalBookmarks(version, watchers)
-    return watchers.length > 0
+    const [start, resources] = this.#endWatchesWithBookmark()
+    this.#onFinalBookmarks(start, resources)
+    return resources.length > 0
   }
 
   async #endReplica(): Promise<void> {

@@ -1,11 +1,11 @@
 import type { BodySink, BodyStream } from '../wire/message.ts'
-import type { Watcher } from '../resources/final-bookmarks.ts'
+import { finalBookmarkVersion } from '../resources/final-bookmarks.ts'
 import type { Resource } from '../resources/resource.ts'
 import { WatchBody } from '../wire/watch-stream.ts'
 
 /** Tracks the open response streams of watches and pods (such as logs and exec), so that the server can end them. */
 export class OpenStreams {
-  readonly #streams = new Map<TrackedStream, { readonly resource: Resource; readonly watcher: Watcher | undefined }>()
+  readonly #streams = new Map<TrackedStream, { readonly resource: Resource; readonly allowsBookmarks: boolean }>()
   readonly #podStreams = new Map<TrackedStream, { readonly endsCleanly: boolean }>()
 
   get size(): number {
@@ -13,9 +13,9 @@ export class OpenStreams {
   }
 
   /** Tracks a watch's response body until it ends. Returns a wrapper, which the caller must send instead of `body`. */
-  track(body: BodyStream, resource: Resource, watcher?: Watcher): BodyStream {
+  track(body: BodyStream, resource: Resource, allowsBookmarks = false): BodyStream {
     const stream = new TrackedStream(body, () => this.#streams.delete(stream))
-    this.#streams.set(stream, { resource, watcher })
+    this.#streams.set(stream, { resource, allowsBookmarks })
     return stream
   }
 
@@ -62,10 +62,10 @@ export class OpenStreams {
     }
   }
 
-  /** Ends each watch that can accept a bookmark with one, and returns those watchers. */
-  endWithBookmark(resourceVersion: number): Watcher[] {
-    return [...this.#streams].flatMap(([stream, { watcher }]) =>
-      watcher !== undefined && stream.endWithBookmark(resourceVersion) ? [watcher] : [],
+  /** Ends each watch that can accept a bookmark with one for a storage that begins at `start`. Returns their resources. */
+  endWithBookmark(start: number): Resource[] {
+    return [...this.#streams].flatMap(([stream, { resource, allowsBookmarks }]) =>
+      allowsBookmarks && stream.endWithBookmark(finalBookmarkVersion(resource, start)) ? [resource] : [],
     )
   }
 

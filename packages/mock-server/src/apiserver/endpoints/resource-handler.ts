@@ -5,6 +5,7 @@ import type { RequestContext } from '../request/request-context.ts'
 import type { UserInfo } from '../../lib/auth/users.ts'
 import type { RequestScope, VerbHost } from '../request/scope.ts'
 import { handlerOf } from './handlers.ts'
+import { firstValue } from '../wire/query.ts'
 import type { OpenStreams } from './open-streams.ts'
 import { respond } from './respond.ts'
 import type { Route } from './routing.ts'
@@ -47,6 +48,7 @@ export class ResourceHandler {
     // Ignore the headers of a connect request when negotiating, because its Accept header is meant for the pod.
     const format = negotiateFormat(route.verb === 'connect' ? { ...context, requestHeaders: {} } : context, resource)
     if (route.verb === 'list') await this.#longLists.turn(resource)
+    this.#reachFinalBookmark(scope)
     const began = monotonicNow(this.#host.clock)
     const result = await handlerOf(route)(scope)
     if (result.type === 'list' && result.list.items.length > ENCODE_BATCH_SIZE) {
@@ -64,7 +66,14 @@ export class ResourceHandler {
       return { ...response, body: this.#streams.trackPodStream(body, subresource?.name === 'log') }
     }
     if (!(route.verb === 'watch' || watchPath || query.has('watch'))) return response
-    const watcher = result.type === 'watch' ? result.watcher : undefined
-    return { ...response, body: this.#streams.track(body, resource, watcher) }
+    const allowsBookmarks = result.type === 'watch' && result.allowsBookmarks === true
+    return { ...response, body: this.#streams.track(body, resource, allowsBookmarks) }
+  }
+
+  /** A read at a final bookmark's version must not wait, although a cache without events has not reached it. */
+  #reachFinalBookmark({ host, resource, query }: RequestScope): void {
+    const version = firstValue(query, 'resourceVersion')
+    if (query.has('watch') || !host.finalBookmarks?.has(resource, host.initialRevision(), version)) return
+    void host.storageOf(resource).requestWatchProgress()
   }
 }

@@ -26,7 +26,7 @@ import type { WebhookTargets } from '../resources/webhook-target.ts'
 import type { AdmissionObjects } from '../resources/admission-objects.ts'
 import type { AdmissionPluginName } from '../resources/admission-plugins.ts'
 import type { ExpiredVersions } from '../resources/expired-versions.ts'
-import type { FinalBookmarks, Watcher } from '../resources/final-bookmarks.ts'
+import type { FinalBookmarks } from '../resources/final-bookmarks.ts'
 import type { MutableRegistry } from '../resources/mutable-registry.ts'
 import type { Resource, SubresourceInfo } from '../resources/resource.ts'
 import type { AskedRight, StrategyContext } from '../resources/strategy.ts'
@@ -248,8 +248,7 @@ export type VerbResult =
       readonly watch: Watch
       readonly timeoutMs: number
       readonly watchList: boolean
-      /** Set if the watch allows bookmarks, and has not expired. */
-      readonly watcher?: Watcher | undefined
+      readonly allowsBookmarks?: boolean
     }
   | { readonly type: 'status'; readonly code: number; readonly status: Status }
   | { readonly type: 'text'; readonly code: number; readonly text: string }

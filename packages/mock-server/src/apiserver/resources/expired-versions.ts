@@ -46,9 +46,9 @@ export class ExpiredVersions {
     if (oldest !== undefined && version < oldest) this.#oldest.set(resource.storageKey, version)
   }
 
-  /** The cache's current resourceVersion, which is the version that a streaming list returns. */
-  cacheVersion(resource: Resource): number {
-    return this.#cacheVersion(resource) ?? Infinity
+  /** Calls {@link allow} with the cache's current resourceVersion, which is the version that a streaming list returns. */
+  allowCached(resource: Resource): void {
+    this.allow(resource, this.#cacheVersion(resource) ?? Infinity)
   }
 
   /** If `version` has expired, returns a watch that emits one 410 error event and ends. Otherwise returns `undefined`. */

@@ -1,64 +1,35 @@
 import type { Resource } from './resource.ts'
 
-/** A watch that allows bookmarks. */
-export interface Watcher {
-  readonly storageKey: string
-  /** Stays the same when the client resumes the watch. */
-  readonly id: string
-}
-
-interface Recipients {
-  /** The ids of the watchers that have not resumed yet. */
-  readonly ids: string[]
-  /** Whether a list has returned the bookmark's version. */
-  isListed: boolean
+/**
+ * Returns the version of the bookmark that ends a watch before the storage is replaced by one that begins at `start`.
+ *
+ * It must be newer than all of the old storage's versions, and older than the next test's first write. No client may get
+ * it from the new storage, because a watch from it has to fail. A cache returns `start` until its first event, and the
+ * first write of every storage creates a Namespace. That leaves `start` for Namespaces, and the next version for the rest.
+ */
+export function finalBookmarkVersion({ group, resource }: Resource, start: number): number {
+  return group === '' && resource === 'namespaces' ? start : start + 1
 }
 
 /**
  * Remembers the bookmarks that ended the watches of a replaced storage, so that those watches get 410 when they resume.
- *
- * A bookmark's version must be newer than all of the old storage's, and must not be in the future of any new cache. That
- * leaves only the version at which the new storage starts. The new caches would accept a watch from it, and the client
- * would then keep the old storage's objects.
- *
- * A cache that has had no event yet also returns that version in a list, and a watch that continues such a list must
- * succeed. After such a list, only the watchers that received the bookmark get 410. A new watcher with the same request
- * is indistinguishable, so it gets 410 too. The cache then advances, and the next list returns a newer version.
+ * The new caches would accept their version, and the client would then keep the old storage's objects.
  */
 export class FinalBookmarks {
-  #version = 0
-  /** By storage key. */
-  readonly #recipients = new Map<string, Recipients>()
+  #start = 0
+  readonly #storageKeys = new Set<string>()
 
-  /** Only the highest version matters, because the caches themselves reject a watch from before their storage's start. */
-  record(version: number, watchers: readonly Watcher[]): void {
-    if (version < this.#version) return
-    if (version > this.#version) this.#recipients.clear()
-    this.#version = version
-    for (const { storageKey, id } of watchers) {
-      const recipients = this.#recipients.get(storageKey)
-      if (recipients === undefined) this.#recipients.set(storageKey, { ids: [id], isListed: false })
-      else recipients.ids.push(id)
-    }
+  /** Only the highest `start` matters, because the caches themselves reject a watch from before their storage's start. */
+  record(start: number, resources: readonly Resource[]): void {
+    if (start < this.#start) return
+    if (start > this.#start) this.#storageKeys.clear()
+    this.#start = start
+    for (const { storageKey } of resources) this.#storageKeys.add(storageKey)
   }
 
-  /** Call it when a list returns `version`. */
-  onList(resource: Resource, version: number): void {
-    const recipients = this.#at(resource, version)
-    if (recipients !== undefined) recipients.isListed = true
-  }
-
-  /** Call it when a watch starts from `version`. Unless the result is `valid`, that watch must get 410. */
-  onResume(resource: Resource, version: number, watcher: Watcher | undefined): 'valid' | 'expired' | 'ambiguous' {
-    const recipients = this.#at(resource, version)
-    if (recipients === undefined) return 'valid'
-    const index = watcher === undefined ? -1 : recipients.ids.indexOf(watcher.id)
-    if (recipients.isListed) return index >= 0 ? 'ambiguous' : 'valid'
-    if (index >= 0) recipients.ids.splice(index, 1)
-    return 'expired'
-  }
-
-  #at({ storageKey }: Resource, version: number): Recipients | undefined {
-    return version === this.#version ? this.#recipients.get(storageKey) : undefined
+  /** Whether a request to the storage that began at `start` has the version of such a bookmark. */
+  has(resource: Resource, start: number, resourceVersion: string | undefined): boolean {
+    if (start !== this.#start || !this.#storageKeys.has(resource.storageKey)) return false
+    return resourceVersion === String(finalBookmarkVersion(resource, start))
   }
 }

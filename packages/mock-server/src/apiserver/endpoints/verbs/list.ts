@@ -44,7 +44,6 @@ export async function listObjects(
     })
     checkStale?.()
     if (canBeStale) scope.host.expiredVersions?.allow(resource, Number(result.resourceVersion))
-    scope.host.finalBookmarks?.onList(resource, Number(result.resourceVersion))
     return result
   } catch (error) {
     recordNamedVersion(scope, key, error)

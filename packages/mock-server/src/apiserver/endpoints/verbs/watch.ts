@@ -2,7 +2,6 @@ import type { Watch } from '@freshread/core'
 import { isListWatchRequest, onAbort, type RequestListOptions } from '@freshread/core/apiserver'
 import { predicateOf, rangeOf } from './predicate.ts'
 import { expiredWatch } from '../../resources/expired-versions.ts'
-import type { Watcher } from '../../resources/final-bookmarks.ts'
 import { selectingStorage } from '../../storage/version-selection.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'
 
@@ -18,8 +17,7 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
   const { key, recursive, namespace } = rangeOf(resource, scope.namespace, predicate)
   const resourceVersion = storageVersion(scope, options)
   const resumes = sendInitialEvents !== true && /^0*[1-9]\d*$/.test(resourceVersion)
-  const watcher = allowWatchBookmarks ? watcherOf(scope) : undefined
-  const expired = resumes ? rejectIfExpired(scope, options, watcher) : undefined
+  const expired = resumes ? rejectIfExpired(scope, options) : undefined
   if (expired !== undefined) return { type: 'watch', watch: expired, timeoutMs, watchList: false }
   // Forward the request's signal to the storage only while the watch is starting. Once the watch runs, the response
   // stream is responsible for stopping it. If the signal stopped a running watch, a client's disconnect would look like
@@ -40,28 +38,17 @@ export async function watch(scope: RequestScope, options: RequestListOptions): P
   })
   const started = await starting.finally(unsubscribe)
   const watchList = isListWatchRequest({ sendInitialEvents, allowWatchBookmarks })
-  if (watchList && host.expiredVersions !== undefined) {
-    const listed = host.expiredVersions.cacheVersion(resource)
-    host.expiredVersions.allow(resource, listed)
-    host.finalBookmarks?.onList(resource, listed)
-  }
-  return { type: 'watch', watch: started, timeoutMs, watchList, watcher }
-}
-
-function watcherOf({ resource, request, query }: RequestScope): Watcher {
-  const parts = [request.path, query.get('labelSelector'), query.get('fieldSelector'), request.headers['user-agent']]
-  return { storageKey: resource.storageKey, id: parts.join('\n') }
+  if (watchList) host.expiredVersions?.allowCached(resource)
+  return { type: 'watch', watch: started, timeoutMs, watchList, allowsBookmarks: allowWatchBookmarks }
 }
 
 /** Returns a watch that fails with 410, if the client cannot resume from its version although the cache could. */
-function rejectIfExpired(scope: RequestScope, options: RequestListOptions, watcher?: Watcher): Watch | undefined {
+function rejectIfExpired(scope: RequestScope, options: RequestListOptions): Watch | undefined {
   const { host, resource } = scope
-  // Use the version as it was sent, because `storageVersion` turns 1 into the version of the final bookmarks.
-  const sent = Number(options.resourceVersion)
-  const verdict = host.finalBookmarks?.onResume(resource, sent, watcher) ?? 'valid'
-  if (verdict === 'ambiguous') void host.storageOf(resource).requestWatchProgress()
-  if (verdict !== 'valid') return expiredWatch(sent, sent + 1)
-  return host.expiredVersions?.reject(resource, Number(storageVersion(scope, options)))
+  const version = Number(storageVersion(scope, options))
+  if (host.finalBookmarks?.has(resource, host.initialRevision(), options.resourceVersion))
+    return expiredWatch(version, version + 1)
+  return host.expiredVersions?.reject(resource, version)
 }
 
 /**
