@@ -1,14 +1,13 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { WEB, labelled, namesOf } from '../../test/support/clusters/cache-setup.ts'
-import { DATED, type Setup, startDatedView } from '../../test/support/clusters/dated-view.ts'
+import { DATED, type DatedView, type Setup, startDatedView } from '../../test/support/clusters/dated-view.ts'
 import type { ConfigMap } from '../../test/support/kube.ts'
 import { Judge } from './freshness/judge.ts'
 
-type Started = Awaited<ReturnType<typeof startDatedView>>
 /** Writes the object `name`, and returns the read or wait that follows. */
-type Caller = (started: Started, name: string) => Promise<() => Promise<unknown>>
+type Caller = (started: DatedView, name: string) => Promise<() => Promise<unknown>>
 
-const mapsOf = ({ kube }: Started, session = kube.session) =>
+const mapsOf = ({ kube }: DatedView, session = kube.session) =>
   kube.with({ session }).resource<ConfigMap>('v1', 'configmaps', { namespace: 'default' })
 const own = (name: string) => ({ labelSelector: `own=${name}` })
 const owned = (name: string) => labelled(name, 'web', { labels: { app: 'web', own: name } })
@@ -17,6 +16,10 @@ const CALLERS: Record<string, Caller> = {
   'lists after a create': async ({ maps, view }, name) => {
     await maps.create(owned(name))
     return async () => expect(namesOf(await view.list(own(name)))).toEqual([name])
+  },
+  'lists after a change of the same object': async ({ maps, view }, name) => {
+    await maps.patch('old-n0', { data: { [name]: 'set' } })
+    return async () => expect(await view.list(own('old-n0'))).toMatchObject([{ data: { [name]: 'set' } }])
   },
   'lists after a delete': async ({ maps, view }, name) => {
     await maps.delete(`old-${name}`)

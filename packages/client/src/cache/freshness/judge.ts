@@ -136,6 +136,8 @@ export class Judge {
   awaitedChange(fact: Fact, scope: Subject): AwaitedChange | undefined {
     const { state } = fact
     const version = versionOf(fact)
+    // The watch is certain to deliver a selected object's version. Its earlier changes must not wake all its writers.
+    if (state.kind === 'object' && this.selector.matches(fact, state.attributes, state.uid)) return { version }
     if (fact.name) {
       const lastVersion = state.kind === 'gone' ? state.lastVersion : undefined
       return { object: fact, version: this.store.hasReached(lastVersion) ? version : lastVersion }

@@ -18,6 +18,8 @@ export interface SharedList<T> extends KubeList<T> {
   readonly sentAt: number
 }
 
+type SharedListOptions = ListOptions & { readonly timeoutMs: number }
+
 /** The lists of one informer that its reads by label share. */
 export class SharedLists<T extends KubeObject> {
   readonly #resource: ResourceClient<T>
@@ -39,7 +41,7 @@ export class SharedLists<T extends KubeObject> {
   read(
     namespace: string,
     sentAfter: number,
-    options: ListOptions,
+    options: SharedListOptions,
     signal: AbortSignal | undefined,
   ): Promise<SharedList<T> | undefined> {
     const flight =
@@ -52,7 +54,7 @@ export class SharedLists<T extends KubeObject> {
 
   async #send(
     namespace: string,
-    options: ListOptions,
+    options: SharedListOptions,
     sentAt: number,
     signal: AbortSignal,
   ): Promise<SharedList<T> | undefined> {

@@ -1,15 +1,17 @@
 import { onTestFinished } from 'vitest'
 import {
+  type CacheView,
   FreshReadSession,
   KubeCache,
   type KubeCacheOptions,
   KubeClient,
+  type ResourceClient,
   type SessionOptions,
   type ViewOptions,
 } from '../../../src/index.ts'
 import type { ConfigMap } from '../kube.ts'
 import { labelled } from './cache-setup.ts'
-import { BASE, settle, startCluster } from './cluster.ts'
+import { BASE, type Cluster, settle, startCluster } from './cluster.ts'
 import { stopTimersWithTest } from './stop-timers.ts'
 
 export const DATED = { defaults: '2027-01' } as const
@@ -22,14 +24,35 @@ export interface Setup {
   readonly isClusterWide?: boolean
 }
 
-/** Returns a loaded view. `sent` has the times of its later requests for ConfigMaps, by type. */
+export interface DatedView {
+  readonly cluster: Cluster
+  readonly control: Cluster['kube']['control']
+  readonly cache: KubeCache
+  readonly kube: KubeClient
+  readonly maps: ResourceClient<ConfigMap>
+  readonly view: CacheView<ConfigMap>
+  /** The times of the requests for ConfigMaps since the view has loaded, by type. */
+  readonly sent: Record<'watch' | 'list', number[]>
+  /** The URLs of the lists in `sent`. */
+  readonly lists: URL[]
+  /** A test may set `respond`, which then receives each of those lists first. */
+  readonly stub: { respond?: (url: URL, init: RequestInit) => Response | Promise<Response> | undefined }
+  readonly watches: { isDead: boolean; fail(): void }[]
+  newSession(options?: SessionOptions): FreshReadSession
+  run<T>(promise: Promise<T>): Promise<T>
+  pass(ms: number): Promise<void>
+  write(name?: string): Promise<ConfigMap>
+  elapsedMs(): number
+}
+
+/** Returns a loaded view, whose session has the date by default. */
 export async function startDatedView({
   session: options = DATED,
   cache: cacheOptions,
   view: viewOptions,
   derive,
   isClusterWide,
-}: Setup = {}) {
+}: Setup = {}): Promise<DatedView> {
   const cluster = await startCluster()
   const { clock } = cluster
   const cache = new KubeCache(cacheOptions)
@@ -39,11 +62,9 @@ export async function startDatedView({
   })
   stopTimersWithTest(clock)
   const sent = { watch: [] as number[], list: [] as number[] }
-  const watches: { isDead: boolean; fail(): void }[] = []
-  /** The URLs of the lists in `sent`. */
+  const watches: DatedView['watches'] = []
   const lists: URL[] = []
-  /** A test may set `respond`, which then receives each of those lists first. */
-  const stub: { respond?: (url: URL, init: RequestInit) => Response | Promise<Response> | undefined } = {}
+  const stub: DatedView['stub'] = {}
   let startedAt = Infinity
   const elapsedMs = () => clock.now() - startedAt
   const fetch = async (url: string, init: RequestInit): Promise<Response> => {
