@@ -22,7 +22,7 @@ export const SENDS_NO_REQUEST: readonly string[] = [
   ...members('Controller', 'enqueue inspect isReady owns pauseUntil pendingKeys watches whenIdle'),
   ...members(
     'FreshReadSession',
-    'checkTimeout clear emit exportPins fromToken importPins plan shareCapabilitiesWith stats toToken',
+    'checkTimeout clear close emit exportPins fromToken importPins plan shareCapabilitiesWith stats toToken',
   ),
   ...members('Informer', 'hasReached on stop'),
   ...members('KubeCache', 'close of stats'),
