@@ -1,7 +1,7 @@
 import { FreshReadSession, wrapFetch } from '@freshread/client/fetch'
 import { emulatedVersions } from '@freshread/mock-server'
 import { test } from '@freshread/mock-server/vitest'
-import { describe } from 'vitest'
+import { describe, onTestFinished } from 'vitest'
 
 const CONFIG_MAPS = 'https://kube.test/api/v1/namespaces/default/configmaps'
 
@@ -10,6 +10,7 @@ describe.each(emulatedVersions)('Kubernetes %s', (emulatedVersion) => {
 
   test('a session lists its own write although the cache is behind', async ({ kube, expect }) => {
     const session = new FreshReadSession({ defaults: '2027-01', timeoutMs: 120_000 })
+    onTestFinished(() => session.close()) // or a failed test's retry could reach the next test
     const freshFetch = wrapFetch(fetch, session)
     const list = async (send: typeof freshFetch) => (await send(`${CONFIG_MAPS}?resourceVersion=0`)).json()
 

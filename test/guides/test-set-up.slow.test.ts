@@ -20,9 +20,13 @@ async function leaksOf(edit: (code: string) => string): Promise<string[]> {
   const folder = mkdtempSync(join(ROOT, 'examples', '.readme-'))
   onTestFinished(() => rmSync(folder, { recursive: true }))
   const remove = (path: string): string => `await fetch('${real.url}${path}', { method: 'DELETE' }).catch(() => {})`
+  // Check the variable instead of connecting, because a client without it would look for another cluster.
+  const globalSetup = `
+    if (!process.env.KUBECONFIG?.endsWith('/test/kubeconfig.yaml')) throw new Error('globalSetup has no test kubeconfig')
+    ${remove('/api/v1/nodes/global')}`
   const files = {
     ...documented,
-    'test/global-setup.js': documented['test/global-setup.js']!.replace(/\/\/ Your.*/, remove('/api/v1/nodes/global')),
+    'test/global-setup.js': documented['test/global-setup.js']!.replace(/\/\/ Your.*/, globalSetup),
     'test/kubeconfig.yaml': kubeconfig.replace('https://cluster.test', real.url),
     // Load the packages' sources with Node, as if they were installed.
     'sources.config.js': `

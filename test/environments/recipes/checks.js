@@ -16,11 +16,23 @@ export async function check({ setup, serve, KubeClient, Informer }) {
     if (kind !== 'Namespace') throw new Error(`Expected a Namespace from the in-process server, got ${kind}`)
     result.server = 'works'
   } catch (error) {
+    await close?.()
     if (!serve || !/serve\(|kubeHandlers\(/.test(error.message)) throw error
     result.server = error.message
     ;({ url, server: kube, close } = await serve({ port: 0 }))
   }
   const client = new KubeClient({ baseURL: url })
+  try {
+    Object.assign(result, await checkClient({ client, kube, Informer }))
+  } finally {
+    await client.session.close() // first, so that no retry outlives the server
+    await close()
+  }
+  console.log(`RECIPE ${JSON.stringify(result)}`)
+}
+
+async function checkClient({ client, kube, Informer }) {
+  const result = {}
   const maps = client.resource('v1', 'configmaps', { namespace: 'default' })
 
   // A list right after a write must show that write, although the watch cache lags.
@@ -47,8 +59,5 @@ export async function check({ setup, serve, KubeClient, Informer }) {
   await added
   informer.stop()
   result.informer = 'works'
-
-  await client.session.close() // first, so that no retry outlives the server
-  await close()
-  console.log(`RECIPE ${JSON.stringify(result)}`)
+  return result
 }

@@ -10,6 +10,15 @@ it.each([
   expect(() => checkRuntime('setupKubeServer', versions)).toThrow(new RegExp(`^setupKubeServer .*${name}.*serve\\(`))
 })
 
+it.each([{ node: '20.20.2' }, { bun: '1.3.4', node: '24.3.0' }])(
+  'advises removing the call of blockRealClusters in %o',
+  (versions) => {
+    const check = () => checkRuntime('blockRealClusters', versions)
+    expect(check).toThrow(/Remove the call.*KUBECONFIG.*session\.close\(\)/)
+    expect(check).not.toThrow('msw 2')
+  },
+)
+
 it.each(['22.12.0', '24.0.0'])('accepts Node %s', (node) => {
   checkRuntime('setupKubeServer', { node })
 })

@@ -5,7 +5,8 @@ const NODE = { major: 22, minor: 12 }
  * Throws in Bun, Deno and old versions of Node, where requests would fail or silently bypass the interception.
  *
  * @param versions the value of `process.versions`
- * @throws Error that suggests `serve()` instead, and on Node also `kubeHandlers()`
+ * @throws Error that suggests `serve()` instead, and on Node also `kubeHandlers()`. Neither replaces the guard,
+ * so its error advises removing the call
  */
 export function checkRuntime(caller: string, versions: Readonly<Record<string, string | undefined>>): void {
   const { bun, deno, node = '' } = versions
@@ -16,6 +17,12 @@ export function checkRuntime(caller: string, versions: Readonly<Record<string, s
   else if (major < NODE.major || (major === NODE.major && minor < NODE.minor))
     problem = `needs Node ${NODE.major}.${NODE.minor} or later, and this is ${node}`
   if (problem === undefined) return
+  if (caller === 'blockRealClusters') {
+    throw new Error(
+      `${caller} ${problem}. Remove the call, or run the tests on Node ${NODE.major}.${NODE.minor} or later. ` +
+        `Without it, set KUBECONFIG to a test kubeconfig, and await session.close() before you close MSW or the server`,
+    )
+  }
   const withMsw2 =
     bun === undefined && deno === undefined
       ? `. Or install msw 2, and call setupServer(...kubeHandlers(createKubeServer())).listen(), ` +
