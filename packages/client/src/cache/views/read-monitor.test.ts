@@ -1,4 +1,5 @@
-import { expect, it, onTestFinished } from 'vitest'
+import { expect, it, onTestFinished, vi } from 'vitest'
+import { startDatedView } from '../../../test/support/clusters/dated-view.ts'
 import { breakConnection } from '../../../test/support/clusters/cluster.ts'
 import { item, manualServer, track } from '../../../test/support/stubs/manual-server.ts'
 import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
@@ -115,3 +116,20 @@ it.each([
   await clock.step(0)
   expect(view.connection).toBe(state)
 })
+
+it.each([
+  [0, 0],
+  [1, 1],
+])(
+  'with maxDisconnectedMs: %i, reads while the watch reconnects cause %i warnings',
+  async (maxDisconnectedMs, count) => {
+    const warn = vi.fn()
+    const { cluster, cache, view } = await startDatedView({ session: { warn }, cache: { maxDisconnectedMs } })
+    cluster.kube.control.dropWatches()
+    await cluster.clock.step(0)
+    await cluster.clock.step(10)
+    for (let read = 0; read < 12; read++) await view.list()
+    expect(cache.stats().fromServer).toBe(12)
+    expect(warn).toHaveBeenCalledTimes(count)
+  },
+)
