@@ -1,4 +1,5 @@
 // Decides which of an application's axios requests belong to a session. `request.ts` then runs each of them.
+import { closerOf } from '../../lib/closer.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 import { CONSOLE, type WarningSession, warnOnce } from '../../lib/warnings.ts'
@@ -84,7 +85,8 @@ export function attachFreshRead(instance: AxiosAttachable, session: Requester): 
   function rejoin(config: Config, firstAdapter: Config['adapter']): void {
     // A new adapter may lead to an older release's session, whose retries would multiply with ours.
     const hasNewAdapter = typeof config.adapter === 'function' && config.adapter !== firstAdapter
-    if (registration.isActive() && !hasNewAdapter) join(config, true)
+    // A closed session must reject the request even after `detach()`, or a teardown would let a retry through.
+    if ((registration.isActive() || closerOf(session)?.isClosed) && !hasNewAdapter) join(config, true)
   }
   const registration = register(instance, guardAdapter(join, bare, logger))
   registrations.set(instance, registration)

@@ -12,6 +12,7 @@ import { inheritHistory } from '../../session/write-outcome.ts'
 import { rememberServer } from '../../session/known-servers.ts'
 import { trackOutgoing } from '../../session/request/nested-requests.ts'
 import { type BareInstance, type Config, UNSUPPORTED, asGet, callAxios, urlOf, usesXhr, withUrl } from './attempt.ts'
+import { rejectRetryAfterClose } from './closed-retry.ts'
 import { canceledAfter, toAxiosError, toAxiosTimeout } from './errors.ts'
 import { skippingHttpCache } from './http-cache.ts'
 import { StreamProgress } from './progress.ts'
@@ -51,6 +52,7 @@ export async function adaptRequest(config: Config, own: Config, sender: Sender):
     const state = config['axios-retry']
     if (state && !config.signal?.aborted) config['axios-retry'] = withSessionRetries(state, triesOf(error) ?? [], error)
     const failure = ownIfFromNetwork(withConfig(error as AxiosError, own))
+    if (state) rejectRetryAfterClose(own, failure, sender.bare, sender.session)
     // axios replaces the error of an aborted request, and keeps only its config.
     if (config.signal?.aborted) inheritHistory(own, failure)
     // Put the caller's frames near the top of the stack. axios would only append them after the attempt's frames.
