@@ -1,5 +1,5 @@
 import { FakeClock } from '@freshread/core/testing'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { item, manualServer, track } from '../../test/support/stubs/manual-server.ts'
 import { FreshReadSession, KubeCache, KubeClient, waitFor } from '../index.ts'
 
@@ -49,20 +49,66 @@ it('rejects a wait that is already watching', async () => {
   expect(waiting.state).toContain('The client is closed')
 })
 
-it.each([false, true])(
-  'session.close() ends the retries of an access review, with resilient: %s',
-  async (resilient) => {
+describe.each([false, true])('an access review, with resilient: %s,', (resilient) => {
+  /** The server throttles the first review for a second, and denies the others. */
+  function start() {
     const clock = new FakeClock()
-    const session = new FreshReadSession({ clock, resilient })
-    const fetch = vi.fn(async () => new Response('Too many requests', { status: 429, headers: { 'retry-after': '1' } }))
-    const kube = new KubeClient({ baseURL: 'https://kube.test', session, fetch })
-    const user = kube.with({ impersonate: { user: 'jane' }, session: new FreshReadSession({ clock, resilient }) })
-    const view = new KubeCache().of(kube.resource('v1', 'configmaps', { namespace: 'default' }))
-    const failure = view.list({ as: user }).catch((error: unknown) => error)
+    const fetch = vi
+      .fn(async () => Response.json({ status: { allowed: false, reason: 'reviewed' } }))
+      .mockResolvedValueOnce(new Response('Too many requests', { status: 429, headers: { 'retry-after': '1' } }))
+    const session = () => new FreshReadSession({ clock, resilient, random: () => 0 })
+    const kube = new KubeClient({ baseURL: 'https://kube.test', session: session(), fetch })
+    const read = () => {
+      const owner = kube.with({ session: session() })
+      const user = kube.with({ impersonate: { user: 'jane' }, session: session() })
+      const view = new KubeCache().of(owner.resource('v1', 'configmaps', { namespace: 'default' }))
+      const list = () => view.list({ as: user }).catch((error: unknown) => error)
+      return { owner, user, list, failure: list() }
+    }
+    return { clock, fetch, read }
+  }
+  const DENIED = { code: 403, message: expect.stringContaining('reviewed') }
+
+  it.each(['owner', 'user'] as const)("ends when the %s's session closes", async (role) => {
+    const { clock, fetch, read } = start()
+    const only = read()
     await clock.step(500)
-    await session.close()
+    await only[role].session.close()
+    const later = only.list()
     await clock.step(20_000)
     expect(fetch).toHaveBeenCalledOnce()
+    expect([await only.failure, await later]).toMatchObject([CLOSED, CLOSED])
+  })
+
+  it.each(['owner', 'user'] as const)("continues for another read when one %s's session closes", async (role) => {
+    const { clock, fetch, read } = start()
+    const [first, second] = [read(), read()]
+    await clock.step(500)
+    await first[role].session.close()
+    expect(await first.failure).toMatchObject(CLOSED)
+    await clock.step(2000)
+    expect(await second.failure).toMatchObject(DENIED)
+    expect(fetch).toHaveBeenCalledTimes(2)
+  })
+
+  it('starts again for a read that begins just as it ends', async () => {
+    const { clock, read } = start()
+    const first = read()
+    await clock.step(500)
+    void first.owner.session.close()
+    const second = read()
+    await clock.step(2000)
+    expect(await second.failure).toMatchObject(DENIED)
+  })
+
+  it.runIf(resilient)('fails with a 403 after kube.close()', async () => {
+    const { clock, fetch, read } = start()
+    const { owner, failure, list } = read()
+    await clock.step(500)
+    await owner.close()
     expect(await failure).toMatchObject({ code: 403, cause: CLOSED })
-  },
-)
+    await list()
+    await clock.step(20_000)
+    expect(fetch).toHaveBeenCalledOnce()
+  })
+})

@@ -7,13 +7,15 @@ import { jsonOf } from '../../lib/platform.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import { standardSignal } from '../../lib/signal.ts'
 import { clusterKey, selectCluster } from '../../protocol/cluster.ts'
-import { closerOf } from '../../lib/closer.ts'
+import { closerOf, sessionClosedError } from '../../lib/closer.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { type AccessDecision, DecisionCache } from './decision-cache.ts'
+import { startReview, waitForReview } from './shared-review.ts'
 import { KubeError, responseError } from '../kube-error.ts'
 import type { KubeSender } from '../transport/kube-request.ts'
+import { isClientClosed } from '../transport/lifetime.ts'
 import type { ServerLink } from '../transport/server-link.ts'
-import { type Transport, bindToClient, findTransport, settingsOf, transportOf } from '../transport/transport.ts'
+import { type Transport, findTransport, settingsOf, transportOf } from '../transport/transport.ts'
 
 /** A read, as the API server's authorizer sees it. */
 export interface ReadAttributes {
@@ -91,6 +93,8 @@ export async function findDenial(
     )
   } catch (error) {
     signal?.throwIfAborted()
+    if (isClientClosed(error) && [user, owner].some(({ session }) => closerOf(session)?.isClosed))
+      throw sessionClosedError()
     const status = error instanceof KubeError ? ` with status ${error.code}` : ''
     throw Object.assign(forbidden(read, `the access review failed${status}`), { cause: error })
   }
@@ -124,18 +128,16 @@ function decide(
   const { session, decisions } = reviewsOf(link)
   const review = (): Promise<AccessDecision> => {
     const { resilient, waitForServerMs } = settingsOf(user)
-    // Like the client's other calls, a review that is not resilient outlives `kube.close()`, but not the session.
-    const bound = resilient ? bindToClient(owner, undefined) : closerOf(owner.session)?.link()
     const wait = resilient ? { waitForServerMs } : undefined
-    return sendReview(transport, session, headers, read, bound?.signal, wait).finally(bound?.release)
+    return startReview((abandoned) => sendReview(transport, session, headers, read, abandoned, wait))
   }
   // Skip the cache if a custom transport may add credentials or impersonation headers. The cache key would lack those
   // headers, so one user could get another user's decision.
-  if (link.hasHiddenCredentials && !identity) return review()
+  if (link.hasHiddenCredentials && !identity) return waitForReview(user, owner, review)
   const { verb, group, version, resource, namespace, name, labelSelector, fieldSelector } = read
   const key = [verb, group, version, resource, namespace, name, labelSelector, fieldSelector]
   for (const header in headers) if (!identity?.headers[header]) key.push(header, headers[header])
-  return decisions.get(identity?.key ?? '', JSON.stringify(key), review)
+  return waitForReview(user, owner, () => decisions.get(identity?.key ?? '', JSON.stringify(key), review))
 }
 
 function reviewsOf(link: ServerLink): Reviews {
@@ -155,7 +157,7 @@ function sendReview(
   session: FreshReadSession,
   headers: Record<string, string>,
   read: ReadAttributes,
-  closed: AbortSignal | undefined,
+  abandoned: AbortSignal,
   wait: { readonly waitForServerMs: number } | undefined,
 ): Promise<AccessDecision> {
   const timeoutMs = REVIEW_TIMEOUT_MS + (wait?.waitForServerMs ?? 0)
@@ -175,7 +177,7 @@ function sendReview(
     if (typeof status?.allowed === 'boolean') return { allowed: status.allowed, reason: status.reason }
     throw ownError(new TypeError(`The response to POST ${url} is not an access review; check baseURL and any proxy`))
   }
-  const limits = { timeoutMs, signal: closed }
+  const limits = { timeoutMs, signal: abandoned }
   return withDeadline(
     session.options.clock,
     limits,
