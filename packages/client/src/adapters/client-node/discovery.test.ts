@@ -58,3 +58,11 @@ it.each([
   await clock.step(2000)
   expect((await response).httpStatusCode).toBe(expected)
 })
+
+it('rejects with the timeout when timeoutMs ends the discovery of KubernetesObjectApi', async () => {
+  const { clock, httpApi } = start([{ ...DISCOVERY, after: 5000 }], { timeoutMs: 1000 })
+  const api = new KubernetesObjectApi(createConfiguration({ baseServer: new ServerConfiguration(BASE, {}), httpApi }))
+  const read = api.read({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }).catch((e: unknown) => e)
+  await clock.step(1000)
+  expect(await read).toMatchObject({ name: 'TimeoutError', message: expect.stringContaining('after 1000 ms') })
+})

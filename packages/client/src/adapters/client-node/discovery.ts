@@ -1,5 +1,8 @@
+import { closerOf, sessionClosedError } from '../../lib/closer.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import { standardSignal } from '../../lib/signal.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
+import { setMessage, withLastFailure } from '../../lib/timeout-error.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import { type AttemptResponse, classified, noResponse } from '../../retry/classify.ts'
@@ -8,6 +11,7 @@ import type { ResolvedOptions, Settings } from '../../session/options.ts'
 import { retryAttempts } from '../../session/retry-attempts.ts'
 import type { SessionEmitter } from '../../session/session-events.ts'
 import { withRetryLimit, withTimeout } from '../../session/timeout.ts'
+import { rememberDoubt } from '../../session/write-outcome.ts'
 
 /** Matches a `/version` or discovery URL, and captures the server and the path. */
 const DISCOVERY_URL = /^([^?#]+?)(\/(?:version|api(?:\/[^/?#]+)?|apis(?:\/[^/?#]+){0,2}))\/?(?:[?#]|$)/
@@ -28,7 +32,21 @@ export async function requestWithDiscovery<A extends Answered>(
   if (!options || !listed || !path) return session.request(exchange)
   const { timeoutMs = Infinity, clock } = options
   const target = { server: listed.server, path, settings: withRetryLimit(options, timeoutMs) }
-  return withTimeout(exchange, timeoutMs, clock, (limited) => retryDiscovery(session, limited, target))
+  try {
+    if (closerOf(session)?.isClosed) throw sessionClosedError()
+    return await withTimeout(exchange, timeoutMs, clock, (limited) => retryDiscovery(session, limited, target))
+  } catch (error) {
+    if (error === exchange.signal?.reason) throw error
+    // client-node assigns to the error's message, which is read-only in a DOMException such as our timeout.
+    if (error instanceof DOMException) setMessage(error, error.message)
+    // A write of `KubernetesObjectApi` rejects with this error, before it has been sent.
+    if (isClosedError(error)) rememberDoubt(error, false)
+    throw error
+  }
+}
+
+function isClosedError(error: unknown): boolean {
+  return fieldsOf(error).code === 'ERR_CLIENT_CLOSED'
 }
 
 async function retryDiscovery<A extends Answered>(
@@ -37,10 +55,12 @@ async function retryDiscovery<A extends Answered>(
   { server, path, settings }: { readonly server: string; readonly path: string; readonly settings: Settings },
 ): Promise<A> {
   const signal = standardSignal(exchange.signal)
+  let lastStatus: number | undefined
   const attempt = async (): Promise<AttemptResponse<A>> => {
     try {
       const reply = await session.request(exchange)
       const { status, headers } = reply.response
+      lastStatus = status
       // Read a successful body too, so that `timeoutMs` covers it.
       const content = status >= 400 || hasFiniteBody(reply.response) ? await exchange.read(reply) : undefined
       const body = status < 400 ? undefined : jsonOf(content)
@@ -50,7 +70,11 @@ async function retryDiscovery<A extends Answered>(
       return noResponse(error, isNetworkFailure)
     }
   }
-  const { reply, error } = await retryAttempts({ session, settings, server, path, signal, attempt })
+  const retrying = retryAttempts({ session, settings, server, path, signal, attempt })
+  const { reply, error } = await retrying.catch((ended: unknown) => {
+    if (lastStatus && isClosedError(ended)) withLastFailure(ended, new Error(`The server responded with ${lastStatus}`))
+    throw ended
+  })
   if (!reply) throw error
   return reply
 }
