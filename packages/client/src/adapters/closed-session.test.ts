@@ -1,9 +1,13 @@
 // Closes a session at a random moment among concurrent calls, through each HTTP client. The server is a stub, because the
 // checker must know the fate of every attempt.
 import { FakeClock } from '@freshread/core/testing'
+import { KubernetesObjectApi, ServerConfiguration, createConfiguration } from '@kubernetes/client-node'
 import { AxiosError, create } from 'axios'
+import axiosRetry from 'axios-retry'
 import fc from 'fast-check'
-import { expect, it } from 'vitest'
+import { Readable } from 'node:stream'
+import { buffer } from 'node:stream/consumers'
+import { describe, expect, it, vi } from 'vitest'
 import {
   type Send,
   axiosSender,
@@ -41,7 +45,7 @@ const CLIENTS: Record<string, { connect(session: FreshReadSession, fetch: Fetch)
     },
     errorClass: AxiosError,
   },
-  undici: { connect: undiciOver, errorClass: Error },
+  undici: { connect: (session, fetch) => fetchSender(BASE, undiciFetch(session, fetch)), errorClass: Error },
   'client-node': {
     connect: (session, fetch) => clientNodeSender(BASE, freshReadHttpLibrary(session, httpLibraryOver(fetch))),
     errorClass: Error,
@@ -53,8 +57,11 @@ const CLIENTS: Record<string, { connect(session: FreshReadSession, fetch: Fetch)
 }
 
 /** Calls the interceptor as undici does, on a dispatcher that sends with `fetch`. */
-function undiciOver(session: FreshReadSession, fetch: Fetch): Send {
-  const dispatch = freshReadInterceptor(session)(({ method, path }: DispatchOptions, handler: DispatchHandler) => {
+function undiciFetch(session: FreshReadSession, fetch: Fetch) {
+  const dispatch = freshReadInterceptor(session)((
+    { method, path, body }: DispatchOptions,
+    handler: DispatchHandler,
+  ) => {
     const ended = new AbortController()
     const controller = { abort: (reason: unknown) => ended.abort(reason), pause() {}, resume() {} }
     const respond = async (response: Response): Promise<void> => {
@@ -63,15 +70,15 @@ function undiciOver(session: FreshReadSession, fetch: Fetch): Send {
       handler.onResponseEnd!(controller, {})
     }
     handler.onRequestStart!(controller, undefined)
-    fetch(BASE + path, { method, signal: ended.signal }).then(respond, (error: Error) =>
-      handler.onResponseError!(controller, error),
-    )
+    const send = (): Promise<Response> => fetch(BASE + path, { method, signal: ended.signal })
+    const response = body ? buffer(body as Readable).then(send) : send()
+    response.then(respond, (error: Error) => handler.onResponseError!(controller, error))
     return true
   })
-  const through = (url: string, { method = 'GET', signal }: RequestInit): Promise<Response> =>
+  return (url: string, { method = 'GET', signal }: RequestInit = {}, options?: object): Promise<Response> =>
     new Promise((resolve, reject) => {
       dispatch(
-        { origin: BASE, method, path: url.slice(BASE.length) },
+        { origin: BASE, method, path: url.slice(BASE.length), ...options },
         {
           onRequestStart: (controller) => signal?.addEventListener('abort', () => controller.abort(signal.reason)),
           onResponseStart: (_, status) => resolve(new Response('{}', { status })),
@@ -79,7 +86,6 @@ function undiciOver(session: FreshReadSession, fetch: Fetch): Send {
         },
       )
     })
-  return fetchSender(BASE, through)
 }
 
 const time = (max: number) => fc.oneof(fc.constant(0), fc.integer({ min: 0, max }))
@@ -269,4 +275,107 @@ it("session.close() ends the retries of client-node's discovery request", async 
   await session.close()
   expect(await call).toMatchObject({ code: 'ERR_CLIENT_CLOSED' })
   expect(server.sent).toHaveLength(1)
+})
+
+describe('an axios call that waits for its own retry during close() and detach()', () => {
+  function start() {
+    const clock = new FakeClock(0)
+    const session = new FreshReadSession({ clock })
+    const { fetch, sent } = scriptedFetch(clock, [{ status: 409, body: { kind: 'Status' } }])
+    const http = create({ baseURL: BASE, adapter: 'fetch', env: { fetch, Request: null as never } })
+    const detach = attachFreshRead(http, session)
+    return { http, sent, tearDown: () => session.close().then(detach) }
+  }
+
+  it.each([false, true])('rejects with axios-retry, if the next test attaches a session: %s', async (reattaches) => {
+    const { http, sent, tearDown } = start()
+    const attachNext = vi.fn().mockImplementationOnce(() => reattaches && attachFreshRead(http, new FreshReadSession()))
+    axiosRetry(http, { retryCondition: () => true, onRetry: () => tearDown().then(attachNext) })
+    await expect(http.delete(`${MAPS}/a`)).rejects.toMatchObject({ code: 'ERR_CLIENT_CLOSED', isAxiosError: true })
+    expect(sent).toHaveLength(1)
+  })
+
+  it('continues with axios-retry for another URL', async () => {
+    const { http, sent, tearDown } = start()
+    axiosRetry(http, { retries: 1, retryCondition: () => true, onRetry: tearDown })
+    await expect(http.delete('/orders/1')).rejects.toMatchObject({ status: 409 })
+    expect(sent).toHaveLength(2)
+  })
+
+  it('rejects if the application resends its config', async () => {
+    const { http, sent, tearDown } = start()
+    const { config } = (await http.delete(`${MAPS}/a`).catch((error: unknown) => error)) as AxiosError
+    await tearDown()
+    await expect(http.request(config!)).rejects.toMatchObject({ code: 'ERR_CLIENT_CLOSED' })
+    expect(sent).toHaveLength(1)
+  })
+})
+
+it("reports a write as unsent if close() ends client-node's discovery, and sends no later discovery", async () => {
+  const clock = new FakeClock(0)
+  const session = new FreshReadSession({ clock })
+  const { fetch, sent } = scriptedFetch(clock, [{ status: 429, headers: { 'retry-after': '5' }, body: {} }])
+  const httpApi = freshReadHttpLibrary(session, httpLibraryOver(fetch))
+  const api = new KubernetesObjectApi(createConfiguration({ baseServer: new ServerConfiguration(BASE, {}), httpApi }))
+  const remove = (): Promise<unknown> =>
+    api.delete({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }).catch((error: unknown) => error)
+  const waiting = remove()
+  await clock.step(100)
+  await session.close()
+  const errors = [await waiting, await remove()]
+  expect(errors).toMatchObject([
+    { code: 'ERR_CLIENT_CLOSED', cause: { message: 'The server responded with 429' } },
+    { code: 'ERR_CLIENT_CLOSED' },
+  ])
+  expect(errors.map(mayHaveBeenApplied)).toEqual([false, false])
+  expect(sent).toHaveLength(1)
+})
+
+it.each([
+  ['another body', { first: 'a', later: 'b' }, false],
+  ['the same body', { first: 'a', later: 'a' }, true],
+  ['an earlier body of unknown length', { first: 'a', later: 'b', unsized: 'a' }, true],
+  ['a later body of unknown length', { first: 'a', later: 'b', unsized: 'b' }, true],
+  ['a body that is not JSON', { first: 'a', later: 'b', type: 'multipart/form-data' }, true],
+])('after a 502 and close(), mayHaveBeenApplied of an undici POST with %s', async (_, given, expected) => {
+  const { first, later, unsized, type } = { unsized: '', type: 'application/json', ...given }
+  const session = new FreshReadSession({ clock: new FakeClock(0) })
+  const fetch = undiciFetch(session, async () => new Response('Bad Gateway', { status: 502 }))
+  const post = (name: string): Promise<unknown> => {
+    const bytes = Buffer.from(JSON.stringify({ metadata: { name } }))
+    const headers = { 'content-type': type, ...(name !== unsized && { 'content-length': `${bytes.length}` }) }
+    return fetch(BASE + MAPS, { method: 'POST' }, { headers, body: Readable.from([bytes]) }).catch(
+      (error: unknown) => error,
+    )
+  }
+  expect(await post(first)).toMatchObject({ status: 502 })
+  await session.close()
+  const error = await post(later)
+  expect(error).toMatchObject({ code: 'ERR_CLIENT_CLOSED' })
+  expect(mayHaveBeenApplied(error)).toBe(expected)
+})
+
+it.each([false, true])(
+  "mayHaveBeenApplied of a KubeClient's write after close(), with idempotent: %s",
+  async (idempotent) => {
+    const session = new FreshReadSession({ defaults: '2027-01' })
+    const kube = new KubeClient({ baseURL: BASE, session, fetch: async () => Response.json({}) })
+    await session.close()
+    const error = await kube.request({ method: 'DELETE', path: `${MAPS}/a` }, { idempotent }).catch((e: unknown) => e)
+    expect(error).toMatchObject({ code: 'ERR_CLIENT_CLOSED' })
+    // An idempotent write may be the repetition of one that was applied.
+    expect(mayHaveBeenApplied(error)).toBe(idempotent)
+  },
+)
+
+it("a KubeClient with an open session continues over a closed session's interceptor", async () => {
+  const clock = new FakeClock(0)
+  const inner = new FreshReadSession({ clock })
+  const server = scriptedFetch(clock, [configMap('a', '7')])
+  const fetch = undiciFetch(inner, server.fetch)
+  const session = new FreshReadSession({ clock })
+  const kube = new KubeClient({ baseURL: BASE, session, fetch: (url, init) => fetch(url as string, init) })
+  await inner.close()
+  for (const method of ['GET', 'DELETE']) await kube.request({ method, path: `${MAPS}/a` })
+  expect(server.sent.map(({ method }) => method)).toEqual(['GET', 'DELETE'])
 })

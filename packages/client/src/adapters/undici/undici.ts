@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import { ownSignal } from '../../lib/deadline.ts'
 import { anySignal } from '../../lib/any-signal.ts'
 import { closerOf } from '../../lib/closer.ts'
@@ -97,7 +98,11 @@ class SessionDispatcher {
       ? (this.#origin ?? options.origin?.toString().replace(/\/$/, '') ?? this.#learnedOrigin)
       : ''
     // Learning the origin would send the request before a closed session could reject it.
-    if (closerOf(this.#session)?.isClosed) origin ??= ''
+    if (closerOf(this.#session)?.isClosed) {
+      origin ??= ''
+      // `mayHaveBeenApplied` compares the body with those of earlier writes. A stalled stream must not delay the error.
+      if (request.buffered) await Promise.race([request.buffered.catch(() => {}), setImmediate()])
+    }
     if (origin === undefined) return this.#sendAndLearnOrigin(request, signal)
     const sendGet: OwnExchange<UndiciResult>['sendGet'] = (url, ending) =>
       sendAttempt(this.#dispatch, request.optionsForGet(url.slice(origin.length)), ending).then(resultOf)

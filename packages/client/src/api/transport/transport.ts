@@ -3,19 +3,20 @@ import { type HttpTransport, type TransportRequest, fetchTransport } from '../..
 import { sendKeepingMethod } from '../../adapters/redirected-write.ts'
 import { withoutBodyTimeout } from '../../adapters/undici/internals.ts'
 import type { LinkedSignal } from '../../lib/any-signal.ts'
-import { closerOf } from '../../lib/closer.ts'
+import { closerOf, sessionClosedError } from '../../lib/closer.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { describeSecret } from '../../lib/validate.ts'
 import { shareLoggedWarnings } from '../../lib/warnings.ts'
 import { selectCluster } from '../../protocol/cluster.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
+import { isWrite as isWriteMethod } from '../../protocol/redirect.ts'
 import { baseUrl, isTrue } from '../../protocol/request-path.ts'
 import { triesOf } from '../../session/history.ts'
 import { type FreshReadSession, isCustomized } from '../../session/fresh-read-session.ts'
 import { rememberServer } from '../../session/known-servers.ts'
 import { type RequestOptions, type Settings, overrideSettings, withOwnTimeout } from '../../session/options.ts'
 import { expectNestedRequests } from '../../session/request/nested-requests.ts'
-import { doubtOf } from '../../session/write-outcome.ts'
+import { doubtOf, rememberDoubt } from '../../session/write-outcome.ts'
 import { sessionOptions } from './call-options.ts'
 import { trackStream } from './connection-limit.ts'
 import { encodeBody } from './encode-body.ts'
@@ -157,6 +158,12 @@ export class Transport {
   }
 
   async request(request: KubeRequest, options: CallOptions, countsSilence = false): Promise<object> {
+    if (closerOf(this.session)?.isClosed && !options.signal?.aborted) {
+      const error = sessionClosedError()
+      // An idempotent write may repeat an earlier call that was applied.
+      if (isWriteMethod(request.method ?? 'GET') && !options.idempotent) rememberDoubt(error, false)
+      throw error
+    }
     // `close()` aborts this request only if the client owns its connections, or if the request may wait to be sent.
     const call =
       this.link.ownsConnections || this.#mayBeHeld(options) ? this.lifetime.follow(options.signal) : undefined

@@ -14,14 +14,23 @@ export class DoubtfulWrites {
   readonly #failedAt = new LruMap<number>(MAX_WRITES)
 
   /** Records a failed call. Returns whether it, or an identical one shortly before, may have been applied. */
-  record({ exchange, settings, time }: Call<Answered>, isInDoubt: boolean): boolean {
+  record({ exchange, settings, time, context }: Call<Answered>, isInDoubt: boolean): boolean {
     const { method, url, body, isOutermost } = exchange
     // Track a `KubeClient`'s write only if it is idempotent. The client never resends any other write that may have
     // been applied. The key omits a `KubeClient`'s body, because the client may edit the body before resending it.
     if (isOutermost && !settings.idempotent) return isInDoubt
     const key = digest(`${method} ${url} ${typeof body === 'string' && !isOutermost ? body : ''}`)
     const { now } = time
-    if (!isInDoubt && now - (this.#failedAt.get(key) ?? -Infinity) > MEMORY_MS) return false
+    const isRecent = (each: string): boolean => now - (this.#failedAt.get(each) ?? -Infinity) <= MEMORY_MS
+    if (!isInDoubt && !isRecent(key)) return false
+    if (body && typeof body !== 'string' && !isOutermost) {
+      // These bodies share `key`, so a second key tells the writes that `close()` has ended from those with other
+      // bytes. An unread stream could equal any body, and a form's bytes differ between attempts.
+      const isComparable = body instanceof Uint8Array && exchange.contentType?.includes('json')
+      const bytesKey = `${key} ${isComparable ? digest(new TextDecoder().decode(body)) : ''}`
+      if (isInDoubt || isRecent(bytesKey) || isRecent(`${key} `)) this.#failedAt.set(bytesKey, now)
+      else if (isComparable && context.closer.isClosed) return false
+    }
     this.#failedAt.set(key, now)
     return true
   }
