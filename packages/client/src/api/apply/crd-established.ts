@@ -1,10 +1,10 @@
-import { delay } from '../../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
 import { retryAfterOf } from '../../retry/classify.ts'
 import { SINGLE_ATTEMPT } from '../../session/options.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import { matchFields } from '../resource/selectors.ts'
+import { clientDelay } from '../transport/client-delay.ts'
 import { outlast } from '../transport/outlast.ts'
 import { objectPath } from '../transport/paths.ts'
 
@@ -48,7 +48,7 @@ export function waitUntilEstablished(
       // The watch is only an optimization. If it fails or lags, the consistent GET below still finds the CRD's state.
       const failure = await watch(signal).catch((error: unknown) => error)
       if (isEstablished()) return
-      await delay(clock, Math.max(RETRY_MS, retryAfterOf(failure, clock.now())), signal)
+      await clientDelay(crds.client, Math.max(RETRY_MS, retryAfterOf(failure, clock.now())), signal)
       const operation = { path: objectPath(crds, '', name), signal, forMs: Infinity }
       crd = await outlast(crds.client, operation, (call) => crds.get(name, { ...call, consistent: true }))
     }

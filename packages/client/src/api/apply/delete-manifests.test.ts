@@ -1,3 +1,4 @@
+import type { FakeClock } from '@freshread/core/testing'
 import { expect, it } from 'vitest'
 import {
   configMap,
@@ -108,4 +109,17 @@ it.each([
   const { kube, failure, sent } = setUpDeployment()
   expect((await failure(deleteManifests(kube, input as never, options as never))).message).toContain(message)
   expect(sent).toEqual([])
+})
+
+it('stops waiting as soon as the session closes', async () => {
+  const { kube, run, before } = await setUp([HELD])
+  const clock = kube.session.options.clock as FakeClock
+  const polled = new Promise<void>((resolve) => before(/^GET .*\/held/, () => void resolve()))
+  let failure: unknown
+  deleteManifests(kube, HELD, { wait: true }).catch((error: unknown) => (failure = error))
+  await run(polled)
+  await clock.step(2000)
+  await kube.session.close()
+  await clock.step(0)
+  expect(failure).toMatchObject({ code: 'ERR_CLIENT_CLOSED' })
 })

@@ -1,5 +1,4 @@
 import { showingCaller } from '../../lib/caller-stack.ts'
-import { delay } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { checkOption, ofType, oneOf } from '../../lib/validate.ts'
 import { deletedIdentity } from '../../protocol/deleted-identity.ts'
@@ -10,6 +9,7 @@ import { isNotFound, isUnknownPath } from '../kube-error.ts'
 import type { DeleteOptions, ResourceClient } from '../resource/resource-client.ts'
 import { sessionOptions } from '../transport/call-options.ts'
 import type { CallOptions } from '../transport/kube-request.ts'
+import { clientDelay } from '../transport/client-delay.ts'
 import { outlast, timeOfWait } from '../transport/outlast.ts'
 import { objectPath } from '../transport/paths.ts'
 import { ApplyError, forEachManifest } from './apply-manifests.ts'
@@ -184,7 +184,7 @@ function waitUntilGone(context: ManifestContext, deletions: readonly Deletion[])
         const current = await outlast(client, operation, read)
         if (!current || (uid && current.metadata?.uid !== uid)) break
         pending = current
-        await delay(clock, doubled(POLLS, polls), signal)
+        await clientDelay(client, doubled(POLLS, polls), signal)
       }
     }
   }

@@ -5,6 +5,7 @@
  * is unchanged since the first step. Otherwise, objects may have been stored in another version. No other state is
  * kept, so a run can stop at any request.
  */
+import { clientDelay } from '../../api/transport/client-delay.ts'
 import { outlast } from '../../api/transport/outlast.ts'
 import { showingCaller } from '../../lib/caller-stack.ts'
 import {
@@ -17,7 +18,6 @@ import {
   isNotFound,
   retryOnConflict,
 } from '../../index.ts'
-import { delay } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { type Rules, isRecord, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
@@ -142,7 +142,7 @@ async function waitForStorageVersion({ kube, crd: { spec }, resource: { storage 
   const expected = btoa(String.fromCharCode(...new Uint8Array(digest, 0, 8)))
   const path = `/apis/${apiVersion}`
   const poll = async (deadline: AbortSignal | undefined): Promise<void> => {
-    for (; ; await delay(clock, DISCOVERY_POLL_MS, deadline)) {
+    for (; ; await clientDelay(kube, DISCOVERY_POLL_MS, deadline)) {
       const list = await outlast(kube, { path, signal: deadline, forMs: Infinity }, (call) =>
         kube.request<APIResourceList>({ method: 'GET', path }, call),
       ).catch(ignoreNotFound)
