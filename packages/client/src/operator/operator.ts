@@ -38,6 +38,7 @@ export class Operator {
   readonly #problemsOfControllers: (() => Problem[])[] = []
   /** The first error that ended the operator. */
   #failure: { readonly error: unknown } | undefined
+  #otherReleases: { stop(): void } | undefined
   #hasSynced = false
   /** The `controllers` function has not returned within `syncTimeoutMs`. */
   #isStartStuck = false
@@ -92,6 +93,7 @@ export class Operator {
     await Promise.allSettled(runs.map(({ ended }) => ended))
     // Close the webhook server before the cache, which a webhook may read.
     await webhookServer?.close(this.#failure !== undefined)
+    this.#otherReleases?.stop()
     await this.#cache.close()
     await closeServer?.()
     metrics?.close()
@@ -138,6 +140,7 @@ export class Operator {
     shutdown.throwIfAborted()
     const observer = metrics?.observerOfWebhooks(settings.webhooks.keys())
     const otherReleases = new OtherReleases(this.#settings, this.#kube)
+    this.#otherReleases = otherReleases
     const fallback = otherReleases.webhookAt.bind(otherReleases)
     const server = new WebhookServer({
       ...settings,

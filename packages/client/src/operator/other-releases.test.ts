@@ -31,7 +31,7 @@ async function replica(own: Webhook[], registered: Webhook[]) {
     resolveOperatorSettings({ name: 'lease', controllers: () => [], webhooks: own }),
     process.kube,
   )
-  return { process, register, at: (name: string) => run(releases.webhookAt(`/${name}.example.com`, HOST)) }
+  return { process, register, releases, at: (name: string) => run(releases.webhookAt(`/${name}.example.com`, HOST)) }
 }
 
 test('admits for a webhook that it lacks, and warns the user each time and the log once', async () => {
@@ -103,4 +103,16 @@ test('still runs a renamed webhook for the reviews that follow the removal of it
   await at('old')
   await register([own])
   expect(await at('old')).toBe(own)
+})
+
+test('neither retries nor continues a lookup after the operator has stopped', async () => {
+  const { at, process, releases } = await replica([policy('a')], [policy('a'), policy('b')])
+  const intercept = vi.fn(() => {
+    releases.stop()
+    return Response.json({ kind: 'Status', code: 429 }, { status: 429, headers: { 'retry-after': '1' } })
+  })
+  process.intercept = intercept
+  expect(await at('b')).toBeUndefined()
+  expect(intercept).toHaveBeenCalledOnce()
+  expect(process.warnings).toEqual([])
 })

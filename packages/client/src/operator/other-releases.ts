@@ -19,6 +19,7 @@ import type { KubeClient } from '../api/kube-client.ts'
 import { isNotFound, isRefusal } from '../api/kube-error.ts'
 import type { LabelSelector, ValidatingWebhook } from '../api/types/objects.generated.ts'
 import { failureResponse } from '../lib/failure-response.ts'
+import { ownSignal } from '../lib/deadline.ts'
 import { messageOf } from '../lib/platform.ts'
 import { logWarning } from '../lib/warnings.ts'
 import { webhookPathsIn } from '../registries/registered-webhooks.ts'
@@ -37,10 +38,16 @@ export class OtherReleases {
   readonly #kube: KubeClient
   /** The webhook last chosen for each entry. It is remembered because the API server briefly calls removed entries. */
   readonly #matches = new Map<string, ServedWebhook>()
+  readonly #stopped = new AbortController()
 
   constructor(settings: OperatorSettings, kube: KubeClient) {
     this.#settings = settings
     this.#kube = withOwnSession(kube)
+  }
+
+  /** Ends the lookups, which can outlast their webhook requests. */
+  stop(): void {
+    this.#stopped.abort()
   }
 
   /**
@@ -79,9 +86,10 @@ export class OtherReleases {
     try {
       const { webhooks = [] } = await this.#kube
         .resource('admissionregistration.k8s.io/v1', `${type}webhookconfigurations`)
-        .get(configuration, { timeoutMs: TIMEOUT_MS })
+        .get(configuration, { timeoutMs: TIMEOUT_MS, signal: ownSignal(this.#stopped.signal) })
       return webhooks.filter(({ rules }) => rules?.length)
     } catch (error) {
+      if (this.#stopped.signal.aborted) return []
       if (!isRefusal(error) && !isNotFound(error)) this.#warn(`cannot read ${configuration}: ${messageOf(error)}`)
       return []
     }
