@@ -323,6 +323,7 @@ describe.runIf(reportsHttp2)('node:http2', () => {
       ['DELETE', [':method', 'DELETE', ':path', MAP]],
       ['GET', [':path', MAP, 'Accept', 'application/json']],
       ['GET', { ':path': MAP }],
+      ['DELETE', [':method', 'DELETE', ':path', MAP, ':authority', undefined]],
     ])('is blocked as a %s with the headers %j', async (method, headers) => {
       const { real, request } = await start()
       await expect(request(headers)).rejects.toThrow(`Blocked ${method} ${real.url}${MAP}: `)

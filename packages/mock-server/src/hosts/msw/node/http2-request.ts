@@ -18,7 +18,12 @@ export function headersOf({ stream, headers }: StreamCreated): ReadonlyMap<strin
   return new Map([
     [':method', 'GET'],
     [':path', '/'],
-    ...entries.map(([name, value]) => [String(name).toLowerCase(), String(value)] as const),
+    ...entries.flatMap(([name, value]) => {
+      // If a list has an undefined `:authority`, Node adds its default and reports both values.
+      const first: unknown = [value].flat().find((each) => each !== undefined)
+      const text = String(String(name).startsWith(':') ? first : value)
+      return first === undefined ? [] : [[String(name).toLowerCase(), text] as const]
+    }),
   ])
 }
 
