@@ -4,8 +4,7 @@ import { retryAfterOf } from '../../retry/classify.ts'
 import { SINGLE_ATTEMPT } from '../../session/options.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import { matchFields } from '../resource/selectors.ts'
-import { clientDelay } from '../transport/client-delay.ts'
-import { outlast } from '../transport/outlast.ts'
+import { clientDelay, outlast } from '../transport/outlast.ts'
 import { objectPath } from '../transport/paths.ts'
 
 export interface CustomResourceDefinition extends KubeObject {

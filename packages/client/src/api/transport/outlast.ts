@@ -1,3 +1,4 @@
+import { delay } from '../../lib/clock.ts'
 import { type RequestOptions, overrideSettings } from '../../session/options.ts'
 import { type Attempts, type Result, retryAttempts } from '../../session/retry-attempts.ts'
 import { withOutageRemedy } from '../explain/outage.ts'
@@ -76,4 +77,10 @@ export function senderOf(
  */
 export function timeOfWait({ session }: KubeSender, timeoutMs: number | undefined): number {
   return timeoutMs === undefined ? session.options.maxWaitMs : Infinity
+}
+
+/** Waits between a client's requests. Rejects when `signal` aborts, or when the client or its session closes. */
+export function clientDelay(client: KubeSender, ms: number, signal: AbortSignal | undefined): Promise<void> {
+  const bound = bindToClient(client, signal)
+  return delay(client.session.options.clock, ms, bound.signal).finally(bound.release)
 }

@@ -5,8 +5,7 @@
  * is unchanged since the first step. Otherwise, objects may have been stored in another version. No other state is
  * kept, so a run can stop at any request.
  */
-import { clientDelay } from '../../api/transport/client-delay.ts'
-import { outlast } from '../../api/transport/outlast.ts'
+import { clientDelay, outlast } from '../../api/transport/outlast.ts'
 import { showingCaller } from '../../lib/caller-stack.ts'
 import {
   type CallLimits,
