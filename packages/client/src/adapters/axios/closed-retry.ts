@@ -30,7 +30,9 @@ export function rejectRetryAfterClose(
   let { adapter } = config
   Reflect.defineProperty(config, 'adapter', {
     get: () => (closerOf(session)?.isClosed ? reject : adapter),
-    set: (value: Config['adapter']) => void (adapter = value),
+    set(value: Config['adapter']) {
+      adapter = value
+    },
     enumerable: true,
     configurable: true,
   })

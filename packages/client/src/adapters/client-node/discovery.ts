@@ -37,8 +37,8 @@ export async function requestWithDiscovery<A extends Answered>(
     return await withTimeout(exchange, timeoutMs, clock, (limited) => retryDiscovery(session, limited, target))
   } catch (error) {
     if (error === exchange.signal?.reason) throw error
-    // client-node assigns to the error's message, which is read-only in a DOMException such as our timeout.
-    if (error instanceof DOMException) setMessage(error, error.message)
+    // client-node assigns to the error's message, which is read-only in our timeout's DOMException.
+    if (fieldsOf(error).name === 'TimeoutError') setMessage(error as Error, (error as Error).message)
     // A write of `KubernetesObjectApi` rejects with this error, before it has been sent.
     if (isClosedError(error)) rememberDoubt(error, false)
     throw error

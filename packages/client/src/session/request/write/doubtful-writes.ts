@@ -26,7 +26,7 @@ export class DoubtfulWrites {
     if (body && typeof body !== 'string' && !isOutermost) {
       // These bodies share `key`, so a second key tells the writes that `close()` has ended from those with other
       // bytes. An unread stream could equal any body, and a form's bytes differ between attempts.
-      const isComparable = body instanceof Uint8Array && exchange.contentType?.includes('json')
+      const isComparable = ArrayBuffer.isView(body) && exchange.contentType?.includes('json')
       const bytesKey = `${key} ${isComparable ? digest(new TextDecoder().decode(body)) : ''}`
       if (isInDoubt || isRecent(bytesKey) || isRecent(`${key} `)) this.#failedAt.set(bytesKey, now)
       else if (isComparable && context.closer.isClosed) return false
