@@ -323,7 +323,6 @@ describe.runIf(reportsHttp2)('node:http2', () => {
       ['DELETE', [':method', 'DELETE', ':path', MAP]],
       ['GET', [':path', MAP, 'Accept', 'application/json']],
       ['GET', { ':path': MAP }],
-      ['DELETE', [':method', 'DELETE', ':path', MAP, ':authority', undefined]],
     ])('is blocked as a %s with the headers %j', async (method, headers) => {
       const { real, request } = await start()
       await expect(request(headers)).rejects.toThrow(`Blocked ${method} ${real.url}${MAP}: `)
@@ -337,6 +336,14 @@ describe.runIf(reportsHttp2)('node:http2', () => {
         expect(await request(headers)).toBe('real')
       },
     )
+  })
+
+  // While it connects without TLS, only the headers show the address.
+  it('is blocked with an undefined authority in a list of headers', async () => {
+    const real = await startListener('http')
+    await startGuard()
+    const stream = connectHttp2(real.url).request([':method', 'DELETE', ':path', MAP, ':authority', undefined] as never)
+    await expect(text(stream.end())).rejects.toThrow(`Blocked DELETE ${real.url}${MAP}: `)
   })
 
   it('reaches an allowed cluster, whatever its authority', async () => {
