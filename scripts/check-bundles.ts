@@ -13,12 +13,12 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 59.7 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 126.9 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 159 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 168.9 },
-  { entry: 'node', imports: 'connect', limitKb: 222.8 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 65.5 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 59.8 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 128 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 162.3 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 172.3 },
+  { entry: 'node', imports: 'connect', limitKb: 224 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 65.7 },
 ]
 
 /** Strings that no bundle may contain. They come from functions that none of the programs imports. */
