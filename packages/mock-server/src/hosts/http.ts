@@ -226,8 +226,6 @@ export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer>
     removeHost?.()
     stopClosingIdleSockets()
     servedPorts.delete(address.port)
-    // Let the sockets send the final bookmarks before they are destroyed.
-    if (existing === undefined && internals?.handOverWatches()) await listener.flush()
     for (const stream of streams) stream.cancel()
     const reopening = outage.stop()
     if (reopening !== undefined) await reopening

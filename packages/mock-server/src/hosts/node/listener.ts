@@ -190,11 +190,6 @@ export class Listener {
     for (const session of this.#sessions) session.destroy()
   }
 
-  /** Gives the connections time to send the responses that have just ended. HTTP/2 writes in a later turn. */
-  async flush(): Promise<void> {
-    for (let turn = 0; turn < CLOSE_TURNS; turn++) await yieldMacrotask()
-  }
-
   /** Frees the port and destroys the remaining connections. */
   async close(): Promise<void> {
     const closed = new Promise<void>((resolve) => this.#front.close(() => resolve()))
