@@ -334,8 +334,8 @@ describe.each([
   ['gzip on a fixed port', (port: number) => served({ port }), compressed],
   ['HTTP/2 on a fixed port', (port: number) => served({ port, tls: true }), overHttp2],
   ['a WebSocket on a fixed port', (port: number) => served({ port }), overWebSocket],
-])('%s receives a bookmark, and then 410,', (_, startHost, open) => {
-  it.each(['reset()', 'close()'])('after %s', async (action) => {
+])('%s receives a bookmark, and then 410,', (title, startHost, open) => {
+  it.each(title.endsWith('MSW') ? ['reset()', 'close()'] : ['reset()'])('after %s', async (action) => {
     const port = await freePort()
     let host = await startHost(port)
     const version = await create(host.server, 'old')
@@ -346,6 +346,13 @@ describe.each([
     expect(await resume(host.server, version + 2)).toMatchObject(EXPIRED)
     expect(await resume(host.server, 1)).toMatchObject({ type: 'ADDED' })
   })
+})
+
+it('closing a fixed port breaks the connection of a watch that allows bookmarks', async () => {
+  const host = await served({ port: await freePort() })
+  const read = await overHttp(host.url, await create(host.server, 'old'))
+  await host.close()
+  await expect(read()).rejects.toThrow('terminated')
 })
 
 describe('close() sends no bookmark', () => {

@@ -158,17 +158,6 @@ export class Server {
     return [start, servers.flatMap((server) => server.#parts.streams.endWithBookmark(start))]
   }
 
-  /**
-   * Ends the watches with a bookmark if a later server continues this one's versions. Returns whether it ended any.
-   * `close()` calls it, but a host that closes its connections first must do so itself.
-   */
-  handOverWatches(): boolean {
-    if (this.#onFinalBookmarks === undefined || !this.#hasRisingVersions) return false
-    const [start, resources] = this.#endWatchesWithBookmark()
-    this.#onFinalBookmarks(start, resources)
-    return resources.length > 0
-  }
-
   async #endReplica(): Promise<void> {
     const replica = this.#replica
     this.#replica = undefined
@@ -326,7 +315,8 @@ export class Server {
   }
 
   async close(): Promise<void> {
-    this.handOverWatches()
+    // A later server continues this one's versions.
+    if (this.#onFinalBookmarks && this.#hasRisingVersions) this.#onFinalBookmarks(...this.#endWatchesWithBookmark())
     this.outages.close()
     this.#parts.faults.close()
     this.#parts.streams.dropPodStreams()
