@@ -126,6 +126,7 @@ const manualSidebar = [
       { text: 'Adapter rules', link: '/reference/adapter-rules' },
       { text: 'Browser rules', link: '/reference/browser-rules' },
       { text: 'Session rules', link: '/reference/session-rules' },
+      { text: 'Interception rules', link: '/reference/interception-rules' },
       { text: 'Other Kubernetes versions', link: '/reference/kubernetes-versions' },
       { text: 'The original defaults', link: '/reference/original-defaults' },
       { text: 'The watch cache', link: '/reference/watch-cache' },
