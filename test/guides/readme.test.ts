@@ -50,8 +50,8 @@ test.each(rowsOf(readme, '').map((row) => Object.values(row)))('"%s" is as in pe
   expect(cells).toEqual(RETITLED[title]?.() ?? cellsOf('Measure', title))
 })
 
-test("the controller's lists without the date are as in performance.md", () => {
-  expect(/Without the date, it sends (\d+)/.exec(readme)![1]).toBe(controllerLists('Without the date'))
+test("the controller's lists without `defaults` are as in performance.md", () => {
+  expect(/Without the option `defaults`, it sends (\d+)/.exec(readme)![1]).toBe(controllerLists('Without the date'))
 })
 
 test('the duplicated writes are as in performance.md', () => {
