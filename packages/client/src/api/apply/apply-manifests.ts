@@ -47,6 +47,8 @@ import { warnOfUnusedNamespace } from './unused-namespace.ts'
  * `apply` treats Helm's and Argo CD's hooks like any object, and warns of deletion, rollback and test hooks. It also
  * warns if a Secret keeps a key that neither the manifest nor another manager sets, such as a key that you removed from
  * `stringData`.
+ *
+ * It warns if a Namespace of the input is being deleted. With `prune` or `takeOver`, it does so for every kind.
  */
 export interface ApplyOptions extends CallOptions {
   /**
@@ -380,8 +382,7 @@ export async function applyManifests(
   const stored = manifests.flatMap((manifest) => applied.get(manifest) ?? [])
   warnOfLeftovers(context, applied, fields)
   if (!set) warnOfUnusedNamespace(context, stored, failures)
-  // Warn only with `prune` or `takeOver`. It is normal for a controller to apply an object that is being finalized.
-  if (set || fields.takeOver) warnOfDeletions(context, stored)
+  warnOfDeletions(context, stored, !!(set || fields.takeOver))
   if (failures.length) {
     // A concurrent call may have removed our kinds from the ApplySet's parent, and `assertCurrent` restores them.
     // Ignore any error from it, so that the caller sees `failures`.

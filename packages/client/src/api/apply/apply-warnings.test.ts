@@ -161,6 +161,16 @@ it.each([
   expect(await warningsOf(finalized, options)).toHaveLength(count)
 })
 
+it('a Namespace causes one warning while it is being deleted, and none before', async () => {
+  const { other, run, warningsOf } = setUp()
+  const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'old', finalizers: ['example.com/wait'] } }
+  expect(await warningsOf(namespace)).toEqual([])
+  await run(other.resource('v1', 'namespaces').delete('old'))
+  const expected = ['FreshRead: Namespace old is being deleted; apply it again when it is gone']
+  expect(await warningsOf(namespace)).toEqual(expected)
+  expect(await warningsOf(namespace, { takeOver: true })).toEqual(expected)
+})
+
 it("takeOver does not warn of a controller's own fields", async () => {
   const { other, run, warningsOf } = setUp()
   await run(other.apply(configMap('a', {}, { theirs: '1' }), { fieldManager: 'operator' }))

@@ -150,6 +150,6 @@ export class CrdCatchUp {
 function isSchemaError(error: unknown): boolean {
   if (!(error instanceof KubeError)) return false
   // A webhook or an admission policy can also respond with 422, but its message starts differently.
-  if (error.code === 422) return /^\S+ "[^"]*" is invalid/.test(error.message)
+  if (error.code === 422) return /^\S+ "[^"]*" is invalid/.test(error.status?.message ?? '')
   return isUndeclaredField(error.code, error.status)
 }

@@ -1,7 +1,9 @@
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isSchemaMismatch } from '../../protocol/schema-mismatch.ts'
+import { explainImmutableFields } from '../explain/immutable-fields.ts'
 import { KubeError, isConflict, isNotFound } from '../kube-error.ts'
 import { discover } from '../resource/discover.ts'
+import { groupOf } from '../resource/object-type.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import { retryWhileOutdated } from '../resource/retry-on-conflict.ts'
 import { ApplyError, type ApplyOptions, forEachManifest, planApply } from './apply-manifests.ts'
@@ -131,7 +133,7 @@ export async function diffManifests<T extends KubeObject>(
   }
   warnOfLeftovers(context, predicted, fields, before)
   if (!set) warnOfUnusedNamespace(context, objects, failures)
-  if (set || fields.takeOver) warnOfDeletions(context, objects)
+  warnOfDeletions(context, objects, !!(set || fields.takeOver))
   if (failures.length) throw new ApplyError(failures, objects, 'would not be applied')
   if (!set || !isComplete || results.some(({ error }) => error)) return results
   const pruner = new Pruner(context, set, objects)
@@ -228,7 +230,8 @@ async function confirmRejection(
     // The second dry run failed without a validation result, so trust the first dry run's error.
     if (!isInvalid(error)) return first
     const fields = invalidFields(error)
-    return fields.length === 0 || invalidFields(first).some((field) => fields.includes(field)) ? error : undefined
+    if (fields.length > 0 && !invalidFields(first).some((field) => fields.includes(field))) return undefined
+    return explainImmutableFields(error, groupOf(resource) ?? '', resource.name)
   }
 }
 

@@ -15,7 +15,7 @@ import { sessionOptions } from '../transport/call-options.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import { failedAttempt } from '../transport/failed-attempt.ts'
 import { senderOf } from '../transport/outlast.ts'
-import { describeObject } from './identity.ts'
+import { describeObject, isNamespace } from './identity.ts'
 
 /** The methods of `KubeClient` that an apply, diff or delete needs. */
 export interface ManifestClient extends KubeSender {
@@ -157,9 +157,15 @@ export function retryIfChanged<T>(
 
 /**
  * Warns of applied objects that are being deleted. An apply does not stop a deletion that is waiting for a finalizer.
+ *
+ * It is normal for a controller to apply an object that is being finalized, so most kinds cause a warning only in a
+ * deployment. A Namespace always does, because its objects are deleted with it.
+ *
+ * @param isDeployment whether the call has `prune` or `takeOver`
  */
-export function warnOfDeletions(context: ManifestContext, applied: readonly KubeObject[]): void {
-  for (const object of applied.filter((each) => each?.metadata?.deletionTimestamp)) {
+export function warnOfDeletions(context: ManifestContext, applied: readonly KubeObject[], isDeployment: boolean): void {
+  for (const object of applied) {
+    if (!object?.metadata?.deletionTimestamp || !(isDeployment || isNamespace(object))) continue
     warn(context, 'deleted object', `${describeObject(object)} is being deleted; apply it again when it is gone`)
   }
 }

@@ -140,7 +140,10 @@ describe('takeOver', () => {
     await run(kube.apply(configMap('old'), { prune }))
     const changed = JSON.stringify(NEW).replaceAll('"app":"web"', '"app":"new"')
     expect(await run(diffManifests(kube, changed, { takeOver, prune }))).toMatchObject([
-      { action: 'update', error: { code: 422, message: expect.stringContaining('field is immutable') } },
+      {
+        action: 'update',
+        error: { code: 422, message: expect.stringMatching(/^spec.selector is immutable.*field is immutable/) },
+      },
     ])
   })
 

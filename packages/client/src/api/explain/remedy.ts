@@ -11,20 +11,24 @@ const originalMessages = new WeakMap<object, string>()
  * `status`.
  */
 export function withRemedy<E>(error: E, remedy: string | undefined): E {
-  const { message, stack } = fieldsOf(error)
+  const { message } = fieldsOf(error)
   if (!remedy || typeof message !== 'string') return error
-  const target = error as object
-  const original = originalMessages.get(target) ?? message
-  originalMessages.set(target, original)
-  const explained = `${original.replace(/\.$/, '')}. ${remedy}`
+  const original = originalMessages.get(error as object) ?? message
+  originalMessages.set(error as object, original)
+  return withMessage(error, `${original.replace(/\.$/, '')}. ${remedy}`)
+}
+
+/** Replaces an error's message. The error keeps its identity, class, code and `status`. */
+export function withMessage<E>(error: E, explained: string): E {
+  const { message, stack } = fieldsOf(error)
   // Unlike an assignment, this does not throw if a custom `fetch` has frozen its error.
-  Reflect.set(target, 'message', explained)
+  Reflect.set(error as object, 'message', explained)
   // Update the stack too. It has its own copy of the message, and Node prints it for an uncaught error.
   if (typeof stack === 'string')
     Reflect.set(
-      target,
+      error as object,
       'stack',
-      stack.replace(message, () => explained),
+      stack.replace(String(message), () => explained),
     )
   return error
 }

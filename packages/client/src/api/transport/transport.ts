@@ -37,6 +37,7 @@ import { mayPassSignal, toTransportRequest, withMediaTypes } from './transport-r
 import { webSocketLogFetch, webSocketWatchFetch } from './websocket/as-fetch.ts'
 import { authenticationRemedy, certificateRemedy } from '../explain/credentials.ts'
 import { withOutageRemedy } from '../explain/outage.ts'
+import { explainImmutableFields } from '../explain/immutable-fields.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { responseRemedy } from '../explain/responses.ts'
 
@@ -296,6 +297,9 @@ export class Transport {
   /** Adds the sender and a remedy to the error for a response. */
   #explain(error: KubeError, request: KubeRequest): KubeError {
     withSender(error, this)
-    return withRemedy(error, responseRemedy(error, request, requestInfo(request)))
+    const info = requestInfo(request)
+    withRemedy(error, responseRemedy(error, request, info))
+    const isApply = info && !info.subresource && request.contentType?.includes('apply-patch')
+    return isApply ? explainImmutableFields(error, info.group, info.resource) : error
   }
 }
