@@ -1,4 +1,4 @@
-// The remedy for a call that failed because the server was unavailable.
+// The remedies for a call that failed because the server was unavailable, or the connection was lost.
 import isNetworkError from 'is-network-error'
 import { withRemedy } from './remedy.ts'
 import { fieldsOf, tryRead } from '../../lib/thrown.ts'
@@ -6,17 +6,21 @@ import { isLoginError } from '../../lib/login-errors.ts'
 
 const REMEDY = 'To outlast a restart of the server, pass "resilient: true", or set the option "waitForServerMs"'
 
-/**
- * Appends advice on surviving outages to an error. For a generic network error, only the stack is changed. Libraries
- * such as p-retry recognize those errors by their exact message, such as "fetch failed".
- */
+/** Appends advice on surviving outages to an error. */
 export function withOutageRemedy<E>(error: E): E {
-  if (isLoginError(error)) return error
+  return isLoginError(error) ? error : withNetworkRemedy(error, REMEDY)
+}
+
+/**
+ * Appends a remedy to an error. For a generic network error, only the stack is changed. Libraries such as p-retry
+ * recognize those errors by their exact message, such as "fetch failed".
+ */
+export function withNetworkRemedy<E>(error: E, remedy: string): E {
   const { message, code, stack } = fieldsOf(error)
   const hasOwnCode = code !== undefined && code !== 'ERR_NETWORK' && code !== 'ERR_BAD_RESPONSE'
   const keepsMessage = !hasOwnCode || tryRead(() => isNetworkError(error))
-  if (typeof stack === 'string' && stack.includes(REMEDY)) return error
-  withRemedy(error, REMEDY)
+  if (typeof stack === 'string' && stack.includes(remedy)) return error
+  withRemedy(error, remedy)
   if (keepsMessage && message !== undefined) Reflect.set(error as object, 'message', message)
   return error
 }

@@ -1,7 +1,9 @@
+import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { withCallerStack } from '../../lib/caller-stack.ts'
 import { abortable, withDeadline } from '../../lib/deadline.ts'
 import { monotonicNow } from '../../lib/clock.ts'
 import { interruptible } from '../../lib/interruptible.ts'
+import { messageOf } from '../../lib/platform.ts'
 import { checkOption, ofType } from '../../lib/validate.ts'
 import { type ByteStream, withoutNewline } from '../../protocol/json-lines.ts'
 import { waitForContainer } from './container-start.ts'
@@ -19,12 +21,16 @@ import { type PodResource, podPath, rethrowPodError } from '../pod-request.ts'
 import { ReaderLag } from './reader-lag.ts'
 import { readStream } from '../../api/transport/read-stream.ts'
 import { LOG_ARGUMENTS } from '../../api/explain/arguments.ts'
+import { withNetworkRemedy } from '../../api/explain/outage.ts'
+import { withMessage } from '../../api/explain/remedy.ts'
 
 /**
  * Matches the kubelet's timestamp prefix, which always has nine fractional digits. A test stub may omit the prefix, and
  * a looser pattern could then strip the application's own timestamp.
  */
 const NODE_TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:]{8}\.\d{9}(Z|[+-]\d\d:\d\d) /
+
+const CUT_REMEDY = 'A load balancer or proxy can cut a quiet log. Use followLogs(), which resumes'
 
 /**
  * Options of {@link podLogs} and {@link followPodLogs}.
@@ -147,14 +153,19 @@ async function* followToEnd(
     const wallTime = Date.parse(String(response?.headers?.get('date'))) || clock.now()
     opened = { wallTime, monotonicTime: monotonicNow(clock), status: response?.status }
   }
-  for await (const lines of lag.measure(streamPodLogs(pods, name, requested, { follow: true, signal, onOpen }))) {
-    for (const line of lines) {
-      received.add(line)
-      const text = addsTimestamps ? line.replace(NODE_TIMESTAMP, '') : line
-      hasTimestamps ||= text !== line
-      if (addsTimestamps && text === line && /^\d[\dTZ:.+-]*$/.test(line)) partialTimestamp = line
-      else if (text) yield withoutNewline(text)
+  try {
+    for await (const lines of lag.measure(streamPodLogs(pods, name, requested, { follow: true, signal, onOpen }))) {
+      for (const line of lines) {
+        received.add(line)
+        const text = addsTimestamps ? line.replace(NODE_TIMESTAMP, '') : line
+        hasTimestamps ||= text !== line
+        if (addsTimestamps && text === line && /^\d[\dTZ:.+-]*$/.test(line)) partialTimestamp = line
+        else if (text) yield withoutNewline(text)
+      }
     }
+  } catch (error) {
+    // `followLogs` cannot read a previous container's log.
+    throw opened && !previous && !signal.aborted && isNetworkFailure(error) ? explainCut(error) : error
   }
   // Skip the check with `previous` or `limitBytes`, because those logs normally end while the container is running.
   if (previous || (limitBytes !== undefined && received.lines > 0)) return
@@ -173,6 +184,12 @@ async function* followToEnd(
   // `partialTimestamp` is trailing text that looked like a truncated timestamp. If the server sent no timestamps at
   // all, as a test stub may do, the text is real output.
   if (partialTimestamp && !hasTimestamps) yield partialTimestamp
+}
+
+/** Explains the loss of an open log's connection. The server has responded, so advice about its address is removed. */
+function explainCut(error: unknown): unknown {
+  const [problem] = messageOf(error).split('; ')
+  return withNetworkRemedy(withMessage(error, problem!), CUT_REMEDY)
 }
 
 interface StreamSettings {
