@@ -30,6 +30,7 @@ describe('parseManifests', () => {
 
   it.each([
     [`${HEAD}---\n${HEAD}\tspec: 1`, /^parseManifests: document 2: yaml: line 10: .*instead of tabs/],
+    [`${HEAD}spec:\n-\ta: 1`, /line 6: .*instead of tabs/],
     [HEAD.replace(' ', '\xa0'), /line 2: .*no-break space/],
     [`\`\`\`yaml\n${HEAD}`, /line 1\); remove the Markdown fence/],
     ['// A comment\n{\n"kind": "Pod"}', /line 3: .*remove the "\/\/" comment/],

@@ -11,12 +11,18 @@ const MAX_MANIFEST_LENGTH = 64 * 2 ** 20
  * Remedies for mistakes that the parser's messages do not explain. Tabs and no-break spaces are invisible in an editor.
  */
 const REMEDIES: readonly (readonly [line: RegExp, remedy: string])[] = [
-  [/^ *\t/, 'indent with spaces instead of tabs'],
+  [/^ *-?\t/, 'indent with spaces instead of tabs'],
   [/(^ *-?|:)\xa0/, 'replace the no-break space (U+00A0) with a space'],
   [/^\s*```/, 'remove the Markdown fence'],
   [/^\s*\/\//, 'remove the "//" comment'],
   [/^\ufffd{2}/, 'if the file is UTF-16, pass its bytes or save it as UTF-8'],
 ]
+
+export interface Mistake {
+  /** The line's number, counted from 1. */
+  readonly line: number
+  readonly remedy: string
+}
 
 export interface TextDocument {
   readonly value: unknown
@@ -50,16 +56,26 @@ function invalidDocument(location: string, firstLine: number, cause: unknown, te
   const problem = mentionsSecret(text) ? withoutQuotations(messageOf(cause)) : messageOf(cause)
   const line = /yaml: line (\d+)/.exec(problem)?.[1]
   const lineNote = line ? '' : ` (the document starts at line ${firstLine})`
-  const message = `${location}: ${problem}${lineNote}${remedyAt(text, Number(line ?? firstLine))}`
+  const remedy = remedyAt(text, Number(line ?? firstLine))
+  const message = `${location}: ${problem}${lineNote}${remedy ? `; ${remedy}` : ''}`
   // Omit the parser's error as the `cause` if it may quote a Secret's value.
   return ownError(new TypeError(message, problem === messageOf(cause) ? { cause } : {}))
 }
 
-function remedyAt(text: string, line: number): string {
+/** Returns the remedy for a syntax error that a parser has reported at a line, if its cause is a common mistake. */
+export function remedyAt(text: string, line: number): string | undefined {
+  // Check the two preceding lines too, because the parser often reports a mistake one or two lines late.
+  return findMistake(text, Math.max(line - 2, 1), line)?.remedy
+}
+
+/** Finds a common mistake in a range of lines, by default in all. The remedy never quotes the text. */
+export function findMistake(text: string, firstLine = 1, lastLine?: number): Mistake | undefined {
   // Tabs are valid in JSON, so they are never the cause there.
   const remedies = /^\s*\{/.test(text) ? REMEDIES.filter(([pattern]) => !pattern.test('\t')) : REMEDIES
-  // Check the two preceding lines too, because the parser often reports a mistake one or two lines late.
-  const suspects = text.split('\n', line).slice(-3)
-  const found = remedies.find(([pattern]) => suspects.some((suspect) => pattern.test(suspect)))
-  return found ? `; ${found[1]}` : ''
+  const suspects = text.split('\n', lastLine).slice(firstLine - 1)
+  for (const [pattern, remedy] of remedies) {
+    const index = suspects.findIndex((suspect) => pattern.test(suspect))
+    if (index >= 0) return { line: firstLine + index, remedy }
+  }
+  return undefined
 }

@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs'
 import { delimiter, join, resolve } from 'node:path'
+import { explaining } from '../../api/explain/remedy.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { parseAddress } from '../http/address.ts'
 import type { ConnectionProfile } from '../profile.ts'
@@ -80,6 +81,7 @@ export function readKubeconfigs(files: readonly string[]): Kubeconfig {
     clusters: configs.flatMap(({ clusters }) => clusters),
     users: configs.flatMap(({ users }) => users),
     contexts: configs.flatMap(({ contexts }) => contexts),
+    remedy: configs.find(({ remedy }) => remedy)?.remedy,
   }
 }
 
@@ -88,6 +90,13 @@ export function findEntry<T>(entries: readonly Entry<T>[], name = ''): Entry<T> 
 }
 
 export function resolveContext(config: Kubeconfig, name: string | undefined, source: string): ResolvedContext {
+  return explaining(
+    () => collectEntries(config, name, source),
+    () => config.remedy,
+  )
+}
+
+function collectEntries(config: Kubeconfig, name: string | undefined, source: string): ResolvedContext {
   const context = findEntry(config.contexts, name)
   if (!context) {
     const problem = name ? `no context "${name}"` : 'no current-context'

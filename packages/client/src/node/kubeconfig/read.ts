@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
+import { findMistake } from '../../api/apply/manifest-text.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { tildeRemedy } from './tilde.ts'
@@ -36,12 +37,15 @@ export function parseKubeconfig(bytes: Buffer, file: string): Kubeconfig {
 }
 
 export function kubeconfigOf(document: unknown, origin: Origin): Kubeconfig {
-  const { clusters, users, contexts, 'current-context': current } = (normalize(document) ?? {}) as Fields
+  const { clusters, users, contexts, 'current-context': current, ...others } = (normalize(document) ?? {}) as Fields
+  // A line that is indented with no-break spaces becomes a top-level key.
+  const mistake = findMistake(Object.keys(others).find((key) => key.includes('\xa0')) ?? '')
   return {
     currentContext: current?.toString(),
     clusters: entriesOf(clusters, 'cluster', origin),
     users: entriesOf(users, 'user', origin),
     contexts: entriesOf(contexts, 'context', origin),
+    remedy: mistake && `In ${origin.file}, ${mistake.remedy}`,
   }
 }
 

@@ -65,6 +65,8 @@ export interface Kubeconfig {
   readonly clusters: readonly Entry<Cluster>[]
   readonly users: readonly Entry<User>[]
   readonly contexts: readonly Entry<Context>[]
+  /** The remedy for a mistake that is valid YAML, but may explain why an entry is missing. */
+  readonly remedy?: string | undefined
 }
 
 /** A context with the entries that it names. */

@@ -1,5 +1,5 @@
 import { type Document, isCollection, isPair, isScalar, parseDocument, visit } from 'yaml'
-import { parseManifestText } from '../../api/apply/manifest-text.ts'
+import { findMistake, parseManifestText, remedyAt } from '../../api/apply/manifest-text.ts'
 
 const TAG_PREFIX = 'tag:yaml.org,2002:'
 const MAX_UNTRUSTED_ALIASES = 100
@@ -26,8 +26,14 @@ export function parseYaml(text: string, isTrusted = true): unknown {
     return parseManifestText(text)[0]?.value
   } catch {
     const { line, col } = error.linePos![0]
-    throw new SyntaxError(`invalid YAML at line ${line}, column ${col}; check the indentation and quotes there`)
+    throw new SyntaxError(`invalid YAML at line ${line}, column ${col}; ${remedyAt(text, line) ?? distantRemedy(text)}`)
   }
+}
+
+/** The parser can report a mistake far from its line. A distant suspect may be harmless, so it is only an alternative. */
+function distantRemedy(text: string): string {
+  const mistake = findMistake(text)
+  return `check the indentation and quotes there${mistake ? `, or ${mistake.remedy} at line ${mistake.line}` : ''}`
 }
 
 /** Rejects nested or too many YAML aliases, whose expansion would let a small text exhaust the memory. */
