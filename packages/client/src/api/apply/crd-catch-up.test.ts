@@ -228,6 +228,16 @@ describe('on a stub', () => {
     expect(result).toMatchObject({ ms, error: { name: 'ApplyError', errors: [{ code }] } })
   })
 
+  it('retries an object whose field the old schema made immutable', async () => {
+    const cause = { field: 'spec.size', message: 'Invalid value: 1: failed rule: self == oldSelf' }
+    const message = `Widget.example.com "w" is invalid: ${cause.field}: ${cause.message}`
+    const status = { kind: 'Status', status: 'Failure', code: 422, message, details: { causes: [cause] } }
+    expect(await start({ write: () => Response.json(status, { status: 422 }) }).apply()).toMatchObject({
+      ms: 2000,
+      error: { errors: [{ message: expect.stringMatching(/^spec\.size is immutable/) }] },
+    })
+  })
+
   it('does not retry an object whose CRD is not in the input', async () => {
     expect(await start({ write: undeclared }).apply([crdOf({ kind: 'Gadget' }), WIDGET])).toMatchObject({ ms: 0 })
   })
