@@ -52,6 +52,7 @@ export type {
 export { listTable } from './api/resource/list-table.ts'
 export type { ListTableOptions, Table, TableListing } from './api/resource/list-table.ts'
 export { matchFields, matchLabels, matchSelector } from './api/resource/selectors.ts'
+export { mergeEdit } from './api/edit/merge-edit.ts'
 export { retryOnConflict } from './api/resource/retry-on-conflict.ts'
 export type { RetryOnConflictOptions } from './api/resource/retry-on-conflict.ts'
 
@@ -66,6 +67,7 @@ export { KubeError, isAlreadyExists, isConflict, isForbidden, isGone, isNotFound
 export type { ErrorCode } from './lib/coded-error.ts'
 export { ApplyError } from './api/apply/apply-manifests.ts'
 export type { ApplyFailure } from './api/apply/apply-manifests.ts'
+export { EditConflictError } from './api/edit/errors.ts'
 export { JobFailedError } from './workloads/wait/wait-for.ts'
 export type { Failure as JobFailure } from './workloads/status/job-failure.ts'
 export { isApplyError, isJobFailedError, isKubeError } from './integrations/error-guards.ts'

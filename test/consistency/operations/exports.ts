@@ -10,6 +10,7 @@ export const SENDS_NO_REQUEST: readonly string[] = [
   ...words(`
     ApplyError Controller EventRecorder FreshReadSession Informer JobFailedError KubeCache KubeClient KubeError
     LeaderElector ResourceClient RetryBudget Session
+    EditConflictError mergeEdit
     admissionWebhook annotationsChanged attachCacheMetrics attachControllerMetrics attachDebugLog attachOpenTelemetry
     builtIn checkConversions classify compareResourceVersions connect controllerOf controllerReference decide
     defineResource findCondition formatManifests formatQuantity freshReadToken generationChanged hasFinalizer

@@ -19,6 +19,10 @@ export type ErrorCode =
   | 'ERR_CONTAINER_NOT_STARTED'
   | 'ERR_COPY_FAILED'
   | 'ERR_STREAM_INTERRUPTED'
+  // Edits.
+  | 'ERR_EDIT_CONFLICT'
+  | 'ERR_EDIT_INVALID'
+  | 'ERR_INVALID_ARG_VALUE'
   // Waits, rollouts and elections.
   | 'ERR_JOB_FAILED'
   | 'ERR_LEADERSHIP_LOST'

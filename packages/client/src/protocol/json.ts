@@ -333,6 +333,25 @@ function digitsOf(literals: Literals | undefined, container: Container, key: str
   return Number(digits) === container[key] ? digits : undefined
 }
 
+/** Returns the exact digits of a member that is a large integer, if they are known. */
+export function knownDigits(container: object, key: string): string | undefined {
+  return digitsOf(originalDigits, container as Container, key)
+}
+
+/** Lets {@link stringifyJson} write a member with these digits, for as long as its number is unchanged. */
+export function rememberDigits(container: object, key: string, digits: string): void {
+  remember(originalDigits, container as Container, key, digits)
+}
+
+/** Gives the large integers of `copy` that have lost their digits those of the matching integers in `original`. */
+export function restoreDigits(copy: unknown, original: unknown): void {
+  const recovered = recoverDigits(copy, original)
+  for (const { container, key } of findUnsafeIntegers(copy)) {
+    const digits = knownDigits(container, key) ?? digitsOf(recovered, container, key)
+    if (digits) rememberDigits(container, key, digits)
+  }
+}
+
 export function isUnsafeInteger(value: unknown): boolean {
   return typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER && Math.abs(value) <= 2 ** 63
 }
