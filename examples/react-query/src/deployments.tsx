@@ -1,7 +1,9 @@
 import { isKubeError } from '@freshread/client'
 import { freshMutation, liveListQuery } from '@freshread/client/tanstack-query'
+import type { Deployment } from '@freshread/client/types'
 import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
 import { type SyntheticEvent, useState } from 'react'
+import { Editor } from './editor.tsx'
 import { cache, deployments } from './kube.ts'
 import { deploymentOf } from './manifest.ts'
 import { Table } from './table.tsx'
@@ -20,6 +22,7 @@ export function Deployments() {
   // One mutation runs any write that is passed to it, and stays pending until the list shows that write.
   const write = useMutation(freshMutation(queryClient, deployments, (send: () => Promise<unknown>) => send()))
   const [newName, setNewName] = useState('')
+  const [opened, setOpened] = useState<Deployment>()
   const error = write.error ?? list.error
 
   const create = (event: SyntheticEvent) => {
@@ -27,6 +30,7 @@ export function Deployments() {
     write.mutate(() => createDeployment(newName), { onSuccess: () => setNewName('') })
   }
   const scale = (name: string, replicas: number) => write.mutate(() => deployments.patch(name, { spec: { replicas } }))
+  const edit = (name: string) => setOpened(list.data?.find(({ metadata }) => metadata?.name === name))
   const remove = (name: string) => write.mutate(() => deployments.delete(name))
 
   return (
@@ -39,7 +43,8 @@ export function Deployments() {
         <button>Create</button>
       </form>
       {error && <p role="alert">{(isKubeError(error) && error.status?.message) || error.message}</p>}
-      <Table items={list.data ?? []} onScale={scale} onDelete={remove} />
+      <Table items={list.data ?? []} onScale={scale} onEdit={edit} onDelete={remove} />
+      {opened && <Editor key={opened.metadata?.uid} opened={opened} onClose={() => setOpened(undefined)} />}
     </fieldset>
   )
 }

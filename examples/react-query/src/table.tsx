@@ -3,10 +3,11 @@ import type { Deployment } from '@freshread/client/types'
 interface Props {
   items: readonly Deployment[]
   onScale: (name: string, replicas: number) => void
+  onEdit: (name: string) => void
   onDelete: (name: string) => void
 }
 
-export function Table({ items, onScale, onDelete }: Props) {
+export function Table({ items, onScale, onEdit, onDelete }: Props) {
   return (
     <table>
       <thead>
@@ -25,7 +26,7 @@ export function Table({ items, onScale, onDelete }: Props) {
             </td>
             <td>
               <button onClick={() => onScale(name, replicas + 1)}>Scale up</button>{' '}
-              <button onClick={() => onDelete(name)}>Delete</button>
+              <button onClick={() => onEdit(name)}>Edit</button> <button onClick={() => onDelete(name)}>Delete</button>
             </td>
           </tr>
         ))}

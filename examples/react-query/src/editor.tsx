@@ -1,0 +1,56 @@
+import { EditConflictError, isKubeError, mergeEdit, retryOnConflict } from '@freshread/client'
+import type { Deployment } from '@freshread/client/types'
+import { formatManifests, parseManifests } from '@freshread/client/yaml'
+import { useMutation } from '@tanstack/react-query'
+import { type SyntheticEvent, useState } from 'react'
+import { deployments } from './kube.ts'
+
+/** Hides the fields that only the server writes. `mergeEdit` keeps their current values. */
+function toYaml({ apiVersion = 'apps/v1', kind = 'Deployment', metadata, spec }: Deployment): string {
+  return formatManifests([{ apiVersion, kind, metadata: { ...metadata, managedFields: undefined }, spec }])
+}
+
+function describe(error: Error): string {
+  if (!(error instanceof EditConflictError)) return (isKubeError(error) && error.status?.message) || error.message
+  const fields = error.paths.map((path) => path.join('.')).join(', ')
+  return `Someone else has changed ${fields}. Save again to overwrite that.`
+}
+
+export function Editor({ opened, onClose }: { opened: Deployment; onClose: () => void }) {
+  // The original stays as it was opened, although the table keeps changing.
+  const [original, setOriginal] = useState(opened)
+  const [text, setText] = useState(() => toYaml(opened))
+  const name = opened.metadata!.name!
+
+  const save = useMutation({
+    async mutationFn() {
+      const [edited, ...others] = parseManifests(text)
+      if (!edited || others.length > 0) throw new Error('Enter exactly one object.')
+      return retryOnConflict(async () => deployments.update(mergeEdit(original, edited, await deployments.get(name))))
+    },
+    onSuccess: onClose,
+    onError(error) {
+      if (!(error instanceof EditConflictError)) return
+      setOriginal(error.current)
+      setText(toYaml(error.merged))
+    },
+  })
+  const submit = (event: SyntheticEvent) => {
+    event.preventDefault()
+    save.mutate()
+  }
+
+  return (
+    <form onSubmit={submit}>
+      <fieldset disabled={save.isPending}>
+        <legend>Edit {name}</legend>
+        <textarea aria-label="YAML" rows={24} value={text} onChange={(event) => setText(event.target.value)} />
+        {save.error && <p role="alert">{describe(save.error)}</p>}
+        <button>Save</button>{' '}
+        <button type="button" onClick={onClose}>
+          Cancel
+        </button>
+      </fieldset>
+    </form>
+  )
+}
