@@ -79,6 +79,7 @@ const manualSidebar = [
       { text: 'Connecting', link: '/client/connecting' },
       { text: 'Gateways and managed clusters', link: '/client/gateways' },
       { text: 'KubeClient', link: '/client/kube-client' },
+      { text: "Save a user's edit", link: '/client/editing' },
       { text: 'Deploying', link: '/client/deploying' },
       { text: 'Reads from a view', link: '/client/cache' },
       { text: 'Serving many users', link: '/client/many-users' },
