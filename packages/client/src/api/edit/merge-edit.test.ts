@@ -101,6 +101,7 @@ const CONFLICTS: [title: string, ...Sides, paths: string[], merged: Body][] = [
   ['shrinking a map that they removed', { selector: { a: 1, b: 1 } }, { selector: { a: 1 } }, {}, ['selector'], {}],
   ['emptying a map that they removed', { selector: { a: 1 } }, { selector: {} }, {}, ['selector'], { selector: {} }],
   ['changing a list that they gave another type', env('a b'), env('a=2 b'), { env: 'x' }, ['env'], env('a=2')],
+  ['replacing a masked list', { env: '***' }, env('x'), env('a'), ['env'], env('a x')],
   ['removing a map with hidden members', { spec: { a: 1 } }, {}, { spec: { a: 1, hidden: 1 } }, ['spec'], {}],
   ['adding a map that the original hides', {}, { spec: { a: 1 } }, { spec: { hidden: 1 } }, ['spec'], { spec: { a: 1, hidden: 1 } }],
   ['adding a key that the original hides', {}, { data: { a: '1' } }, { data: { a: '2', b: '2' } }, ['data.a'], { data: { a: '1', b: '2' } }],

@@ -52,10 +52,7 @@ function merge(sides: Sides<Value>, place: Place): Value {
   if (isMap(mine) && isMap(theirs)) return mergeCreated(mine, theirs, place)
   place.conflicts.push(place.path)
   if (isMap(base) && isMap(mine)) return changesOfRemoved(base, mine, place) ?? theirs
-  // They have replaced a list with another type. Its unchanged items stay removed.
-  if (Array.isArray(mine) && !Array.isArray(theirs) && theirs !== undefined)
-    return merge({ base, mine, theirs: undefined }, unreported(place)) ?? theirs
-  return mine
+  return Array.isArray(mine) ? changesOfList(sides, place) : mine
 }
 
 /** Merges each member by itself. The result has their members in their order, and then the user's new ones. */
@@ -100,6 +97,13 @@ function changesOfRemoved(base: Members, mine: Members, place: Place): Members |
   const name: Members = new Map(place.isItem ? [['name', mine.get('name')!]] : [])
   const changes = mergeMembers({ base, mine, theirs: name }, unreported(place))
   return changes.size > name.size || isSame(changes, mine) ? changes : undefined
+}
+
+/** Returns a list that is in conflict as a whole. If a side has another type, such as a mask, it counts as missing. */
+function changesOfList({ base, mine, theirs }: Sides<Value>, place: Place): Value {
+  const [baseList, theirList] = [base, theirs].map((side) => (Array.isArray(side) ? side : undefined))
+  if (baseList === base && theirList === theirs) return mine
+  return merge({ base: baseList, mine, theirs: theirList }, unreported(place)) ?? theirs
 }
 
 /**
