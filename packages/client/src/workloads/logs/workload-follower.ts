@@ -10,14 +10,16 @@ import type { Job, Pod } from '../../api/types/objects.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { Informer } from '../../cache/informer.ts'
 import type { Workload } from '../status/current-pods.ts'
-import { isPods } from '../status/failure-cause.ts'
+import { findCause, isPods } from '../status/failure-cause.ts'
 import { hasJobFinished } from '../status/final-state.ts'
+import { Severity, podProblem } from '../status/pod-problem.ts'
+import { StallMonitor } from '../status/stall-monitor.ts'
+import { quotesWarning } from '../status/warning-events.ts'
 import { ContainerFollower } from './container-follower.ts'
 import type { FollowContext } from './follow-context.ts'
 import { FollowedPod } from './followed-pod.ts'
 import { startInformer, untilObject } from './follow-informers.ts'
-import { StartMonitor } from './start-monitor.ts'
-import { belongsTo, checkContainer } from './workload-pods.ts'
+import { belongsTo, checkContainer, isWaiting, wantsPods } from './workload-pods.ts'
 
 interface PodEntry {
   readonly pod: FollowedPod
@@ -32,7 +34,9 @@ export class WorkloadFollower {
   /** The followed pods, by UID. */
   readonly #pods = new Map<string | undefined, PodEntry>()
   readonly #tasks = new Set<Promise<void>>()
-  readonly #startMonitor: StartMonitor
+  readonly #monitor: StallMonitor
+  /** The pods that are waiting to start. */
+  #waiting: readonly Pod[] = []
   #object: KubeObject | undefined
   /** Whether a watch event reported the object's deletion, in which case its final state is known. */
   #sawDeletion = false
@@ -43,7 +47,9 @@ export class WorkloadFollower {
     this.#context = context
     this.#resource = resource
     this.#name = name
-    this.#startMonitor = new StartMonitor(context, resource)
+    const { clock, signal: ended, fail } = context
+    const warn = (cause: string): void => context.warn(`keeps waiting, because a pod cannot start. ${cause}`)
+    this.#monitor = new StallMonitor({ clock, ended, fail, warn, check: () => this.#findObstacle() })
   }
 
   /** The last known state of the followed pod or workload. */
@@ -111,7 +117,16 @@ export class WorkloadFollower {
 
   #checkStart(): void {
     const pods = [...this.#pods.values()].map(({ pod }) => pod.object)
-    this.#startMonitor.update(this.#object!, pods)
+    this.#waiting = pods.filter((pod) => isWaiting(pod, this.#context.options.container))
+    this.#monitor.setWaiting(pods.every(hasFinished) ? wantsPods(this.#object!) : this.#waiting.length > 0)
+  }
+
+  /** Returns why a pod cannot start, but only if something blocks it. It may just be pulling a large image. */
+  async #findObstacle(): Promise<string | undefined> {
+    const { text } = await findCause(this.#resource, this.#object!, this.#context.signal, { isProbe: true })
+    const broken = this.#waiting.find((pod) => podProblem(pod).severity === Severity.broken)
+    if (broken) return text || `Pod ${broken.metadata?.name}: ${podProblem(broken).text}`
+    return this.#pods.size === 0 || quotesWarning(text) ? text : undefined
   }
 
   #hasFinished(object: KubeObject): boolean {

@@ -1,6 +1,10 @@
 import { ownError } from '../../lib/caller-stack.ts'
 import { containerNames } from '../default-container.ts'
-import type { Pod } from '../../api/types/objects.generated.ts'
+import type { DaemonSet, Deployment, Job, Pod } from '../../api/types/objects.generated.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { hasFinished, isUnstarted } from '../status/container-status.ts'
+import { hasJobFinished } from '../status/final-state.ts'
+import { conditionOf } from '../status/object-state.ts'
 import type { Workload } from '../status/current-pods.ts'
 
 const MAX_NAME_LENGTH = 253
@@ -24,4 +28,15 @@ export function checkContainer(container: string, subject: string, { spec }: Wor
   throw ownError(
     new TypeError(`followLogs: ${subject} has no container "${container}"; choose one of ${[...names].join(', ')}`),
   )
+}
+
+/** Whether a pod is waiting to start. A pod with a scheduling gate does not count, because it is held on purpose. */
+export function isWaiting(pod: Pod, container: string | undefined): boolean {
+  if (pod.status?.phase !== 'Pending' || conditionOf(pod, 'PodScheduled')?.reason === 'SchedulingGated') return false
+  return container === undefined || isUnstarted(pod, container)
+}
+
+export function wantsPods(object: KubeObject): boolean {
+  const count = (object as Deployment).spec?.replicas ?? (object as DaemonSet).status?.desiredNumberScheduled
+  return count !== 0 && !(object as Job).spec?.suspend && !hasJobFinished(object) && !hasFinished(object as Pod)
 }

@@ -18,6 +18,12 @@ export const TIME_LIMIT_MS = 2000
 /** Only one page is read, so a list of this length may be incomplete. */
 export const MAX_ITEMS = 500
 
+/**
+ * A separate retry budget has its own record of outages. Without it, a failure of an optional list would make the
+ * session hold back the program's writes.
+ */
+const ISOLATED_ATTEMPT: CallOptions = /* @__PURE__ */ (() => ({ ...SINGLE_ATTEMPT, retryBudget: false }))()
+
 type Selectors = Readonly<Record<string, string>>
 
 /** Caches one namespace's list results while several objects are diagnosed. The key is the resource and selectors. */
@@ -119,7 +125,7 @@ export class BriefReads {
     const limits = forMs !== undefined && retryLimits(forMs, leftMs)
     try {
       const sent =
-        name === resource ? outlast(this.#client, { path, signal, onDelay, ...limits }, send) : send(SINGLE_ATTEMPT)
+        name === resource ? outlast(this.#client, { path, signal, onDelay, ...limits }, send) : send(ISOLATED_ATTEMPT)
       return (await sent).items.filter(Boolean)
     } catch (error) {
       if (error instanceof KubeError && error.code === 403) this.forbidden.add(name)

@@ -10,15 +10,35 @@ import type { Event, Job, Pod } from '../../api/types/objects.generated.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
 import { BriefReads, type BriefReadsOptions } from './brief-reads.ts'
 import { type PodOwner, type Workload, findPodOwner, podsOf } from './current-pods.ts'
-import { Severity, containerProblem, podProblem, quote } from './pod-problem.ts'
+import { Severity, containerProblem, isIdle, podProblem, quote } from './pod-problem.ts'
 import { type Failure, type FailureHistory, type PodFailure, findFailure } from './job-failure.ts'
 import { describeWarnings, eventsOf, timeOf } from './warning-events.ts'
 
 type Sentence = string | undefined
 
-interface Explanation {
-  readonly sentences: readonly Sentence[]
+export interface Cause {
+  /** The text to append to a wait's error. It may be empty. */
+  readonly text: string
+  /** The details of a failed Job. */
   readonly failure?: Failure | undefined
+  /** Whether a list has failed. */
+  readonly isIncomplete?: boolean | undefined
+  /** Whether the server rejects the workload's new pods. */
+  readonly isRejected?: boolean
+  /** The pod that the text describes. */
+  readonly pod?: Pod
+  /** The Events of that pod, or of a claim, the latest first. */
+  readonly events?: readonly Event[]
+}
+
+interface Explanation extends Omit<Cause, 'text'> {
+  readonly sentences: readonly Sentence[]
+}
+
+interface SearchOptions extends BriefReadsOptions {
+  readonly history?: FailureHistory | undefined
+  /** The wait continues, so look for what blocks it now, and not for what has failed. */
+  readonly isOngoing?: boolean
 }
 
 /** The reasons of Events that report a pod's removal by the kubelet, the scheduler or the node controller. */
@@ -34,29 +54,33 @@ export function isWorkloads({ apiVersion, name }: Pick<ResourceClient, 'apiVersi
   return WORKLOADS.includes(`${apiVersion}/${name}`)
 }
 
-/** Returns text to append to a wait's error (possibly empty), and the details of a failed Job. Never rejects. */
+/** Whether {@link findCause} can explain the objects of this resource. */
+export function hasCauses(resource: Pick<ResourceClient, 'apiVersion' | 'name'>): boolean {
+  const path = `${resource.apiVersion}/${resource.name}`
+  return isWorkloads(resource) || ['v1/pods', 'v1/persistentvolumeclaims', 'apps/v1/replicasets'].includes(path)
+}
+
+/** Searches the object's pods and Events. Never rejects. */
 export async function findCause(
   resource: Pick<ResourceClient, 'client' | 'apiVersion' | 'name'>,
   object: KubeObject,
   signal: AbortSignal | undefined,
-  options: BriefReadsOptions & {
-    readonly history?: FailureHistory | undefined
-  },
-): Promise<{ readonly text: string; readonly failure?: Failure | undefined; readonly isIncomplete?: boolean }> {
+  options: SearchOptions,
+): Promise<Cause> {
   const { uid, namespace } = object.metadata ?? {}
-  const path = `${resource.apiVersion}/${resource.name}`
-  const isWorkload = (isWorkloads(resource) || path === 'apps/v1/replicasets') && (object as Workload).spec?.selector
-  const explainOther = isPods(resource) ? explainPod : path === 'v1/persistentvolumeclaims' ? explainClaim : undefined
+  const isWorkload = resource.apiVersion !== 'v1'
   // Skip an object without a uid or namespace. It comes from a test stub, which expects no further requests.
-  if (!uid || !namespace || !(isWorkload || explainOther)) return { text: '' }
+  if (!uid || !namespace || !hasCauses(resource) || (isWorkload && !(object as Workload).spec?.selector))
+    return { text: '' }
   const reads = new BriefReads(resource.client, namespace, signal, options)
   try {
-    const { sentences, failure }: Explanation = isWorkload
-      ? await explainWorkload(reads, resource.name, object as Workload, options.history)
-      : { sentences: [await explainOther!(reads, object as Pod)] }
+    const { sentences, ...details } = isWorkload
+      ? await explainWorkload(reads, resource.name, object as Workload, options)
+      : await (isPods(resource) ? explainPod : explainClaim)(reads, object as Pod)
     const forbidden = [...reads.forbidden].sort().join(' and ')
-    const remedy = forbidden && `For more detail, allow "list" on ${forbidden}`
-    return { text: [...sentences, remedy].filter(Boolean).join('. '), failure, isIncomplete: reads.isIncomplete }
+    const needsRemedy = forbidden && (!options.isOngoing || sentences.some(Boolean))
+    const remedy = needsRemedy && `For more detail, allow "list" on ${forbidden}`
+    return { ...details, text: [...sentences, remedy].filter(Boolean).join('. '), isIncomplete: reads.isIncomplete }
   } catch {
     // Ignore an exception from a malformed object, so that the caller still gets the wait's own error.
     return { text: '' }
@@ -68,59 +92,68 @@ export async function findCause(
 /**
  * Describes a pod's problem and warning Events. Omits the phase and conditions, which the wait's message already has.
  */
-async function explainPod(reads: BriefReads, pod: Pod): Promise<Sentence> {
+async function explainPod(reads: BriefReads, pod: Pod): Promise<Explanation> {
   const { severity, text } = (pod.status?.reason ? podProblem(pod) : containerProblem(pod)) ?? {}
-  const events = await eventsOf(reads, { uid: pod.metadata!.uid! }, { among: 'type=Warning' })
-  return sentence('Pod', pod, [severity ? text : undefined, describeWarnings(events)])
+  return withEvents(reads, pod, severity ? text : undefined)
 }
 
-async function explainClaim(reads: BriefReads, claim: KubeObject): Promise<Sentence> {
+async function withEvents(reads: BriefReads, pod: Pod, problem: Sentence): Promise<Explanation> {
+  const events = await eventsOf(reads, { uid: pod.metadata!.uid! }, { among: 'type=Warning' })
+  return { sentences: [sentence('Pod', pod, [problem, describeWarnings(events)])], pod, events }
+}
+
+async function explainClaim(reads: BriefReads, claim: KubeObject): Promise<Explanation> {
   const events = await eventsOf(reads, { uid: claim.metadata!.uid! }, { among: 'type=Warning' })
-  return sentence('PersistentVolumeClaim', claim, [describeWarnings(events)])
+  return { sentences: [sentence('PersistentVolumeClaim', claim, [describeWarnings(events)])], events }
 }
 
 async function explainWorkload(
   reads: BriefReads,
   resource: string,
   workload: Workload,
-  history: FailureHistory | undefined,
+  { history, isOngoing = false }: SearchOptions,
 ): Promise<Explanation> {
   const owner = await findPodOwner(reads, resource, workload)
-  if (!owner) return { sentences: [failedCondition(workload)] }
+  const rejection = failedCondition(workload)
+  if (!owner) return { sentences: [rejection], isRejected: !!rejection }
   const [pods, events] = await Promise.all([
     podsOf(reads, owner.object),
     eventsOf(reads, { uid: owner.object.metadata!.uid! }, { among: `involvedObject.kind=${owner.kind}` }),
   ])
   const current = pods?.filter(owner.isCurrent) ?? []
-  const ownerProblem = explainOwner(owner, current, events) ?? failedCondition(workload)
+  const recent = recentEvents(owner, current, events)
+  const ownerProblem = sentence(owner.kind, owner.object, [describeWarnings(recent)]) ?? rejection
+  const isRejected = !!rejection || recent[0]?.reason === 'FailedCreate'
   const removed = (pods && (await history?.removedPods(reads, workload as Job, pods))) ?? []
   const cause = findFailure(workload as Job, [...current, ...removed])
   if (owner.kind === 'Job' && pods?.length === 0) {
     const { sentences, failure } = await explainDeletedPod(reads, workload, events, cause)
-    return { sentences: [ownerProblem, ...sentences], failure }
+    return { sentences: [ownerProblem, ...sentences], failure, isRejected }
   }
-  const worstPod = await explainWorstPod(reads, owner, current)
+  const worstPod = await (explainWorstPod(reads, owner, current, isOngoing) ??
+    explainBlockingPod(reads, owner, pods ?? [], isOngoing))
   const removedCause = removed.find(({ metadata }) => metadata?.name === cause?.failure.pod)
   return {
+    ...worstPod,
     sentences: [
       ownerProblem,
       removedCause && sentence('Pod', removedCause, ['deleted', cause?.text]),
-      worstPod ?? explainBlockingPod(owner, pods ?? []),
+      ...(worstPod?.sentences ?? []),
     ],
     failure: cause?.failure,
+    isRejected,
   }
 }
 
 /**
- * Quotes the warning Events of the pods' owner, such as a quota's rejection of a pod. Events older than the newest pod
+ * Selects the Events of the pods' owner, such as a quota's rejection of a pod. Events older than the newest pod
  * are skipped, because creating a pod has since succeeded.
  */
-function explainOwner({ kind, object }: PodOwner, pods: readonly Pod[], events: readonly Event[]): Sentence {
+function recentEvents({ object }: PodOwner, pods: readonly Pod[], events: readonly Event[]): Event[] {
   const lastCreation = Math.max(0, ...pods.map(creationTimeOf))
   // Skip the Event that repeats a Job's Failed condition, because the error message already has that condition.
   const failure = conditionsOf(object).find(({ type }) => type === 'Failed')
-  const relevant = events.filter((event) => timeOf(event) >= lastCreation && event.reason !== failure?.reason)
-  return sentence(kind, object, [describeWarnings(relevant)])
+  return events.filter((event) => timeOf(event) >= lastCreation && event.reason !== failure?.reason)
 }
 
 /**
@@ -134,22 +167,24 @@ function failedCondition(workload: Workload): Sentence {
   return failed && quote(failed.reason, failed.message)
 }
 
-async function explainWorstPod(reads: BriefReads, owner: PodOwner, pods: readonly Pod[]): Promise<Sentence> {
+function explainWorstPod(
+  reads: BriefReads,
+  owner: PodOwner,
+  pods: readonly Pod[],
+  isOngoing: boolean,
+): Promise<Explanation> | undefined {
   const ranked = pods
     .map((pod) => {
       const { severity, text } = podProblem(pod)
       // Rank a terminating pod low: deletion kills its containers, so their states say little about the cause.
-      return pod.metadata?.deletionTimestamp
-        ? { pod, severity: Severity.minor, text: `terminating; ${text}` }
-        : { pod, severity, text }
+      if (pod.metadata?.deletionTimestamp) return { pod, severity: Severity.minor, text: `terminating; ${text}` }
+      // An evicted or gated pod must not hide a blocked one.
+      return { pod, severity: isOngoing && isIdle(pod) ? Severity.minor : severity, text }
     })
     // Drop healthy pods, unless the owner is a Job. A healthy pod that is still running explains an unfinished Job.
     .filter(({ severity }) => severity > Severity.none || owner.kind === 'Job')
     .sort((a, b) => b.severity - a.severity || creationTimeOf(b.pod) - creationTimeOf(a.pod))
-  if (!ranked[0]) return undefined
-  const { pod, text } = ranked[0]
-  const events = await eventsOf(reads, { uid: pod.metadata!.uid! }, { among: 'type=Warning' })
-  return sentence('Pod', pod, [text, describeWarnings(events)])
+  return ranked[0] && withEvents(reads, ranked[0].pod, ranked[0].text)
 }
 
 /** Explains a Job's deleted pod from the pod's Events, which outlive it. The Job's Events supply the pod's name. */
@@ -175,11 +210,18 @@ async function explainDeletedPod(
 }
 
 /** Reports an old, unready pod of a StatefulSet. An ordered update replaces no pod until all pods are ready. */
-function explainBlockingPod({ kind, isCurrent }: PodOwner, pods: readonly Pod[]): Sentence {
+async function explainBlockingPod(
+  reads: BriefReads,
+  { kind, isCurrent }: PodOwner,
+  pods: readonly Pod[],
+  isOngoing: boolean,
+): Promise<Explanation | undefined> {
   const blocking =
     kind === 'StatefulSet' && pods.find((pod) => !isCurrent(pod) && podProblem(pod).severity > Severity.minor)
   if (!blocking) return undefined
-  return sentence('Pod', blocking, ['has an earlier revision and is not ready, which can block the update'])
+  const problem = 'has an earlier revision and is not ready, which can block the update'
+  // Only the pod's Events show whether it is stuck or just slow.
+  return isOngoing ? withEvents(reads, blocking, problem) : { sentences: [sentence('Pod', blocking, [problem])] }
 }
 
 function sentence(kind: string, { metadata }: KubeObject, parts: readonly Sentence[]): Sentence {

@@ -1,11 +1,6 @@
-import type { JobStatus } from '../../api/types/objects.generated.ts'
+import type { ContainerStatus, JobStatus } from '../../api/types/objects.generated.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
 import { quote } from './pod-problem.ts'
-
-interface ContainerStatus {
-  readonly name: string
-  readonly state?: { readonly waiting?: { readonly reason?: string } }
-}
 
 /** The status fields that many kinds have by convention. */
 interface ObjectWithStatus extends KubeObject {
@@ -13,14 +8,18 @@ interface ObjectWithStatus extends KubeObject {
     readonly phase?: string
     readonly observedGeneration?: number
     readonly conditions?: readonly Condition[]
-    readonly initContainerStatuses?: readonly ContainerStatus[]
-    readonly containerStatuses?: readonly ContainerStatus[]
+    readonly initContainerStatuses?: readonly Partial<ContainerStatus>[]
+    readonly containerStatuses?: readonly Partial<ContainerStatus>[]
   } | null
 }
 
 /** Returns the list's entries, or none if it is not an array. A custom resource may give the field another type. */
 function entriesOf<T>(list: readonly T[] | undefined): T[] {
   return Array.isArray(list) ? list.filter(Boolean) : []
+}
+
+export function containerStatusesOf({ status }: ObjectWithStatus): Partial<ContainerStatus>[] {
+  return [...entriesOf(status?.initContainerStatuses), ...entriesOf(status?.containerStatuses)]
 }
 
 export function equals(a: unknown, b: string): boolean {
@@ -54,7 +53,7 @@ export function describeJob(job: ObjectWithStatus): string {
 
 function stateParts(object: ObjectWithStatus): unknown[] {
   const { metadata, status } = object
-  const containers = [...entriesOf(status?.initContainerStatuses), ...entriesOf(status?.containerStatuses)]
+  const containers = containerStatusesOf(object)
   const describeCondition = (condition: Condition): string => {
     const text = quote(`${condition.type}=${condition.status}`, condition.reason, condition.message)
     return isOutdated(object, condition) ? `${text}: outdated` : text

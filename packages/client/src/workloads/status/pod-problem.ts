@@ -10,7 +10,7 @@ export interface Problem {
   readonly text: string
 }
 
-const STARTING_REASONS = ['ContainerCreating', 'PodInitializing']
+export const STARTING_REASONS: readonly string[] = ['ContainerCreating', 'PodInitializing']
 const MAX_QUOTE_LENGTH = 500
 
 /** Joins a reason and a message on one short line. Container output can be long and contain control characters. */
@@ -21,6 +21,12 @@ export function quote(...parts: readonly (string | undefined)[]): string {
     .replace(/[\s\p{Cc}]+/gu, ' ')
     .trim()
   return text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text
+}
+
+/** Whether a pod is not meant to run, because it has finished, is terminating or has a scheduling gate. */
+export function isIdle(pod: Pod): boolean {
+  const isGated = pod.status?.conditions?.some(({ reason }) => reason === 'SchedulingGated')
+  return hasFinished(pod) || !!pod.metadata?.deletionTimestamp || !!isGated
 }
 
 export function podProblem(pod: Pod): Problem {

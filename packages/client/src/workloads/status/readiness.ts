@@ -9,12 +9,15 @@ import { conditionOf, equals, hasCondition, isOutdated } from './object-state.ts
 import { podProblem, quote } from './pod-problem.ts'
 import { COMPLETE, NOT_OBSERVED, type RolloutStatus, progressing, rolloutStatusOf } from './rollout-status.ts'
 
-interface Readiness extends RolloutStatus {
+interface Verdict extends RolloutStatus {
   /** The status describes an earlier generation. */
   readonly isOutdated?: boolean
 }
 
-type Rule = (object: KubeObject) => Readiness
+type Rule = (object: KubeObject) => Verdict
+
+/** A wait accepts an object that no rule covers, whereas `readinessOf` calls it unknown. */
+export const NO_RULE: RolloutStatus = { phase: 'complete', detail: 'complete' }
 
 const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
   ['CustomResourceDefinition.apiextensions.k8s.io', crdStatus],
@@ -27,7 +30,7 @@ const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
 ])
 
 /** Returns the readiness check for the manifest's kind. */
-export function readinessOf(manifest: KubeObject): Rule {
+export function readinessRule(manifest: KubeObject): Rule {
   const rule = RULES.get(groupKindOf(manifest)) ?? conventionalStatus
   return (object) => (isObserved(object) ? rule(object) : unobservedStatus(object))
 }
@@ -36,7 +39,7 @@ export function readinessOf(manifest: KubeObject): Rule {
  * The readiness of an object whose `observedGeneration` is outdated. It quotes any unready condition, because some
  * controllers report why they cannot start before they record the generation.
  */
-function unobservedStatus(object: KubeObject): Readiness {
+function unobservedStatus(object: KubeObject): Verdict {
   const { phase, detail } = conventionalStatus(object)
   const reason = phase === 'complete' ? '' : `; ${detail}`
   return { ...progressing(NOT_OBSERVED.detail + reason), isOutdated: true }
@@ -62,11 +65,11 @@ export function describeCondition(object: KubeObject, type: string): string {
   return quote(`${type}=${status}`, reason, message)
 }
 
-function conventionalStatus(object: KubeObject): Readiness {
+function conventionalStatus(object: KubeObject): Verdict {
   const isTrue = (type: string): boolean => equals(conditionOf(object, type)?.status, 'True')
   const type = ['Stalled', 'Reconciling'].find(isTrue) ?? 'Ready'
   const condition = conditionOf(object, type)
-  if (!condition) return COMPLETE
+  if (!condition) return NO_RULE
   // If `status.observedGeneration` exists, rely on it alone, as kstatus does. Otherwise check the condition's
   // generation.
   if (observedGenerationOf(object) === undefined && isOutdated(object, condition)) {

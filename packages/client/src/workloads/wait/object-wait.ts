@@ -13,6 +13,7 @@ import { briefWaitMs, timeLeftMs } from '../../retry/time-left.ts'
 import { Informer } from '../../cache/informer.ts'
 import { followStore } from './follow-store.ts'
 import { ObjectFinder } from './object-finder.ts'
+import { monitorObstacles } from './obstacle-monitor.ts'
 import { pollIfStalled } from './poll-if-stalled.ts'
 import { TrackedObject, type WaitGoal } from './tracked-object.ts'
 
@@ -21,6 +22,8 @@ interface WaitTarget<T extends KubeObject> extends WaitGoal<T> {
   readonly failFast?: boolean
   /** The goal may remember earlier states, so a poll must not overtake a late watch. */
   readonly needsOrder?: boolean
+  /** Warns if something blocks the object. Omit it if the caller may be waiting for a failure. */
+  readonly findsObstacles?: boolean
 }
 
 /** Follows one object until it meets a goal. Each instance runs once. */
@@ -28,6 +31,7 @@ export class ObjectWait<T extends KubeObject> {
   readonly target: TrackedObject<T>
   readonly #failFast: boolean
   readonly #needsOrder: boolean
+  readonly #findsObstacles: boolean
   readonly #informer: Informer<T>
   readonly #finder: ObjectFinder<T>
   readonly #ended = new AbortController()
@@ -36,6 +40,7 @@ export class ObjectWait<T extends KubeObject> {
     pathSegment('name', name)
     this.#failFast = goal.failFast ?? false
     this.#needsOrder = goal.needsOrder ?? false
+    this.#findsObstacles = goal.findsObstacles ?? false
     this.#informer = new Informer(resource, { fieldSelector: matchFields({ 'metadata.name': name }) })
     this.#finder = new ObjectFinder(resource, name)
     this.target = new TrackedObject(this.#informer, name, goal, this.#ended)
@@ -72,6 +77,7 @@ export class ObjectWait<T extends KubeObject> {
   async #watch(signal: AbortSignal | undefined): Promise<T | undefined> {
     const { target } = this
     target.ended.throwIfAborted()
+    if (this.#findsObstacles) monitorObstacles(target.resource.client, target, [target])
     const informer = this.#informer
     const ended = new AbortController()
     const met = new Promise<T | undefined>((resolve, reject) => {

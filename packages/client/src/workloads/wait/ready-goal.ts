@@ -10,7 +10,7 @@ import { isExpiredJob } from '../status/expired-job.ts'
 import { isPods, isWorkloads } from '../status/failure-cause.ts'
 import { describeJob, describeState } from '../status/object-state.ts'
 import { quote } from '../status/pod-problem.ts'
-import { readinessOf } from '../status/readiness.ts'
+import { readinessRule } from '../status/readiness.ts'
 import { COMPLETE, type RolloutStatus, progressing } from '../status/rollout-status.ts'
 import { findUnhealthySign } from '../status/unhealthy-sign.ts'
 import type { WaitGoal } from './tracked-object.ts'
@@ -45,7 +45,7 @@ export function readyGoal(
   { timeoutMs, isReady }: ReadyOptions,
 ): ReadyGoal {
   const isJob = groupKindOf(manifest) === 'Job.batch'
-  const builtInStatusOf = readinessOf(manifest)
+  const builtInStatusOf = readinessRule(manifest)
   /** The result of `isReady` for the last state. */
   let verdict: boolean | undefined
   const statusOf = (object: KubeObject): RolloutStatus => {

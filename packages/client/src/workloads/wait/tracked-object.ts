@@ -5,6 +5,8 @@ import { objectPath } from '../../api/transport/paths.ts'
 import { type Informer, internalsOf } from '../../cache/informer.ts'
 import { ownSignal } from '../../lib/deadline.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { hasCauses } from '../status/failure-cause.ts'
+import { ObstacleRecord } from './obstacle-record.ts'
 import { type DiagnosisOptions, WaitDiagnosis } from './wait-diagnosis.ts'
 import { WaitProgress } from './wait-progress.ts'
 
@@ -21,6 +23,7 @@ export class TrackedObject<T extends KubeObject> {
   readonly name: string
   readonly progress: WaitProgress<T>
   readonly diagnosis: WaitDiagnosis<T>
+  readonly obstacle: ObstacleRecord
   readonly #goal: WaitGoal<T>
   readonly #ended: AbortController
 
@@ -32,6 +35,7 @@ export class TrackedObject<T extends KubeObject> {
     this.#ended = ended
     this.progress = new WaitProgress(this.resource, internalsOf(informer).connection)
     this.diagnosis = new WaitDiagnosis(this.resource, name, this.progress, goal)
+    this.obstacle = new ObstacleRecord(informer.resource)
   }
 
   /** Aborts when the wait ends. */
@@ -40,14 +44,14 @@ export class TrackedObject<T extends KubeObject> {
   }
 
   /** Rejects the wait. A goal calls this method if it detects a failure outside `isMet`. */
-  fail(error: Error): void {
-    this.#ended.abort(error)
-  }
+  readonly fail = (error: Error): void => this.#ended.abort(error)
 
   /** Records a state, and returns whether it meets the goal. */
   check(object: T | undefined): boolean {
     this.progress.record(object)
-    return this.#goal.isMet(object, this)
+    const isMet = this.#goal.isMet(object, this)
+    if (hasCauses(this.resource)) this.obstacle.update(isMet ? undefined : object)
+    return isMet
   }
 
   /**

@@ -19,6 +19,7 @@ import { ofType } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type SharedLists, startTimeLimit } from '../status/brief-reads.ts'
 import { ManifestCollection, type ManifestObject } from './manifest-collection.ts'
+import { monitorObstacles } from './obstacle-monitor.ts'
 import type { ObjectWithStatus } from './ready-goal.ts'
 import { LIMIT_RULES, validateLimits } from './wait-for.ts'
 
@@ -53,6 +54,9 @@ export interface WaitForManifestsOptions extends CallLimits {
    * Called when the pending objects or their messages change. The list is empty once all objects are ready. It is not
    * called if all are ready from the start. The wait awaits any promise that the callback returns, and rejects if the
    * callback throws or rejects.
+   *
+   * From ten seconds on, a message also gives the cause, such as a mistyped image, until the object progresses. The wait
+   * then logs no warning about the cause.
    */
   readonly onProgress?:
     | ((progress: {
@@ -155,6 +159,9 @@ class ManifestWait {
 
   async #wait(signal: AbortSignal): Promise<KubeObject[]> {
     const collections = await this.#discover(signal)
+    const fail = (error: Error): void => this.#ended.abort(error)
+    const onCauses = this.#options.onProgress && ((): void => void this.#report())
+    monitorObstacles(this.#client, { ended: signal, fail }, [...new Set(this.#objects)], onCauses)
     // As in the other waits, only the first GET has a retry limit. Later GETs are retried until the wait ends.
     let forMs = timeOfWait(this.#client, this.#options.timeoutMs)
     let onReady: (() => void) | undefined
@@ -232,7 +239,10 @@ class ManifestWait {
     if (!this.#options.onProgress) return this.#unready.size === 0
     const waits = this.#pending
     if (waits.some(({ current }) => !current)) return false
-    const pending = waits.map(({ current, goal }) => ({ object: current!, message: goal.describeProgress(current!) }))
+    const pending = waits.map(({ current, goal, obstacle }) => ({
+      object: current!,
+      message: [goal.describeProgress(current!), obstacle.cause].filter(Boolean).join('. '),
+    }))
     const progress = pending.map(({ object, message }) => `${describeObject(object)}: ${message}`).join('\n')
     if (progress !== this.#lastProgress) {
       this.#lastProgress = progress

@@ -14,8 +14,8 @@ import type { KubeObject, Status } from '../../protocol/kube-types.ts'
 import { isPods } from '../status/failure-cause.ts'
 import { describeFinalState, hasJobFinished, isFinal } from '../status/final-state.ts'
 import { type Failure, FailureHistory } from '../status/job-failure.ts'
-import { describeJob, describeState, hasCondition } from '../status/object-state.ts'
-import { monitorAbsence } from './absence-warning.ts'
+import { describeJob, describeState, equals, hasCondition } from '../status/object-state.ts'
+import { StallMonitor } from '../status/stall-monitor.ts'
 import { joinRace } from './condition-race.ts'
 import { deletedUid, deletionGoal } from './deletion-goal.ts'
 import { belongsToDeletion, warnIfDeleting } from './deletion-warning.ts'
@@ -34,6 +34,9 @@ export const LIMIT_RULES: Rules<CallLimits> = {
   signal: withMethods('addEventListener'),
   timeoutMs: { ...atLeast(-Infinity), expected: 'a number of milliseconds' },
 }
+
+/** Conditions that report a failure. A caller who waits for one expects an obstacle. */
+const FAILURE_CONDITIONS = /Fail|DisruptionTarget/i
 
 const ASYNC_CONDITION =
   'FreshRead: the condition of waitFor returned a promise, which always counts as true. Remove "async" from it'
@@ -102,6 +105,7 @@ export function waitFor<T extends KubeObject>(
 /**
  * Waits for an entry of `status.conditions`, like `kubectl wait --for=condition=Ready`. The object need not exist yet.
  * It warns if a pod or Job has finished without the condition, or if the object stays deleted for ten seconds.
+ * Unless it waits for a failure or a false condition, it also warns of a lasting obstacle, like {@link waitForRollout}.
  *
  * Like every wait except {@link waitFor}, it starts with a GET. It rejects at once if the server has no such resource
  * type, or if that GET is forbidden. For a namespaced object, it needs a resource client that has a namespace.
@@ -140,28 +144,41 @@ export async function waitForCondition<T extends KubeObject>(
     ...LIMIT_RULES,
     status: ofType('string'),
   })
-  warnOnce(resource.client.session, 'wait argument', conditionTypeWarning(type))
+  const { session } = resource.client
+  warnOnce(session, 'wait argument', conditionTypeWarning(type))
+  let hasExisted = false
   let hasWarned = false
   const warnOfFinalState = async (object: T): Promise<void> => {
     hasWarned = true
     const state = await describeFinalState(resource, object, wait.target.ended)
     const message = `FreshRead: ${wait.target.diagnosis.subject} will never have ${type}=${status}, because it has finished ${state}`
-    if (!wait.target.ended.aborted) logWarning(resource.client.session, 'wait', message)
+    if (!wait.target.ended.aborted) logWarning(session, 'wait', message)
   }
   const wait: ObjectWait<T> = new ObjectWait(resource, name, {
     description: `to have ${type}=${status}`,
     failFast: true,
+    findsObstacles: equals(status, 'True') && !FAILURE_CONDITIONS.test(type),
     isMet(object) {
-      recordPresence(object)
+      hasExisted ||= !!object
+      absence.setWaiting(hasExisted && !object)
       if (!object) return false
       if (hasCondition(object, type, status)) return true
       // The wait continues, because the caller may be about to replace the object.
       if (!hasWarned && isFinal(resource, object, type) && !hasLostRace(object))
-        warnOfFinalState(object).catch((error: Error) => wait.target.fail(error))
+        warnOfFinalState(object).catch(wait.target.fail)
       return false
     },
   })
-  const recordPresence = monitorAbsence(wait.target)
+  // Until the first check, a controller has time to replace the object, as a StatefulSet replaces its pods.
+  const absence = new StallMonitor({
+    clock: session.options.clock,
+    ended: wait.target.ended,
+    fail: wait.target.fail,
+    check: () =>
+      `FreshRead: ${wait.target.diagnosis.subject} was deleted ten seconds ago, and waitForCondition keeps waiting ` +
+      'for a new object of that name, until its "timeoutMs" or signal ends the wait',
+    warn: (message) => logWarning(session, 'wait', message),
+  })
   const rivals = joinRace(resource, name, type, wait.target.ended)
   const hasLostRace = (object: T): boolean =>
     hasJobFinished(object) && [...rivals].some((rival) => hasCondition(object, rival, 'True'))
@@ -224,6 +241,9 @@ export async function waitForDeletion(
  * Finding the cause takes up to four lists of pods, Events and ReplicaSets, of at most 500 objects each. They delay the
  * error by at most two seconds, and are not retried. If one fails, the message only has less detail. If `signal` aborts
  * meanwhile, the wait rejects at once with that error.
+ *
+ * From ten seconds on, the wait also sends those lists at growing intervals. It warns once if an obstacle lasts without
+ * progress: a minute for a bad image or a missing Secret, and five minutes for a crash or a lack of capacity.
  */
 export function waitForRollout<T extends KubeObject>(
   resource: ResourceClient<T>,
@@ -240,7 +260,7 @@ export async function waitForRollout<T extends KubeObject>(
   checkResource('waitForRollout', resource)
   validateLimits('waitForRollout', resource, limits, LIMIT_RULES)
   const goal = rolloutGoal<T>(resource, limits.timeoutMs, rolloutStatusOf(resource.name))
-  const wait = new ObjectWait(resource, name, { ...goal, failFast: true })
+  const wait = new ObjectWait(resource, name, { ...goal, failFast: true, findsObstacles: true })
   const object = (await wait.run(limits))!
   warnIfDeleting(resource, wait.target.diagnosis.subject, object)
   return object
@@ -317,7 +337,8 @@ export class JobFailedError<T extends KubeObject = KubeObject> extends Error {
  * ```
  * @remarks
  * After a failure or a timeout, the message gives the cause, as described for {@link waitForRollout}. If a failed pod
- * is deleted during the wait, reading its last state takes up to two more list requests.
+ * is deleted during the wait, reading its last state takes up to two more list requests. Like that wait, it
+ * warns once of a lasting obstacle.
  *
  * The wait lists a failed Job's pods to find the exit code. It retries those requests for the rest of `timeoutMs`, but
  * for at most 30 s (or `waitForServerMs`, if longer). Without `timeoutMs`, they are retried like any other read.
@@ -330,7 +351,7 @@ export async function waitForJob<T extends KubeObject>(
   if (jobs?.name !== 'jobs')
     throw new TypeError("waitForJob: expected a client for Jobs: kube.resource('batch/v1', 'jobs', { namespace })")
   validateLimits('waitForJob', jobs, limits, LIMIT_RULES)
-  return (await new ObjectWait(jobs, name, { ...jobGoal<T>(), failFast: true }).run(limits))!
+  return (await new ObjectWait(jobs, name, { ...jobGoal<T>(), failFast: true, findsObstacles: true }).run(limits))!
 }
 
 export function jobGoal<T extends KubeObject>(): WaitGoal<T> {

@@ -1,0 +1,57 @@
+import { type Clock, startWatchdog } from '../../lib/clock.ts'
+import { onAbort } from '../../lib/signal.ts'
+import { type Schedule, doubled } from '../../retry/backoff.ts'
+
+/**
+ * The first check is delayed, because a new pod often waits briefly for a volume, a Secret or its controller. Checks
+ * repeat, because some causes appear only later, as Events.
+ */
+const CHECKS: Schedule = { initialMs: 10_000, maxMs: 120_000 }
+
+interface StallOptions {
+  readonly clock: Clock
+  readonly ended: AbortSignal
+  /**
+   * Returns the warning, or `undefined` to check again later.
+   *
+   * @param elapsedMs the sum of the intervals since the call began to wait
+   */
+  readonly check: (elapsedMs: number) => Promise<string | undefined> | string
+  readonly warn: (message: string) => void
+  /** Receives the error that `check` or `warn` throws. */
+  readonly fail: (error: Error) => void
+}
+
+/** Checks why a call keeps waiting, because its caller would otherwise see only silence. It warns at most once. */
+export class StallMonitor {
+  readonly #options: StallOptions
+  #cancelTimer: (() => void) | undefined
+  #hasWarned = false
+
+  constructor(options: StallOptions) {
+    this.#options = options
+    onAbort(options.ended, () => this.setWaiting(false))
+  }
+
+  /** Starts the checks unless they are running, or stops them. */
+  setWaiting(isWaiting: boolean): void {
+    if (!isWaiting) this.#cancelTimer = void this.#cancelTimer?.()
+    else if (!this.#cancelTimer && !this.#hasWarned && !this.#options.ended.aborted) this.#schedule(0, 0)
+  }
+
+  #schedule(checks: number, elapsedMs: number): void {
+    const { clock, check, warn, fail } = this.#options
+    const delayMs = doubled(CHECKS, checks)
+    const run = async (): Promise<void> => {
+      const warning = await check(elapsedMs + delayMs)
+      // If the timer was cancelled or replaced, the call stopped waiting during the check.
+      if (this.#cancelTimer !== cancelTimer) return
+      if (!warning) return this.#schedule(checks + 1, elapsedMs + delayMs)
+      this.#hasWarned = true
+      warn(warning)
+    }
+    // A watchdog keeps no process alive. `explore()` does not number it, so saved schedules stay valid.
+    const cancelTimer = startWatchdog(clock, () => void run().catch(fail), delayMs)
+    this.#cancelTimer = cancelTimer
+  }
+}

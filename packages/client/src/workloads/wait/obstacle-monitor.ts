@@ -1,0 +1,47 @@
+// Looks for the obstacles of a wait's pending objects. It only reports them, because a Secret or a node may still arrive.
+import type { KubeSender } from '../../api/transport/kube-request.ts'
+import { logWarning } from '../../lib/warnings.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { hasCauses } from '../status/failure-cause.ts'
+import { StallMonitor } from '../status/stall-monitor.ts'
+import type { TrackedObject } from './tracked-object.ts'
+
+/** A search sends up to four lists. This limits both the searches of one check, and those in flight in one session. */
+const MAX_SEARCHES = 8
+
+const searchesBySession = /* @__PURE__ */ new WeakMap<object, Promise<boolean>[]>()
+
+/** Until the wait ends, calls `onCauses` after each check. Without `onCauses`, warns once of a lasting obstacle. */
+export function monitorObstacles<T extends KubeObject>(
+  { session }: KubeSender,
+  { ended, fail }: Pick<TrackedObject<T>, 'ended' | 'fail'>,
+  targets: readonly TrackedObject<T>[],
+  onCauses?: () => void,
+): void {
+  if (!targets.some(({ resource }) => hasCauses(resource))) return
+  const check = async (now: number): Promise<string | undefined> => {
+    const isDue = ({ obstacle }: TrackedObject<T>): number => Number(!onCauses && obstacle.dueAt <= now)
+    const chosen = targets
+      .filter(({ obstacle }) => obstacle.needsSearch)
+      .sort((a, b) => isDue(b) - isDue(a) || a.obstacle.examinedAt - b.obstacle.examinedAt)
+      .slice(0, MAX_SEARCHES)
+    const areConfirmed = await Promise.all(
+      chosen.map(({ obstacle }) => inTurn(session, () => obstacle.examine(now, ended))),
+    )
+    if (!ended.aborted) onCauses?.()
+    const blocked = chosen.find((target, at) => areConfirmed[at] && isDue(target) && target.obstacle.cause)
+    return (
+      blocked && `FreshRead: ${blocked.diagnosis.subject} is blocked, and the wait continues. ${blocked.obstacle.cause}`
+    )
+  }
+  const warn = (message: string): void => logWarning(session, 'blocked wait', message)
+  new StallMonitor({ clock: session.options.clock, ended, fail, check, warn }).setWaiting(true)
+}
+
+/** Queues a search, so that thousands of waits that started together do not flood the server with lists. */
+function inTurn(session: object, search: () => Promise<boolean>): Promise<boolean> {
+  const latest = searchesBySession.get(session) ?? []
+  const result = latest.length < MAX_SEARCHES ? search() : latest.shift()!.then(search)
+  searchesBySession.set(session, [...latest, result])
+  return result
+}
