@@ -107,6 +107,8 @@ export { waitFor, waitForCondition, waitForDeletion, waitForJob, waitForRollout 
 export type { WaitForConditionOptions } from './workloads/wait/wait-for.ts'
 export { waitForManifests } from './workloads/wait/wait-for-manifests.ts'
 export type { WaitForManifestsOptions } from './workloads/wait/wait-for-manifests.ts'
+export { explainReadiness, readinessOf } from './workloads/status/readiness-of.ts'
+export type { Readiness } from './workloads/status/readiness-of.ts'
 export { restartRollout } from './api/resource/restart-rollout.ts'
 
 // Cache: reads from memory that include the session's own writes.

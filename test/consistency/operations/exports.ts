@@ -17,7 +17,7 @@ export const SENDS_NO_REQUEST: readonly string[] = [
     isAlreadyExists isForbidden
     isApplyError isComparable isConditionTrue isConflict isGone isJobFailedError isKubeError isNotFound labelsChanged
     listContexts makeKubeClient matchFields matchLabels matchSelector mayHaveBeenApplied microTime nextCondition
-    operatorManifests parseManifests parseQuantity parseRequest removeCondition resourceKey setCondition
+    operatorManifests parseManifests parseQuantity parseRequest readinessOf removeCondition resourceKey setCondition
     setControllerReference setOwnerReference systemClock triesOf`),
   ...members('CacheView', 'followInformers getSnapshot'),
   ...members('Controller', 'enqueue inspect isReady owns pauseUntil pendingKeys watches whenIdle'),
@@ -35,6 +35,8 @@ export const SENDS_NO_REQUEST: readonly string[] = [
 /** Exports that send requests only through the caller's callback, or through an operation that operations.ts covers. */
 export const DELEGATES: readonly string[] = [
   ...words('followInformer freshMutation retryOnConflict Informer.retryNow'),
+  // Optional lists through `KubeClient.request`, which are never retried.
+  'explainReadiness',
   // A protected and deprecated form of `request`.
   'FreshReadSession.run',
   // An `Informer` whose transport cannot be replaced.

@@ -1,0 +1,101 @@
+import { groupKindOf } from '../../api/apply/identity.ts'
+import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import { bindToClient } from '../../api/transport/transport.ts'
+import type { StatefulSet } from '../../api/types/objects.generated.ts'
+import { checkResource } from '../../cache/informer-options.ts'
+import { validateOptions, withMethods } from '../../lib/validate.ts'
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import { findCause, hasCauses } from './failure-cause.ts'
+import { describeJob, hasCondition } from './object-state.ts'
+import { NO_RULE, readinessRule } from './readiness.ts'
+import { COMPLETE, type RolloutStatus, rolloutStatusOf } from './rollout-status.ts'
+
+/** The result of {@link readinessOf}. */
+export interface Readiness {
+  /** `unknown` means that no rule covers the object, such as a ConfigMap or a custom resource without `Ready`. */
+  readonly state: 'ready' | 'progressing' | 'failed' | 'terminating' | 'unknown'
+  /** For display, such as "1 of 3 replicas available". It is empty for a ready object. */
+  readonly message: string
+}
+
+/**
+ * Judges an object by the rules of `waitForManifests`, and sends no request. `ready` includes a completed Job and a
+ * workload with zero replicas. A bad image is `progressing`, and {@link explainReadiness} names it. Later releases may
+ * add rules and states, and reword messages.
+ *
+ * @example
+ * ```ts
+ * const { state, message } = readinessOf(await deployments.get('web'))
+ * ```
+ * @remarks
+ * The wait also accepts an `unknown` object, and any StatefulSet with `OnDelete`. Here, such a StatefulSet is `ready`
+ * only if its controller has observed it and its replicas are ready.
+ *
+ * @throws TypeError if the object has no `kind` or `apiVersion`
+ */
+export function readinessOf<T extends KubeObject>(object: T): Readiness {
+  checkObject('readinessOf', object)
+  if (object.metadata?.deletionTimestamp) return { state: 'terminating', message: 'it is being deleted' }
+  try {
+    const status = statusOf(object)
+    if (status === NO_RULE) return { state: 'unknown', message: 'it has no Ready condition' }
+    const { phase, detail } = status
+    return phase === 'complete' ? { state: 'ready', message: '' } : { state: phase, message: String(detail) }
+  } catch {
+    // One malformed object must not break a page that lists many.
+    return { state: 'unknown', message: 'its status is malformed' }
+  }
+}
+
+/**
+ * Resolves to the cause that a wait's timeout would name, such as a pod's mistyped image, which a Deployment's status
+ * never mentions. It explains workloads, pods and PersistentVolumeClaims. For a ready object or another kind, and if it
+ * finds no cause, it resolves to an empty string.
+ *
+ * @example
+ * ```ts
+ * const cause = await explainReadiness(deployments, await deployments.get('web'))
+ * ```
+ * @remarks
+ * It sends up to four lists of pods, Events and ReplicaSets, which take at most two seconds together and are not retried.
+ * If one fails, the result only has less detail. It rejects if `signal` aborts or the client closes.
+ *
+ * @param resource the client for the object's kind
+ */
+export async function explainReadiness<T extends KubeObject>(
+  resource: ResourceClient,
+  object: T,
+  options: { readonly signal?: AbortSignal | undefined } = {},
+): Promise<string> {
+  checkResource('explainReadiness', resource)
+  checkObject('explainReadiness', object)
+  const { signal } = validateOptions('explainReadiness', options, { signal: withMethods('addEventListener') })
+  if (hasCauses(resource) && resource.name !== `${object.kind}s`.toLowerCase())
+    throw new TypeError(`explainReadiness: expected the client for the kind ${object.kind}, got ${resource.name}`)
+  const call = bindToClient(resource.client, signal)
+  const cause = readinessOf(object).state === 'ready' ? undefined : await findCause(resource, object, call.signal, {})
+  call.release()
+  call.signal.throwIfAborted()
+  return cause?.text ?? ''
+}
+
+function checkObject(owner: string, object: KubeObject | undefined): void {
+  if ([object?.kind, object?.apiVersion].every((field) => field && typeof field === 'string')) return
+  throw new TypeError(
+    `${owner}: expected an object with "kind" and "apiVersion". The items of a raw list lack both, so add them, as in { ...item, apiVersion: 'v1', kind: 'Pod' }`,
+  )
+}
+
+function statusOf(object: KubeObject): RolloutStatus {
+  const kind = groupKindOf(object)
+  if (kind === 'Job.batch') {
+    if (hasCondition(object, 'Failed', 'True')) return { phase: 'failed', detail: describeJob(object) }
+    return hasCondition(object, 'Complete', 'True') ? COMPLETE : { phase: 'progressing', detail: describeJob(object) }
+  }
+  const { spec } = object as StatefulSet
+  if (kind !== 'StatefulSet.apps' || spec?.updateStrategy?.type !== 'OnDelete') return readinessRule(object)(object)
+  // `OnDelete` requires no pod to be updated, like a rolling update whose partition covers all replicas.
+  const { replicas = 1 } = spec
+  const updateStrategy = { rollingUpdate: { partition: replicas } }
+  return rolloutStatusOf('statefulsets')({ ...object, spec: { replicas, updateStrategy } })
+}
