@@ -13,7 +13,7 @@ import { briefWaitMs, timeLeftMs } from '../../retry/time-left.ts'
 import { Informer } from '../../cache/informer.ts'
 import { followStore } from './follow-store.ts'
 import { ObjectFinder } from './object-finder.ts'
-import { monitorObstacles } from './obstacle-monitor.ts'
+import { obstacleMonitor } from './obstacle-monitor.ts'
 import { pollIfStalled } from './poll-if-stalled.ts'
 import { TrackedObject, type WaitGoal } from './tracked-object.ts'
 
@@ -77,7 +77,7 @@ export class ObjectWait<T extends KubeObject> {
   async #watch(signal: AbortSignal | undefined): Promise<T | undefined> {
     const { target } = this
     target.ended.throwIfAborted()
-    if (this.#findsObstacles) monitorObstacles(target.resource.client, target, [target])
+    if (this.#findsObstacles) obstacleMonitor(target.resource.client, target, [target])?.setWaiting(true)
     const informer = this.#informer
     const ended = new AbortController()
     const met = new Promise<T | undefined>((resolve, reject) => {

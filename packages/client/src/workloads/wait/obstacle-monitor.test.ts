@@ -157,6 +157,19 @@ it('discards a cause if the object progresses during the search', async () => {
   expect(messages).toEqual(['pods: 1 active, 0 succeeded, 0 failed', 'pods: 1 active, 1 succeeded, 0 failed'])
 })
 
+it('sets no timer before the first response, so that running all fake timers ends', async () => {
+  const resources = [{ name: 'jobs', kind: 'Job', namespaced: true }]
+  const { kube, clock } = stubClient(({ pathname }) =>
+    pathname.endsWith('/v1') ? Response.json({ resources }) : hang(),
+  )
+  onTestFinished(() => kube.close())
+  const setTimeout = vi.spyOn(clock, 'setTimeout')
+  track(waitForManifests(kube, job()))
+  track(waitForJob(kube.resource('batch/v1', 'jobs').in('default'), 'a'))
+  await clock.step(31_000)
+  expect(setTimeout.mock.calls.map(([, ms]) => ms)).not.toContain(20_000)
+})
+
 it('keeps no process alive between its checks', async () => {
   const { jobs, clock } = start(healthy)
   const unrefs: number[] = []

@@ -11,14 +11,17 @@ const MAX_SEARCHES = 8
 
 const searchesBySession = /* @__PURE__ */ new WeakMap<object, Promise<boolean>[]>()
 
-/** Until the wait ends, calls `onCauses` after each check. Without `onCauses`, warns once of a lasting obstacle. */
-export function monitorObstacles<T extends KubeObject>(
+/**
+ * Returns a monitor that calls `onCauses` after each check, or else warns once of a lasting obstacle. Returns `undefined`
+ * if no target has a kind that a search can explain.
+ */
+export function obstacleMonitor<T extends KubeObject>(
   { session }: KubeSender,
   { ended, fail }: Pick<TrackedObject<T>, 'ended' | 'fail'>,
   targets: readonly TrackedObject<T>[],
   onCauses?: () => void,
-): void {
-  if (!targets.some(({ resource }) => hasCauses(resource))) return
+): StallMonitor | undefined {
+  if (!targets.some(({ resource }) => hasCauses(resource))) return undefined
   const check = async (now: number): Promise<string | undefined> => {
     const isDue = ({ obstacle }: TrackedObject<T>): number => Number(!onCauses && obstacle.dueAt <= now)
     const chosen = targets
@@ -35,7 +38,7 @@ export function monitorObstacles<T extends KubeObject>(
     )
   }
   const warn = (message: string): void => logWarning(session, 'blocked wait', message)
-  new StallMonitor({ clock: session.options.clock, ended, fail, check, warn }).setWaiting(true)
+  return new StallMonitor({ clock: session.options.clock, ended, fail, check, warn })
 }
 
 /** Queues a search, so that thousands of waits that started together do not flood the server with lists. */

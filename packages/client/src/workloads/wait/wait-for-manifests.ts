@@ -19,7 +19,7 @@ import { ofType } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type SharedLists, startTimeLimit } from '../status/brief-reads.ts'
 import { ManifestCollection, type ManifestObject } from './manifest-collection.ts'
-import { monitorObstacles } from './obstacle-monitor.ts'
+import { obstacleMonitor } from './obstacle-monitor.ts'
 import type { ObjectWithStatus } from './ready-goal.ts'
 import { LIMIT_RULES, validateLimits } from './wait-for.ts'
 
@@ -161,7 +161,7 @@ class ManifestWait {
     const collections = await this.#discover(signal)
     const fail = (error: Error): void => this.#ended.abort(error)
     const onCauses = this.#options.onProgress && ((): void => void this.#report())
-    monitorObstacles(this.#client, { ended: signal, fail }, [...new Set(this.#objects)], onCauses)
+    const monitor = obstacleMonitor(this.#client, { ended: signal, fail }, [...new Set(this.#objects)], onCauses)
     // As in the other waits, only the first GET has a retry limit. Later GETs are retried until the wait ends.
     let forMs = timeOfWait(this.#client, this.#options.timeoutMs)
     let onReady: (() => void) | undefined
@@ -187,6 +187,7 @@ class ManifestWait {
         for (const [at, { goal }] of this.#objects.entries()) goal.warnIfDoubtful(results[at]!)
         return results
       }
+      monitor?.setWaiting(true)
       await new Promise<void>((resolve) => {
         onReady = resolve
         for (const each of collections) each.watchIfNeeded(onChange)
