@@ -37,6 +37,7 @@ const importBuiltins: Rolldown.Plugin = {
 
 /** Modules that the build splits off, because applications often use them without the rest of their entry point. */
 const USED_ALONE = [
+  'api/edit/merge-edit.ts',
   'api/kube-client.ts',
   'cache/views/kube-cache.ts',
   'controller/controller.ts',

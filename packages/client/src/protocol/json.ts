@@ -288,7 +288,6 @@ function isLostInJson(given: unknown, holder: object, key: string): boolean {
  * field path and rounded value. Array indexes are ignored, because items may have moved.
  */
 function recoverDigits(copy: unknown, original: unknown): Literals {
-  const identify = ({ container, key, field }: Member): string => `${field}=${String(container[key])}`
   const candidates = new Map<string, string[]>()
   // Several integers may round to the same number. Collect them in reverse, so that `pop()` yields document order.
   for (const member of [...findUnsafeIntegers(original)].toReversed()) {
@@ -309,6 +308,10 @@ interface Member {
   readonly key: string
   /** The path without array indexes. */
   readonly field: string
+}
+
+function identify({ container, key, field }: Member): string {
+  return `${field}=${String(container[key])}`
 }
 
 function* findUnsafeIntegers(root: unknown): Generator<Member> {
@@ -343,13 +346,35 @@ export function rememberDigits(container: object, key: string, digits: string): 
   remember(originalDigits, container as Container, key, digits)
 }
 
-/** Gives the large integers of `copy` that have lost their digits those of the matching integers in `original`. */
-export function restoreDigits(copy: unknown, original: unknown): void {
+/**
+ * Gives the large integers of `copy` that have lost their digits those of the matching integers in `original`.
+ *
+ * @returns the path of a field whose integer could be any of several, because they round alike and their number has changed
+ */
+export function restoreDigits(copy: unknown, original: unknown): string | undefined {
+  const [copies, originals] = [groupUnsafeIntegers(copy), groupUnsafeIntegers(original)]
   const recovered = recoverDigits(copy, original)
-  for (const { container, key } of findUnsafeIntegers(copy)) {
-    const digits = knownDigits(container, key) ?? digitsOf(recovered, container, key)
-    if (digits) rememberDigits(container, key, digits)
+  for (const [identity, members] of copies) {
+    const candidates = (originals.get(identity) ?? []).map(({ container, key }) => knownDigits(container, key))
+    const isAmbiguous = candidates.length !== members.length && new Set(candidates).size > 1
+    for (const { container, key, field } of members) {
+      if (knownDigits(container, key)) continue
+      if (isAmbiguous) return field
+      const digits = digitsOf(recovered, container, key)
+      if (digits) rememberDigits(container, key, digits)
+    }
   }
+  return undefined
+}
+
+function groupUnsafeIntegers(root: unknown): Map<string, Member[]> {
+  const groups = new Map<string, Member[]>()
+  for (const member of findUnsafeIntegers(root)) {
+    const group = groups.get(identify(member)) ?? []
+    group.push(member)
+    groups.set(identify(member), group)
+  }
+  return groups
 }
 
 export function isUnsafeInteger(value: unknown): boolean {

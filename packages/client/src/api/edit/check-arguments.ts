@@ -20,7 +20,7 @@ export function checkArguments(original: KubeObject, edited: KubeObject, current
   const [opened, saved] = [original, edited].map(({ metadata }) => metadata!.resourceVersion)
   if (opened && saved && String(opened) !== String(saved)) {
     throw invalidCall(
-      `edited has the resourceVersion ${describeValue(saved)}, but original has ${describeValue(opened)}; pass the object that the editor was opened with, and leave that field unchanged`,
+      `edited has the resourceVersion ${describeValue(saved)}, but original has ${describeValue(opened)}; pass the object that the editor was opened with first, and leave that field unchanged`,
     )
   }
 }
@@ -31,7 +31,9 @@ function checkShape(object: KubeObject, argument: Argument): void {
     if (isPromise) throw invalidCall(`${argument} is a promise; await it`)
     throw invalidArgument(argument, `must be a Kubernetes object, got ${describeSecret(object)}`)
   }
-  if (!isRecord(object.metadata)) throw invalidArgument(argument, 'must be a Kubernetes object, but has no metadata')
+  if (isRecord(object.metadata)) return
+  const remedy = argument === 'edited' ? 'restore that field' : 'pass the object itself, such as response.data'
+  throw invalidArgument(argument, `has no metadata; ${remedy}`)
 }
 
 function checkIdentity(original: KubeObject, edited: KubeObject, current: KubeObject): void {

@@ -62,6 +62,7 @@ const MERGES: [title: string, ...Sides, result: Body][] = [
   ['merges the first limits of both sides', {}, { limits: { cpu: '1' } }, { limits: { memory: '1' } }, { limits: { cpu: '1', memory: '1' } }],
   ['adds to data that the server has omitted', { data: { a: '1' } }, { data: { a: '1', b: '1' } }, {}, { data: { b: '1' } }],
   ['treats the keys of data as independent', { data: { a: '1' } }, { data: { b: '1' } }, { data: { c: '1' } }, { data: { b: '1', c: '1' } }],
+  ['adds a field beside one that both have removed', { spec: { paused: true } }, { spec: { a: 1 } }, { spec: {} }, { spec: { a: 1 } }],
   ['keeps their new item if it only has further fields', {}, volume({ secret: { secretName: 's' } }), volume({ secret: { secretName: 's', defaultMode: 420 } }), volume({ secret: { secretName: 's', defaultMode: 420 } })],
 
   ['merges items by name', env('a b'), env('a=1 b'), env('a b=2'), env('a=1 b=2')],
@@ -106,6 +107,9 @@ const CONFLICTS: [title: string, ...Sides, paths: string[], merged: Body][] = [
   ['adding a map that the original hides', {}, { spec: { a: 1 } }, { spec: { hidden: 1 } }, ['spec'], { spec: { a: 1, hidden: 1 } }],
   ['adding a key that the original hides', {}, { data: { a: '1' } }, { data: { a: '2', b: '2' } }, ['data.a'], { data: { a: '1', b: '2' } }],
   ['two new volumes named data', {}, volume({ emptyDir: {} }), volume({ nfs: {} }), ['volumes.data'], volume({ emptyDir: {}, nfs: {} })],
+  ['two new structures named data', { map: {} }, { map: { data: { emptyDir: {} } } }, { map: { data: { nfs: {} } } }, ['map.data'], { map: { data: { emptyDir: {}, nfs: {} } } }],
+  ['removing a structure named data that they changed', { data: { pvc: {} } }, {}, { data: { pvc: {}, readOnly: true } }, ['data'], {}],
+  ['emptying a selector that they removed', { nodeSelector: { matchLabels: { a: '1' } } }, { nodeSelector: {} }, {}, ['nodeSelector'], { nodeSelector: {} }],
   ['removing a volume named data that they changed', volume({ a: 1 }), {}, volume({ a: 1, b: 1 }), ['volumes.data'], {}],
   ['two new sources of a volume', volume({ emptyDir: {} }), volume({ secret: {} }), volume({ nfs: {} }), ['volumes.data'], volume({ secret: {}, nfs: {} })],
   ['two renames, beside a rotated password', env('a p=old'), env('x=a p=old'), env('y=a p=new'), ['env'], env('y=a x=a p=new')],
@@ -143,6 +147,16 @@ describe('values that a plain copy would damage', () => {
     edited.ids.push(1)
     const merged = mergeEdit(original, edited, original)
     expect(textOf(merged)).toContain('"id":9007199254740993,"ids":[9007199254740995,1]')
+  })
+
+  it('does not guess which of two integers a rounded one was', () => {
+    const original = parse('"ids":[1234567890123456789,1234567890123456790]')
+    const edited = structuredClone(original) as { ids: number[] }
+    edited.ids.shift()
+    expect(() => mergeEdit(original, edited, original)).toThrow('edited has lost the last digits of an integer in ids')
+
+    const exact = parseManifests(formatManifests([original]).replace(/.*789\n/, ''))[0]!
+    expect(textOf(mergeEdit(original, exact, original))).toContain('"ids":[1234567890123456790]')
   })
 
   it('notices a change in the last digit, through YAML', () => {
@@ -229,6 +243,7 @@ describe('invalid input', () => {
   it.each<[string, () => unknown]>([
     ['edit a deep copy', () => mergeEdit(object, object, object)],
     ['has the resourceVersion "2"', () => mergeEdit(object, objectOf({}, '2'), object)],
+    ['such as response.data', () => mergeEdit(object, objectOf({}), { data: object } as never)],
     ['original lacks metadata.uid', () => merge({ metadata: { uid: undefined } }, {}, {})],
     ['current has the name "b"', () => merge({}, {}, { metadata: { name: 'b' } })],
     ['current is not a whole object', () => merge({}, {}, { kind: 'PartialObjectMetadata' })],

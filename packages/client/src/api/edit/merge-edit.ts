@@ -1,7 +1,7 @@
 import { restoreDigits } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { checkArguments } from './check-arguments.ts'
-import { EditConflictError } from './errors.ts'
+import { EditConflictError, invalidCall } from './errors.ts'
 import { mergeTrees } from './merge-trees.ts'
 import { moveStringData } from './string-data.ts'
 import { type Members, fromTree, toTree } from './tree.ts'
@@ -57,7 +57,12 @@ export function mergeEdit<Original extends object, Edited extends object, Curren
   if (opened.metadata!.uid !== current.metadata!.uid) conflicts.unshift(['metadata', 'uid'])
   const result = fromTree(merged) as Current
   // A deep copy rounds large integers, which matters where a list or a renamed item comes from `edited` as a whole.
-  restoreDigits(result, fromTree(theirs))
+  const ambiguous = restoreDigits(result, fromTree(theirs))?.slice(1).replaceAll('/', '.')
+  if (ambiguous) {
+    throw invalidCall(
+      `edited has lost the last digits of an integer in ${ambiguous}; copy the original with formatManifests() and parseManifests()`,
+    )
+  }
   if (conflicts.length > 0) throw new EditConflictError(conflicts, current, result)
   return result
 }

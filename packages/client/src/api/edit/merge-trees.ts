@@ -2,8 +2,9 @@
  * A three-way merge without a schema. `base` is what the user opened, `mine` what the user saved, and `theirs` what the
  * server has now. `undefined` stands for a missing member.
  *
- * Every function returns a value even after a conflict, and builds it from `theirs` and the user's changes alone. A value
- * that the user left unchanged is never taken from `mine`, where it may be outdated or masked.
+ * Every function returns a value even after a conflict, and builds it from `theirs` and the user's changes alone. A member
+ * that the user left unchanged is never taken from `mine`, where it may be outdated or masked. A renamed item and a
+ * changed list without unique names count as the user's own, with all their contents.
  */
 import { mergeOrder } from './merge-order.ts'
 import { type Members, type Tree, isMap, isSame, isUnset } from './tree.ts'
@@ -67,8 +68,11 @@ function mergeMembers({ base, mine, theirs }: Sides<Members>, place: Place, areI
 }
 
 function mergeMap(sides: Sides<Members>, place: Place): Members {
+  const { base, mine, theirs } = sides
   const areIndependent = isField(place, INDEPENDENT_MAPS) || isField(place, ['metadata'])
-  if (!areIndependent && hasRivalReplacement(sides)) place.conflicts.push(place.path)
+  // Both sides have replaced one member with different ones, such as the source of a volume.
+  if (!areIndependent && hasReplacedRemoved(sides) && membersOnlyIn(theirs, base, mine).length > 0)
+    place.conflicts.push(place.path)
   return mergeMembers(sides, place)
 }
 
@@ -76,7 +80,7 @@ function mergeList(sides: Sides<Members>, place: Place): Tree[] {
   const merged = mergeMembers(sides, place, true)
   const kept = (side: Members): string[] => [...side.keys()].filter((name) => merged.has(name))
   const { names, isAgreed } = mergeOrder(kept(sides.base), kept(sides.mine), kept(sides.theirs))
-  const isConflict = !isAgreed || hasRivalReplacement(sides) || haveRenamedRemovedItem(sides)
+  const isConflict = !isAgreed || hasReplacedRemoved(sides) || haveRenamedRemovedItem(sides)
   // Finalizers are independent of each other, and run in no particular order.
   if (isConflict && !isFinalizers(place)) place.conflicts.push(place.path)
   return names.map((name) => merged.get(name)!)
@@ -106,11 +110,8 @@ function changesOfList({ base, mine, theirs }: Sides<Value>, place: Place): Valu
   return merge({ base: baseList, mine, theirs: theirList }, unreported(place)) ?? theirs
 }
 
-/**
- * Whether both sides have removed a member, and the user has added one that they lack. The user may have renamed an item,
- * or given a volume another source, while they have removed it or replaced it with something else.
- */
-function hasRivalReplacement({ base, mine, theirs }: Sides<Members>): boolean {
+/** Whether both sides have removed a member, and the user has added one that they lack, which may be its new name. */
+function hasReplacedRemoved({ base, mine, theirs }: Sides<Members>): boolean {
   return membersOnlyIn(base, mine, theirs).length > 0 && membersOnlyIn(mine, base, theirs).length > 0
 }
 
@@ -149,7 +150,8 @@ function convertSides(sides: Sides<Value>, convert: (side: Value) => Members | u
 
 function entriesOf(map: Value): Members | undefined {
   if (isUnset(map)) return new Map()
-  return isMap(map) ? map : undefined
+  // A structure can have the same name as a map of strings, such as a custom resource's volume `data`.
+  return isMap(map) && [...map.values()].every((member) => !isMap(member) && !Array.isArray(member)) ? map : undefined
 }
 
 /** Returns a list's items by their unique names. Any other list, such as `args` or `tolerations`, is one value. */
