@@ -129,11 +129,11 @@ it('aborts its lists when the wait ends', async () => {
 })
 
 it.each(['unavailable', 'reset'] as const)('holds back no write after a list has failed: %s', async (failure) => {
-  const { jobs, clock, requests } = start(RESPONSES[failure], { resilient: true })
+  const { kube, jobs, clock, requests } = start(RESPONSES[failure], { resilient: true })
   track(waitForJob(jobs, 'a'))
   await clock.step(10_000)
   requests.length = 0
-  track(jobs.patch('a', {}, 'merge'))
+  track(kube.resource('v1', 'configmaps').in('default').patch('a', {}, 'merge'))
   await clock.step(0)
   expect(requests.map(({ method }) => method)).toEqual(['PATCH'])
 })
@@ -155,6 +155,19 @@ it('discards a cause if the object progresses during the search', async () => {
   setStatus({ active: 1, succeeded: 1 })
   await clock.step(5000)
   expect(messages).toEqual(['pods: 1 active, 0 succeeded, 0 failed', 'pods: 1 active, 1 succeeded, 0 failed'])
+})
+
+it('keeps waiting for a pod whose status is malformed', async () => {
+  const object = { metadata: { name: 'p', namespace: 'default', uid: 'pod' }, status: { conditions: [null] } }
+  const { kube, clock, requests } = stubClient((url, request) => {
+    if (url.searchParams.has('watch')) return openResponse(request)
+    return url.pathname.endsWith('/p') ? Response.json(object) : list(url.pathname.endsWith('/pods') ? [object] : [])
+  })
+  onTestFinished(() => kube.close())
+  const result = track(waitForCondition(kube.resource('v1', 'pods').in('default'), 'p', 'Ready'))
+  await clock.step(11_000)
+  expect(requests.filter(({ url }) => url.includes('/events'))).toHaveLength(1)
+  expect(result.state).toBe('pending')
 })
 
 it('sets no timer before the first response, so that running all fake timers ends', async () => {
