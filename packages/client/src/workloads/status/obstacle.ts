@@ -5,7 +5,7 @@ import type { Deployment, Event, PersistentVolumeClaim, Pod } from '../../api/ty
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type Cause, findCause } from './failure-cause.ts'
 import { conditionOf, containerStatusesOf } from './object-state.ts'
-import { STARTING_REASONS, isIdle } from './pod-problem.ts'
+import { STARTING_REASONS, isIdle, podProblem } from './pod-problem.ts'
 
 /** For an obstacle that usually stays until someone acts, such as a mistyped image. */
 const SHORT_MS = 60_000
@@ -40,7 +40,9 @@ export async function findObstacle(
   const isUnbound = !pod && (object as PersistentVolumeClaim).status?.phase !== 'Bound'
   const patienceMs = pod && patienceWith(pod, events)
   const isBlocked = isRejected || (isUnbound && events[0]?.type === 'Warning')
-  return { ...cause, patienceMs: isBlocked ? Math.min(LONG_MS, patienceMs ?? Infinity) : patienceMs }
+  // The cause omits a lone pod's conditions. Without Events, only they show that it is unschedulable.
+  const text = cause.text || (patienceMs ? podProblem(pod).text : '')
+  return { ...cause, text, patienceMs: isBlocked ? Math.min(LONG_MS, patienceMs ?? Infinity) : patienceMs }
 }
 
 function patienceWith(pod: Pod, events: readonly Event[]): number | undefined {

@@ -405,6 +405,13 @@ describe('a check', () => {
     expect(rbacRules(server.journal, { user: 'admin' })).toEqual(before)
   })
 
+  it('names an unschedulable pod without permission to list Events', async () => {
+    const { wait, faults, expectWarningAt } = await start(manifest('Pod', TOO_LARGE))
+    faults.list = () => statusResponse(403)
+    wait('Pod')
+    await expectWarningAt(390, /Unschedulable: .*Insufficient cpu/)
+  })
+
   it('names a bad image without permission to list Events', async () => {
     const { wait, faults, expectWarningAt } = await start(manifest('Deployment', BAD_IMAGE))
     faults.list = (url) => (url.includes('/events') ? statusResponse(403) : undefined)
