@@ -36,7 +36,9 @@ it('waitForPods counts only live, ready pods', async () => {
   await pods.patch('leaving', { metadata: { finalizers: ['example.com/keep'] } }, 'merge')
   await pods.delete('leaving')
 
-  await expect(waitForPods(kube, 'app=web', 2, AbortSignal.timeout(300))).rejects.toThrow(/abort|timeout/i)
+  await expect(waitForPods(kube, 'app=web', 2, AbortSignal.timeout(300))).rejects.toThrow(
+    /Only 1 of 2 pods with app=web|timeout/,
+  )
   const result = waitForPods(kube, 'app=web', 2, new AbortController().signal)
   await create('late', { containers: containers('web') })
   expect((await result).map(({ metadata }) => metadata?.name)).toEqual(['late', 'ready'])

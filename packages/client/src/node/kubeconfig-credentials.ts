@@ -180,6 +180,7 @@ function prepareContext(context: ResolvedContext, warn: Warn, onStderr: StderrLi
       `FreshRead: context "${context.name}" in ${user.file} has no credentials, because its user "${user.name}" is not defined; set one with kubectl config set-context --user`,
     )
   }
+  if (context.remedy) warn(`FreshRead: a line of the kubeconfig may be misread. ${context.remedy}`)
   const keyless = missingKeyProblem(user.value)
   if (keyless) warn(`FreshRead: ${describeProblem('user', user, keyless)}`)
   const anonymousContext = withoutUser(context)

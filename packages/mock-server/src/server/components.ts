@@ -17,7 +17,7 @@ import type { Resource } from '../apiserver/resources/resource.ts'
 import { Exchanges } from '../control/journal/exchanges.ts'
 import { withStorageTimeout } from '../control/faults/storage-timeout.ts'
 import { Faults } from '../control/faults/faults.ts'
-import { Journal } from '../control/journal/journal.ts'
+import { Journal, OPTIONAL_FACTOR } from '../control/journal/journal.ts'
 import type { Outages } from '../control/faults/outages.ts'
 import { FinalBookmarks } from '../apiserver/resources/final-bookmarks.ts'
 import { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
@@ -149,7 +149,7 @@ export class Components {
     for (const gate of this.#gates.withoutEffect)
       printWarning(`feature gate ${gate} is recognized but has no effect in FreshRead`)
 
-    const exchanges = options.journalBodies === true ? new Exchanges(journalLimit) : undefined
+    const exchanges = options.journalBodies === true ? new Exchanges(journalLimit * OPTIONAL_FACTOR) : undefined
     this.journal = new Journal(journalLimit, exchanges, () => registry.all())
     this.audit = new MemoryAuditLog(journalLimit)
     this.faults = new Faults(

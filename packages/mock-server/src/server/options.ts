@@ -215,7 +215,10 @@ export interface KubeServerOptions {
    * Node ports are reserved under `/registry/freshread/nodeports/`, where a real kube-apiserver does not see them.
    */
   readonly serviceClusterIPRange?: string
-  /** The number of requests that the journal keeps. Default 1,000. */
+  /**
+   * The number of requests that the journal keeps. Default 1,000. The lists with which FreshRead's client explains a wait
+   * do not count, until the journal holds ten times this number.
+   */
   readonly journalLimit?: number
   /**
    * Also records headers and the first 64 KiB of each body, for `journal.exchange(id)`. Default false.

@@ -231,7 +231,11 @@ async function confirmRejection(
     if (!isInvalid(error)) return first
     const fields = invalidFields(error)
     if (fields.length > 0 && !invalidFields(first).some((field) => fields.includes(field))) return undefined
-    return explainImmutableFields(error, groupOf(resource) ?? '', resource.name)
+    return explainImmutableFields(error, {
+      group: groupOf(resource) ?? '',
+      resource: resource.name,
+      namespace: resource.namespace,
+    })
   }
 }
 

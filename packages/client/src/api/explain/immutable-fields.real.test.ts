@@ -61,6 +61,15 @@ describe("a change to a Job's template", () => {
     expect(await kube.apply(second)).toMatchObject([{ spec: { template: { spec: { containers: [{ image: 'b' }] } } } }])
   })
 
+  it("names the call's namespace, in which the remedy must delete", async () => {
+    const [namespace, metadata] = ['kube-public', { name: uniqueName() }]
+    await kube.apply({ metadata, ...job('a') }, { namespace })
+    const second = { metadata, ...job('b') }
+    const remedy = 'deleteManifests(kube, [object], { namespace: "kube-public", wait: true })'
+    await expect(kube.apply(second, { namespace })).rejects.toThrow(remedy)
+    await expect(diffManifests(kube, second, { namespace })).rejects.toThrow(remedy)
+  })
+
   it("keeps the server's words and the error's fields, and shortens the value only in the message", async () => {
     const { error } = await change(job)
     expect(error).toBeInstanceOf(KubeError)

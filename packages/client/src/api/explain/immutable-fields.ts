@@ -33,6 +33,12 @@ const LOSSES: Readonly<Record<string, string>> = {
   statefulsets: "stops its pods and can delete their claims, unless you pass propagationPolicy: 'Orphan'",
 }
 
+interface Target {
+  readonly group: string
+  readonly resource: string
+  readonly namespace: string | undefined
+}
+
 interface Cause {
   readonly field: string
   readonly message: string
@@ -42,7 +48,7 @@ interface Cause {
  * If the server has rejected a change to immutable fields, starts the error's message with those fields and the remedy.
  * The server's message follows, with long values shortened. `status` keeps them whole.
  */
-export function explainImmutableFields(error: KubeError, group: string, resource: string): KubeError {
+export function explainImmutableFields(error: KubeError, { group, resource, namespace }: Target): KubeError {
   const causes = error.status?.details?.causes
   // A proxy's response can have any shape.
   if (error.code !== 422 || !Array.isArray(causes)) return error
@@ -57,7 +63,9 @@ export function explainImmutableFields(error: KubeError, group: string, resource
   const caution = loss ? `Deleting this object ${loss}. If you accept that` : 'To make this change'
   // Otherwise the user would delete the object, and then fail to create it.
   const precondition = immutable.length < causes.length ? 'fix the other errors, then ' : ''
-  const remedy = `${caution}, ${precondition}delete only this object first, with deleteManifests(kube, [object], { wait: true }), and apply it again`
+  // The manifest may lack the namespace, and another one may have an object of the same name.
+  const scope = namespace ? `namespace: ${JSON.stringify(namespace)}, ` : ''
+  const remedy = `${caution}, ${precondition}delete only this object first, with deleteManifests(kube, [object], { ${scope}wait: true }), and apply it again`
   const shortened = immutable.reduce(
     (text, { message }) => text.replace(message, () => message.replace(LONG_VALUE, '$1…')),
     error.message,

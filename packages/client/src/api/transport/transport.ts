@@ -300,6 +300,6 @@ export class Transport {
     const info = requestInfo(request)
     withRemedy(error, responseRemedy(error, request, info))
     const isApply = info && !info.subresource && request.contentType?.includes('apply-patch')
-    return isApply ? explainImmutableFields(error, info.group, info.resource) : error
+    return isApply ? explainImmutableFields(error, info) : error
   }
 }

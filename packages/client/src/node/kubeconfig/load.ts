@@ -124,6 +124,7 @@ function collectEntries(config: Kubeconfig, name: string | undefined, source: st
     clusterSource: { name: cluster.name, file: cluster.file },
     user: user ?? { name: userName, file: context.file, value: {} },
     isUserMissing: !user && userName !== '',
+    remedy: config.remedy,
   }
 }
 

@@ -38,8 +38,9 @@ export function parseKubeconfig(bytes: Buffer, file: string): Kubeconfig {
 
 export function kubeconfigOf(document: unknown, origin: Origin): Kubeconfig {
   const { clusters, users, contexts, 'current-context': current, ...others } = (normalize(document) ?? {}) as Fields
-  // A line that is indented with no-break spaces becomes a top-level key.
-  const mistake = findMistake(Object.keys(others).find((key) => key.includes('\xa0')) ?? '')
+  // A line that is indented with no-break spaces becomes a top-level key, and a trailing one becomes part of a name.
+  const suspects = [...Object.keys(others), current?.toString().slice(-1)]
+  const mistake = findMistake(suspects.find((text) => text?.includes('\xa0')) ?? '')
   return {
     currentContext: current?.toString(),
     clusters: entriesOf(clusters, 'cluster', origin),

@@ -1,6 +1,7 @@
 import { delimiter } from 'node:path'
 import { inspect } from 'node:util'
 import { afterEach, describe, expect, it, vi } from 'vitest'
+import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { temporaryFile } from '../../../test/support/credential-setup.ts'
 import { connect } from '../connect.ts'
 import { listContexts } from '../list-contexts.ts'
@@ -63,6 +64,16 @@ describe.each<[string, (text: string) => unknown]>([
   it('explains an entry that is missing because of indentation with no-break spaces', () => {
     const pasted = VALID.replaceAll('  ', '\xa0\xa0')
     expectInvalid(() => load(pasted), /no context "x" .*\. In .*, replace the no-break space/)
+  })
+
+  it('explains a no-break space after the name of the current context', () => {
+    const pasted = VALID.replace('current-context: x', 'current-context: x\xa0')
+    expectInvalid(() => load(pasted), /no context .*\. In .*, replace the no-break space/)
+  })
+
+  it('warns if indentation with no-break spaces hides a field, such as the token', () => {
+    expectWarning('replace the no-break space')
+    expect(() => load(VALID.replace('    token', '\xa0\xa0\xa0\xa0token'))).not.toThrow()
   })
 
   it('does not blame a no-break space in a value for a missing entry', () => {

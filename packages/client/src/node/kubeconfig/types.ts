@@ -79,4 +79,6 @@ export interface ResolvedContext {
   readonly user: Entry<User>
   /** The context names a user that no file defines, so `user` is empty. */
   readonly isUserMissing: boolean
+  /** The remedy for a mistake in the kubeconfig that may hide a field, such as the token. */
+  readonly remedy?: string | undefined
 }

@@ -49,7 +49,7 @@ export class WorkloadFollower {
     this.#name = name
     const { clock, signal: ended, fail } = context
     const warn = (cause: string): void => context.warn(`keeps waiting, because a pod cannot start. ${cause}`)
-    this.#monitor = new StallMonitor({ clock, ended, fail, warn, check: () => this.#findObstacle() })
+    this.#monitor = new StallMonitor({ clock, ended, fail, warn, isCounted: true, check: () => this.#findObstacle() })
   }
 
   /** The last known state of the followed pod or workload. */

@@ -98,7 +98,14 @@ async function explainPod(reads: BriefReads, pod: Pod): Promise<Explanation> {
 }
 
 async function withEvents(reads: BriefReads, pod: Pod, problem: Sentence): Promise<Explanation> {
-  const events = await eventsOf(reads, { uid: pod.metadata!.uid! }, { among: 'type=Warning' })
+  const all = await eventsOf(reads, { uid: pod.metadata!.uid! }, { among: 'type=Warning' })
+  // Once every container is in its first run, an earlier warning, such as a missing Secret, is over.
+  const containers = pod.status?.containerStatuses ?? []
+  const starts = containers.map(({ restartCount, state }) =>
+    restartCount ? NaN : Date.parse(state?.running?.startedAt ?? ''),
+  )
+  const startedAt = Math.max(0, ...starts) || 0
+  const events = all.filter((event) => timeOf(event) >= startedAt)
   return { sentences: [sentence('Pod', pod, [problem, describeWarnings(events)])], pod, events }
 }
 
@@ -219,7 +226,7 @@ async function explainBlockingPod(
   const blocking =
     kind === 'StatefulSet' && pods.find((pod) => !isCurrent(pod) && podProblem(pod).severity > Severity.minor)
   if (!blocking) return undefined
-  const problem = 'has an earlier revision and is not ready, which can block the update'
+  const problem = 'has an earlier revision and is not ready, which can block the update until you delete it'
   // Only the pod's Events show whether it is stuck or just slow.
   return isOngoing ? withEvents(reads, blocking, problem) : { sentences: [sentence('Pod', blocking, [problem])] }
 }

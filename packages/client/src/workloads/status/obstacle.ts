@@ -52,7 +52,10 @@ function patienceWith(pod: Pod, events: readonly Event[]): number | undefined {
   // A later Event, such as `Pulling`, shows that the pod has got past a warning. Skip the scheduler's Events, whose
   // times are more precise than the kubelet's, and so can look later.
   const latest = events.find(({ reason }) => reason !== 'Scheduled' && reason !== 'FailedScheduling')
-  const warning = latest?.type === 'Warning' ? latest : undefined
+  // A startup probe declares a slow start, and restarts the container once that has taken too long.
+  const isStarting =
+    latest?.message?.startsWith('Startup probe') && !containers.some(({ restartCount }) => restartCount)
+  const warning = latest?.type === 'Warning' && !isStarting ? latest : undefined
   if (reasons.some((reason) => CANNOT_CREATE.test(reason)) || MISSING_VOLUME_SOURCE.test(warning?.message ?? ''))
     return SHORT_MS
   const isCrashing =

@@ -87,7 +87,7 @@ describe('readinessOf', () => {
     expect(readinessOf(object)).toEqual({ state, message })
   })
 
-  it.each([{ kind: 'Pod' }, { apiVersion: 'v1' }, {}, undefined, null])('throws for %j', (object) => {
+  it.each([{ kind: 'Pod' }, { apiVersion: 'v1' }, {}])('throws for %j', (object) => {
     expect(() => readinessOf(object as never)).toThrow(TypeError)
     expect(() => readinessOf(object as never)).toThrow(/^readinessOf: .*raw list lack both, so add them/)
   })
@@ -162,7 +162,11 @@ describe('explainReadiness', () => {
 
   it('rejects wrong arguments', async () => {
     const { kube, pods, deployments, object } = await startBlocked()
-    await expect(explainReadiness(kube as never, object)).rejects.toThrow('expected a resource of a KubeClient')
+    const view = { list: () => Promise.resolve([]) }
+    for (const wrong of [kube, view, object])
+      await expect(explainReadiness(wrong as never, object)).rejects.toThrow('the first argument must be a resource')
+    await expect(explainReadiness(deployments, null as never)).rejects.toThrow('got null')
+    await expect(explainReadiness(deployments, Promise.resolve(object) as never)).rejects.toThrow('await it')
     await expect(explainReadiness(pods, object)).rejects.toThrow('the client for the kind Deployment, got pods')
     await expect(explainReadiness(deployments, { metadata: {} })).rejects.toThrow(
       'explainReadiness: expected an object',

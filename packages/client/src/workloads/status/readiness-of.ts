@@ -2,8 +2,7 @@ import { groupKindOf } from '../../api/apply/identity.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
 import type { StatefulSet } from '../../api/types/objects.generated.ts'
-import { checkResource } from '../../cache/informer-options.ts'
-import { validateOptions, withMethods } from '../../lib/validate.ts'
+import { describeSecret, isRecord, validateOptions, withMethods } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { findCause, hasCauses } from './failure-cause.ts'
 import { describeJob, hasCondition } from './object-state.ts'
@@ -67,7 +66,9 @@ export async function explainReadiness<T extends KubeObject>(
   object: T,
   options: { readonly signal?: AbortSignal | undefined } = {},
 ): Promise<string> {
-  checkResource('explainReadiness', resource)
+  // A view also has `list`, but cannot list other kinds.
+  if (!resource?.client || !resource.name)
+    throw new TypeError('explainReadiness: the first argument must be a resource of a KubeClient, from kube.resource()')
   checkObject('explainReadiness', object)
   const { signal } = validateOptions('explainReadiness', options, { signal: withMethods('addEventListener') })
   if (hasCauses(resource) && resource.name !== `${object.kind}s`.toLowerCase())
@@ -79,8 +80,12 @@ export async function explainReadiness<T extends KubeObject>(
   return cause?.text ?? ''
 }
 
-function checkObject(owner: string, object: KubeObject | undefined): void {
-  if ([object?.kind, object?.apiVersion].every((field) => field && typeof field === 'string')) return
+function checkObject(owner: string, object: KubeObject): void {
+  if (!isRecord(object)) {
+    const remedy = 'then' in Object(object) ? '; await it' : ''
+    throw new TypeError(`${owner}: expected a Kubernetes object, got ${describeSecret(object)}${remedy}`)
+  }
+  if ([object.kind, object.apiVersion].every((field) => field && typeof field === 'string')) return
   throw new TypeError(
     `${owner}: expected an object with "kind" and "apiVersion". The items of a raw list lack both, so add them, as in { ...item, apiVersion: 'v1', kind: 'Pod' }`,
   )

@@ -101,6 +101,10 @@ describe.each(Object.keys(API_VERSIONS) as Kind[])('a wait for a %s', (kind) => 
 
   it.each<[string, object]>([
     ['a slow start', main({ readinessProbe: { exec: { command: ['true'] }, initialDelaySeconds: 560 } })],
+    [
+      'a startup probe that allows a slow start',
+      main({ startupProbe: { ...NEVER_READY.readinessProbe, failureThreshold: 60 } }),
+    ],
     ['a slow init container', { ...main(), initContainers: [shell('init', 'sleep 560')] }],
     ['a gated pod', { ...main(), schedulingGates: [{ name: 'example.com/queue' }] }],
   ])('never warns of %s', async (_, pod) => {
@@ -207,6 +211,13 @@ describe('a wait warns', () => {
     const { wait, expectWarningAt } = await start(manifest('Deployment', pod))
     wait('Deployment')
     await expectWarningAt(390, /exited with code 3/)
+  })
+
+  it('of a startup probe that restarts its container', async () => {
+    const pod = main({ startupProbe: NEVER_READY.readinessProbe })
+    const { wait, expectWarningAt } = await start(manifest('Deployment', pod))
+    wait('Deployment')
+    await expectWarningAt(390, /Startup probe failed/)
   })
 
   it('later after progress', async () => {
@@ -321,6 +332,17 @@ describe('onProgress', () => {
     await apply(SECRET)
     await stepTo(260)
     expect(last()).toEqual(['container main is running but not ready'])
+  })
+
+  it('quotes no warning from before the containers started', async () => {
+    const readinessProbe = { exec: { command: ['true'] }, initialDelaySeconds: 500 }
+    const object = manifest('Deployment', main({ readinessProbe, envFrom: [{ secretRef: { name: 'db' } }] }))
+    const { progress, stepTo, apply } = await start(object)
+    const last = progress(object)
+    await stepTo(20)
+    await apply(SECRET)
+    await stepTo(70)
+    expect(last()).toEqual([expect.stringMatching(/container main is running but not ready$/)])
   })
 
   it('fails the wait if it throws for a cause', async () => {

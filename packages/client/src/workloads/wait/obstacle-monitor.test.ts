@@ -138,12 +138,12 @@ it.each(['unavailable', 'reset'] as const)('holds back no write after a list has
   expect(requests.map(({ method }) => method)).toEqual(['PATCH'])
 })
 
-it('runs eight searches of a session at a time, and gives every wait its turn', async () => {
+it('runs one search of a session at a time, and gives every wait its turn', async () => {
   const { jobs, clock, checks, warnings } = start((url) => delay(clock, 100).then(() => healthy(url)))
   for (let i = 0; i < 20; i++) track(waitForJob(jobs.in('default'), 'a'))
   await clock.step(10_000)
-  expect(checks()).toHaveLength(8 * 2)
-  await clock.step(65_000)
+  expect(checks()).toHaveLength(2)
+  await clock.step(75_000)
   expect(warnings).toHaveLength(20)
 })
 

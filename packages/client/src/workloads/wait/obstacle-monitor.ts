@@ -6,10 +6,10 @@ import { hasCauses } from '../status/failure-cause.ts'
 import { StallMonitor } from '../status/stall-monitor.ts'
 import type { TrackedObject } from './tracked-object.ts'
 
-/** A search sends up to four lists. This limits both the searches of one check, and those in flight in one session. */
+/** The most objects that one check examines. A search sends up to four lists. */
 const MAX_SEARCHES = 8
 
-const searchesBySession = /* @__PURE__ */ new WeakMap<object, Promise<boolean>[]>()
+const lastSearches = /* @__PURE__ */ new WeakMap<object, Promise<boolean>>()
 
 /**
  * Returns a monitor that calls `onCauses` after each check, or else warns once of a lasting obstacle. Returns `undefined`
@@ -41,10 +41,9 @@ export function obstacleMonitor<T extends KubeObject>(
   return new StallMonitor({ clock: session.options.clock, ended, fail, check, warn })
 }
 
-/** Queues a search, so that thousands of waits that started together do not flood the server with lists. */
+/** Runs a session's searches one after another, so that many waits do not take the server's seats from the program. */
 function inTurn(session: object, search: () => Promise<boolean>): Promise<boolean> {
-  const latest = searchesBySession.get(session) ?? []
-  const result = latest.length < MAX_SEARCHES ? search() : latest.shift()!.then(search)
-  searchesBySession.set(session, [...latest, result])
+  const result = lastSearches.get(session)?.then(search) ?? search()
+  lastSearches.set(session, result)
   return result
 }

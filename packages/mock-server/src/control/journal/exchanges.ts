@@ -53,6 +53,10 @@ export class Exchanges {
     }
   }
 
+  forget(id: number): void {
+    if (this.#kept[id % this.#limit]?.id === id) this.#kept[id % this.#limit] = undefined
+  }
+
   clear(): void {
     this.#kept = []
   }

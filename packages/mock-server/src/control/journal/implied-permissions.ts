@@ -3,7 +3,7 @@
  * an Event is patched only when it repeats. This module infers the permissions for such untested branches from the
  * requests in the journal. It mirrors the table under "Permissions" in docs/client/operators.md.
  */
-import { accessOf } from './entry.ts'
+import { accessOf, isOptionalEntry } from './entry.ts'
 import type { JournalEntry } from './journal.ts'
 
 /** One verb on one resource, or on a path if `resource` is empty. */
@@ -35,7 +35,7 @@ export function permissionsOf(entries: readonly JournalEntry[]): Permission[] {
   const deleted = new Set<string>()
   return entries.flatMap((entry): Permission[] => {
     // Optional reads only add detail to the client's errors and warnings, so they need no permission.
-    if (/[?&]freshread=optional(&|$)/.test(entry.url)) return []
+    if (isOptionalEntry(entry)) return []
     const { path, trace } = accessOf(entry)!
     const { group, resource, subresource, namespace } = entry
     if ((entry.verb === 'get' || entry.verb === 'list') && entry.name === PROBE_NAME && subresource === '')

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { Journal, type JournalEntry } from './journal.ts'
+import { Exchanges } from './exchanges.ts'
+import { Journal, type JournalEntry, OPTIONAL_FACTOR } from './journal.ts'
 
 const entry = (fields: Partial<JournalEntry>): Omit<JournalEntry, 'id'> => ({
   time: 0,
@@ -33,6 +34,31 @@ test('keeps the latest entries and forgets older ones', () => {
     [19, '18'],
     [20, '19'],
   ])
+})
+
+const OPTIONAL = { url: '/api/v1/pods?limit=500&freshread=optional' }
+
+test("drops no request to make room for the client's optional reads", () => {
+  const exchanges = new Exchanges(3 * OPTIONAL_FACTOR)
+  const journal = new Journal(3, exchanges)
+  const add = (fields: Partial<JournalEntry>) =>
+    exchanges.keep(journal.add(entry(fields)).id, { path: '/', headers: {} } as never, { status: 200, headers: {} })
+  for (const fields of [{}, ...Array(20).fill(OPTIONAL), {}, {}]) add(fields)
+  expect(journal.entries()).toHaveLength(23)
+  expect(journal.dropped).toBe(0)
+  expect(journal.exchange(1)).toBeDefined()
+
+  add({})
+  expect(journal.dropped).toBe(1)
+  expect(journal.exchange(1)).toBeUndefined()
+  expect(journal.since(22).map(({ id }) => id)).toEqual([23, 24])
+})
+
+test('keeps at most ten times its limit, even of optional reads', () => {
+  const journal = new Journal(3)
+  for (let i = 0; i < 100; i++) journal.add(entry(OPTIONAL))
+  expect(journal.entries()).toHaveLength(30)
+  expect(journal.dropped).toBe(70)
 })
 
 test('distinguishes reads, writes and non-resource requests', () => {

@@ -1,4 +1,5 @@
 import type { RequestAttributes } from '../../lib/auth/attributes.ts'
+import { isOptionalEntry } from './entry.ts'
 import type { Exchanges, KeptExchange } from './exchanges.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import { printWarning } from '../../lib/terminal.ts'
@@ -83,18 +84,25 @@ const FIELD_TYPES: Readonly<Record<keyof JournalEntry, FieldTypes[string]>> = {
 
 const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])
 
+/** The client's optional reads do not count towards the limit, so this multiple of it bounds the whole journal. */
+export const OPTIONAL_FACTOR = 10
+
 /** A server's most recent requests, oldest first. */
 export class Journal {
   readonly #limit: number
   readonly #exchanges: Exchanges | undefined
   #entries: JournalEntry[] = []
+  /** The index of the oldest entry that is kept. */
+  #start = 0
+  /** The number of kept entries that count towards the limit. */
+  #counted = 0
   #nextId = 1
   #firstId = 1
   readonly #resources: (() => readonly Resource[]) | undefined
   readonly #warned = new Set<string>()
 
   /**
-   * @param limit the number of entries to keep
+   * @param limit the number of entries to keep, without the client's optional reads
    * @param exchanges the recorded headers and bodies, if recording is enabled
    * @param resources the served resources, against which filters are checked
    */
@@ -109,19 +117,33 @@ export class Journal {
     const added = entry as Omit<JournalEntry, 'id'> & { id: number }
     added.id = this.#nextId++
     this.#entries.push(added)
-    // Trim in batches, so that a full journal does not shift all its entries on each request.
-    if (this.#entries.length >= this.#limit * 2) this.#entries = this.#entries.slice(-this.#limit)
+    if (!isOptionalEntry(added)) this.#counted++
+    while (this.#counted > this.#limit || this.#size > this.#limit * OPTIONAL_FACTOR) this.#dropOldest()
     return added
+  }
+
+  get #size(): number {
+    return this.#entries.length - this.#start
+  }
+
+  #dropOldest(): void {
+    const oldest = this.#entries[this.#start++]!
+    if (!isOptionalEntry(oldest)) this.#counted--
+    this.#exchanges?.forget(oldest.id)
+    // Trim in batches, so that a full journal does not shift all its entries on each request.
+    if (this.#start < this.#limit) return
+    this.#entries = this.#entries.slice(this.#start)
+    this.#start = 0
   }
 
   /** The number of requests since the last `clear()` that were dropped because the journal exceeded `journalLimit`. */
   get dropped(): number {
-    return Math.max(0, this.#nextId - this.#firstId - this.#limit)
+    return this.#nextId - this.#firstId - this.#size
   }
 
   /** All entries, or those that match `filter`. Warns once about a filter that can never match. */
   entries(filter?: JournalFilter): readonly JournalEntry[] {
-    const kept = this.#entries.slice(-this.#limit)
+    const kept = this.#entries.slice(this.#start)
     if (filter === undefined) return kept
     if (typeof filter === 'function') return kept.filter(filter)
     const found = kept.filter((entry) => matches(fieldsFor(filter, entry), filter))
@@ -142,7 +164,7 @@ export class Journal {
 
   /** Returns the entries after `id`. */
   since(id: number): readonly JournalEntry[] {
-    const kept = this.#entries.slice(-this.#limit)
+    const kept = this.#entries.slice(this.#start)
     // Ids are consecutive, so an entry's index follows from its id.
     return kept.slice(Math.max(0, id + 1 - (kept[0]?.id ?? 0)))
   }
@@ -179,6 +201,7 @@ export class Journal {
   /** Removes all entries. Ids keep increasing. */
   clear(): void {
     this.#entries = []
+    this.#start = this.#counted = 0
     this.#firstId = this.#nextId
     this.#exchanges?.clear()
   }
