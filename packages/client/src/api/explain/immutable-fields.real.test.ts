@@ -90,7 +90,7 @@ describe("a change to a Job's template", () => {
   it('says to fix other errors before deleting', async () => {
     const { error } = await change((value) => job(value, { backoffLimit: value === 'a' ? 1 : -1 }))
     expect(error.message).toMatch(
-      /^spec\.template is immutable\. .*fix the other errors, then delete .*spec\.backoffLimit/,
+      /^spec\.template is immutable\. Fix the other errors, and apply again before you delete anything\. .*spec\.backoffLimit/,
     )
   })
 })
@@ -170,16 +170,26 @@ describe("a CRD's rule", () => {
     expect(await messageFor({ rule: 'true' }, { rule: 'self.size == oldSelf.size' })).toMatch(/^A field is immutable/)
   })
 
-  it.each([{ rule: 'self <= oldSelf' }, { rule: "self == 'a'", message: 'must be an immutable tag' }])(
-    '%o keeps its message',
-    async (rule) => expect(await messageFor(rule)).toMatch(/^Widget\./),
-  )
+  it.each([
+    { rule: 'self <= oldSelf' },
+    { rule: "self == 'a'", message: 'must be an immutable tag' },
+    { rule: 'self <= oldSelf', message: 'size cannot be changed while locked is true' },
+    { rule: 'self <= oldSelf', message: 'size cannot be changed to a larger value' },
+    { rule: 'self <= oldSelf', message: 'size cannot be increased once set' },
+  ])('%o keeps its message', async (rule) => expect(await messageFor(rule)).toMatch(/^Widget\./))
 })
 
 it.each<[string, Variant]>([
   [
     'a value that has the same words',
     (value) => workload('Deployment', 'web', value === 'b' ? { strategy: { type: 'x is immutable' } } : {}),
+  ],
+  [
+    "a CRD's rule that does not compile",
+    (value) => {
+      const rule = { rule: 'true', ...(value === 'b' && { messageExpression: "'size is immutable: ' + 1" }) }
+      return crd(`typo.${scopedGroup}`, 'Namespaced', { 'x-kubernetes-validations': [rule] })
+    },
   ],
   [
     'a field that the server sets',

@@ -7,15 +7,18 @@ import { isBuiltInGroup } from './unknown-resource.ts'
 /** The server has no reason code for an immutable field, so these match the wordings of its validators and of CRDs. */
 const IMMUTABLE: readonly RegExp[] = [
   /(\bis|\bare|:) immutable\b/i,
-  /\b(may not|must not|can ?not|can't) (be )?(change|modif|update|unset|add or remove)/i,
-  /cannot be \w+ once|updates to .* are forbidden/,
+  /\b(may not|must not|can ?not|can't) (be )?(change|modif|update|unset|add or remove)(?!\w* (to|while|unless|until)\b)/i,
+  /cannot be (added|cleared|removed|set) once|updates to .* are forbidden/,
   /failed rule: (self[\w.]* *== *oldSelf|oldSelf[\w.]* *== *self)[\w.]*\s*$/,
 ]
 
 /** Matches the wordings for a `spec` that also has mutable fields. */
 const EXCEPTIONS = /\b(except|other than)\b/
-/** Matches fields that the server sets, such as `metadata.uid`. A manifest should omit them, so deleting is no remedy. */
-const SERVER_FIELD = /^(metadata\.\w+$|status\b)/
+/**
+ * Deleting is no remedy for these fields. A manifest should omit those that the server sets, such as `metadata.uid`. The
+ * error for a CRD's invalid rule repeats that rule's own message.
+ */
+const OTHER_FIELD = /^(metadata\.\w+$|status\b)|x-kubernetes-validations/
 const QUOTED = /"[^"\\]*(?:\\.[^"\\]*)*"/g
 /** Matches a long object or list that the server repeats from the request, except for its start. */
 const LONG_VALUE = /^(Invalid value: [^"].{59}).{100,}(?=[\]}]: )/
@@ -26,6 +29,7 @@ const VOLUME_LOSS = "can destroy the volume's data"
 const LOSSES: Readonly<Record<string, string>> = {
   customresourcedefinitions: 'deletes all of its custom resources',
   namespaces: 'deletes everything in it',
+  nodes: 'deletes its pods',
   persistentvolumeclaims: VOLUME_LOSS,
   persistentvolumes: VOLUME_LOSS,
   secrets: 'loses any value that the manifest omits',
@@ -48,7 +52,7 @@ interface Cause {
  * If the server has rejected a change to immutable fields, starts the error's message with those fields and the remedy.
  * The server's message follows, with long values shortened. `status` keeps them whole.
  */
-export function explainImmutableFields(error: KubeError, { group, resource, namespace }: Target): KubeError {
+export function explainImmutableFields(error: KubeError, target: Target): KubeError {
   const causes = error.status?.details?.causes
   // A proxy's response can have any shape.
   if (error.code !== 422 || !Array.isArray(causes)) return error
@@ -59,13 +63,9 @@ export function explainImmutableFields(error: KubeError, { group, resource, name
   const fields = [...new Set(immutable.map(({ field }) => (field === '<nil>' ? 'A field' : field)))].sort()
   const extent = immutable.some(({ message }) => EXCEPTIONS.test(wordingOf(message))) ? 'partly ' : ''
   const problem = `${fields.join(', ')} ${fields.length > 1 ? 'are' : 'is'} ${extent}immutable`
-  const loss = isBuiltInGroup(group) ? LOSSES[resource] : 'can destroy the data that its controller manages'
-  const caution = loss ? `Deleting this object ${loss}. If you accept that` : 'To make this change'
-  // Otherwise the user would delete the object, and then fail to create it.
-  const precondition = immutable.length < causes.length ? 'fix the other errors, then ' : ''
-  // The manifest may lack the namespace, and another one may have an object of the same name.
-  const scope = namespace ? `namespace: ${JSON.stringify(namespace)}, ` : ''
-  const remedy = `${caution}, ${precondition}delete only this object first, with deleteManifests(kube, [object], { ${scope}wait: true }), and apply it again`
+  // Fixing another error, such as a typo in the immutable field, often ends this one too.
+  const hasOthers = immutable.length < causes.length
+  const remedy = hasOthers ? 'Fix the other errors, and apply again before you delete anything' : deletionRemedy(target)
   const shortened = immutable.reduce(
     (text, { message }) => text.replace(message, () => message.replace(LONG_VALUE, '$1…')),
     error.message,
@@ -73,9 +73,17 @@ export function explainImmutableFields(error: KubeError, { group, resource, name
   return withMessage(error, `${problem}. ${remedy}. ${shortened}`)
 }
 
+function deletionRemedy({ group, resource, namespace }: Target): string {
+  const loss = isBuiltInGroup(group) ? LOSSES[resource] : 'can destroy the data that its controller manages'
+  const caution = loss ? `Deleting this object ${loss}. If you accept that` : 'To make this change'
+  // The manifest may lack the namespace, and another one may have an object of the same name.
+  const scope = namespace ? `namespace: ${JSON.stringify(namespace)}, ` : ''
+  return `${caution}, delete only this object first, with deleteManifests(kube, [object], { ${scope}wait: true }), and apply it again`
+}
+
 function isImmutable(cause: unknown): cause is Cause {
   const { field, message } = fieldsOf(cause)
-  if (typeof field !== 'string' || typeof message !== 'string' || SERVER_FIELD.test(field)) return false
+  if (typeof field !== 'string' || typeof message !== 'string' || OTHER_FIELD.test(field)) return false
   return IMMUTABLE.some((pattern) => pattern.test(wordingOf(message)))
 }
 

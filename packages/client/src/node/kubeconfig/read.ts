@@ -37,10 +37,9 @@ export function parseKubeconfig(bytes: Buffer, file: string): Kubeconfig {
 }
 
 export function kubeconfigOf(document: unknown, origin: Origin): Kubeconfig {
-  const { clusters, users, contexts, 'current-context': current, ...others } = (normalize(document) ?? {}) as Fields
-  // A line that is indented with no-break spaces becomes a top-level key, and a trailing one becomes part of a name.
-  const suspects = [...Object.keys(others), current?.toString().slice(-1)]
-  const mistake = findMistake(suspects.find((text) => text?.includes('\xa0')) ?? '')
+  const config = (normalize(document) ?? {}) as Fields
+  const { clusters, users, contexts, 'current-context': current } = config
+  const mistake = hasNoBreakSpace(config) || String(current).endsWith('\xa0') ? findMistake('\xa0') : undefined
   return {
     currentContext: current?.toString(),
     clusters: entriesOf(clusters, 'cluster', origin),
@@ -48,6 +47,13 @@ export function kubeconfigOf(document: unknown, origin: Origin): Kubeconfig {
     contexts: entriesOf(contexts, 'context', origin),
     remedy: mistake && `In ${origin.file}, ${mistake.remedy}`,
   }
+}
+
+/** YAML does not count a no-break space as white space, so it becomes part of a key, or joins a key to its value. */
+function hasNoBreakSpace(value: unknown): boolean {
+  if (typeof value === 'string') return /^\xa0|^[\w-]+:\xa0/.test(value)
+  const fields = Object.entries(Object(value) as Fields).filter(([name]) => name !== 'extension')
+  return fields.some(([name, field]) => name.includes('\xa0') || hasNoBreakSpace(field))
 }
 
 /** Reads a file. If the path looks like secret content, Node's error is replaced, because it quotes the path. */

@@ -76,6 +76,16 @@ describe.each<[string, (text: string) => unknown]>([
     expect(() => load(VALID.replace('    token', '\xa0\xa0\xa0\xa0token'))).not.toThrow()
   })
 
+  it('explains a no-break space that hides a nested field', () => {
+    const pasted = VALID.replace('    server', '    \xa0server')
+    expectInvalid(() => load(pasted), /has no "server".*\. In .*, replace the no-break space/)
+  })
+
+  it('warns of a no-break space after the colon of the only field', () => {
+    expectWarning('replace the no-break space')
+    expect(() => load(VALID.replace('token: ', 'token:\xa0'))).not.toThrow()
+  })
+
   it('does not blame a no-break space in a value for a missing entry', () => {
     const text = VALID.replace('name: x', 'name: y').replace('hunter2', 'hunter2\xa0')
     expectInvalid(() => load(text), /no context "x" .* one of: y$/)

@@ -121,7 +121,8 @@ async function explainWorkload(
   { history, isOngoing = false }: SearchOptions,
 ): Promise<Explanation> {
   const owner = await findPodOwner(reads, resource, workload)
-  const rejection = failedCondition(workload)
+  // A Deployment also repeats the failure of an old ReplicaSet.
+  const rejection = failedCondition(owner?.object ?? workload)
   if (!owner) return { sentences: [rejection], isRejected: !!rejection }
   const [pods, events] = await Promise.all([
     podsOf(reads, owner.object),
@@ -190,8 +191,17 @@ function explainWorstPod(
     })
     // Drop healthy pods, unless the owner is a Job. A healthy pod that is still running explains an unfinished Job.
     .filter(({ severity }) => severity > Severity.none || owner.kind === 'Job')
-    .sort((a, b) => b.severity - a.severity || creationTimeOf(b.pod) - creationTimeOf(a.pod))
+    .sort(
+      (a, b) =>
+        b.severity - a.severity ||
+        (isOngoing ? byLikelyObstacle(a.pod, b.pod) : creationTimeOf(b.pod) - creationTimeOf(a.pod)),
+    )
   return ranked[0] && withEvents(reads, ranked[0].pod, ranked[0].text)
+}
+
+/** A scheduled pod's obstacle is more urgent than a lack of nodes, and the oldest pod is the most likely to be stuck. */
+function byLikelyObstacle(a: Pod, b: Pod): number {
+  return Number(!a.spec?.nodeName) - Number(!b.spec?.nodeName) || creationTimeOf(a) - creationTimeOf(b)
 }
 
 /** Explains a Job's deleted pod from the pod's Events, which outlive it. The Job's Events supply the pod's name. */
@@ -228,7 +238,9 @@ async function explainBlockingPod(
   if (!blocking) return undefined
   const problem = 'has an earlier revision and is not ready, which can block the update until you delete it'
   // Only the pod's Events show whether it is stuck or just slow.
-  return isOngoing ? withEvents(reads, blocking, problem) : { sentences: [sentence('Pod', blocking, [problem])] }
+  return isOngoing
+    ? withEvents(reads, blocking, `${problem}; ${podProblem(blocking).text}`)
+    : { sentences: [sentence('Pod', blocking, [problem])] }
 }
 
 function sentence(kind: string, { metadata }: KubeObject, parts: readonly Sentence[]): Sentence {

@@ -15,6 +15,11 @@ const LONG_MS = 300_000
 /** The kubelet's reasons for an image that it cannot pull, or a container that it cannot configure. */
 const CANNOT_CREATE = /Image|^RegistryUnavailable|^SignatureValidationFailed|^CreateContainer/
 const MISSING_VOLUME_SOURCE = /(secret|configmap)s? ".*" not found|references non-existent (secret|config) key/
+/**
+ * These Events say nothing about an earlier warning. The scheduler's times are more precise than the kubelet's, and so can
+ * look later. A provisioner's Events repeat with each attempt.
+ */
+const NO_PROGRESS: readonly string[] = ['Scheduled', 'FailedScheduling', 'ExternalProvisioning', 'Provisioning']
 const PAUSED = 'To resume the rollout, set spec.paused to false'
 
 export interface Obstacle extends Pick<Cause, 'text' | 'isIncomplete'> {
@@ -39,31 +44,33 @@ export async function findObstacle(
   const { pod, events = [], isRejected } = cause
   const isUnbound = !pod && (object as PersistentVolumeClaim).status?.phase !== 'Bound'
   const patienceMs = pod && patienceWith(pod, events)
-  const isBlocked = isRejected || (isUnbound && events[0]?.type === 'Warning')
+  const isBlocked = isRejected || (isUnbound && latestWarning(events))
   // The cause omits a lone pod's conditions. Without Events, only they show that it is unschedulable.
   const text = cause.text || (patienceMs ? podProblem(pod).text : '')
   return { ...cause, text, patienceMs: isBlocked ? Math.min(LONG_MS, patienceMs ?? Infinity) : patienceMs }
 }
 
 function patienceWith(pod: Pod, events: readonly Event[]): number | undefined {
-  if (isIdle(pod) || conditionOf(pod, 'Ready')?.status === 'True') return undefined
+  if (isIdle(pod)) return undefined
   const containers = containerStatusesOf(pod)
+  // A check may find a crashing container between two crashes.
+  const afterRestart = containers.some(({ restartCount }) => restartCount) ? Infinity : undefined
+  if (conditionOf(pod, 'Ready')?.status === 'True') return afterRestart
   const reasons = containers.flatMap(({ state }) => state?.waiting?.reason || [])
-  // A later Event, such as `Pulling`, shows that the pod has got past a warning. Skip the scheduler's Events, whose
-  // times are more precise than the kubelet's, and so can look later.
-  const latest = events.find(({ reason }) => reason !== 'Scheduled' && reason !== 'FailedScheduling')
-  // A startup probe declares a slow start, and restarts the container once that has taken too long.
-  const isStarting =
-    latest?.message?.startsWith('Startup probe') && !containers.some(({ restartCount }) => restartCount)
-  const warning = latest?.type === 'Warning' && !isStarting ? latest : undefined
+  const warning = latestWarning(events)
   if (reasons.some((reason) => CANNOT_CREATE.test(reason)) || MISSING_VOLUME_SOURCE.test(warning?.message ?? ''))
     return SHORT_MS
   const isCrashing =
     reasons.some((reason) => !STARTING_REASONS.includes(reason)) ||
     containers.some(({ state }) => state?.terminated?.exitCode)
-  if (isCrashing || warning || conditionOf(pod, 'PodScheduled')?.status === 'False') return LONG_MS
-  // A check may find a crashing container between two crashes.
-  return containers.some(({ ready, restartCount, state }) => restartCount && state?.running && !ready)
-    ? Infinity
-    : undefined
+  // A startup probe declares a slow start, and restarts the container once that has taken too long.
+  const isStarting = !afterRestart && warning?.message?.startsWith('Startup probe')
+  const isUnschedulable = conditionOf(pod, 'PodScheduled')?.status === 'False'
+  return isCrashing || (warning && !isStarting) || isUnschedulable ? LONG_MS : afterRestart
+}
+
+/** A later Event, such as `Pulling`, shows that the object has got past a warning. */
+function latestWarning(events: readonly Event[]): Event | undefined {
+  const latest = events.find(({ reason = '' }) => !NO_PROGRESS.includes(reason))
+  return latest?.type === 'Warning' ? latest : undefined
 }

@@ -77,6 +77,12 @@ describe('readinessOf', () => {
       objectOf('StatefulSet', observed({ readyReplicas: 1 }), ON_DELETE),
     ],
     [
+      'OnDelete during a scale-down',
+      'progressing',
+      'scaling down from 3 to 2 replicas',
+      objectOf('StatefulSet', observed({ replicas: 3, readyReplicas: 2 }), ON_DELETE),
+    ],
+    [
       'OnDelete before it is observed',
       'progressing',
       'its controller has not observed the latest spec',

@@ -7,7 +7,7 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { findCause, hasCauses } from './failure-cause.ts'
 import { describeJob, hasCondition } from './object-state.ts'
 import { NO_RULE, readinessRule } from './readiness.ts'
-import { COMPLETE, type RolloutStatus, rolloutStatusOf } from './rollout-status.ts'
+import { COMPLETE, type RolloutStatus } from './rollout-status.ts'
 
 /** The result of {@link readinessOf}. */
 export interface Readiness {
@@ -102,5 +102,5 @@ function statusOf(object: KubeObject): RolloutStatus {
   // `OnDelete` requires no pod to be updated, like a rolling update whose partition covers all replicas.
   const { replicas = 1 } = spec
   const updateStrategy = { rollingUpdate: { partition: replicas } }
-  return rolloutStatusOf('statefulsets')({ ...object, spec: { replicas, updateStrategy } })
+  return readinessRule(object)({ ...object, spec: { replicas, updateStrategy } } as KubeObject)
 }

@@ -220,6 +220,37 @@ describe('a wait warns', () => {
     await expectWarningAt(390, /Startup probe failed/)
   })
 
+  it.each<Kind>(['Job', 'Deployment'])('of a %s whose container is ready between its crashes', async (kind) => {
+    const pod = { containers: [shell('main', 'sleep 45; exit 3')] }
+    const { wait, expectWarningAt, stepTo } = await start(
+      manifest(kind, pod, kind === 'Job' ? {} : { minReadySeconds: 100 }),
+    )
+    await stepTo(120)
+    wait(kind)
+    await expectWarningAt(120 + 390, /exited with code 3/)
+  })
+
+  it('of a claim whose provisioner is asked again after each failure', async () => {
+    const spec = { storageClassName: 'nope', accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1' } } }
+    const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'a' }, spec }
+    const { kube, apply, expectWarningAt } = await start(claim)
+    const { metadata } = await kube.resource('v1', 'persistentvolumeclaims').in('default').get('a')
+    const involvedObject = { namespace: 'default', uid: metadata!.uid }
+    const event = { type: 'Normal', reason: 'ExternalProvisioning', lastTimestamp: '2999-01-01T00:00:00Z' }
+    await apply({ apiVersion: 'v1', kind: 'Event', metadata: { name: 'a' }, involvedObject, ...event } as KubeObject)
+    track(waitForManifests(kube, claim))
+    await expectWarningAt(390, /ProvisioningFailed/)
+  })
+
+  it('of a bad image beside a newer pod that is unschedulable', async () => {
+    const pod = main({ image: 'missing', ports: [{ containerPort: 80, hostPort: 80 }] })
+    const { wait, expectWarningAt, stepTo, apply } = await start(manifest('Deployment', pod))
+    await stepTo(5)
+    await apply(manifest('Deployment', pod, { replicas: 20 }))
+    wait('Deployment')
+    await expectWarningAt(75, /Failed to pull image/)
+  })
+
   it('later after progress', async () => {
     const { wait, expectWarningAt, stepTo, apply } = await start(manifest('Deployment', BAD_IMAGE))
     wait('Deployment')
@@ -262,6 +293,15 @@ describe('a wait does not warn', () => {
     wait('Deployment')
     await stepTo(400)
     expect(await podNames()).toHaveLength(2)
+    expect(warnings).toEqual([])
+  })
+
+  it("of an old ReplicaSet's rejected pods", async () => {
+    const slow = main({ readinessProbe: { exec: { command: ['true'] }, initialDelaySeconds: 500 } })
+    const versions = [{ ...slow, priorityClassName: 'typo' }, slow].map((pod) => manifest('Deployment', pod))
+    const { wait, stepTo, warnings } = await start(...versions)
+    wait('Deployment')
+    await stepTo(400)
     expect(warnings).toEqual([])
   })
 

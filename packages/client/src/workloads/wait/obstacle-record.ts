@@ -37,8 +37,9 @@ export class ObstacleRecord {
   /** Records a state of the object. Pass `undefined` if it is missing or has met its goal. */
   update(object: KubeObject | undefined): void {
     this.#object = object && !isRunningOrSuspended(object) ? object : undefined
-    if (this.#object) {
-      const state = progressOf(this.#object)
+    // A Job's container may be ready between its crashes, so even a running Job progresses only with a new state.
+    if (object) {
+      const state = progressOf(object)
       if (this.#states.get(state)) return
       this.#states.set(state, true)
     }
