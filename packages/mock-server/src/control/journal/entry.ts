@@ -68,8 +68,3 @@ export function endEntry(entry: JournalEntry, durationMs: number, trace: Request
   entry.fallback = trace.fallback
   entry.givenResourceVersion = trace.givenResourceVersion
 }
-
-/** Whether the client has sent the request only to add detail to an error or a warning. */
-export function isOptionalEntry({ url }: JournalEntry): boolean {
-  return /[?&]freshread=optional(&|$)/.test(url)
-}

@@ -3,8 +3,8 @@
  * an Event is patched only when it repeats. This module infers the permissions for such untested branches from the
  * requests in the journal. It mirrors the table under "Permissions" in docs/client/operators.md.
  */
-import { accessOf, isOptionalEntry } from './entry.ts'
-import type { JournalEntry } from './journal.ts'
+import { accessOf } from './entry.ts'
+import { type JournalEntry, isOptionalEntry } from './journal.ts'
 
 /** One verb on one resource, or on a path if `resource` is empty. */
 export interface Permission {

@@ -1,5 +1,4 @@
 import type { RequestAttributes } from '../../lib/auth/attributes.ts'
-import { isOptionalEntry } from './entry.ts'
 import type { Exchanges, KeptExchange } from './exchanges.ts'
 import type { Resource } from '../../apiserver/resources/resource.ts'
 import { printWarning } from '../../lib/terminal.ts'
@@ -205,6 +204,11 @@ export class Journal {
     this.#firstId = this.#nextId
     this.#exchanges?.clear()
   }
+}
+
+/** Whether the client has sent the request only to add detail to an error or a warning. */
+export function isOptionalEntry({ url }: JournalEntry): boolean {
+  return /[?&]freshread=optional(&|$)/.test(url)
 }
 
 function matches(entry: JournalEntry, filter: Partial<JournalEntry>): boolean {
