@@ -25,6 +25,11 @@ const afterBuild = (purpose: string, ...commands: Command[]): Task => ({ purpose
 /** Installs a tool that has its own lockfile, which keeps the tool out of the workspace's install. */
 const install = (folder: string): Command => `pnpm --dir ${folder} install --frozen-lockfile`
 
+/** Runs a program in `benchmarks/`. Some of them measure the heap, and so need the garbage collector. */
+const benchmark = (program: string): Command => `${SOURCE} --expose-gc benchmarks/${program}`
+
+const RESTARTS =
+  'kill,nginx,hang-haproxy-tcp,hang-haproxy-http,hang-round-robin,etcd,webhook,in-flight-nginx,in-flight-haproxy-tcp'
 const API = 'test/compatibility/api'
 const QUICK = ['format', 'layers', 'manifests', 'lint', 'types', 'unused']
 const BUILT = ['api', 'size', 'packages']
@@ -105,6 +110,58 @@ export const groups: Readonly<Record<string, Group>> = {
         'tsc -p test/mutation',
         'node test/mutation/main.ts',
       ),
+    },
+  },
+  bench: {
+    tasks: {
+      alternatives: afterBuild('Other JavaScript clients', benchmark('client/alternatives/main.ts')),
+      restarts: task(
+        'Calls through restarts and hangs',
+        `${SOURCE} test/consistency/restarts/cli.ts --real --runs 3 --only ${RESTARTS}`,
+      ),
+      bursts: task('500 creates at once', benchmark('client/burst/main.ts')),
+      edits: task('Lost and refused saves of an edit', benchmark('client/edits/main.ts')),
+      requests: task(
+        'The CPU time of a GET',
+        benchmark('client/request/main.ts --only get --library axios'),
+        benchmark('client/request/main.ts --only get --library fetch'),
+        benchmark('client/request/main.ts --only get --ca-file'),
+      ),
+      pins: task('What a pin saves', benchmark('client/pin/main.ts')),
+      stall: task('One read from a stalled cache', benchmark('client/stall/main.ts')),
+      pollers: task('Pollers during a stall', benchmark('client/stall/pollers.ts')),
+      lag: task('A controller and a view under lag', benchmark('client/stall/lag.ts')),
+      replicas: task('One stalled replica', benchmark('client/stall/replicas.ts')),
+      crowds: task(
+        'Views with many callers, and long queues of writes',
+        benchmark('client/queued-writes.ts'),
+        benchmark('client/crowded-views/main.ts'),
+        benchmark('client/crowded-views/main.ts --real'),
+      ),
+      operators: afterBuild(
+        'An operator, against controller-runtime',
+        benchmark('client/operator/main.ts --rounds 3 --patterns named'),
+      ),
+      views: task(
+        'Informers, and reads from a view',
+        benchmark('client/cache-cost.ts'),
+        benchmark('client/informer/main.ts --pods 10000 --only client-node,watch-list,metadata-only,cache'),
+      ),
+      'large-cluster': task(
+        'The memory of 50,000 pods',
+        benchmark('client/large-cluster/main.ts --objects 50000 --clients view,observed-view,informer,client-go'),
+      ),
+      'original-defaults': task('A session with no options', benchmark('client/original-defaults.ts')),
+      'mock-server': afterBuild(
+        'The mock server, against kube-apiserver',
+        benchmark('compare/main.ts --only list,get,patch,apply,custom,watch'),
+      ),
+      'mock-scaling': task(
+        'The mock server with many objects',
+        benchmark('mock-server/growth.ts --objects 1000,100000 --watchers 1000'),
+      ),
+      'mock-fixture': afterBuild('The vitest fixture, against plain MSW', 'node benchmarks/mock-server/fixture.ts'),
+      'mock-cluster': afterBuild('The simulated cluster, against webernetes', 'node benchmarks/cluster/main.ts'),
     },
   },
   generate: {

@@ -133,6 +133,7 @@ const manualSidebar = [
       { text: 'The watch cache', link: '/reference/watch-cache' },
       { text: 'Conformance', link: '/reference/conformance' },
       { text: 'Alternatives and performance', link: '/reference/performance' },
+      { text: "The mock server's performance", link: '/reference/mock-performance' },
       { text: 'Compatibility', link: '/reference/compatibility' },
       { text: 'Upgrading', link: '/reference/upgrading' },
       { text: 'Older upgrades', link: '/reference/older-upgrades' },

@@ -12,7 +12,7 @@ process.on('disconnect', () => process.exit())
 process.send!('ready')
 
 async function runBatch(count: number): Promise<void> {
-  // Without `resilient`, a session pins the reads that follow a write.
+  // Write first, because a session can treat the reads that follow a write differently.
   await client.replace(nextConfigMap())
   process.send!(await cpuMicroseconds(client.get, count))
 }

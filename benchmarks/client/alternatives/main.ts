@@ -1,11 +1,7 @@
 // Compares connect(), client-node and axios with axios-retry on a real kube-apiserver: start-up, CPU per GET, stale reads,
 // etcd's lists during a stall, failed lists under a steady lag, writes that a retry undoes, and contending updates.
-//   pnpm build && pnpm oracle build && node benchmarks/client/alternatives/main.ts [--only-writes | --only-updates]
-import { KubeClient } from '@freshread/client'
+//   pnpm bench alternatives [--only-writes | --only-updates]
 import { readOptions } from '../../../scripts/options.ts'
-import { RealServer } from '../../../test/support/real-server/real-server.ts'
-import { type Target, targetOf } from '../target.ts'
-import { namespace, nextConfigMap } from './client.ts'
 import { CONTENDERS } from './contenders.ts'
 import { measureContendingUpdates } from './contending-updates.ts'
 import { measureCosts } from './cost.ts'
@@ -13,6 +9,7 @@ import { measureStaleReads } from './stale-reads.ts'
 import { measureStalledLists } from './stalled-lists.ts'
 import { measureFailedLists } from './steady-lag.ts'
 import { measureUndoneWrites } from './undone-writes.ts'
+import { withServer } from './with-server.ts'
 
 const LAGS_MS = [0, 20]
 /** This lag exceeds the three seconds for which the server waits for its cache. */
@@ -33,7 +30,10 @@ async function compareReads(): Promise<void> {
     for (const lagMs of LAGS_MS) {
       await server.control('lag', { ms: String(lagMs) })
       console.log(`Stale reads and median latency, with ${lagMs} ms of injected lag`)
-      console.table(await measureStaleReads(target))
+      const rows: Record<string, object> = {}
+      for (const [title, createClient] of Object.entries(CONTENDERS))
+        rows[title] = await measureStaleReads(target, await createClient(target))
+      console.table(rows)
     }
   })
   await withServer({ ConsistentListFromCacheSkipTimeoutFallback: true }, async (server, target) => {
@@ -60,19 +60,4 @@ async function compareUpdates(): Promise<void> {
     console.log('Concurrent updates of one counter')
     console.table(await measureContendingUpdates(target))
   })
-}
-
-/** Runs `measure` on a new server that holds the ConfigMap. */
-async function withServer(
-  gates: Readonly<Record<string, boolean>>,
-  measure: (server: RealServer, target: Target) => Promise<void>,
-): Promise<void> {
-  const server = new RealServer({ gates })
-  try {
-    await server.start()
-    await new KubeClient({ baseURL: server.base }).resource('v1', 'configmaps', { namespace }).create(nextConfigMap())
-    await measure(server, targetOf(server))
-  } finally {
-    await server.stop()
-  }
 }

@@ -8,26 +8,26 @@ const READS = 500
 /** The pause before the final read. It is much longer than the injected lag. */
 const SETTLE_MS = 300
 
-/** Counts each client's reads that miss the preceding write. */
-export async function measureStaleReads(target: Target): Promise<object[]> {
-  const other = await CONTENDERS['axios-retry']!(target)
-  const rows: object[] = []
-  for (const [title, createClient] of Object.entries(CONTENDERS)) {
-    const { replace, get, listAtVersion0, startCache } = await createClient(target)
-    const replaceByBoth = async (body: ConfigMap): Promise<ConfigMap> => {
-      await replace(nextConfigMap())
-      return other.replace(body)
-    }
-    const row = {
-      client: title,
-      'plain GET': await countStale(replace, get),
-      'list at version 0': await countStale(replace, async () => (await listAtVersion0())[0]),
-      "plain GET, another client's write": await countStale(replaceByBoth, get),
-    }
-    await using cache = await startCache?.()
-    rows.push({ ...row, cache: cache ? await countStale(replace, cache.get) : 'none' })
+/** Counts a client's reads that miss the preceding write. */
+export async function measureStaleReads(target: Target, client: Client): Promise<object> {
+  const { replace, get, listAtVersion0, startCache } = client
+  const row = {
+    'plain GET': await countStale(replace, get),
+    'list at version 0': await countStale(replace, async () => (await listAtVersion0())[0]),
+    "plain GET, another client's write": await countMissedWrites(target, client),
   }
-  return rows
+  await using cache = await startCache?.()
+  return { ...row, cache: cache ? await countStale(replace, cache.get) : 'none' }
+}
+
+/** Counts the GETs that miss the write with which another client has overwritten the reader's own. */
+export async function countMissedWrites(target: Target, { replace, get }: Client): Promise<string> {
+  const other = await CONTENDERS['axios-retry']!(target)
+  const replaceByBoth = async (body: ConfigMap): Promise<ConfigMap> => {
+    await replace(nextConfigMap())
+    return other.replace(body)
+  }
+  return countStale(replaceByBoth, get)
 }
 
 async function countStale(write: Client['replace'], read: () => Promise<ConfigMap | undefined>): Promise<string> {

@@ -1,14 +1,14 @@
 // The compared clients. Each sends a burst of creates, and counts what it has met.
-import { execFileSync } from 'node:child_process'
 import { subscribe } from 'node:diagnostics_channel'
 import type { IncomingMessage } from 'node:http'
-import { join } from 'node:path'
 import type { Target } from '../../../test/consistency/restarts/clients.ts'
-import { CONTENDERS, type Contender, freshRead } from '../../../test/consistency/restarts/contenders.ts'
+import { CONTENDERS, type Contender, RESILIENT, freshRead } from '../../../test/consistency/restarts/contenders.ts'
 import { call } from '../../../test/consistency/restarts/workload.ts'
+import { RECOMMENDED } from '../../../test/consistency/wiring/recommended.ts'
 
 export const CALLS = 500
 const SEATS = 5
+const COMPARED = [RESILIENT, 'client-node', 'axios-retry, also 5xx', 'axios-retry']
 
 export interface Counts {
   readonly failures: number
@@ -16,18 +16,12 @@ export interface Counts {
   readonly highestRetryAfter: number
 }
 
-type Burst = () => Promise<Counts> | Counts
+type Burst = () => Promise<Counts>
 
-/** Each function receives a folder for temporary files. */
-export const CLIENTS: Readonly<Record<string, (target: Target, folder: string) => Burst>> = {
-  'five at a time': (target) => inNode(freshRead(target, {}), SEATS),
-  'FreshRead, maxConcurrentWrites': (target) =>
-    inNode(freshRead(target, { defaults: '2027-01', maxConcurrentWrites: 50 })),
-  ...Object.fromEntries(
-    Object.entries(CONTENDERS).map(([title, create]) => [title, (target) => inNode(create(target))]),
-  ),
-  'client-go': (target, folder) => inGo(target, folder, 0),
-  'client-go, no rate limiter': (target, folder) => inGo(target, folder, -1),
+export const CLIENTS: Readonly<Record<string, (target: Target) => Burst>> = {
+  'five at a time': (target) => burstOf(freshRead(target, RECOMMENDED), SEATS),
+  'FreshRead, maxConcurrentWrites': (target) => burstOf(freshRead(target, { ...RECOMMENDED, maxConcurrentWrites: 50 })),
+  ...Object.fromEntries(COMPARED.map((title) => [title, (target) => burstOf(CONTENDERS[title]!(target))])),
 }
 
 // The libraries hide the responses that they retry, so read the header from Node's three HTTP clients.
@@ -47,7 +41,7 @@ subscribe('undici:request:headers', (message) => {
   if (Array.isArray(headers)) recordRetryAfter(/retry-after,(\d+)/i.exec(headers.join())?.[1])
 })
 
-function inNode({ client, requests }: Contender, workers: number = CALLS): Burst {
+function burstOf({ client, requests }: Contender, workers: number = CALLS): Burst {
   return async () => {
     const requestsBefore = requests()
     const ids = Array.from({ length: CALLS }, (_, id) => String(id)).values()
@@ -59,12 +53,4 @@ function inNode({ client, requests }: Contender, workers: number = CALLS): Burst
     await Promise.all(Array.from({ length: workers }, work))
     return { failures, requests: requests() - requestsBefore, highestRetryAfter }
   }
-}
-
-function inGo({ url, token }: Target, folder: string, qps: number): Burst {
-  const binary = join(folder, 'burst')
-  const cwd = join(import.meta.dirname, '../operator/go')
-  execFileSync('go', ['build', '-o', binary, './burst'], { cwd, stdio: 'inherit' })
-  const flags = [`-server=${url}`, `-token=${token}`, `-calls=${CALLS}`, `-qps=${qps}`]
-  return () => JSON.parse(execFileSync(binary, flags, { encoding: 'utf8', stdio: 'pipe' })) as Counts
 }

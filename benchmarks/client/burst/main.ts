@@ -1,8 +1,5 @@
 // Sends three bursts of creates to five seats of a real kube-apiserver. Arguments select clients by their titles.
 import { once } from 'node:events'
-import { mkdtempDisposableSync } from 'node:fs'
-import { tmpdir } from 'node:os'
-import { join } from 'node:path'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
 import { KubeClient } from '@freshread/client'
@@ -17,7 +14,6 @@ const titles = process.argv.length > 2 ? process.argv.slice(2) : known
 const unknown = titles.find((title) => !known.includes(title))
 if (unknown) throw new TypeError(`Unknown client "${unknown}"; expected one of: ${known.join('; ')}`)
 
-using folder = mkdtempDisposableSync(join(tmpdir(), 'freshread-burst-'))
 const server = new RealServer()
 try {
   for (const title of titles) await measure(title)
@@ -32,7 +28,7 @@ async function measure(title: string): Promise<void> {
   await admin.apply(SMALL_PRIORITY_LEVEL)
   await sleep(2000)
   const target = { url: server.secureBase, token: 'jane' }
-  const sendBurst = CLIENTS[title]!(target, folder.path)
+  const sendBurst = CLIENTS[title]!(target)
   const bystander = new Worker(new URL('bystander.ts', import.meta.url), { workerData: target })
   await once(bystander, 'message')
 

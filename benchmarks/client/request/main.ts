@@ -49,8 +49,8 @@ const caFile = values['ca-file'] ? writeCaFile(address.ca) : undefined
 const clients = [
   await startClient(library),
   ...(library === 'fetch' ? [await startClient('ky')] : []),
-  ...(await startBothModes('FreshRead', resolve(import.meta.dirname, '../../..'))),
-  ...(values.against ? await startBothModes('other checkout', resolve(values.against)) : []),
+  await startFreshRead('FreshRead', resolve(import.meta.dirname, '../../..')),
+  ...(values.against ? [await startFreshRead('other checkout', resolve(values.against))] : []),
 ]
 
 for (const operation of operations.filter((name) => name.includes(values.only))) {
@@ -76,13 +76,10 @@ function writeCaFile(ca: string): string {
   return file
 }
 
-async function startBothModes(name: string, checkout: string): Promise<Contender[]> {
+function startFreshRead(name: string, checkout: string): Promise<Contender> {
   // An earlier checkout rejects the date.
   const hasDate = existsSync(join(checkout, 'packages/client/src/session/dated-defaults.ts'))
-  const [mode, options] = hasDate
-    ? ['2027-01', { defaults: '2027-01' } as const]
-    : ['resilient', { resilient: true } as const]
-  return [await startClient(name, checkout), await startClient(`${name} ${mode}`, checkout, options)]
+  return startClient(name, checkout, hasDate ? { defaults: '2027-01' } : { resilient: true })
 }
 
 /** Forks a client process. Without `checkout`, it runs the library called `name` without FreshRead. */

@@ -22,12 +22,8 @@ const RECOMMENDED = {
 export const clients: Readonly<Record<string, (baseURL: string) => Client>> = {
   axios: (baseURL) => axiosClient(baseURL, {}),
   'axios, pinned by hand': (baseURL) => axiosClient(baseURL, { pinsByHand: true }),
-  'client-node': clientNode,
   'recommended, plain read': (baseURL) => axiosClient(baseURL, RECOMMENDED),
   'recommended, cached read': (baseURL) => axiosClient(baseURL, { ...RECOMMENDED, resourceVersion: '0' }),
-  defaults: (baseURL) => axiosClient(baseURL, { session: {} }),
-  'defaults, signal of 10 s': (baseURL) => axiosClient(baseURL, { session: {}, timeoutMs: 10_000 }),
-  'pinTimeoutMs: 250': (baseURL) => axiosClient(baseURL, { session: { pinTimeoutMs: 250 } }),
 }
 
 /** The clients of the pollers' scene. Without a session, only a list without a version includes the write. */
@@ -41,12 +37,11 @@ export function httpOf(baseURL: string, token?: string): AxiosInstance {
   return create({ baseURL, proxy: false, headers: token ? { authorization: `Bearer ${token}` } : {} })
 }
 
-function axiosClient(
+export function axiosClient(
   baseURL: string,
   options: {
     pinsByHand?: boolean
     session?: SessionOptions
-    timeoutMs?: number
     attemptTimeoutMs?: number
     token?: string
     resourceVersion?: string
@@ -56,19 +51,17 @@ function axiosClient(
   http.defaults.timeout = options.attemptTimeoutMs ?? 0
   if (options.session) attachFreshRead(http, new FreshReadSession(options.session))
   let { resourceVersion } = options
-  const limits = (): { signal?: AbortSignal } =>
-    options.timeoutMs ? { signal: AbortSignal.timeout(options.timeoutMs) } : {}
   return {
     async create(name) {
       const { data } = await http.post<V1ConfigMap>(COLLECTION, { metadata: { name } })
       if (options.pinsByHand) resourceVersion = data.metadata?.resourceVersion
     },
     async get(name) {
-      return (await http.get<V1ConfigMap>(`${COLLECTION}/${name}`, { params: { resourceVersion }, ...limits() })).data
+      return (await http.get<V1ConfigMap>(`${COLLECTION}/${name}`, { params: { resourceVersion } })).data
     },
     async list() {
       const params = resourceVersion ? { resourceVersion, resourceVersionMatch: 'NotOlderThan' } : {}
-      return (await http.get<V1ConfigMapList>(COLLECTION, { params, ...limits() })).data
+      return (await http.get<V1ConfigMapList>(COLLECTION, { params })).data
     },
   }
 }

@@ -1,5 +1,5 @@
 // Measures a read after a write while kube-apiserver's watch cache is stalled: the result, time and requests to etcd.
-//   pnpm oracle build && node --conditions=@freshread/source benchmarks/client/stall/main.ts [--rounds 3] [--only axios]
+//   pnpm oracle build && node --conditions=@freshread/source benchmarks/client/stall/main.ts [--rounds 1] [--only axios]
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer } from '../../../test/support/real-server/real-server.ts'
 import { clients } from './clients.ts'
@@ -8,7 +8,7 @@ import { type Measurement, measure } from './measure.ts'
 const STALLS_MS = { 'no stall': 0, '1 s': 1000, '5 s': 5000, 'for ever': Infinity }
 
 const { values } = readOptions({
-  options: { rounds: { type: 'string', default: '3' }, only: { type: 'string', default: '' } },
+  options: { rounds: { type: 'string', default: '1' }, only: { type: 'string', default: '' } },
 })
 const rounds = Number(values.rounds)
 if (!Number.isInteger(rounds) || rounds < 1)

@@ -17,11 +17,11 @@ export interface Contender {
   close?(): unknown
 }
 
-export const RESILIENT = 'FreshRead, resilient'
+export const RESILIENT = 'FreshRead, recommended'
 
 export const SESSIONS: Readonly<Record<string, SessionOptions>> = {
   [RESILIENT]: RECOMMENDED,
-  'FreshRead, defaults': {},
+  'FreshRead, no options': {},
 }
 
 export const CONTENDERS: Readonly<Record<string, (target: Target) => Contender>> = {

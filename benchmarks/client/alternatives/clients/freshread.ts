@@ -4,18 +4,14 @@ import { connect } from '@freshread/client/node'
 import type { Target } from '../../target.ts'
 import { type Client, name, namespace } from '../client.ts'
 
-export function createClient(
-  { kubeconfig }: Target,
-  options: { session?: SessionOptions; consistent?: boolean } = {},
-): Client {
-  const { consistent = false } = options
-  const session = new FreshReadSession(options.session)
+export function createClient({ kubeconfig }: Target, options: SessionOptions): Client {
+  const session = new FreshReadSession(options)
   const configMaps = connect({ config: kubeconfig, session }).resource('v1', 'configmaps', { namespace })
   return {
     replace: (body) => configMaps.update(body),
     patch: (object, body) => configMaps.patch(object, body),
     update: (change) => configMaps.createOrUpdate({ metadata: { name } }, change),
-    get: () => configMaps.get(name, { consistent }),
+    get: () => configMaps.get(name),
     list: async () => (await configMaps.list().all()).items,
     listAtVersion0: async () => (await configMaps.list({ resourceVersion: '0' }).all()).items,
     async startCache() {
