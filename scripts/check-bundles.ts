@@ -13,11 +13,12 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
+  { entry: 'index', imports: 'mergeEdit', limitKb: 5.5 },
   { entry: 'index', imports: 'FreshReadSession', limitKb: 59.8 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 128 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 162.3 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 172.3 },
-  { entry: 'node', imports: 'connect', limitKb: 224 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 129.2 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 163.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 173.5 },
+  { entry: 'node', imports: 'connect', limitKb: 225.5 },
   { entry: 'extension', imports: 'defineResource', limitKb: 65.7 },
 ]
 

@@ -43,7 +43,7 @@ test("drops no request to make room for the client's optional reads", () => {
   const journal = new Journal(3, exchanges)
   const add = (fields: Partial<JournalEntry>) =>
     exchanges.keep(journal.add(entry(fields)).id, { path: '/', headers: {} } as never, { status: 200, headers: {} })
-  for (const fields of [{}, ...Array(20).fill(OPTIONAL), {}, {}]) add(fields)
+  for (const fields of [{}, ...Array.from({ length: 20 }, () => OPTIONAL), {}, {}]) add(fields)
   expect(journal.entries()).toHaveLength(23)
   expect(journal.dropped).toBe(0)
   expect(journal.exchange(1)).toBeDefined()
