@@ -13,23 +13,20 @@ const read = (page: string) => readFileSync(join(ROOT, page), 'utf8')
 const readme = read('README.md')
 const performance = read('docs/reference/performance.md')
 
-/** Returns the rows of the table whose first header cell is `corner`. Each row maps column names to cells. */
-function rowsOf(page: string, corner: string): Record<string, string>[] {
+/** Returns the rows of the table whose header starts with `names`. Each row maps column names to cells. */
+function rowsOf(page: string, ...names: string[]): Record<string, string>[] {
   const [header = [], ...rows] = nodesOf(parseMarkdown(page), 'table')
     .map((table) => table.children.map((row) => row.children.map((cell) => toString(cell))))
-    .find(([names]) => names?.[0] === corner)!
+    .find(([first]) => names.every((name, column) => first?.[column] === name))!
   return rows.map((row) => Object.fromEntries(header.map((name, column) => [name, row[column]!])))
 }
 
 /** The README's clients, by their names in performance.md. */
-const CLIENTS = ['Recommended', 'client-node', 'axios-retry']
+const CLIENTS = ['FreshRead', 'client-node', 'axios-retry']
 const rowOf = (corner: string, title: string) => rowsOf(performance, corner).find((row) => row[corner] === title)
 const cellsOf = (corner: string, title: string) => CLIENTS.map((client) => rowOf(corner, title)?.[client])
 const failures = (title: string) => cellsOf('Interruption', title).map((cell) => cell?.split(' ')[0])
 const duplicates = (title: string) => cellsOf('Interruption', title).map((cell) => /\((\d+)\)/.exec(cell!)?.[1] ?? '0')
-/** The controller's rows precede the view's. */
-const controllerLists = (session: string) =>
-  rowsOf(performance, 'Program').find((row) => row['Session'] === session)?.['Collections downloaded from etcd']
 
 const STALLED_REPLICA = 'Plain lists that take over 1 s when one replica of three stalls, of 12'
 
@@ -39,7 +36,7 @@ const RETITLED: Record<string, () => unknown[]> = {
     cellsOf('Measure', 'Stale lists at resourceVersion=0 under lag, of 500'),
   [STALLED_REPLICA]: () => cellsOf('Lone user', STALLED_REPLICA),
   "A controller's lists from etcd under a lag of 8 s, in 20 reconciles": () => [
-    controllerLists("defaults: '2027-01'"),
+    rowOf('Program', 'Controller')?.['Collections downloaded from etcd'],
     'No controller',
     'No controller',
   ],
@@ -50,8 +47,10 @@ test.each(rowsOf(readme, '').map((row) => Object.values(row)))('"%s" is as in pe
   expect(cells).toEqual(RETITLED[title]?.() ?? cellsOf('Measure', title))
 })
 
-test("the controller's lists without `defaults` are as in performance.md", () => {
-  expect(/Without the option `defaults`, it sends (\d+)/.exec(readme)![1]).toBe(controllerLists('Without the date'))
+test("the controller's lists without `defaults` are as in original-defaults.md", () => {
+  const rows = rowsOf(read('docs/reference/original-defaults.md'), 'Session', 'Measure')
+  const row = rows.find(({ Measure }) => Measure!.startsWith("A controller's"))
+  expect(/Without the option `defaults`, it sends (\d+)/.exec(readme)![1]).toBe(row!['Result'])
 })
 
 test('the duplicated writes are as in performance.md', () => {
