@@ -39,7 +39,14 @@ const rows: Record<string, object> = {}
 for (const [name, workload] of Object.entries(WORKLOADS)) {
   for (const isCached of [true, false]) {
     const namespace = `cost-${Object.keys(rows).length}`
-    const cost = await workload({ clock: systemClock, fetch: server.fetch, namespace, scale, isCached })
+    const cost = await workload({
+      clock: systemClock,
+      fetch: server.fetch,
+      namespace,
+      scale,
+      isCached,
+      defaults: '2027-01',
+    })
     rows[`${name}, ${isCached ? 'KubeCache' : 'no cache'}`] = {
       requests: cost.reads.length,
       'lists among them': cost.reads.filter(({ kind }) => kind === 'list').length,

@@ -47,10 +47,10 @@ test.each(rowsOf(readme, '').map((row) => Object.values(row)))('"%s" is as in pe
   expect(cells).toEqual(RETITLED[title]?.() ?? cellsOf('Measure', title))
 })
 
-test("the controller's lists without `defaults` are as in original-defaults.md", () => {
+test("the controller's lists with older options are as in original-defaults.md", () => {
   const rows = rowsOf(read('docs/reference/original-defaults.md'), 'Session', 'Measure')
   const row = rows.find(({ Measure }) => Measure!.startsWith("A controller's"))
-  expect(/Without the option `defaults`, it sends (\d+)/.exec(readme)![1]).toBe(row!['Result'])
+  expect(/, it sends (\d+) such lists/.exec(readme)![1]).toBe(row!['Result'])
 })
 
 test('the duplicated writes are as in performance.md', () => {
@@ -69,10 +69,10 @@ test("the operators' ratios are as in performance.md", () => {
       const go = rows.slice(index).find((other) => other['Operator'] === 'Go')!
       return parseFloat(row[column]!) / parseFloat(go[column]!)
     })
-  expect(readme).toMatch(/over twice the CPU .* two to five times its memory/)
+  expect(readme).toMatch(/over twice the CPU .* three to five times its memory/)
   expect(new Set(ratios('CPU').map(Math.floor))).toEqual(new Set([2]))
-  expect(Math.floor(Math.min(...ratios('Peak memory')))).toBe(2)
-  expect(Math.ceil(Math.max(...ratios('Peak memory')))).toBe(5)
+  expect(Math.round(Math.min(...ratios('Peak memory')))).toBe(3)
+  expect(Math.round(Math.max(...ratios('Peak memory')))).toBe(5)
 })
 
 test("the mock's agreement is as in conformance.md", () => {

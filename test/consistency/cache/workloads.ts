@@ -22,6 +22,7 @@ export interface WorkloadOptions {
   /** Multiplies the numbers of objects and calls. */
   readonly scale: number
   readonly isCached: boolean
+  readonly defaults?: '2027-01'
 }
 
 export interface WorkloadCost {
@@ -78,7 +79,8 @@ class Service {
   }
 
   session(): FreshReadSession {
-    return new FreshReadSession({ clock: this.#options.clock })
+    const { clock, defaults } = this.#options
+    return new FreshReadSession({ clock, defaults })
   }
 
   client(session: FreshReadSession = this.session()): KubeClient {
