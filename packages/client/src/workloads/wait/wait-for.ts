@@ -242,8 +242,7 @@ export async function waitForDeletion(
  * error by at most two seconds, and are not retried. If one fails, the message only has less detail. If `signal` aborts
  * meanwhile, the wait rejects at once with that error.
  *
- * From ten seconds on, the wait also sends those lists at growing intervals. It warns once if an obstacle lasts without
- * progress: a minute for a bad image or a missing Secret, and five minutes for a crash or a lack of capacity.
+ * From ten seconds on, the wait also sends those lists at growing intervals, and warns once of a lasting obstacle.
  */
 export function waitForRollout<T extends KubeObject>(
   resource: ResourceClient<T>,
