@@ -167,7 +167,7 @@ function recentEvents({ object }: PodOwner, pods: readonly Pod[], events: readon
 /**
  * Quotes a Deployment's condition about rejected pods or ReplicaSets. Unlike Events, this needs no further permission.
  */
-function failedCondition(workload: KubeObject): Sentence {
+function failedCondition(workload: PodOwner['object']): Sentence {
   const failed = conditionsOf(workload).find(
     ({ type, status, reason }) =>
       (type === 'ReplicaFailure' && status === 'True') || reason === 'ReplicaSetCreateError',
