@@ -34,7 +34,6 @@ const FIXED_METADATA: readonly string[] = [
  * @throws EditConflictError if someone else has changed the same thing differently, or has recreated the object
  * @throws TypeError with the code `ERR_EDIT_INVALID` for the user's mistake, such as a changed name, and with
  * `ERR_INVALID_ARG_VALUE` for the program's
- * @see [Save a user's edit](../../../../../docs/client/editing.md)
  */
 export function mergeEdit<Original extends object, Edited extends object, Current extends KubeObject>(
   original: Original,
