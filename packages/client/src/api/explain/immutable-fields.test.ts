@@ -5,7 +5,7 @@ import { explainImmutableFields } from './immutable-fields.ts'
 
 function messageFor(causes: unknown, message = 'rejected'): string {
   const error = new KubeError(422, { message, details: { causes } } as Status)
-  return explainImmutableFields(error, 'batch', 'jobs').message
+  return explainImmutableFields(error, { group: 'batch', resource: 'jobs', namespace: undefined }).message
 }
 
 it.each([
