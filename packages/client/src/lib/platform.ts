@@ -87,3 +87,8 @@ export function stackOf(error: unknown): string {
   // Firefox and Safari omit the message, and write each frame as `name@url:line:column`.
   return /\n\s+at .*/s.exec(stack)?.[0] ?? (/^[^:\n]*@/.test(stack) ? `\n${stack.trimEnd()}` : '')
 }
+
+/** Encodes the text's UTF-8 bytes. `btoa` alone accepts only Latin-1. */
+export function base64OfText(text: string): string {
+  return btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(''))
+}

@@ -9,7 +9,7 @@
  *
  * A stored value that a webhook decodes and quotes by itself cannot be recognized.
  */
-import { isBytes, jsonOf, textOfBytes } from '../lib/platform.ts'
+import { base64OfText, isBytes, jsonOf, textOfBytes } from '../lib/platform.ts'
 import type { RequestInfo } from './request-path.ts'
 
 export type Redact = (text: string) => string
@@ -157,7 +157,7 @@ function entriesOfYaml(text: string): Entry[] {
 
 /** Returns the forms in which a message may contain a value: plain, base64-encoded, decoded and JSON-escaped. */
 function spellingsOf(value: string): string[] {
-  const encoded = btoa(Array.from(new TextEncoder().encode(value), (byte) => String.fromCharCode(byte)).join(''))
+  const encoded = base64OfText(value)
   const texts = [value, decodeBase64(value) ?? ''].map((text) => text.trim())
   return [
     ...(value.length >= MIN_VALUE_LENGTH ? [encoded] : []),

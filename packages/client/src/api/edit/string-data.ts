@@ -1,3 +1,4 @@
+import { base64OfText } from '../../lib/platform.ts'
 import { type Members, type Tree, isDate, isMap, isUnset } from './tree.ts'
 
 /**
@@ -12,13 +13,9 @@ export function moveStringData(secret: Members): void {
     // The server reads null as an empty string. A YAML library may have parsed a timestamp.
     const text = isDate(value) ? value.toJSON() : value
     if (typeof text !== 'string' && !isUnset(text)) continue
-    data.set(key, toBase64(text ?? ''))
+    data.set(key, base64OfText(text ?? ''))
     texts.delete(key)
   }
   if (data.size > 0) secret.set('data', data)
   if (texts.size === 0) secret.delete('stringData')
-}
-
-function toBase64(text: string): string {
-  return btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(''))
 }
