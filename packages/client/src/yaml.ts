@@ -8,4 +8,4 @@
  */
 
 export { formatManifests } from './api/apply/format-manifests.ts'
-export { parseManifests } from './api/apply/parse-manifests.ts'
+export { type ParseManifestsOptions, parseManifests } from './api/apply/parse-manifests.ts'

@@ -86,6 +86,7 @@ interface Frame {
   readonly container: unknown[] | Record<string, unknown>
   /** In an object, the key that was just read and is still waiting for its value. */
   key: string | undefined
+  keyLine: number
 }
 
 /**
@@ -104,21 +105,22 @@ export function readJSON(
 }
 
 /**
- * Like {@link readJSON}, but the duplicate key callback `again` receives the enclosing object, the key and the new
- * value.
+ * Like {@link readJSON}, but the duplicate key callback `again` receives the enclosing object, the key, the new
+ * value and the key's 1-based line.
  */
 export function scanJSON(
   text: string,
   toNumber: (literal: string) => unknown,
-  again: (map: Record<string, unknown>, key: string, value: unknown) => unknown,
+  again: (map: Record<string, unknown>, key: string, value: unknown, line: number) => unknown,
 ): unknown {
   const open: Frame[] = []
+  let line = 1
   for (let at = 0; ;) {
-    while (SEPARATORS.has(text.charCodeAt(at))) at++
+    while (SEPARATORS.has(text.charCodeAt(at))) if (text[at++] === '\n') line++
     const char = text[at]!
     let value: unknown
     if (char === '{' || char === '[') {
-      open.push({ container: char === '{' ? {} : [], key: undefined })
+      open.push({ container: char === '{' ? {} : [], key: undefined, keyLine: 0 })
       at++
       continue
     }
@@ -140,9 +142,11 @@ export function scanJSON(
     if (around === undefined) return value
     const { container, key } = around
     if (Array.isArray(container)) container.push(value)
-    else if (key === undefined) around.key = value as string
-    else {
-      setOwn(container, key, Object.hasOwn(container, key) ? again(container, key, value) : value)
+    else if (key === undefined) {
+      around.key = value as string
+      around.keyLine = line
+    } else {
+      setOwn(container, key, Object.hasOwn(container, key) ? again(container, key, value, around.keyLine) : value)
       around.key = undefined
     }
   }

@@ -1,4 +1,5 @@
 import { parseJSON, scanJSON, untypedNumber } from './json.ts'
+import type { OnDuplicate } from './yaml/decode.ts'
 import { scanDocuments, YAMLSyntaxError } from './yaml/index.ts'
 
 /**
@@ -15,13 +16,13 @@ export function* readManifestDocuments(manifest: string): Generator<unknown, voi
 /**
  * Like {@link readManifestDocuments}, but reports each key that is written twice in one map.
  *
- * @param onDuplicate receives the map and the key, before the key's earlier value is overwritten
+ * @param onDuplicate receives the map, the key and its 1-based line, before the key's earlier value is overwritten
  * @param onStart receives the 1-based line on which each document starts. For a YAML document, `onStart` is then called
  * again with the first line of the content, after any leading comments
  */
 export function* scanManifestDocuments(
   manifest: string,
-  onDuplicate?: (map: object, key: string) => void,
+  onDuplicate?: (map: object, key: string, line: number) => void,
   onStart?: (line: number) => void,
 ): Generator<unknown, void> {
   const lineAt = lineCounter(manifest)
@@ -40,16 +41,18 @@ export function* scanManifestDocuments(
       jsonError = error as Error
       break
     }
-    yield (onDuplicate && reportDuplicates(rest.slice(0, end), onDuplicate)) ?? document
+    const linesBefore = lineAt(manifest.length - rest.length) - 1
+    yield (onDuplicate && reportDuplicates(rest.slice(0, end), linesBefore, onDuplicate)) ?? document
     rest = rest.slice(end).replace(/^[^\S\n]*\n?/, '')
   }
   if (!/\S/.test(rest)) return
   for (const { start, part } of splitYAML(rest)) {
     const linesBefore = lineAt(manifest.length - rest.length + start) - 1
     const onStartInPart = (line: number): void => onStart?.(linesBefore + line)
+    const onDuplicateInPart: OnDuplicate = (map, key, line) => onDuplicate?.(map, key, linesBefore + line)
     onStartInPart(1)
     try {
-      for (const { value } of scanDocuments(part, false, true, onDuplicate, onStartInPart)) yield value
+      for (const { value } of scanDocuments(part, false, true, onDuplicateInPart, onStartInPart)) yield value
     } catch (error) {
       if (!(error instanceof YAMLSyntaxError)) throw error
       const message = error.message.replace(/(?<=^yaml: line )\d+/, (line) => String(Number(line) + linesBefore))
@@ -79,11 +82,11 @@ function lineCounter(text: string): (index: number) => number {
  * Parses valid JSON a second time to report its duplicate keys, which `JSON.parse` hides. Returns the parsed document
  * if it has duplicates, and otherwise `undefined`.
  */
-function reportDuplicates(json: string, onDuplicate: (map: object, key: string) => void): unknown {
+function reportDuplicates(json: string, linesBefore: number, onDuplicate: OnDuplicate): unknown {
   let hasDuplicates = false
-  const keepLast = (map: object, key: string, value: unknown): unknown => {
+  const keepLast = (map: object, key: string, value: unknown, line: number): unknown => {
     hasDuplicates = true
-    onDuplicate(map, key)
+    onDuplicate(map, key, linesBefore + line)
     return value
   }
   const document = scanJSON(json, (literal) => untypedNumber(literal) ?? Infinity, keepLast)

@@ -34,7 +34,7 @@ export interface TextDocument {
 export function parseManifestText(
   text: string,
   caller = 'apply',
-  onDuplicate?: (map: object, key: string) => void,
+  onDuplicate?: (map: object, key: string, line: number) => void,
 ): TextDocument[] {
   if (text.length > MAX_MANIFEST_LENGTH) {
     throw new RangeError(`${caller}: the manifest exceeds the limit of 64 MiB; split it over several calls`)

@@ -1,4 +1,4 @@
-import { expect, it, vi } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { KubeClient } from '../kube-client.ts'
 import { parseManifests } from './parse-manifests.ts'
 
@@ -32,4 +32,72 @@ it.each([
   const applying = new KubeClient({ baseURL: 'http://kube.test', fetch }).apply(input)
   await expect(applying).rejects.toThrow(/metadata.name is missing.*generateName.*create\(object\)/)
   expect(fetch).not.toHaveBeenCalled()
+})
+
+describe('strict', () => {
+  const HEAD = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\n'
+  const JSON_HEAD = '{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "a"},\n'
+  const REPEATED = `${HEAD}data:\n  env: a\n  env: b\n`
+
+  it.each([
+    ['a scalar', REPEATED, 6],
+    ['a block', `${HEAD}env:\n  - a\nenv:\n  - b\n  - c\n`, 6],
+    ['an item of a list', `${HEAD}list:\n  - env: a\n    other: b\n    "env": c\n`, 7],
+    ['a flow map', `${HEAD}data: { env: a,\n  env: b }\n`, 5],
+    ['an anchor', `${HEAD}a: &x\n  env: a\n  env: b\nb: *x\n`, 6],
+    ['a later document', `${HEAD}---\n# comment\n${REPEATED}`, 11],
+    ['Windows line endings', `\ufeff${REPEATED.replaceAll('\n', '\r\n')}`, 6],
+    ['JSON', `\n${JSON_HEAD}"env": [1],\n"\\u0065nv":\n[\n2]}`, 4],
+    ['a later JSON document', `${JSON_HEAD}"a": 1}\n${JSON_HEAD}"env": 1,\n"env": 2}`, 5],
+    ['YAML after JSON', `${JSON_HEAD}"a": 1}\n---\n${REPEATED}`, 9],
+  ])('names the line of a repeated key in %s', (_, text, line) => {
+    const message = `parseManifests: line ${line} repeats the key "env"; merge the two, or remove one`
+    expect(() => parseManifests(text, { strict: true })).toThrow(new TypeError(message))
+  })
+
+  it('reads bytes', () => {
+    expect(() => parseManifests(new TextEncoder().encode(REPEATED), { strict: true })).toThrow('line 6 repeats')
+  })
+
+  it('does not quote the key if the text has a Secret', () => {
+    const text = `${REPEATED}---\n${HEAD.replace('ConfigMap', 'Secret')}`
+    expect(() => parseManifests(text, { strict: true })).toThrow('line 6 repeats a key;')
+  })
+
+  it('escapes and shortens the key', () => {
+    const key = `"\\e[2J\\u202e${'k'.repeat(900)}"`
+    const parse = () => parseManifests(`${HEAD}${key}: a\n${key}: b\n`, { strict: true })
+    expect(parse).toThrow(/^[ -~…]{50,450}$/)
+  })
+
+  it('advises a separator if one object overwrites another', () => {
+    expect(() => parseManifests(HEAD + HEAD, { strict: true })).toThrow('separate documents with "---"')
+  })
+
+  it('accepts a key that overrides a merged one', () => {
+    const [object] = parseManifests(`${HEAD}a: &x { env: a }\nb:\n  <<: *x\n  env: b\n`, { strict: true })
+    expect(object).toMatchObject({ b: { env: 'b' } })
+  })
+
+  it.each([undefined, {}, { strict: false }])('keeps the last value with %j', (options) => {
+    expect(parseManifests(REPEATED, options)).toMatchObject([{ data: { env: 'b' } }])
+  })
+
+  it('refuses a value that is no boolean', () => {
+    expect(() => parseManifests(HEAD, { strict: 'yes' as never })).toThrow('option "strict" must be a boolean')
+  })
+
+  it.each([{ Strict: true }, { stict: true }, true])('warns of the mistake %j', (options) => {
+    using warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+    parseManifests(HEAD, options as never)
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('pass { strict: true }'))
+  })
+
+  it.each([1, 'app.yaml', null, [], { issues: [], value: HEAD }])('works as a callback that receives %j', (second) => {
+    expect(parseManifests(REPEATED, second as never)).toHaveLength(1)
+  })
+
+  it('works in flatMap', () => {
+    expect([HEAD, REPEATED].flatMap(parseManifests).map(({ metadata }) => metadata.name)).toEqual(['a', 'a'])
+  })
 })

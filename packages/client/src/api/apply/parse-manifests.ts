@@ -1,10 +1,25 @@
+import { quoted } from '../../lib/log-text.ts'
 import { isBytes } from '../../lib/platform.ts'
+import { checkOption, closestName, isRecord, ofType } from '../../lib/validate.ts'
+import { CONSOLE, warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { mentionsSecret } from '../../protocol/redaction.ts'
 import { describeArgument } from './describe-argument.ts'
 import { parseManifestText } from './manifest-text.ts'
 import { readManifestText } from './manifests.ts'
 
 const CALLER = 'parseManifests'
+
+/** Options of {@link parseManifests}. */
+export interface ParseManifestsOptions {
+  /**
+   * Throws a `TypeError` with the line if a map repeats a key. Otherwise the last value wins, as with kubectl, so a second
+   * `env:` silently replaces the first. Set it for text that a user has edited.
+   *
+   * @default false
+   */
+  readonly strict?: boolean | undefined
+}
 
 /**
  * Returns the objects that `kube.apply(text)` would apply, in the order of the text. It skips empty documents, and replaces
@@ -23,19 +38,49 @@ const CALLER = 'parseManifests'
  * @typeParam T the type of the objects, which is not checked
  * @param text YAML or JSON documents, or a file's bytes in UTF-8 or UTF-16
  * @throws TypeError with the document and line, if the syntax is invalid, if an object lacks `apiVersion`, `kind` or
- * a name, or if one object overwrites another because `---` is missing
+ * a name, if one object overwrites another because `---` is missing, or with `strict`, if a key is repeated
  * @throws RangeError if the text exceeds 64 MiB
  */
 export function parseManifests<T extends object = KubeObject & Record<string, unknown>>(
   text: string | Uint8Array,
-): (T & { apiVersion: string; kind: string; metadata: { name: string } })[] {
+  options: ParseManifestsOptions | undefined,
+): (T & { apiVersion: string; kind: string; metadata: { name: string } })[]
+/**
+ * Returns the objects that `kube.apply(text)` would apply, in the order of the text. If a map repeats a key, its last value
+ * wins. For text that a user has edited, pass `{ strict: true }`, which throws instead.
+ */
+export function parseManifests<T extends object = KubeObject & Record<string, unknown>>(
+  text: string | Uint8Array,
+): (T & { apiVersion: string; kind: string; metadata: { name: string } })[]
+export function parseManifests(text: string | Uint8Array, options?: unknown): object[] {
   if (typeof text !== 'string' && !isBytes(text)) {
     throw new TypeError(`${CALLER}: expected YAML or JSON as a string or a Uint8Array, got ${describeArgument(text)}`)
   }
-  const { manifests, lostObject } = readManifestText(text, CALLER, parseManifestText, { allowGenerateName: true })
+  const strict = isStrict(options)
+  let repeatedKey: string | undefined
+  const parse: typeof parseManifestText = (decoded, caller, onDuplicate) =>
+    parseManifestText(decoded, caller, (map, key, line) => {
+      // A Secret's value can turn into keys if it is indented wrongly.
+      repeatedKey ??= `line ${line} repeats ${mentionsSecret(decoded) ? 'a key' : `the key ${quoted(key)}`}`
+      onDuplicate?.(map, key, line)
+    })
+  const { manifests, lostObject } = readManifestText(text, CALLER, parse, { allowGenerateName: true })
   // Throw if one object has overwritten another. Applying the result with `prune` would delete the overwritten object.
   if (lostObject) {
     throw new TypeError(`${CALLER}: ${lostObject}; separate documents with "---", or remove the repeated key`)
   }
-  return manifests.map(({ object }) => object as never)
+  if (strict && repeatedKey) throw new TypeError(`${CALLER}: ${repeatedKey}; merge the two, or remove one`)
+  return manifests.map(({ object }) => object)
+}
+
+/**
+ * As a callback, `parseManifests` receives a second argument that is not meant for it, such as the index of `flatMap` or the
+ * context of zod's `transform`. Unknown options therefore cause no error, and only a likely typo causes a warning.
+ */
+function isStrict(options: unknown): boolean {
+  const { strict, ...others }: ParseManifestsOptions = isRecord(options) ? options : {}
+  checkOption(CALLER, 'strict', strict, ofType('boolean'))
+  const typo = options === true ? 'true' : Object.keys(others).find((name) => closestName(name, ['strict']))
+  if (typo) warnOnce(CONSOLE, 'parse option', `${CALLER}: ignoring the option ${quoted(typo)}; pass { strict: true }`)
+  return strict === true
 }

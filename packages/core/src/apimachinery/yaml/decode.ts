@@ -37,6 +37,9 @@ interface Frame {
   ownKeys?: Set<string>
 }
 
+/** Receives a repeated key and its 1-based line, before the key's earlier value is overwritten. */
+export type OnDuplicate = (map: object, key: string, line: number) => void
+
 type JSONMap = Record<string, unknown>
 
 const MERGE = 'tag:yaml.org,2002:merge'
@@ -70,10 +73,10 @@ export class Decoder {
   #numberError: string | undefined
   readonly #exact: boolean
   readonly #allowOverrides: boolean
-  readonly #onDuplicate: ((map: object, key: string) => void) | undefined
+  readonly #onDuplicate: OnDuplicate | undefined
 
   /** The parameters are documented in index.ts, on `parseYAML`, `readDocuments` and `scanDocuments`. */
-  constructor(exact: boolean, allowOverrides: boolean, onDuplicate?: (map: object, key: string) => void) {
+  constructor(exact: boolean, allowOverrides: boolean, onDuplicate?: OnDuplicate) {
     this.#onDuplicate = onDuplicate
     this.#exact = exact
     this.#allowOverrides = allowOverrides
@@ -166,7 +169,8 @@ export class Decoder {
         this.#keyError ??= `unsupported map key of type: ${unsupported}, value: ${goSyntax(value)}`
       }
       const isDuplicate = this.#isDuplicate(frame, name)
-      if (isDuplicate) this.#onDuplicate?.(frame.into, name)
+      // A block value starts below its key, so take the line from the key's node.
+      if (isDuplicate) this.#onDuplicate?.(frame.into, name, frame.node.children[frame.at - 2]!.line + 1)
       // Stop collecting duplicate key errors once their total length exceeds the limit for an error message.
       if (isDuplicate && this.#duplicatesLength <= MAX_ERROR_TEXT) {
         this.#recordDuplicate(`line ${line + 1}: key ${isText ? goQuote(name) : name} already set in map`)

@@ -1,4 +1,4 @@
-import { Decoder, type ParsedYAML } from './decode.ts'
+import { Decoder, type OnDuplicate, type ParsedYAML } from './decode.ts'
 import { EventReader } from './events.ts'
 import { readNodes } from './nodes.ts'
 import { openText } from './reader.ts'
@@ -50,7 +50,7 @@ export function* scanDocuments(
   input: string | Uint8Array,
   exact: boolean,
   allowOverrides: boolean,
-  onDuplicate?: (map: object, key: string) => void,
+  onDuplicate?: OnDuplicate,
   onStart?: (line: number) => void,
 ): Generator<ParsedYAML> {
   const events = new EventReader(new Scanner(openText(input)))
