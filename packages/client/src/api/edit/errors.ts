@@ -1,6 +1,7 @@
 import { isInstance, markInstances } from '../../lib/across-copies.ts'
 import { ownError } from '../../lib/caller-stack.ts'
 import { hideFromLogs } from '../../lib/hide-from-logs.ts'
+import { quoted } from '../../lib/log-text.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 
 export type Argument = 'original' | 'edited' | 'current'
@@ -31,7 +32,10 @@ export class EditConflictError<T = KubeObject> extends Error {
   readonly paths: readonly (readonly string[])[]
   /** The object on the server. To continue the edit, use it as the new `original`. */
   readonly current: T
-  /** Both sides' changes. The user's values win, and every member that the user did not change has its current value. */
+  /**
+   * The current object with the user's changes. Saving it overwrites the whole current value at each of `paths`. A list
+   * without unique names is one value, so that can undo a change to an item that the user did not touch.
+   */
   readonly merged: T
 
   constructor(paths: readonly (readonly string[])[], current: T, merged: T) {
@@ -48,7 +52,8 @@ export class EditConflictError<T = KubeObject> extends Error {
 }
 
 function describePath(path: readonly string[]): string {
-  const text = path.join('.')
+  // A key can be any text, so escape and shorten it. The quotes would only clutter a list of paths.
+  const text = quoted(path.join('.')).slice(1, -1)
   return text === 'metadata.uid' ? `${text} (the object was recreated)` : text
 }
 

@@ -199,6 +199,16 @@ describe('EditConflictError', () => {
     expect(inspect(error, { depth: null, showHidden: true }) + JSON.stringify(error)).not.toContain('hunter')
   })
 
+  it.each([
+    ['a line break', 'a\n::error::forged'],
+    ['a terminal sequence', '\x1b[2J\u202e'],
+    ['great length', 'k'.repeat(100_000)],
+  ])('escapes and shortens a key with %s, but keeps it in paths', (_, key) => {
+    const error = conflictOf({ data: { [key]: '1' } }, { data: { [key]: '2' } }, { data: { [key]: '3' } })
+    expect(error.message).toMatch(/^[ -~…]{50,450}$/)
+    expect(error.paths).toEqual([['data', key]])
+  })
+
   it('is not retried', async () => {
     const attempt = vi.fn<() => Promise<unknown>>(async () => merge(...sides))
     await expect(retryOnConflict(attempt)).rejects.toThrow(EditConflictError)
