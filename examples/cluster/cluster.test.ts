@@ -1,8 +1,9 @@
 import { evictPod, FreshReadSession, KubeClient } from '@freshread/client'
 import { createKubeServer, FakeClock, type Images } from '@freshread/mock-server'
-import { afterAll, afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest'
+import { afterAll, afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { deploy } from './deploy.ts'
 import { runJob } from './run-job.ts'
+import { undoRollout } from './undo-rollout.ts'
 
 const images: Images = {
   migrate: ({ command, stdout }) => stdout.write(`migrated to ${command.at(-1)}\n`),
@@ -12,6 +13,11 @@ const images: Images = {
       await sleep(500)
     }
   },
+  'slow-to-stop': async ({ untilStopped }) => {
+    await untilStopped()
+    await new Promise<void>((resolve) => clock.setTimeout(resolve, 10_000))
+  },
+  'web:missing': { pullError: 'not found' },
   'web:2': () => {
     throw new Error('DATABASE_URL is not set')
   },
@@ -22,11 +28,18 @@ const server = createKubeServer({ clock, cluster: { images } })
 let kube: KubeClient
 beforeEach(async () => {
   await server.control.reset()
+  server.journal.clear()
   const session = new FreshReadSession({ defaults: '2027-01', clock, random: () => 0.5 })
   kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session })
 })
 afterEach(() => kube.session.close())
 afterAll(() => server.close())
+
+function silenceWarnings() {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue()
+  onTestFinished(() => warn.mockRestore())
+  return warn
+}
 
 async function podStates() {
   await server.cluster.settled()
@@ -55,8 +68,7 @@ async function startCounter(options = {}) {
 }
 
 it.each([5000, 30_000])('streams the log, and loses no line in an outage of %i ms', async (outageMs) => {
-  const warn = vi.spyOn(console, 'warn').mockReturnValue()
-  onTestFinished(() => warn.mockRestore())
+  const warn = silenceWarnings()
   const { lines, result } = await startCounter()
   await clock.step(2000)
   const endOutage = server.control.outage()
@@ -92,10 +104,59 @@ it('reports an eviction as an error', async () => {
   await expect(result).rejects.toMatchObject({ failure: { reason: 'EvictionByEvictionAPI' } })
 })
 
-it('rolls back an image that crashes, while the old pods keep running', async () => {
-  const warn = vi.spyOn(console, 'warn').mockReturnValue()
-  onTestFinished(() => warn.mockRestore())
-  await server.load(`
+it('passes the arguments unchanged', async () => {
+  const password = 'pa$$word $(KUBERNETES_SERVICE_HOST)'
+  expect((await runJob(kube, 'migrate:1', ['up', password])).log).toBe(`migrated to ${password}\n`)
+})
+
+/** Steps the clock until `promise` settles. */
+async function settle<T>(promise: Promise<T>): Promise<T> {
+  let isSettled = false
+  promise.finally(() => (isSettled = true)).catch(() => {})
+  await vi.waitUntil(() => isSettled || clock.step(1000).then(() => isSettled), { timeout: 20_000, interval: 1 })
+  return promise
+}
+
+it('rejects only after the pod has stopped, so that a retry cannot overlap it', async () => {
+  await expect(settle(runJob(kube, 'slow-to-stop', ['run'], { timeoutMs: 3000 }))).rejects.toThrow('Timed out')
+  expect(await podStates()).toEqual([])
+})
+
+it('returns the exit code although the clean-up fails', async () => {
+  const warn = silenceWarnings()
+  server.control.fail({ status: 403, match: { verb: 'delete' } })
+  expect((await runJob(kube, 'migrate:1', ['up'])).exitCode).toBe(0)
+  expect(warn).toHaveBeenCalledWith(expect.stringContaining('Could not remove the finished Job'), expect.anything())
+})
+
+it('reports a Job that it cannot stop', async () => {
+  server.control.fail({ status: 403, match: { verb: 'delete' } })
+  await expect(settle(runJob(kube, 'counter', ['count'], { timeoutMs: 3000 }))).rejects.toMatchObject({
+    message: expect.stringMatching(/^Job task-\S+ may still be running/),
+    errors: [{ name: 'TimeoutError' }, { code: 403 }],
+  })
+})
+
+it('reports a forbidden creation, and deletes nothing', async () => {
+  server.control.fail({ status: 403, match: { resource: 'jobs' } })
+  await expect(runJob(kube, 'migrate:1', ['up'])).rejects.toMatchObject({ code: 403, request: { method: 'POST' } })
+  expect(server.journal.entries({ verb: 'delete' })).toEqual([])
+})
+
+it('runs the command once if the response to the creation is lost', async () => {
+  server.control.disruptNext({ effect: 'now', connection: 'broken', match: { verb: 'create', resource: 'jobs' } })
+  expect(await settle(runJob(kube, 'migrate:1', ['up', 'v7']))).toEqual({ exitCode: 0, log: 'migrated to v7\n' })
+  expect(await podStates()).toEqual([])
+})
+
+describe('deploy', () => {
+  const deployments = () => kube.resource('apps/v1', 'deployments', { namespace: 'default' })
+  const currentImage = async () => (await deployments().get('web')).spec.template.spec?.containers[0]?.image
+  const setImage = (image: string) =>
+    deployments().patch('web', { spec: { template: { spec: { containers: [{ name: 'web', image }] } } } }, 'strategic')
+
+  beforeEach(async () => {
+    await server.load(`
 apiVersion: apps/v1
 kind: Deployment
 metadata: { name: web, namespace: default }
@@ -107,15 +168,92 @@ spec:
     metadata: { labels: { app: web } }
     spec: { containers: [{ name: web, image: 'web:1' }] }
 `)
-  await server.cluster.settled()
+    await server.cluster.settled()
+  })
 
-  const failure = deploy(kube, 'web', 'web:2').catch((error: Error) => error.message)
-  await expect
-    .poll(podStates, { timeout: 10_000 })
-    .toEqual(['web:1 running', 'web:1 running', 'web:2 CrashLoopBackOff'])
+  async function startCrashingRollout() {
+    const warn = silenceWarnings()
+    const failure = deploy(kube, 'web', 'web:2').catch((error: Error) => error.message)
+    await expect
+      .poll(podStates, { timeout: 10_000 })
+      .toEqual(['web:1 running', 'web:1 running', 'web:2 CrashLoopBackOff'])
+    return { warn, failure }
+  }
 
-  await clock.step(29_000)
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining('is stuck after 3 s: CrashLoopBackOff'))
-  expect(await failure).toBe('web:2 did not become ready; rolled back to web:1')
-  expect(await podStates()).toEqual(['web:1 running', 'web:1 running'])
+  it('rolls back an image that crashes, while the old pods keep running', async () => {
+    const { warn, failure } = await startCrashingRollout()
+    await clock.step(29_000)
+    expect(warn).toHaveBeenCalledWith(expect.stringContaining('is stuck after 3 s: CrashLoopBackOff'))
+    expect(await failure).toBe('web:2 did not become ready; rolled back to web:1')
+    expect(await podStates()).toEqual(['web:1 running', 'web:1 running'])
+  })
+
+  it("does not report a colleague's rollout as its own", async () => {
+    const { failure } = await startCrashingRollout()
+    await setImage('web:3')
+    expect(await settle(failure)).toBe('Someone else has replaced web:2 with web:3')
+  })
+
+  it("does not roll back a colleague's image", async () => {
+    const { failure } = await startCrashingRollout()
+    await setImage('web:missing')
+    expect(await settle(failure)).toBe('web:2 did not become ready, and the rollback to web:1 failed')
+    expect(await currentImage()).toBe('web:missing')
+  })
+
+  it('keeps a healthy image if only the wait fails', async () => {
+    kube.session.on('response', ({ request }) => {
+      if (request.verb === 'patch') server.control.failNext({ status: 403, match: { verb: 'get' } })
+    })
+    await expect(deploy(kube, 'web', 'web:3')).rejects.toMatchObject({ code: 403 })
+    expect(await currentImage()).toBe('web:3')
+  })
+
+  it('stops waiting for a paused Deployment, which has no progress deadline', async () => {
+    silenceWarnings()
+    await deployments().patch('web', { spec: { paused: true } })
+    await expect(settle(deploy(kube, 'web', 'web:3', 20_000))).rejects.toThrow('Timed out after 20000 ms')
+  })
+})
+
+describe('undoRollout', () => {
+  const deployments = () => kube.resource('apps/v1', 'deployments', { namespace: 'default' })
+  const manifest = (image: string) => ({
+    metadata: { name: 'web' },
+    spec: {
+      selector: { matchLabels: { app: 'web' } },
+      template: { metadata: { labels: { app: 'web' } }, spec: { containers: [{ name: 'web', image }] } },
+    },
+  })
+  const currentImage = async () => (await deployments().get('web')).spec.template.spec?.containers[0]?.image
+
+  beforeEach(async () => {
+    for (const image of ['app:1', 'app:2']) {
+      await deployments().apply(manifest(image))
+      await server.cluster.settled()
+    }
+  })
+
+  it('does not overwrite a change that it has not read', async () => {
+    server.control.failNext(async () => void (await deployments().apply(manifest('app:3'))), {
+      verb: 'list',
+      resource: 'replicasets',
+    })
+    await expect(undoRollout(kube, 'default', 'web')).rejects.toMatchObject({ code: 422 })
+    expect(await currentImage()).toBe('app:3')
+  })
+
+  it('goes back one revision, although the controller has not seen the latest change', async () => {
+    // A paused Deployment gets no new ReplicaSet, and with a frozen cache the controller does not see it resume.
+    await deployments().patch('web', { spec: { ...manifest('app:3').spec, paused: true } }, 'strategic')
+    await server.cluster.settled()
+    server.control.freeze({ resource: 'deployments' })
+    await deployments().patch('web', { spec: { paused: false } })
+    await undoRollout(kube, 'default', 'web')
+    expect(await currentImage()).toBe('app:2')
+  })
+
+  it('refuses a revision that is not a number', async () => {
+    await expect(undoRollout(kube, 'default', 'web', Number('v1'))).rejects.toThrow('has no revision NaN')
+  })
 })

@@ -1,18 +1,37 @@
 import { waitForRollout, type KubeClient } from '@freshread/client'
+import type { Deployment } from '@freshread/client/types'
 
-/** Rolls out an image to the Deployment's first container. If that fails, restores the previous image and throws. */
-export async function deploy(kube: KubeClient, name: string, image: string): Promise<void> {
+const path = '/spec/template/spec/containers/0/image'
+const imageOf = ({ spec }: Deployment): string | undefined => spec.template.spec?.containers[0]?.image
+
+/**
+ * Rolls out an image to the Deployment's first container. If the rollout exceeds its progress deadline, restores the
+ * previous image and throws. Any other error, such as a timeout, leaves the new image in place.
+ */
+export async function deploy(kube: KubeClient, name: string, image: string, timeoutMs = 1_800_000): Promise<void> {
   const deployments = kube.resource('apps/v1', 'deployments', { namespace: 'default' })
-  const setImage = (value: string | undefined): Promise<unknown> =>
-    deployments.patch(name, [{ op: 'replace', path: '/spec/template/spec/containers/0/image', value }], 'json')
+  const previous = imageOf(await deployments.get(name))
+  let stored = previous
 
-  const previous = (await deployments.get(name)).spec?.template?.spec?.containers?.[0]?.image
-  await setImage(image)
+  async function rollOut(to: string | undefined): Promise<void> {
+    // The test fails with 422 if someone else has set another image meanwhile.
+    const operations = [
+      { op: 'test', path, value: stored },
+      { op: 'replace', path, value: to },
+    ] as const
+    // An admission webhook may rewrite the image, for example to pin its digest.
+    stored = imageOf(await deployments.patch(name, operations, 'json'))
+    const running = imageOf(await waitForRollout(deployments, name, { timeoutMs }))
+    if (running !== stored) throw new Error(`Someone else has replaced ${to} with ${running}`)
+  }
+
   try {
-    await waitForRollout(deployments, name)
+    await rollOut(image)
   } catch (cause) {
-    await setImage(previous)
-    await waitForRollout(deployments, name)
+    if ((cause as { code?: unknown }).code !== 'ERR_ROLLOUT_FAILED') throw cause
+    await rollOut(previous).catch((error: unknown) => {
+      throw new AggregateError([cause, error], `${image} did not become ready, and the rollback to ${previous} failed`)
+    })
     throw new Error(`${image} did not become ready; rolled back to ${previous}`, { cause })
   }
 }

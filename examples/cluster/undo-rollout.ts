@@ -7,7 +7,7 @@ const BOOKKEEPING = /^(deployment\.kubernetes\.io\/|kubectl\.kubernetes\.io\/las
 const revisionOf = (set: ReplicaSet) => Number(set.metadata?.annotations?.['deployment.kubernetes.io/revision'] ?? 0)
 
 /** `kubectl rollout undo` for a Deployment. `revision` defaults to the previous one. */
-export async function undoRollout(kube: KubeClient, namespace: string, name: string, revision?: number): Promise<void> {
+export async function undoRollout(kube: KubeClient, namespace: string, name: string, revision = 0): Promise<void> {
   const deployments = kube.resource('apps/v1', 'deployments', { namespace })
   const replicaSets = kube.resource('apps/v1', 'replicasets', { namespace })
   const { metadata, spec } = await deployments.get(name)
@@ -15,14 +15,21 @@ export async function undoRollout(kube: KubeClient, namespace: string, name: str
   const { items } = await replicaSets.list({ labelSelector: matchSelector(spec?.selector) }).all()
   const history = items.filter((set) => controllerOf(set)?.uid === metadata?.uid)
   history.sort((a, b) => revisionOf(b) - revisionOf(a))
-  const target = revision ? history.find((set) => revisionOf(set) === revision) : history[1]
+  for (const set of history) delete set.spec?.template?.metadata?.labels?.['pod-template-hash']
+  // Compare the templates, because the current one may have no ReplicaSet yet.
+  const isCurrent = (set: ReplicaSet) => isDeepStrictEqual(set.spec?.template, spec?.template)
+  const target = history.find((set) => (revision === 0 ? !isCurrent(set) : revisionOf(set) === revision))
   const template = target?.spec?.template
-  if (!template) throw new Error(`Deployment ${name} has no revision ${revision || 'before the current one'}`)
-  delete template.metadata?.labels?.['pod-template-hash']
-  if (isDeepStrictEqual(template, spec?.template)) return
+  if (!template) throw new Error(`Deployment ${name} has no revision ${revision === 0 ? 'to return to' : revision}`)
+  if (isCurrent(target)) return
   const kept = Object.entries(metadata?.annotations ?? {}).filter(([key]) => BOOKKEEPING.test(key))
   const restored = Object.entries(target.metadata?.annotations ?? {}).filter(([key]) => !BOOKKEEPING.test(key))
-  const fields = { '/spec/template': template, '/metadata/annotations': Object.fromEntries([...kept, ...restored]) }
-  const patch = Object.entries(fields).map(([path, value]) => ({ op: 'replace' as const, path, value }))
+  const patch = [
+    // The tests fail with 422 if someone else has changed or recreated the Deployment meanwhile.
+    { op: 'test', path: '/metadata/uid', value: metadata?.uid },
+    { op: 'test', path: '/metadata/generation', value: metadata?.generation },
+    { op: 'replace', path: '/spec/template', value: template },
+    { op: 'replace', path: '/metadata/annotations', value: Object.fromEntries([...kept, ...restored]) },
+  ] as const
   await deployments.patch(name, patch, 'json')
 }
