@@ -84,6 +84,23 @@ it('fails for an unknown resource', async () => {
   await expect(run('get', 'typo')).rejects.toMatchObject({ code: 1, stderr: 'The server has no resource "typo"\n' })
 })
 
+it.each([
+  ['contexts', 'extra'],
+  ['get', 'pods', 'extra'],
+  ['top', 'extra'],
+  ['cp', 'worker:/etc/app.conf', 'first.conf', 'extra'],
+])('refuses an extra argument of %s', async (...args) => {
+  await expect(run(...args)).rejects.toMatchObject({ stderr: expect.stringContaining('Unexpected argument "extra"') })
+})
+
+it("prints other people's text without its control characters", async () => {
+  const metadata = { name: 'forged', namespace: 'kube-public' }
+  const involvedObject = { kind: 'Pod', ...metadata }
+  await server.load({ apiVersion: 'v1', kind: 'Event', metadata, involvedObject, message: 'a\u001B[2J\tb' })
+  const [, row] = await run('-n', 'kube-public', 'get', 'events')
+  expect(row?.at(-1)).toBe('a [2J b')
+})
+
 describe('deploy', () => {
   const settings = '{ apiVersion: v1, kind: ConfigMap, metadata: { name: settings } }'
   const deployment = (image: string): string => `
@@ -170,6 +187,35 @@ spec:
       stderr: expect.stringMatching(/Nothing was applied.*\nDeployment\/shop: .*field is immutable/),
     })
     expect((await fetch(`${served.url}/api/v1/namespaces/selector/configmaps/settings`)).status).toBe(404)
+  })
+
+  it('prunes nothing if the shell expands a pattern to several files', async () => {
+    const other = settings.replace('settings', 'other')
+    await deploy('pattern', [settings, other])
+    writeFileSync(join(home, 'other.yaml'), other)
+    await expect(deploy('pattern', [settings], 'other.yaml')).rejects.toMatchObject({
+      code: 1,
+      stderr: expect.stringContaining('Unexpected argument "other.yaml"'),
+    })
+    expect((await fetch(`${served.url}/api/v1/namespaces/pattern/configmaps/other`)).status).toBe(200)
+  })
+
+  it.each(['--namespace', '--context'])('does not take an empty %s for the default', async (flag) => {
+    await expect(deploy('empty', [settings], flag, '')).rejects.toMatchObject({ stderr: `${flag} must not be empty\n` })
+  })
+
+  it('applies nothing if the file repeats a key', async () => {
+    const repeated = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\ndata: { b: c }\ndata: { d: e }'
+    await expect(deploy('repeated', [repeated])).rejects.toMatchObject({ stderr: expect.stringContaining('line 5') })
+    expect((await fetch(`${served.url}/api/v1/namespaces/repeated/configmaps/a`)).status).toBe(404)
+  })
+
+  it('applies nothing if the file has a misspelled field', async () => {
+    const misspelled = deployment('app').replace('image:', 'envs: [], image:')
+    await expect(deploy('typo', [settings, misspelled])).rejects.toMatchObject({
+      stderr: expect.stringContaining('envs'),
+    })
+    expect((await fetch(`${served.url}/api/v1/namespaces/typo/configmaps/settings`)).status).toBe(404)
   })
 
   it('rejects an invalid timeout', async () => {

@@ -1,4 +1,5 @@
 import { type KubeClient, type KubeObject, diffManifests, waitForManifests } from '@freshread/client'
+import { parseManifests } from '@freshread/client/yaml'
 
 const nameOf = ({ kind, metadata }: KubeObject): string => `${kind}/${metadata?.name}`
 
@@ -8,10 +9,12 @@ const nameOf = ({ kind, metadata }: KubeObject): string => `${kind}/${metadata?.
  */
 export async function deploy(
   kube: KubeClient,
-  manifests: Uint8Array,
+  file: Uint8Array,
   applySet: string,
   { namespace, timeoutMs }: { readonly namespace: string | undefined; readonly timeoutMs: number },
 ): Promise<string[][]> {
+  // Without `strict`, a second `env:` would silently replace the first.
+  const manifests = parseManifests(file, { strict: true })
   const options = {
     fieldManager: 'deploy-command',
     takeOver: true,

@@ -7,6 +7,8 @@ import { deploy } from './deploy.ts'
 const USAGE = `Usage: main.ts [--context NAME] [-n NAMESPACE] COMMAND
 Commands: contexts | get RESOURCE | top | cp POD:PATH FILE | deploy NAME FILE [--timeout SECONDS]`
 
+const ARGUMENT_COUNTS = new Map(Object.entries({ contexts: 0, get: 1, top: 0, cp: 2, deploy: 2 }))
+
 async function run(): Promise<string[][]> {
   const { values, positionals } = parseArgs({
     options: {
@@ -16,7 +18,13 @@ async function run(): Promise<string[][]> {
     },
     allowPositionals: true,
   })
-  const [command, first, second] = positionals
+  const [command = '', ...given] = positionals
+  const [first, second] = given
+  // `deploy shop k8s/*.yaml` would otherwise apply the first file, and prune the objects of the others.
+  const extra = given[ARGUMENT_COUNTS.get(command) ?? Infinity]
+  if (extra !== undefined) throw new Error(`Unexpected argument "${extra}"\n${USAGE}`)
+  // An unset shell variable must not select the default cluster or namespace.
+  for (const [flag, value] of Object.entries(values)) if (value === '') throw new Error(`--${flag} must not be empty`)
   if (command === 'contexts') return contexts()
 
   const { timeout, ...target } = values
@@ -39,7 +47,8 @@ async function run(): Promise<string[][]> {
 }
 
 try {
-  for (const row of await run()) console.log(row.join('\t'))
+  // A cell can hold other people's text, whose control characters could forge rows or drive the terminal.
+  for (const row of await run()) console.log(row.map((cell) => cell.replaceAll(/\p{Cc}/gu, ' ')).join('\t'))
 } catch (error) {
   console.error(error instanceof Error ? error.message : error)
   process.exitCode = 1
