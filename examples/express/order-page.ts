@@ -7,7 +7,9 @@ export function orderPage(baseURL: string): (request: Request) => Promise<Respon
     token(request, async (session) => {
       const orders = new KubeClient({ baseURL, session }).resource('v1', 'configmaps', { namespace: 'default' })
       // The list comes from a watch cache, but includes the writes in the request's token.
-      const { items } = await orders.list({ labelSelector: 'app=orders', resourceVersion: '0' }).all()
+      const { items } = await orders
+        .list({ labelSelector: 'app=orders', resourceVersion: '0', signal: request.signal })
+        .all()
       return new Response(items.map(({ metadata, data }) => `${metadata?.name}: ${data?.['item']}`).join('\n'))
     })
 }
