@@ -31,8 +31,7 @@ function copyExample(short: Limit | undefined): string {
   return folder
 }
 
-/** Starts the service, and then an outage of its API server. */
-async function startOutage(short?: Limit) {
+async function startService(short?: Limit) {
   const cluster = await serve()
   onTestFinished(() => cluster.close())
   const cwd = copyExample(short)
@@ -52,12 +51,37 @@ async function startOutage(short?: Limit) {
       ({ status }) => status,
       () => 'disconnected',
     )
-  const end = cluster.server.control.outage()
+  return { server: cluster.server, child, logged, save, url }
+}
+
+/** Starts the service, and then an outage of its API server. */
+async function startOutage(short?: Limit) {
+  const { server, child, logged, save, url } = await startService(short)
+  const end = server.control.outage()
   // Let a read meet the outage first, because a write on a connection that has just closed fails at once.
   void fetch(url).catch(() => {})
   await logged('waits')
   return { child, logged, save, end, url }
 }
+
+it.each([
+  ['JSON that is sent as a form', 'application/x-www-form-urlencoded', '{"color":"blue"}', 415],
+  ['JSON that is sent as text', 'text/plain', '{"color":"blue"}', 415],
+  ['an empty body', 'application/json', '', 400],
+  ['a value that is null', 'application/json', '{"color":null}', 400],
+])('stores nothing for %s', async (_, type, body, status) => {
+  const { url } = await startService()
+  expect((await fetch(url, { method: 'POST', headers: { 'content-type': type }, body })).status).toBe(status)
+  expect((await fetch(url)).status).toBe(404)
+})
+
+it("neither serves nor replaces someone else's ConfigMap, even if its watch is forbidden", async () => {
+  const { server, save, url } = await startService()
+  await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'theme' }, data: { a: 'b' } })
+  server.control.fail({ status: 403, match: { verb: 'watch' } })
+  expect(await save('red')).toBe(409)
+  expect((await fetch(url)).status).toBe(404)
+})
 
 it('drops the write of a caller who has given up, and stores the retry', async () => {
   const { logged, save, end, url } = await startOutage()

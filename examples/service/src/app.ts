@@ -19,10 +19,15 @@ export async function createApp(kube: KubeClient, cache: KubeCache): Promise<Exp
 
   app.param('name', (_request, response, next, name: string) => {
     if (NAME.test(name)) next()
-    else response.status(400).json({ reason: 'BadRequest', message: 'Use a name of a-z, 0-9, "-" and "."' })
+    else refuse(response, 400, 'Use a name of a-z, 0-9, "-" and "."')
   })
 
   app.post('/settings/:name', async (request, response) => {
+    // Each of these requests would store an empty setting or value.
+    if (!request.is('application/json')) return refuse(response, 415, 'Send the content type application/json')
+    if (request.get('content-length') === '0' || Object.values(request.body).includes(null)) {
+      return refuse(response, 400, 'Send an object whose values are strings')
+    }
     const metadata = { name: request.params.name, labels: { app: 'settings' } }
     await configMaps.create({ metadata, data: request.body }, { signal: signalFor(response) })
     response.sendStatus(201)
@@ -41,6 +46,10 @@ export async function createApp(kube: KubeClient, cache: KubeCache): Promise<Exp
   })
 
   return app.use(reportError)
+}
+
+function refuse(response: Response, status: number, message: string): void {
+  response.status(status).json({ reason: 'BadRequest', message })
 }
 
 /** Aborts at the deadline, or when the connection closes because the caller has left or the service is stopping. */
@@ -62,7 +71,7 @@ const reportError: ErrorRequestHandler = (error, _request, response, _next) => {
     response.status(error.code).json({ reason: error.reason, message: error.status.message })
   } else if (error.status >= 400 && error.status < 500) {
     // Express could not parse the URL or the body.
-    response.status(error.status).json({ reason: 'BadRequest', message: error.message })
+    refuse(response, error.status, error.message)
   } else {
     console.error(error)
     response.status(500).json({ reason: 'InternalError', message: 'The settings are unavailable' })
