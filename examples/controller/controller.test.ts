@@ -24,7 +24,14 @@ async function start() {
   const websites = kube.resource('example.com/v1', 'websites', { namespace: 'default' })
   await websites.create({ metadata: { name: 'docs' }, spec: { image: 'docs:1' } })
   const pods = async () => (await kube.resource('v1', 'pods', { namespace: 'default' }).list().all()).items
-  return { server, kube, websites, pods, settled: () => server.cluster.settled({ controllers: [controller] }) }
+  return {
+    server,
+    kube,
+    websites,
+    pods,
+    controller,
+    settled: () => server.cluster.settled({ controllers: [controller] }),
+  }
 }
 
 test('a new Website becomes ready, and records an Event', async () => {
@@ -48,6 +55,51 @@ test('a Website is not ready until its new image runs', async () => {
   await server.cluster.releasePods()
   await settled()
   expect(findCondition(await websites.get('docs'), 'Ready')).toMatchObject({ status: 'True', observedGeneration: 2 })
+})
+
+test('a Website is not ready if admission denies its new image', async () => {
+  const { server, kube, websites, controller, settled } = await start()
+  await settled()
+  await server.load(`
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata: { name: images }
+spec:
+  matchConstraints:
+    resourceRules: [{ apiGroups: [apps], apiVersions: [v1], operations: [UPDATE], resources: [deployments] }]
+  validations:
+    - { expression: "object.spec.template.spec.containers[0].image != 'docs:2'", message: docs:2 is not signed }
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata: { name: images }
+spec: { policyName: images, validationActions: [Deny] }
+`)
+  const failed = new Promise((resolve) => controller.on('error', resolve))
+
+  await websites.patch('docs', { spec: { image: 'docs:2' } })
+  await failed
+  const message = expect.stringContaining('docs:2 is not signed')
+  expect(findCondition(await websites.get('docs'), 'Ready')).toMatchObject({ status: 'False', message })
+  const listings = kube.resource('v1', 'configmaps', { namespace: 'kube-public' })
+  expect((await listings.get('website.default.docs')).data).toEqual({ image: 'docs:1' })
+
+  await websites.patch('docs', { spec: { image: 'docs:3' } })
+  await waitForCondition(websites, 'docs', 'Ready')
+})
+
+test("a Website leaves someone else's Deployment alone, and says why it is not ready", async () => {
+  const { kube, websites, controller } = await start()
+  const deployments = kube.resource('apps/v1', 'deployments', { namespace: 'default' })
+  const labels = { app: 'blog' }
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'theirs' }] } }
+  await deployments.create({ metadata: { name: 'blog' }, spec: { selector: { matchLabels: labels }, template } })
+  const failed = new Promise((resolve) => controller.on('error', resolve))
+
+  await websites.create({ metadata: { name: 'blog' }, spec: { image: 'blog:1' } })
+  await failed
+  expect(findCondition(await websites.get('blog'), 'Ready')).toMatchObject({ status: 'False', reason: 'ApplyFailed' })
+  expect((await deployments.get('blog')).spec.template).toMatchObject(template)
 })
 
 test('a deleted Website leaves nothing behind', async () => {

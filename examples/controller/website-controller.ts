@@ -4,6 +4,8 @@ import {
   type KubeCache,
   type KubeClient,
   generationChanged,
+  isConflict,
+  isKubeError,
   isNotFound,
   setCondition,
   setControllerReference,
@@ -23,21 +25,27 @@ export function websiteController(kube: KubeClient, cache: KubeCache): Controlle
   const reconcile = withFinalizer(websites, 'example.com/listing', {
     async apply(website, { signal }) {
       const options = { fieldManager: MANAGER, force: true, signal }
-      await listings.apply(listingOf(website), options)
-      const deployment = await deployments.apply(setControllerReference(website, deploymentOf(website)), options)
+      async function report(status: 'True' | 'False', reason: string, message: string): Promise<void> {
+        const observedGeneration = website.metadata?.generation
+        if (!setCondition(website, { type: 'Ready', status, reason, message, observedGeneration })) return
+        await websites.status.apply(website, options)
+        if (status === 'True') events.normal(website, reason, `Serving ${website.spec.image}`)
+      }
 
-      const readyReplicas = deployment.status?.readyReplicas ?? 0
-      const isReady = isRolledOut(deployment)
-      const hasChanged = setCondition(website, {
-        type: 'Ready',
-        status: isReady ? 'True' : 'False',
-        reason: isReady ? 'Available' : 'RollingOut',
-        message: `${readyReplicas} of ${website.spec.replicas} pods are ready`,
-        observedGeneration: website.metadata?.generation,
-      })
-      if (!hasChanged) return
-      await websites.status.apply(website, options)
-      if (isReady) events.normal(website, 'Available', `Serving ${website.spec.image}`)
+      let deployment: Deployment
+      try {
+        // The Deployment comes first, so that the listing never announces an image that admission has denied.
+        deployment = await deployments.apply(setControllerReference(website, deploymentOf(website)), options)
+        await listings.apply(listingOf(website), options)
+      } catch (error) {
+        // Otherwise the Website would stay Ready, although its new spec never runs. A conflict passes with the retry.
+        if (isKubeError(error) && !isConflict(error)) await report('False', 'ApplyFailed', error.status?.message ?? '')
+        throw error
+      }
+
+      const message = `${deployment.status?.readyReplicas ?? 0} of ${website.spec.replicas} pods are ready`
+      if (isRolledOut(deployment)) await report('True', 'Available', message)
+      else await report('False', 'RollingOut', message)
     },
 
     // The garbage collector deletes the Deployment, but an owner reference cannot reach into another namespace.
