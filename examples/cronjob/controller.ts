@@ -5,6 +5,8 @@ import {
   controllerOf,
   findCondition,
   generationChanged,
+  isConflict,
+  isNotFound,
   setControllerReference,
 } from '@freshread/client'
 import type { ObjectOf } from '@freshread/client/extension'
@@ -30,7 +32,16 @@ export function cronJobController(kube: KubeClient, cache: KubeCache): Controlle
 
   async function reconcile(cronJob: CronJobObject, { signal }: { signal: AbortSignal }) {
     const { spec, metadata: { uid = '', namespace = '' } = {} } = cronJob
-    const remove = (job: Job) => jobs.in(namespace).delete(nameOf(job), { propagationPolicy: 'Background', signal })
+    async function remove({ metadata: { name = '', uid = '' } = {} }: Job) {
+      // The view can be out of date, and someone may have given the name to a new Job.
+      const options = { preconditions: { uid }, propagationPolicy: 'Background', signal } as const
+      await jobs
+        .in(namespace)
+        .delete(name, options)
+        .catch((error: unknown) => {
+          if (!isNotFound(error) && !isConflict(error)) throw error
+        })
+    }
     // A view can wait for a lagging cache. The signal ends that wait when the operator stops.
     const children = await owned.byIndex('owner', uid, { signal })
     children.sort((a, b) => scheduledAt(b) - scheduledAt(a))

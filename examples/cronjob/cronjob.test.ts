@@ -31,6 +31,7 @@ async function start() {
   const settled = () => server.cluster.settled({ controllers: [controller] })
   return {
     server,
+    controller,
     v1: CronJob.client(kube, { namespace: 'default' }),
     v2: CronJob.client(kube, { namespace: 'default', version: 'v2' }),
     /** Lets some minutes pass, and returns the scheduled times of the Jobs that exist then. */
@@ -71,6 +72,34 @@ test('keeps the last failed Job', async () => {
   const { v1, jobsAfter } = await start()
   await v1.create(report({ jobTemplate: template('exit 1') }))
   expect(await jobsAfter(5)).toEqual(['00:04'])
+})
+
+test("does not delete a Job that has taken an old one's name", async () => {
+  const { server, controller, v1, jobsAfter } = await start()
+  const colleague = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch })
+  const jobs = colleague.resource('batch/v1', 'jobs', { namespace: 'default' })
+  await v1.create(report({ jobTemplate: template('exit 1') }))
+  await jobsAfter(3)
+  const name = (await jobs.list().all()).items[0]!.metadata!.name!
+  const spec = {
+    template: {
+      spec: { restartPolicy: 'Never', containers: [{ name: 'main', image: 'busybox', command: ['sleep', '600'] }] },
+    },
+  }
+  // Just before the controller's delete arrives, a colleague runs the failed Job again.
+  server.control.failNext(
+    async () => {
+      await jobs.delete(name, { propagationPolicy: 'Background' })
+      await jobs.create({ metadata: { name, labels: { 'app.kubernetes.io/managed-by': 'cronjobs' } }, spec })
+    },
+    { verb: 'delete', resource: 'jobs' },
+  )
+  const errors: unknown[] = []
+  controller.on('error', (error) => errors.push(error))
+
+  await jobsAfter(2)
+  await expect(jobs.get(name)).resolves.toMatchObject({ status: { active: 1 } })
+  expect(errors).toEqual([])
 })
 
 test('does not repeat a run whose Job is gone', async () => {
