@@ -140,6 +140,14 @@ it.each<[string, Variant]>([
   for (const { message } of error.status!.details!.causes!) expect(error.message).toContain(message!.slice(-20))
 })
 
+it.each(['Deployment', 'DaemonSet', 'ReplicaSet'])(
+  "the message for a %s's selector says that its pods stop",
+  async (kind) => {
+    const { error } = await change((value) => workload(kind, value))
+    expect(error.message).toContain('All of its pods stop')
+  },
+)
+
 it("an immutable Secret's message has no value", async () => {
   const { error } = await change((value) =>
     of('v1', 'Secret', { immutable: true, stringData: { k: `hunter-${value}` } }),

@@ -37,6 +37,9 @@ const LOSSES: Readonly<Record<string, string>> = {
   statefulsets: "stops its pods and can delete their claims, unless you pass propagationPolicy: 'Orphan'",
 }
 
+/** Deleting one of these stops its pods, and they return only if the server accepts the new manifest. */
+const WORKLOADS: readonly string[] = ['daemonsets', 'deployments', 'jobs', 'replicasets']
+
 interface Target {
   readonly group: string
   readonly resource: string
@@ -78,7 +81,9 @@ function deletionRemedy({ group, resource, namespace }: Target): string {
   const caution = loss ? `Deleting this object ${loss}. If you accept that` : 'To make this change'
   // The manifest may lack the namespace, and another one may have an object of the same name.
   const scope = namespace ? `namespace: ${JSON.stringify(namespace)}, ` : ''
-  return `${caution}, delete only this object first, with deleteManifests(kube, [object], { ${scope}wait: true }), and apply it again`
+  const remedy = `${caution}, delete only this object first, with deleteManifests(kube, [object], { ${scope}wait: true }), and apply it again`
+  if (!isBuiltInGroup(group) || !WORKLOADS.includes(resource)) return remedy
+  return `${remedy}. All of its pods stop until the new ones have started, so check the manifest before you delete`
 }
 
 function isImmutable(cause: unknown): cause is Cause {
