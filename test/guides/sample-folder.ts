@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { onTestFinished } from 'vitest'
@@ -11,9 +11,17 @@ export function sampleFolder(): string {
   return folder
 }
 
-/** Runs code from the manual as a module, and returns its exports. */
-export function importSample<T>(code: string): Promise<T> {
-  const file = join(sampleFolder(), 'sample.ts')
+/** Returns the only code block of a page that contains `text`. */
+export function sampleWith(page: string, text: string): string {
+  const blocks = readFileSync(join(ROOT, page), 'utf8').matchAll(/^```\S*\n(.*?)^```$/gms)
+  const found = [...blocks].map(([, code]) => code!).filter((code) => code.includes(text))
+  if (found.length !== 1) throw new Error(`Expected one sample with "${text}" in ${page}, found ${found.length}`)
+  return found[0]!
+}
+
+/** Runs code from the manual as a module, and returns its exports. Stub a global for each name that it declares. */
+export function importSample<T>(code: string, extension = 'ts'): Promise<T> {
+  const file = join(sampleFolder(), `sample.${extension}`)
   writeFileSync(file, code)
   return import(pathToFileURL(file).href) as Promise<T>
 }

@@ -29,7 +29,7 @@ const FIXED_METADATA: readonly string[] = [
  * await retryOnConflict(async () => maps.update(mergeEdit(original, edited, await maps.get('settings'))))
  * ```
  * @param original the object that the editor was opened with. It may be trimmed or masked, but needs its `uid`
- * @param edited a deep copy of `original`, with the user's changes
+ * @param edited a deep copy of `original`, with the user's changes. Whatever it lacks of `original` is deleted
  * @param current the whole object, as the server has it now
  * @throws EditConflictError if someone else has changed the same thing differently, or has recreated the object
  * @throws TypeError with the code `ERR_EDIT_INVALID` for the user's mistake, such as a changed name, and with
