@@ -1,5 +1,5 @@
 # The command line in a container without a shell, as a user who may write nowhere:
-#   docker build -t freshread . && docker run --rm --read-only -p 8001:8001 freshread
+#   docker build -t freshread . && docker run --rm --read-only -p 127.0.0.1:8001:8001 freshread
 FROM node:24-slim AS build
 WORKDIR /source
 COPY . .

@@ -11,6 +11,7 @@ import { ROOT } from '../../scripts/packaging/workspace.ts'
 import { samplesOf } from '../../scripts/samples.ts'
 
 const PAGE = 'docs/everyday-tasks.md'
+const NAMESPACE = 'freshread-tasks'
 
 /** Returns the page's samples as one program, with a call of the global `afterTask(heading)` after each sample. */
 function programWithChecks(): string {
@@ -31,18 +32,18 @@ function clientOf(server: KubeServer) {
 /** The check to run after each task, by heading. Some checks also add data that the next task must preserve. */
 function checksFor(server: KubeServer, printed: readonly string[]): Record<string, () => Promise<void>> {
   const kube = clientOf(server)
-  const secrets = kube.resource('v1', 'secrets', { namespace: 'shop' })
-  const deployments = kube.resource('apps/v1', 'deployments', { namespace: 'shop' })
+  const secrets = kube.resource('v1', 'secrets', { namespace: NAMESPACE })
+  const deployments = kube.resource('apps/v1', 'deployments', { namespace: NAMESPACE })
   const web = () => deployments.get('web')
   const pods = async (labelSelector = 'app=web') => {
     await server.cluster.settled()
-    return (await kube.resource('v1', 'pods', { namespace: 'shop' }).list({ labelSelector }).all()).items
+    return (await kube.resource('v1', 'pods', { namespace: NAMESPACE }).list({ labelSelector }).all()).items
   }
   const uidsOfPods = async () => (await pods()).map(({ metadata }) => metadata?.uid)
   const before = { password: '', uid: '', pods: [] as unknown[] }
   return {
     async 'Provision a namespace'() {
-      expect(await server.dump('resourcequotas')).toMatchObject([{ metadata: { namespace: 'shop' } }])
+      expect(await server.dump('resourcequotas')).toMatchObject([{ metadata: { namespace: NAMESPACE } }])
     },
     async 'Create unless it exists'() {
       before.password = (await secrets.patch('database', { stringData: { user: 'shop' } })).data!['password']!
@@ -89,7 +90,7 @@ function checksFor(server: KubeServer, printed: readonly string[]): Record<strin
       expect((await web()).status?.readyReplicas).toBe(3)
     },
     async 'Use a CRD with types'() {
-      expect(await server.dump('backups.example.com')).toMatchObject([{ spec: { keep: 7 } }])
+      expect(await server.dump('backups.tasks.example.com')).toMatchObject([{ spec: { keep: 7 } }])
     },
     async 'Run a Job from a CronJob'() {
       expect(server.journal.writes({ verb: 'create', resource: 'jobs' })).toMatchObject([{ status: 201 }])
@@ -106,7 +107,7 @@ function checksFor(server: KubeServer, printed: readonly string[]): Record<strin
       expect(printed.at(-1)).toMatch(/^Denied: KubeError: .*secrets\/license/)
     },
     async 'Tear down'() {
-      await expect(kube.resource('v1', 'namespaces').get('shop')).rejects.toMatchObject({ code: 404 })
+      await expect(kube.resource('v1', 'namespaces').get(NAMESPACE)).rejects.toMatchObject({ code: 404 })
       expect(await server.dump('customresourcedefinitions')).toEqual([])
     },
   }

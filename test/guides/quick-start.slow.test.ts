@@ -7,7 +7,9 @@ import { expect, onTestFinished, test } from 'vitest'
 import { serve } from '../../packages/mock-server/src/hosts/http.ts'
 import { followGuide } from '../../scripts/follow-guide.ts'
 import { ROOT } from '../../scripts/packaging/workspace.ts'
-import { sampleFolder } from './sample-folder.ts'
+import { configMap } from '../support/objects.ts'
+import { startSampleCluster } from './sample-cluster.ts'
+import { importSample, sampleFolder, sampleWith } from './sample-folder.ts'
 
 function createProject() {
   const folder = sampleFolder()
@@ -53,3 +55,26 @@ test('the program lists its ConfigMap under lag, and deletes it', { timeout: 120
   expect(stderr).toBe('')
   expect((await server.fetch('/api/v1/namespaces/default/configmaps/freshread-quick-start')).status).toBe(404)
 })
+
+test('the program deletes its ConfigMap although the list is forbidden', { timeout: 120_000 }, async () => {
+  const { url, server, names } = await startSampleCluster()
+  server.control.fail({ status: 403, match: { verb: 'list' } })
+  const project = createProject()
+  project.edit('app.js', 'http://127.0.0.1:8001', url)
+
+  await expect(project.node('app.js')).rejects.toThrow('403')
+  expect(await names('configmaps')).not.toContain('freshread-quick-start')
+})
+
+test.each(['', undefined, '.', '..', '../secrets/db', '%2e%2e', '?', '#', 'theme?x', ' '])(
+  'remove(%j) sends nothing',
+  async (name) => {
+    const { url, server } = await startSampleCluster()
+    await server.load(configMap('theme'))
+    type Sample = { createSettings: (url: string) => { remove(name: unknown): Promise<unknown> } }
+    const { createSettings } = await importSample<Sample>(sampleWith('docs/quick-start.md', 'function createSettings'))
+
+    await expect(createSettings(url).remove(name)).rejects.toThrow('Invalid name')
+    expect(server.journal.writes()).toEqual([])
+  },
+)

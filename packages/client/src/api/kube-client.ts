@@ -317,7 +317,7 @@ export class KubeClient implements KubeSender {
    *
    * @example
    * ```ts
-   * const jane = kube.with({ impersonate: { user: 'jane', groups: ['dev'] } })
+   * const jane = kube.with({ impersonate: { user: 'shop:jane', groups: ['shop:dev'] } })
    * const { items } = await jane.resource('v1', 'pods', { namespace: 'team' }).list().all()
    * ```
    * @remarks

@@ -47,9 +47,9 @@ export async function asSeveralWrites<T>(writes: Promise<T>): Promise<T> {
  * @example
  * ```ts
  * try {
- *   await configMaps.create({ metadata: { generateName: 'report-' } })
+ *   await configMaps.create({ metadata: { name: 'report-42' } })
  * } catch (error) {
- *   if (mayHaveBeenApplied(error)) console.log('Look for the report before creating another')
+ *   if (mayHaveBeenApplied(error)) console.log('It may exist. Retry with the same name.')
  * }
  * ```
  */

@@ -100,7 +100,7 @@ const RULES: Rules<LeaderElectionOptions> = {
  * @example
  * ```ts
  * const leases = kube.resource('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
- * const elector = new LeaderElector(leases, { name: 'my-controller', identity: 'pod-1' })
+ * const elector = new LeaderElector(leases, { name: 'my-controller', identity: crypto.randomUUID() })
  * await elector.run((leading) => controller.run({ signal: leading }), { signal })
  * ```
  */

@@ -34,7 +34,8 @@ const RULES: Rules<ProxyOptions> = {
  *   resources: ['pods', 'pods/log', 'deployments.apps'],
  *   async client(request) {
  *     const user = await signedInUser(request)
- *     return user && kube.with({ impersonate: { user: user.name } })
+ *     // The prefix keeps out names such as system:kube-scheduler.
+ *     return user && kube.with({ impersonate: { user: `shop:${user.name}` } })
  *   },
  * })
  * ```

@@ -1,0 +1,63 @@
+// Runs `deployChart` of docs/client/deploying.md.
+import { expect, test } from 'vitest'
+import type { KubeClient } from '../../packages/client/src/index.ts'
+import { formatManifests } from '../../packages/client/src/yaml.ts'
+import { job } from '../../packages/client/test/support/manifests.ts'
+import { configMap } from '../support/objects.ts'
+import { startSampleCluster } from './sample-cluster.ts'
+import { importSample, sampleWith } from './sample-folder.ts'
+
+const annotations = { 'helm.sh/hook': 'pre-upgrade' }
+const hook = (script: string, metadata = {}) => ({
+  ...job('migrate', script),
+  metadata: { name: 'migrate', annotations, ...metadata },
+})
+
+async function start() {
+  const cluster = await startSampleCluster({ cluster: true })
+  await cluster.server.load({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } })
+  async function deploy(objects: object[], timeoutMs = 60_000) {
+    const code = sampleWith('docs/client/deploying.md', 'deployChart').replace('300_000', String(timeoutMs))
+    const { deployChart } = await importSample<{ deployChart: (kube: KubeClient, text: string) => Promise<void> }>(code)
+    await deployChart(cluster.kube, formatManifests(objects))
+  }
+  return { ...cluster, deploy, jobs: cluster.kube.resource('batch/v1', 'jobs', { namespace: 'shop' }) }
+}
+
+test('replaces a finished hook, and prunes', async () => {
+  const { deploy, jobs, names } = await start()
+  await deploy([configMap('old'), hook('echo 1')])
+  await deploy([configMap('new'), hook('echo 2')])
+  expect(JSON.stringify((await jobs.get('migrate')).spec)).toContain('echo 2')
+  expect(await names('configmaps')).not.toContain('old')
+})
+
+test.each(['shop', 'default'])('does not kill a running migration in the namespace %s', async (namespace) => {
+  const { kube, server, deploy } = await start()
+  await kube.apply(hook('sleep 1000', { namespace }))
+  await expect(deploy([hook('true', { namespace })], 500)).rejects.toMatchObject({ name: 'TimeoutError' })
+  expect(server.journal.writes({ verb: 'delete', resource: 'jobs' })).toEqual([])
+})
+
+test('does not hang on a finalizer', async () => {
+  const { kube, server, deploy } = await start()
+  await kube.apply(hook('true', { namespace: 'shop', finalizers: ['example.com/keep'] }))
+  await server.cluster.settled()
+  await expect(deploy([hook('true')], 2000)).rejects.toMatchObject({ name: 'TimeoutError' })
+})
+
+test('reports a failed hook, prunes nothing, and can be repeated', async () => {
+  const { deploy, names } = await start()
+  await deploy([configMap('old')])
+  await expect(deploy([configMap('new'), hook('exit 1')])).rejects.toThrow('migrate')
+  expect(await names('configmaps')).toContain('old')
+  await deploy([configMap('new'), hook('true')])
+  expect(await names('configmaps')).not.toContain('old')
+})
+
+test('prunes nothing if Helm has printed nothing', async () => {
+  const { deploy, names } = await start()
+  await deploy([configMap('old')])
+  await expect(deploy([])).rejects.toThrow('prun')
+  expect(await names('configmaps')).toContain('old')
+})
