@@ -40,10 +40,11 @@ describe('the form', () => {
   test('saves a list that the user has changed in place', async () => {
     const original = await (await start()).changePods({ tolerations: [{ key: 'a' }] })
     const { toForm, toEdited } = await importSample<Sample>(sample('function toForm'))
+    const current = structuredClone(original)
     const form = toForm(original)
     form.tolerations.push({ key: 'b' })
 
-    const merged = mergeEdit(original, toEdited(original, form), original)
+    const merged = mergeEdit(original, toEdited(original, form), current)
 
     expect(merged.spec.template.spec?.tolerations).toEqual([{ key: 'a' }, { key: 'b' }])
   })
