@@ -2,6 +2,7 @@ import { evictPod, FreshReadSession, KubeClient } from '@freshread/client'
 import { createKubeServer, FakeClock, type Images } from '@freshread/mock-server'
 import { afterAll, afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { deploy } from './deploy.ts'
+import { drain } from './drain.ts'
 import { runJob } from './run-job.ts'
 import { undoRollout } from './undo-rollout.ts'
 
@@ -214,6 +215,22 @@ spec:
     await deployments().patch('web', { spec: { paused: true } })
     await expect(settle(deploy(kube, 'web', 'web:3', 20_000))).rejects.toThrow('Timed out after 20000 ms')
   })
+})
+
+it('repeats an eviction that conflicts although its pod remains', async () => {
+  await server.load(`
+apiVersion: apps/v1
+kind: ReplicaSet
+metadata: { name: web }
+spec:
+  selector: { matchLabels: { app: web } }
+  template: { metadata: { labels: { app: web } }, spec: { containers: [{ name: web, image: 'web:1' }] } }
+`)
+  await server.cluster.settled()
+  silenceWarnings() // the replacement finds no node
+  server.control.failNext({ status: 409, match: { subresource: 'eviction' } })
+  await settle(drain(kube, 'node-1', async () => {}))
+  expect(await podStates()).toEqual([])
 })
 
 describe('undoRollout', () => {

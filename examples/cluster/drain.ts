@@ -17,12 +17,19 @@ export async function drain(kube: KubeClient, node: string, backOff = () => setT
     else if (isFinished || isReplaceable) evictable.push({ name, namespace, uid })
     else throw new Error(`Cannot drain ${node}: Pod ${namespace}/${name} has no controller, or has an emptyDir`)
   }
-  const evict = (name: string, namespace: string, uid: string): Promise<void> =>
-    evictPod(pods.in(namespace), name, { preconditions: { uid } }).catch(async (error: unknown) => {
-      // 404 and 409: the pod is gone or was replaced. 429: a PodDisruptionBudget forbids the eviction for now.
+  async function evict(name: string, namespace: string, uid: string): Promise<void> {
+    try {
+      await evictPod(pods.in(namespace), name, { preconditions: { uid } })
+    } catch (error) {
+      // Either the pod is gone or was replaced, or a PodDisruptionBudget prevents the eviction for now.
       if (!isKubeError(error) || ![404, 409, 429].includes(error.code)) throw error
-      if (error.code === 429) await backOff().then(() => evict(name, namespace, uid))
-    })
+      const { items } = await pods
+        .in(namespace)
+        .list({ fieldSelector: matchFields({ 'metadata.name': name }) })
+        .all()
+      if (items[0]?.metadata?.uid === uid) await backOff().then(() => evict(name, namespace, uid))
+    }
+  }
   for (const { name, namespace, uid } of evictable) await evict(name, namespace, uid)
   for (const { name, namespace, uid } of evictable) await waitForDeletion(pods.in(namespace), name, { uid })
 }
