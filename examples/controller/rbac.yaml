@@ -1,10 +1,4 @@
 apiVersion: v1
-kind: Namespace
-metadata:
-  name: ops
-  labels: { pod-security.kubernetes.io/enforce: restricted }
----
-apiVersion: v1
 kind: ServiceAccount
 metadata: { name: website-controller, namespace: ops }
 ---

@@ -6,6 +6,8 @@ import { webhooks } from './webhooks.ts'
 export default operatorManifests({
   name: 'cronjobs',
   namespace: 'ops',
+  // Otherwise, uninstalling the operator would delete everything else in that namespace.
+  createNamespace: false,
   image: 'registry.example.com/cronjobs:1',
   resources: [CronJob],
   webhooks,

@@ -48,6 +48,7 @@ export class Cluster {
 
   async start(manifests: readonly OperatorManifest[]): Promise<void> {
     await this.server.start()
+    await this.admin.resource('v1', 'namespaces').create({ metadata: { name: 'ops' } })
     assert.deepEqual(await this.apply(manifests), [])
     const deployment = await this.admin.resource('apps/v1', 'deployments').in('ops').get(this.#name)
     this.container = deployment.spec.template.spec!.containers[0]!

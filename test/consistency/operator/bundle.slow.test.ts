@@ -20,7 +20,7 @@ it("the guide's bundle runs alone, logs JSON, passes the Deployment's probes and
     await server.close()
     rmSync(folder, { recursive: true })
   })
-  for (const file of ['website.yaml', 'rbac.yaml', 'deployment.yaml', 'sample.yaml']) {
+  for (const file of ['website.yaml', 'namespace.yaml', 'rbac.yaml', 'deployment.yaml', 'sample.yaml']) {
     await server.load(readFileSync(join(GUIDE, file), 'utf8'))
   }
   const container = await containerOf(new KubeClient({ baseURL: served.url }))

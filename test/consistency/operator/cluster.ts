@@ -32,7 +32,8 @@ export class Cluster {
   async start({ withControllers }: { readonly withControllers: boolean }): Promise<void> {
     await this.server.start()
     if (withControllers) await startControllers(this.server.base, join(this.folder, 'controllers'))
-    for (const file of ['website.yaml', 'rbac.yaml', 'deployment.yaml']) await this.install(join(GUIDE, file))
+    for (const file of ['website.yaml', 'namespace.yaml', 'rbac.yaml', 'deployment.yaml'])
+      await this.install(join(GUIDE, file))
     await this.install(join(import.meta.dirname, 'sites.yaml'))
     this.container = await containerOf(this.admin)
     this.token = await createToken(this.server, 'website-controller')

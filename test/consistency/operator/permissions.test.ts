@@ -54,7 +54,7 @@ async function operate(rbac: string) {
   const websites = admin.resource('example.com/v1', 'websites', { namespace: 'default' })
   const deployments = admin.resource('apps/v1', 'deployments', { namespace: 'default' })
   const website = (name: string) => ({ metadata: { name, namespace: 'default' }, spec: { image: 'a', replicas: 0 } })
-  await step(server.load([read('website.yaml'), rbac, read('deployment.yaml')].join('---\n')))
+  await step(server.load([read('website.yaml'), read('namespace.yaml'), rbac, read('deployment.yaml')].join('---\n')))
 
   const stop = new AbortController()
   const context = Promise.withResolvers<{ kube: KubeClient; cache: KubeCache }>()
