@@ -1,6 +1,6 @@
 // Runs both sides of each table row in docs/guides/from-client-node.md, each in a new cluster.
 import { execFile, spawnSync } from 'node:child_process'
-import { readFile } from 'node:fs/promises'
+import { readFile, realpath } from 'node:fs/promises'
 import { promisify } from 'node:util'
 import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import * as freshRead from '../../../packages/client/src/index.ts'
@@ -27,9 +27,9 @@ function javaScript(block: string, code: string, scope: object): Runner {
   let evaluateInBlock: ((code: string, variables: object) => Promise<unknown>) | undefined
   function evaluate(source: string, variables = {}) {
     // The block runs on first use, because a scenario may change the kubeconfig first.
-    const body = `${block}\nreturn (code, variables) => eval('(async () => { with (variables) return ' + code + ' })()')`
+    const body = `${block}\nreturn (code, variables) => eval('(async () => { with (variables) ' + code + ' })()')`
     evaluateInBlock ??= new Function('scope', `with (scope) { ${body} }`)({ ...scope, ...VARIABLES })
-    return evaluateInBlock!(source, variables)
+    return evaluateInBlock!(source.startsWith('for ') ? source : `return ${source}`, variables)
   }
   return {
     evaluate,
@@ -62,14 +62,16 @@ async function outcomeOf(pair: Pair, side: 'before' | 'after', runner: Runner) {
   return { result, state }
 }
 
+function freshReadSide({ after }: Pair): Runner {
+  return javaScript(setup.after, after, { ...freshRead, ...freshReadNode, readFile, realpath })
+}
+
 /** Caches FreshRead's result for each row, because it does not depend on the version of client-node. */
 const freshReadOutcomes = new Map<Pair, unknown>()
 
 async function compare(pair: Pair, runner: Runner) {
   const before = await outcomeOf(pair, 'before', runner)
-  const scope = { ...freshRead, ...freshReadNode, readFile }
-  const after =
-    freshReadOutcomes.get(pair) ?? (await outcomeOf(pair, 'after', javaScript(setup.after, pair.after, scope)))
+  const after = freshReadOutcomes.get(pair) ?? (await outcomeOf(pair, 'after', freshReadSide(pair)))
   freshReadOutcomes.set(pair, after)
   expect(after).toEqual(before)
 }
@@ -132,6 +134,37 @@ describe.skipIf(!kubectl)('kubectl', () => {
       return compare(pair, command(pair.before))
     })
   }
+})
+
+const row = (start: string): Runner => freshReadSide(pairs.find(({ before }) => before.startsWith(start))!)
+
+test('the replacement of kubectl wait gives up after 30 seconds too', async () => {
+  await startCluster()
+  const waitForCondition = vi.fn()
+  await row('kubectl wait').run({ waitForCondition })
+  expect(waitForCondition.mock.lastCall?.[3]).toEqual({ timeoutMs: 30_000 })
+})
+
+test('an empty local directory is not taken for the root of the file system', async () => {
+  await startCluster()
+  const copyToPod = vi.fn()
+  await expect(row('new Cp(kubeConfig).cpToPod').run({ localDir: '', copyToPod })).rejects.toThrow('ENOENT')
+  expect(copyToPod).not.toHaveBeenCalled()
+})
+
+test('the replacement of kubectl delete -f waits for finalizers too', async () => {
+  const { kube, server } = await startCluster()
+  const widgets = kube.resource('example.com/v1', 'widgets', { namespace: 'default' })
+  await widgets.create({ metadata: { name: 'applied', finalizers: ['example.com/keep'] } })
+  let hasEnded = false
+  const deleting = row('kubectl delete -f')
+    .run()
+    .then(() => (hasEnded = true))
+  const verbs = () => server.journal.entries({ resource: 'widgets' }).map(({ verb }) => verb)
+  await vi.waitUntil(() => hasEnded || /delete,.*get/.test(verbs().join()), { timeout: 10_000 })
+  expect(hasEnded).toBe(false)
+  await widgets.patch('applied', { metadata: { finalizers: null } })
+  await deleting
 })
 
 test('each scenario belongs to a row', () => {

@@ -67,6 +67,14 @@ function addContext(): { text: string } {
   return { text: selected }
 }
 
+/** Runs the row with a current context whose namespace is not `default`. */
+function inOtherContext(observe: Observe): Observe {
+  return (side) => {
+    writeFileSync('kubeconfig', addContext().text)
+    return observe(side)
+  }
+}
+
 /**
  * A scenario for a row that reads `variable`. The expressions `before` and `after` fetch its value with each client.
  */
@@ -171,7 +179,11 @@ export const scenarios: readonly Scenario[] = [
     },
     after: ({ run }) => run(),
   },
-  both(/^(core|objects)\.create/, ({ run }) => run({ body: structuredClone(NEW_POD) })),
+  both(/^core\.create/, ({ run }) => run({ body: structuredClone(NEW_POD) })),
+  both(
+    /^objects\.create/,
+    inOtherContext(({ run }) => run({ body: structuredClone(NEW_POD) })),
+  ),
   {
     // Each client writes the object that it read.
     row: /^core\.replace/,
@@ -182,10 +194,13 @@ export const scenarios: readonly Scenario[] = [
     const widget = await kube.resource('example.com/v1', 'widgets', { namespace: 'default' }).get('web')
     return run({ body: { ...widget, status: { phase: 'Done' } } })
   }),
-  // Only a strategic merge patch keeps the other container.
-  both(/^objects\.patch/, ({ run }) =>
-    run({ body: { ...POD, metadata: { name: 'web' }, spec: { containers: [{ name: 'main', image: 'app:2' }] } } }),
-  ),
+  both(/^objects\.patch/, async ({ run }) => {
+    // Only a strategic merge patch keeps the other container.
+    const spec = { containers: [{ name: 'main', image: 'app:2' }] }
+    const patch = (metadata: object) => run({ body: { ...POD, metadata, spec } })
+    // The body selects the object.
+    return [await patch({ name: 'web' }), await patch({ name: 'db' }), await patch({ name: 'web', namespace: 'other' })]
+  }),
 
   {
     row: /^new Watch/,
@@ -275,7 +290,7 @@ export const scenarios: readonly Scenario[] = [
     /^page\./,
     'page',
     `core.listNamespace({ limit: 1 })`,
-    `(await kube.resource('v1', 'namespaces').list({ limit: 1 })[Symbol.asyncIterator]().next()).value`,
+    `for await (const page of kube.resource('v1', 'namespaces').list({ limit: 1 })) return page`,
   ),
   reading(
     /^schema\./,
@@ -310,6 +325,21 @@ export const scenarios: readonly Scenario[] = [
     const before = await remaining()
     await run()
     return { before, after: await remaining() }
+  }),
+
+  both(
+    /^kubectl delete pod/,
+    inOtherContext(async ({ run }) => void (await run())),
+  ),
+  both(/^kubectl label/, async (side) => {
+    await podsOf(side).patch('web', { metadata: { labels: { tier: 'back' } } })
+    await side.run()
+  }),
+  // kubectl has applied an earlier version.
+  both(/^kubectl apply/, async ({ kube, run }) => {
+    const earlier = readFileSync('app.yaml', 'utf8').replace('size: 2', 'size: 1, dropped: true')
+    await kube.apply(earlier, { fieldManager: 'kubectl' })
+    await run()
   }),
 
   // After a write, kubectl prints only a confirmation. Ignore the output, and compare only the stored objects.
