@@ -2,7 +2,9 @@
 // calls, so that the final error still reports that an earlier attempt may have been applied.
 import { digest } from '../../../lib/digest.ts'
 import { LruMap } from '../../../lib/lru-map.ts'
+import { jsonOf } from '../../../lib/platform.ts'
 import type { Answered } from '../../exchange.ts'
+import { metadataOf } from '../../observe-stream.ts'
 import type { Call } from '../call.ts'
 
 const MAX_WRITES = 10_000
@@ -17,9 +19,12 @@ export class DoubtfulWrites {
   record({ exchange, settings, time, context }: Call<Answered>, isInDoubt: boolean): boolean {
     const { method, url, body, isOutermost } = exchange
     // Track a `KubeClient`'s write only if it is idempotent. The client never resends any other write that may have
-    // been applied. The key omits a `KubeClient`'s body, because the client may edit the body before resending it.
+    // been applied.
     if (isOutermost && !settings.idempotent) return isInDoubt
-    const key = digest(`${method} ${url} ${typeof body === 'string' && !isOutermost ? body : ''}`)
+    // A `KubeClient` may edit the body before resending it, so only the name counts, which a create's URL lacks.
+    const created = isOutermost && method === 'POST' ? metadataOf(jsonOf(body)) : undefined
+    const identity = isOutermost ? created?.name || created?.generateName : body
+    const key = digest(`${method} ${url} ${typeof identity === 'string' ? identity : ''}`)
     const { now } = time
     const isRecent = (each: string): boolean => now - (this.#failedAt.get(each) ?? -Infinity) <= MEMORY_MS
     if (!isInDoubt && !isRecent(key)) return false
