@@ -7,6 +7,7 @@ import { knownServersOf } from './known-servers.ts'
 import { type RequestOptions, type Settings, overrideSettings } from './options.ts'
 import type { Call, Route } from './request/call.ts'
 import { DoubtfulWrites } from './request/write/doubtful-writes.ts'
+import { OvertakenWrites } from './request/write/overtaken-writes.ts'
 import { expectNestedRequests, roleOf } from './request/nested-requests.ts'
 import { ReadCall, type ReadContext } from './request/read/read-call.ts'
 import { SharedReads } from './request/read/shared-reads.ts'
@@ -37,6 +38,7 @@ export class SessionCore {
       sharedReads: new SharedReads(),
       doubtfulWrites: new DoubtfulWrites(),
       objectQueues: new Map(),
+      overtakenWrites: new OvertakenWrites(),
     }
   }
 

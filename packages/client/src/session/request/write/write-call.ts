@@ -27,6 +27,7 @@ import { LimitedWrite } from './limited-write.ts'
 import { trackOutgoing } from '../nested-requests.ts'
 import { observeWrite } from './observe-write.ts'
 import { type ObjectQueues, OrderedWrite } from './ordered-write.ts'
+import type { OvertakenWrites } from './overtaken-writes.ts'
 import { hadNoEffect, hidesEffect, isResumableDeletion, refusalOf } from './write-effect.ts'
 
 const queuedTooLong = (limitMs: number): string =>
@@ -40,6 +41,7 @@ const STILL_HELD = 'The write was still held back, because the API server had st
 export interface WriteContext extends CallContext {
   readonly doubtfulWrites: DoubtfulWrites
   readonly objectQueues: ObjectQueues
+  readonly overtakenWrites: OvertakenWrites
 }
 
 export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
@@ -80,7 +82,8 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
       // Yield once, as reads do, so that requests are sent in the order of their calls.
       if (!this.exchange.sendImmediately) await undefined
       const last = await this.createLoop().run()
-      if (last.outcome.kind !== 'ok') this.#recordDoubt(last.reply ?? last.error)
+      if (last.outcome.kind === 'ok') this.context.overtakenWrites.record(this, last.body)
+      else this.#recordDoubt(last.reply ?? last.error)
       return this.withHistory(last)
     } catch (error) {
       wasClosed = this.context.closer.isReason(error)
@@ -135,6 +138,8 @@ export class WriteCall<A extends Answered> extends Call<A, WriteContext> {
     // Log in after the queues, in which credentials could expire. Writes that share a login resume in order.
     if (exchange.loginBeforeSend) await this.login()
     this.closer?.throwIfClosed()
+    // The attempt reports an unreadable body, and must not wait for the warning.
+    if (this.lastAttempt) this.context.overtakenWrites.warnIfOvertaken(this).catch(() => {})
     const stopWatching = watchForRepeats(exchange.method, this.url)
     let repeat: Repeat | undefined
     this.context.closer.startWrite()

@@ -1,0 +1,48 @@
+// Without `orderWrites`, a later write can succeed while an earlier one waits for its retry, which then undoes it. Both
+// calls succeed, so nothing else would show that. This file only warns, and changes no request.
+import { LruMap } from '../../../lib/lru-map.ts'
+import { isBytes, textOfBytes } from '../../../lib/platform.ts'
+import { warnOnce } from '../../../lib/warnings.ts'
+import type { Answered } from '../../exchange.ts'
+import { metadataOf } from '../../observe-stream.ts'
+import type { Call } from '../call.ts'
+import { storesNothing } from './dry-run.ts'
+import { mustNotQueue } from './queueing.ts'
+
+const MAX_OBJECTS = 1000
+/** Matches a precondition in JSON, YAML or a JSON patch. The server then refuses a late write. */
+const HAS_VERSION = /resourceVersion(?!": ?(""|null))/
+const REMEDY = "Give the session defaults: '2027-01', or accept this with orderWrites: false"
+
+type Write = Call<Answered> & { readonly sequence: number }
+
+export class OvertakenWrites {
+  /** The sequence number of the latest call that has succeeded, by object and subresource. */
+  readonly #latest = new LruMap<number>(MAX_OBJECTS)
+
+  /** Records a successful write. A create's name is in its `result`. */
+  record(write: Write, result: unknown): void {
+    const key = keyOf(write, write.request.name || metadataOf(result)?.name)
+    if (key) this.#latest.set(key, Math.max(write.sequence, this.#latest.get(key) ?? 0))
+  }
+
+  /** Call this before a retry. A create is exempt, because it fails if the object exists. */
+  async warnIfOvertaken(write: Write): Promise<void> {
+    const { address, exchange, request, sequence, session } = write
+    const key = keyOf(write, request.name)
+    if (!key || sequence > (this.#latest.get(key) ?? 0)) return
+    const loading = exchange.loadBody?.()
+    const body = loading ? await loading : exchange.body
+    if (HAS_VERSION.test(isBytes(body) ? textOfBytes(body) : String(body))) return
+    const object = [address.resource, request.namespace, request.name].filter(Boolean).join('/')
+    warnOnce(session, 'order', `FreshRead: a retry may undo a later write to ${object}. ${REMEDY}`, 'overtaken')
+  }
+}
+
+/** Returns `undefined` if the program has made its choice, or if `orderWrites` would not apply to the write. */
+function keyOf(write: Write, name: unknown): string | undefined {
+  const { address, request, settings } = write
+  if (!name || settings.orderWrites !== undefined || write.isApplicationRoute) return undefined
+  if (mustNotQueue(request) || storesNothing(write)) return undefined
+  return JSON.stringify([{ ...address, name }, request.subresource])
+}
