@@ -66,6 +66,19 @@ function verifyConnect(project: Project, ...runtime: readonly string[]): void {
   project.run('freshread', 'run', '--', ...runtime, 'connect.js')
 }
 
+/** Each program exits with 0 only if it gets the advice to upgrade. */
+function verifyOldBun(project: Project, { tarballs }: Sources): void {
+  project.run('npm', 'install', ...tarballs, 'bun@1.3')
+  const prefix =
+    "const check = (text) => process.exit(/needs Bun 1.4/.test(text) ? 0 : 1); import { serve } from '@freshread/mock-server/http';"
+  const connecting = `import { connect } from '@freshread/client/node'
+    const { kubeconfig } = await serve({ port: 0, tls: true })
+    await connect({ config: kubeconfig }).version().then(check, check)`
+  const serving = `console.warn = check
+    await fetch((await serve({ port: 0 })).url, { signal: AbortSignal.timeout(10_000) }).then(check, check)`
+  for (const program of [connecting, serving]) project.run('bun', '--eval', prefix + program)
+}
+
 /** Runs the samples of the test set-up page, except those of the fixture, which needs a later Node. */
 function verifyGettingStarted(project: Project): void {
   const sections = readFileSync(join(ROOT, 'docs/testing/setup.md'), 'utf8').split(/^#+ /m)
@@ -240,6 +253,7 @@ export const routes: readonly Route[] = [
       console.log(project.run(process.execPath, join(ROOT, 'packages/client/test/kubeconfig/main.ts'), ...runtimes))
     },
   },
+  { name: 'the messages of Bun 1.3', oldestNode: true, verify: verifyOldBun },
   {
     name: 'tarballs with pnpm',
     verify(project, { tarballs }) {

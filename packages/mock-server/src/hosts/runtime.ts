@@ -33,3 +33,12 @@ export function checkRuntime(caller: string, versions: Readonly<Record<string, s
       `with serve from '@freshread/mock-server/http'${withMsw2}`,
   )
 }
+
+/**
+ * Returns a warning if the runtime never responds on an HTTP/1 connection. That is no error, because HTTP/2 works there,
+ * and kubectl uses it over TLS.
+ */
+export function http1Warning({ bun = '' }: Readonly<Record<string, string | undefined>>): string | undefined {
+  if (!/^(0|1\.[0-3])\./.test(bun)) return undefined
+  return `serve: HTTP/1 needs Bun 1.4 or later, and this is ${bun}, so such requests get no response. Run "bun upgrade"`
+}

@@ -213,6 +213,11 @@ export class SocketPool implements Pool {
 
   #createAgent(): Agent {
     const agent: Agent = new this.#module.Agent({ keepAlive: true, timeout: IDLE_TIMEOUT_MS })
+    // Before Bun 1.4, an HTTPS agent lacks this method.
+    if (!agent.createConnection && process.versions['bun']) {
+      const problem = `connect: HTTPS needs Bun 1.4 or later, and this is ${process.versions['bun']}`
+      throw ownError(new TypeError(`${problem}. Run "bun upgrade"`))
+    }
     const keepSocketAlive = agent.keepSocketAlive.bind(agent)
     agent.keepSocketAlive = (socket) => {
       this.#idleSince.set(socket, instantNow(networkClock))

@@ -7,6 +7,8 @@ import { createServer as createTlsServer } from 'node:tls'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import { warnOfStrayBytes } from '../stray-bytes.ts'
 import type { ServingCertificate } from './certificate.ts'
+import { printWarning } from '../../lib/terminal.ts'
+import { http1Warning } from '../runtime.ts'
 import { isClosed, type IncomingRequest, type OutgoingResponse } from './adapter.ts'
 import { remoteEnd } from './local-clients.ts'
 import { RequestPacer } from './request-pacer.ts'
@@ -66,7 +68,10 @@ export class Listener {
     // starts enforcing request timeouts on that event.
     http1.emit('listening')
     this.#http1 = http1
+    let warning = http1Warning(process.versions)
     const acceptHttp1 = (socket: Socket): void => {
+      if (warning) printWarning(warning)
+      warning = undefined
       socket.setNoDelay(true)
       socket.allowHalfOpen = true
       trackUntilClosed(this.#connections, socket)
