@@ -18,6 +18,7 @@ await describeBrowsers(['firefox', 'webkit'], (tab) => {
     server = cluster.server
     const html = `<!doctype html><main id="root"></main>
       <script>sessionStorage.setItem('cluster', ${JSON.stringify(cluster.url)})</script>
+      <script>confirm = () => true // the drivers cannot accept a dialog</script>
       <script src="/main.js"></script>`
     const site = createServer(({ url }, response) => {
       if (url === '/main.js') response.setHeader('content-type', 'text/javascript').end(script)

@@ -10,10 +10,24 @@ function toYaml({ apiVersion = 'apps/v1', kind = 'Deployment', metadata, spec }:
   return formatManifests([{ apiVersion, kind, metadata: { ...metadata, managedFields: undefined }, spec }])
 }
 
+/** A path names a list's item by its `name`. */
+function valueAt(object: unknown, path: readonly string[]): unknown {
+  return path.reduce(
+    (parent, key) =>
+      Array.isArray(parent)
+        ? parent.find((item) => item?.name === key)
+        : (parent as Record<string, unknown> | undefined)?.[key],
+    object,
+  )
+}
+
 function describe(error: Error): string {
   if (!(error instanceof EditConflictError)) return (isKubeError(error) && error.status?.message) || error.message
-  const fields = error.paths.map((path) => path.join('.')).join(', ')
-  return `Someone else has changed ${fields}. Save again to overwrite that.`
+  // A list without names is one value, so saving again can also undo a change of an item that the user never touched.
+  const values = error.paths.map(
+    (path) => `${path.join('.')}: ${JSON.stringify(valueAt(error.current, path)) ?? 'removed'}`,
+  )
+  return `Someone else has saved these values. Save again to overwrite them.\n${values.join('\n')}`
 }
 
 export function Editor({ opened, onClose }: { opened: Deployment; onClose: () => void }) {
@@ -24,9 +38,14 @@ export function Editor({ opened, onClose }: { opened: Deployment; onClose: () =>
 
   const save = useMutation({
     async mutationFn() {
-      const [edited, ...others] = parseManifests(text)
+      // Without `strict`, a second `env:` would replace the first.
+      const [edited, ...others] = parseManifests(text, { strict: true })
       if (!edited || others.length > 0) throw new Error('Enter exactly one object.')
-      return retryOnConflict(async () => deployments.update(mergeEdit(original, edited, await deployments.get(name))))
+      return retryOnConflict(async () => {
+        const merged = mergeEdit(original, edited, await deployments.get(name))
+        // Without `Strict`, a typo such as `envs:` would erase `env`.
+        return deployments.update(merged, { fieldValidation: 'Strict' })
+      })
     },
     onSuccess: onClose,
     onError(error) {

@@ -5,10 +5,13 @@ import { cache, pods } from './kube.ts'
 
 export function Pods() {
   const { items, error } = useLiveList(cache.of(pods))
-  if (!items) return error instanceof Error ? <p role="alert">{error.message}</p> : <p>Loading pods…</p>
+  const alert = error instanceof Error && <p role="alert">{error.message}</p>
+  if (!items) return alert || <p>Loading pods…</p>
   return (
     <section>
       <h2>Pods ({items.length})</h2>
+      {/* The pods stay after an error, although they may be out of date. */}
+      {alert}
       {items.map((pod) => (
         <PodLog key={pod.metadata?.uid} pod={pod} />
       ))}

@@ -2,12 +2,13 @@ import type { Deployment } from '@freshread/client/types'
 
 interface Props {
   items: readonly Deployment[]
-  onScale: (name: string, replicas: number) => void
-  onEdit: (name: string) => void
-  onDelete: (name: string) => void
+  canEdit: boolean
+  onScale: (deployment: Deployment) => void
+  onEdit: (deployment: Deployment) => void
+  onDelete: (deployment: Deployment) => void
 }
 
-export function Table({ items, onScale, onEdit, onDelete }: Props) {
+export function Table({ items, canEdit, onScale, onEdit, onDelete }: Props) {
   return (
     <table>
       <thead>
@@ -18,15 +19,18 @@ export function Table({ items, onScale, onEdit, onDelete }: Props) {
         </tr>
       </thead>
       <tbody>
-        {items.map(({ metadata: { name = '' } = {}, spec: { replicas = 1 } = {}, status }) => (
-          <tr key={name}>
-            <th scope="row">{name}</th>
+        {items.map((item) => (
+          <tr key={item.metadata?.uid}>
+            <th scope="row">{item.metadata?.name}</th>
             <td>
-              {status?.readyReplicas ?? 0}/{replicas} ready
+              {item.status?.readyReplicas ?? 0}/{item.spec.replicas} ready
             </td>
             <td>
-              <button onClick={() => onScale(name, replicas + 1)}>Scale up</button>{' '}
-              <button onClick={() => onEdit(name)}>Edit</button> <button onClick={() => onDelete(name)}>Delete</button>
+              <button onClick={() => onScale(item)}>Scale up</button>{' '}
+              <button disabled={!canEdit} onClick={() => onEdit(item)}>
+                Edit
+              </button>{' '}
+              <button onClick={() => onDelete(item)}>Delete</button>
             </td>
           </tr>
         ))}

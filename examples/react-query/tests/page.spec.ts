@@ -17,6 +17,7 @@ test('shows its own writes although the cache lags', async ({ page, kube }) => {
   // No waiting: the row is there as soon as the mutation has ended.
   expect(await page.getByRole('rowheader').allTextContents()).toEqual(['web'])
   await expect(page.locator('tbody tr')).toContainText('1/1 ready')
+  page.once('dialog', (dialog) => void dialog.accept())
   await page.getByRole('button', { name: 'Delete' }).click()
   await expect(page.locator('tbody tr')).toHaveCount(0)
   expect(kube).toHaveReceivedRequest({ verb: 'list', resource: 'deployments' }, { times: 1 })
@@ -62,6 +63,16 @@ test('shows a missing permission until it is granted', async ({ page, kube }) =>
   await expect(page.getByRole('alert')).toContainText('pods is forbidden')
   allow()
   await expect(page.getByRole('heading')).toHaveText('Pods (0)')
+})
+
+test('shows an expired login beside the old rows', async ({ page, kube }) => {
+  await kube.load(deploymentOf('web'))
+  await expect(page.getByRole('log')).toHaveText('started')
+  const allow = kube.control.fail({ status: 401, message: 'the token has expired' })
+  kube.control.dropWatches()
+  await expect(page.getByRole('alert')).toContainText(['the token has expired', 'the token has expired'])
+  allow()
+  await expect(page.getByRole('alert')).toHaveCount(0)
 })
 
 test('fits a long name on a phone and on a desktop', async ({ page, kube }) => {
