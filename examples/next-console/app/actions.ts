@@ -2,7 +2,7 @@
 
 import { cookies } from 'next/headers'
 import { redirect } from 'next/navigation'
-import { deploymentsOf, explain } from '../lib/deployments'
+import { deploymentsOf, explain, explainWrite } from '../lib/deployments'
 import { COOKIE, nameOf, rememberWrites, service, userClient } from '../lib/kube'
 
 export async function signIn(form: FormData): Promise<string> {
@@ -32,7 +32,7 @@ export async function deploy(form: FormData): Promise<string> {
   try {
     await deploymentsOf(user).create({ metadata: { name }, spec: { selector: { matchLabels: labels }, template } })
   } catch (error) {
-    return explain(error)
+    return explainWrite(error)
   }
   await rememberWrites(user)
   redirect('/')

@@ -4,7 +4,7 @@ import { KubeCache, KubeClient } from '@freshread/client'
 import { useLiveList } from '@freshread/client/react'
 import type { Deployment } from '@freshread/client/types'
 import { useState } from 'react'
-import { deploymentsOf, explain } from '../lib/deployments'
+import { deploymentsOf, explain, explainWrite } from '../lib/deployments'
 import { Table } from './table'
 
 export function Rows({ initial }: { initial: Deployment[] }) {
@@ -12,17 +12,22 @@ export function Rows({ initial }: { initial: Deployment[] }) {
   const [view] = useState(() =>
     new KubeCache().of(deploymentsOf(new KubeClient({ baseURL: '/kube', defaults: '2027-01' }))),
   )
-  const { items = initial, connection } = useLiveList(view, { initial })
+  const { items = initial, connection, error } = useLiveList(view, { initial })
   const [message, setMessage] = useState('')
 
-  function remove(name: string) {
+  function remove(name: string, uid: string) {
+    // The next row moves under the pointer, so without the question a double click would delete that one too.
+    if (!confirm(`Delete ${name}?`)) return
     setMessage('')
-    view.resource.delete(name).catch((error) => setMessage(explain(error)))
+    // A row can be out of date, and the uid protects a new Deployment that has the same name.
+    view.resource.delete(name, { preconditions: { uid } }).catch((error) => setMessage(explainWrite(error)))
   }
 
   return (
     <section className="card">
       {message && <p role="alert">{message}</p>}
+      {/* The rows stay after an error, although they may be out of date. */}
+      {error !== undefined && <p role="alert">{explain(error)}</p>}
       <Table items={items} connection={connection} onDelete={remove} />
     </section>
   )

@@ -1,7 +1,12 @@
 import type { Deployment } from '@freshread/client/types'
 
-export function Table(props: { items: readonly Deployment[]; connection: string; onDelete: (name: string) => void }) {
-  const { items, connection, onDelete } = props
+interface Props {
+  items: readonly Deployment[]
+  connection: string
+  onDelete: (name: string, uid: string) => void
+}
+
+export function Table({ items, connection, onDelete }: Props) {
   return (
     <>
       <table>
@@ -14,7 +19,7 @@ export function Table(props: { items: readonly Deployment[]; connection: string;
           </tr>
         </thead>
         <tbody>
-          {items.map(({ metadata: { name = '', uid } = {}, spec, status }) => (
+          {items.map(({ metadata: { name = '', uid = '' } = {}, spec, status }) => (
             <tr key={uid}>
               <th scope="row">{name}</th>
               <td>{spec?.template.spec?.containers[0]?.image}</td>
@@ -24,7 +29,7 @@ export function Table(props: { items: readonly Deployment[]; connection: string;
                 </span>
               </td>
               <td>
-                <button className="quiet" aria-label={`Delete ${name}`} onClick={() => onDelete(name)}>
+                <button className="quiet" aria-label={`Delete ${name}`} onClick={() => onDelete(name, uid)}>
                   Delete
                 </button>
               </td>

@@ -1,5 +1,7 @@
+import { KubeClient } from '@freshread/client'
 import { expect } from '@freshread/mock-server/playwright'
 import type { Page } from '@playwright/test'
+import { deploymentsOf } from '../lib/deployments'
 import { test } from './replicas'
 
 const users = ['alice', 'bob', 'carol'].map((username) => [`${username}-token`, { username, groups: [] }])
@@ -44,6 +46,7 @@ test('shows each write on both replicas while their watches lag', async ({ page,
 
 test('gives each user the rights of their Role, and keeps the rows live', async ({ browser, replicas }) => {
   const [alice, bob, carol] = await Promise.all([browser.newPage(), browser.newPage(), browser.newPage()])
+  for (const page of [alice, bob]) page.on('dialog', (dialog) => void dialog.accept())
   await signIn(alice, replicas[0], 'alice')
   await signIn(bob, replicas[1], 'bob')
 
@@ -61,6 +64,63 @@ test('gives each user the rights of their Role, and keeps the rows live', async 
 
   await alice.getByRole('button', { name: 'Delete billing' }).click()
   await expect(bob.getByRole('rowheader')).toHaveCount(0)
+})
+
+async function openWithRows(page: Page, url: string, names: string[]) {
+  await signIn(page, url, 'alice')
+  for (const name of names) {
+    await deploy(page, name)
+    await expect(page.getByLabel('Name')).toBeEmpty()
+  }
+  await expect(page.getByText('1/1 ready')).toHaveCount(names.length)
+  await expect(page.getByRole('status')).toHaveText('live')
+}
+
+test('a double click deletes only the row that the user has confirmed', async ({ page, kube, replicas: [url] }) => {
+  await openWithRows(page, url, ['api', 'web'])
+  const questions: string[] = []
+  page.on('dialog', (dialog) => void (questions.push(dialog.message()) === 1 ? dialog.accept() : dialog.dismiss()))
+  await page.getByText('Delete').first().click()
+  // The second click comes after the next row has moved under the pointer.
+  await expect(page.getByRole('rowheader')).toHaveText(['web'])
+  await page.getByText('Delete').first().click()
+
+  await page.reload()
+  expect(await kube.dump('deployments')).toHaveLength(1)
+  expect(questions).toEqual(['Delete api?', 'Delete web?'])
+})
+
+test('an outdated row does not delete a recreated object', async ({ page, kube, replicas: [url] }) => {
+  await openWithRows(page, url, ['api'])
+  const colleague = deploymentsOf(new KubeClient({ baseURL: kube.url }).with({ token: kube.adminToken }))
+  kube.control.freeze()
+  const { spec } = await colleague.get('api')
+  await colleague.delete('api')
+  await colleague.create({ metadata: { name: 'api' }, spec })
+
+  page.on('dialog', (dialog) => void dialog.accept())
+  await page.getByRole('button', { name: 'Delete api' }).click()
+  await expect(alertOf(page)).toHaveText('Someone else has replaced this Deployment.')
+  expect(await kube.dump('deployments')).toHaveLength(1)
+})
+
+test('shows an expired token or an outage beside the old rows', async ({ page, kube, replicas: [url] }) => {
+  await openWithRows(page, url, ['api'])
+  const accept = kube.control.fail({ status: 401, match: { resource: 'deployments' } })
+  kube.control.dropWatches({ resource: 'deployments' })
+  await expect(alertOf(page)).toHaveText('The cluster does not accept this token.')
+
+  kube.control.fail({ status: 500, match: { resource: 'deployments' } })
+  accept()
+  await expect(alertOf(page)).toHaveText('The cluster is unavailable. Please try again.')
+})
+
+test('does not report a failure for a write whose response is lost', async ({ page, kube, replicas: [url] }) => {
+  await openWithRows(page, url, [])
+  kube.control.disruptNext({ effect: 'now', connection: 'broken', match: { verb: 'create', resource: 'deployments' } })
+  await deploy(page, 'api')
+  await expect(alertOf(page)).toContainText('may have been applied')
+  await expect(page.getByRole('rowheader')).toHaveText(['api'])
 })
 
 test('ends the watch of a page that leaves', async ({ page, kube, replicas: [url] }) => {
