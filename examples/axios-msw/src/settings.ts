@@ -8,11 +8,12 @@ interface ConfigMapList {
 }
 
 export async function addSetting(http: AxiosInstance, name: string): Promise<void> {
-  await http.post(CONFIG_MAPS, { metadata: { name } })
+  await http.post(CONFIG_MAPS, { metadata: { name, labels: { app: 'settings' } } })
 }
 
 /** Lists the settings' names. A cached list is cheaper for the server, but accepts any old state. */
 export async function listSettings(http: AxiosInstance, { cached = false } = {}): Promise<string[]> {
-  const { data } = await http.get<ConfigMapList>(CONFIG_MAPS, { params: cached ? { resourceVersion: '0' } : {} })
+  const params = { labelSelector: 'app=settings', ...(cached && { resourceVersion: '0' }) }
+  const { data } = await http.get<ConfigMapList>(CONFIG_MAPS, { params })
   return data.items.map(({ metadata }) => metadata.name)
 }

@@ -61,3 +61,11 @@ test('a consistent list gets 429, and is retried once after one second', async (
   expect(statuses).toEqual([429, 200])
   expect(waits).toEqual([1000])
 })
+
+test("a list omits other people's ConfigMaps", async () => {
+  server.control.thaw()
+  await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'database' } })
+  await addSetting(plainHttp, 'theme')
+
+  expect(await listSettings(withFreshRead().http)).toEqual(['theme'])
+})
