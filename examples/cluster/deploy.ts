@@ -30,7 +30,9 @@ export async function deploy(kube: KubeClient, name: string, image: string, time
   } catch (cause) {
     if ((cause as { code?: unknown }).code !== 'ERR_ROLLOUT_FAILED') throw cause
     await rollOut(previous).catch((error: unknown) => {
-      throw new AggregateError([cause, error], `${image} did not become ready, and the rollback to ${previous} failed`)
+      throw new AggregateError([error], `${image} did not become ready, and the rollback to ${previous} failed`, {
+        cause,
+      })
     })
     throw new Error(`${image} did not become ready; rolled back to ${previous}`, { cause })
   }
