@@ -4,6 +4,7 @@ import type { TLSSocket } from 'node:tls'
 import fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
 import { WebSocketServer } from 'ws'
+import { allowWarning } from '../../../../test/setup/warnings.ts'
 import { makeCertificate } from '../../../mock-server/src/hosts/node/certificate.ts'
 import { authorize } from '../../src/api/access/access-review.ts'
 import { sendRawRequest } from '../../src/api/transport/raw-request.ts'
@@ -126,6 +127,8 @@ async function checkInterleavings(
   createClient: (session: FreshReadSession) => KubeClient,
   { users, numRuns }: { users: string[]; numRuns: number },
 ): Promise<void> {
+  // The sessions do not order their writes, and the users write one object.
+  allowWarning('a retry may undo a later write')
   const ticks = fc.nat(3)
   const call = fc.record({
     user: fc.constantFrom(...users),
