@@ -4,6 +4,7 @@ import type { AxiosError } from 'axios'
 import axiosRetry, { type IAxiosRetryConfig, exponentialDelay, isNetworkOrIdempotentRequestError } from 'axios-retry'
 import { RECOMMENDED } from '../wiring/recommended.ts'
 import { type Client, type Target, axiosFor, connectTo, overAxios, overClientNode, overKubeClient } from './clients.ts'
+import { createOnceWithKubeClient } from './create-once.ts'
 
 export interface Contender {
   readonly client: Client
@@ -18,6 +19,8 @@ export interface Contender {
 }
 
 export const RESILIENT = 'FreshRead, recommended'
+/** The same session, whose creates follow the recipe in docs/client/restarts.md. */
+export const WITH_RECIPE = 'FreshRead, createOnce'
 
 export const SESSIONS: Readonly<Record<string, SessionOptions>> = {
   [RESILIENT]: RECOMMENDED,
@@ -28,6 +31,7 @@ export const CONTENDERS: Readonly<Record<string, (target: Target) => Contender>>
   ...Object.fromEntries(
     Object.entries(SESSIONS).map(([name, options]) => [name, (target) => freshRead(target, options)]),
   ),
+  [WITH_RECIPE]: withRecipe,
   'axios-retry': (target) => withAxiosRetry(target),
   'axios-retry, 403 and 429': (target) => withAxiosRetry(target, { retryCondition: isRefusal }),
   'axios-retry, also 5xx': (target) => withAxiosRetry(target, { retryCondition: isRefusalOr5xx }),
@@ -35,15 +39,26 @@ export const CONTENDERS: Readonly<Record<string, (target: Target) => Contender>>
   'client-node': (target) => counting(overClientNode(target)),
 }
 
-export function freshRead(target: Target, options: SessionOptions): Contender {
+export function freshRead(target: Target, options: SessionOptions, clientOf = overKubeClient): Contender {
   const session = new FreshReadSession(options)
   const kube = connectTo(target, session)
   return {
-    client: overKubeClient(kube),
+    client: clientOf(kube),
     requests: () => session.stats().sent,
     hasSession: true,
     close: () => kube.close(),
   }
+}
+
+function withRecipe(target: Target): Contender {
+  return freshRead(target, RECOMMENDED, (kube) => {
+    const send = overKubeClient(kube)
+    const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
+    return (message) => {
+      if (message.method !== 'POST') return send(message)
+      return createOnceWithKubeClient(configMaps, { ...message.body, metadata: { name: `new-${crypto.randomUUID()}` } })
+    }
+  })
 }
 
 /** Extends axios-retry's default condition, which retries neither a starting server's 403 nor a throttled POST. */

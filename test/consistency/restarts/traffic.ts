@@ -1,7 +1,7 @@
 // Sends every compared client's calls during one scenario, and checks their guarantees.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client, ConfigMap, Target } from './clients.ts'
-import { CONTENDERS, type Contender, RESILIENT } from './contenders.ts'
+import { CONTENDERS, type Contender, RESILIENT, WITH_RECIPE } from './contenders.ts'
 import { type CallResult, type Operation, call, counterFor, timesApplied, violationsOf } from './workload.ts'
 
 const CALLS = 100
@@ -86,6 +86,7 @@ export class Traffic {
     const rows = this.#programs.map(({ name, calls, requests }) => ({
       name,
       failures: calls.filter(({ result }) => result!.error).length,
+      'failed creates': calls.filter(({ operation, result }) => operation === 'create' && result!.error).length,
       duplicates: calls.filter((each) => timesApplied(each, stored) > 1).length,
       'failed but stored': calls.filter((each) => each.result!.error && timesApplied(each, stored) > 0).length,
       requests: requests(),
@@ -94,7 +95,7 @@ export class Traffic {
       .filter(({ hasSession }) => hasSession)
       .flatMap(({ name, calls }) =>
         calls.flatMap((each) =>
-          violationsOf(each.result!, stored, name !== RESILIENT || this.#mayFail(each)).map(
+          violationsOf(each.result!, stored, this.#mayFail(name, each)).map(
             (violation) =>
               `${name}, from ${this.#seconds(each.requestedAt!)} to ${this.#seconds(each.endedAt!)} s: ${violation}`,
           ),
@@ -107,9 +108,13 @@ export class Traffic {
     for (const program of this.#programs) await program.close?.()
   }
 
-  /** Only a write that is not idempotent may fail, and only if it was in flight as an interruption started. */
-  #mayFail({ isUnsafe, requestedAt, endedAt }: Call): boolean {
-    if (!isUnsafe) return false
+  /**
+   * With the recommended options, only a write that is not idempotent may fail, and only if it was in flight as an
+   * interruption started. The recipe's creates never may.
+   */
+  #mayFail(contender: string, { operation, isUnsafe, requestedAt, endedAt }: Call): boolean {
+    if (contender !== RESILIENT && contender !== WITH_RECIPE) return true
+    if (!isUnsafe || (contender === WITH_RECIPE && operation === 'create')) return false
     return this.#interruptions.some((start) => requestedAt! <= start + this.#noticeMs && endedAt! >= start)
   }
 
