@@ -48,6 +48,7 @@ const manualSidebar = [
     text: 'The session',
     items: [
       { text: 'Adapters', link: '/client/adapters' },
+      { text: 'Add a session to existing code', link: '/client/existing-code' },
       { text: 'Session options', link: '/client/session-options' },
       { text: 'Retries', link: '/client/retries' },
       { text: 'Restarts', link: '/client/restarts' },
@@ -181,6 +182,7 @@ const manualSidebar = [
       { text: 'Retrying a consistent read', link: '/decisions/consistent-retry' },
       { text: 'One loop owns a request', link: '/decisions/retry-owners' },
       { text: 'Writes with preconditions', link: '/decisions/write-preconditions' },
+      { text: 'No idempotency keys', link: '/decisions/idempotency-keys' },
       { text: 'Leaving a stalled replica', link: '/decisions/stalled-replicas' },
       { text: 'Waiting for late events', link: '/decisions/late-events' },
       { text: 'Turns after a conflict', link: '/decisions/conflict-turns' },
