@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { format } from 'node:util'
+import type { AxiosStatic } from 'axios'
 import { onTestFinished, vi } from 'vitest'
 import { FreshReadSession, attachFreshRead } from '../../packages/client/src/axios.ts'
 import { KubeClient } from '../../packages/client/src/index.ts'
@@ -31,7 +32,7 @@ export async function startSampleCluster(options: ServeOptions = {}) {
 
 /** Returns an axios instance from the samples' own copy of axios. */
 export async function plainAxios(baseURL: string) {
-  const { default: axios } = await importSample<typeof import('axios')>("export { default } from 'axios'")
+  const { default: axios } = await importSample<{ default: AxiosStatic }>("export { default } from 'axios'")
   return axios.create({ baseURL })
 }
 
