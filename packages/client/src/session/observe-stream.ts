@@ -3,6 +3,7 @@ import { jsonOf } from '../lib/platform.ts'
 /** The parts of an object's or a list's metadata that the session reads. */
 export interface Metadata {
   readonly name?: string
+  readonly generateName?: string
   readonly namespace?: string
   readonly uid?: unknown
   readonly labels?: Readonly<Record<string, string>> | null
