@@ -49,6 +49,9 @@ func controlOf(t *testing.T, config *rest.Config) func(string) {
 		response, err := http.Post(config.Host+"/_freshread/"+operation, "", nil)
 		must(t, err)
 		response.Body.Close()
+		if response.StatusCode >= 300 {
+			t.Fatalf("%s returned %s: this test needs a FreshRead server", operation, response.Status)
+		}
 	}
 }
 

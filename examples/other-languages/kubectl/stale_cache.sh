@@ -5,7 +5,9 @@ cached() { kubectl get --raw '/api/v1/namespaces/default/configmaps?resourceVers
 
 control freeze
 kubectl create configmap settings --from-literal=level=info
-if cached | grep -q '"name":"settings"'; then echo 'expected the frozen cache to miss the write' >&2; exit 1; fi
+# Outside the condition, so that a failed list fails the test.
+list=$(cached)
+if grep -q '"name":"settings"' <<<"$list"; then echo 'expected the frozen cache to miss the write' >&2; exit 1; fi
 kubectl get configmap settings
 control thaw
 kubectl get configmaps | grep -q settings

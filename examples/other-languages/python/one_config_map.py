@@ -6,7 +6,9 @@ from kubernetes import client, config
 
 config.load_config()
 core = client.CoreV1Api()
-mode = sys.argv[1]
+mode = " ".join(sys.argv[1:])
+if mode not in ("naive", "careful", "check"):
+    sys.exit(f"Expected naive, careful or check, got {mode!r}")
 
 
 def found(**options):

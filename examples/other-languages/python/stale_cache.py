@@ -6,7 +6,10 @@ core = client.CoreV1Api(api)
 
 
 def control(operation):
-    api.rest_client.request("POST", f"{api.configuration.host}/_freshread/{operation}")
+    response = api.rest_client.request("POST", f"{api.configuration.host}/_freshread/{operation}")
+    # Otherwise, the test would go on to write to a real cluster.
+    if response.status >= 300:
+        raise RuntimeError(f"{operation} returned {response.status}: this test needs a FreshRead server")
 
 
 def names(**options):

@@ -3,7 +3,9 @@ package main
 
 import (
 	"context"
+	"log"
 	"os"
+	"strings"
 
 	core "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/api/errors"
@@ -13,7 +15,10 @@ import (
 )
 
 func main() {
-	ctx, mode := context.Background(), os.Args[1]
+	ctx, mode := context.Background(), strings.Join(os.Args[1:], " ")
+	if mode != "naive" && mode != "careful" && mode != "check" {
+		log.Fatalf("Expected naive, careful or check, got %q", mode)
+	}
 	config, err := clientcmd.BuildConfigFromFlags("", os.Getenv("KUBECONFIG"))
 	must(err)
 	maps := kubernetes.NewForConfigOrDie(config).CoreV1().ConfigMaps("default")

@@ -7,6 +7,7 @@ import io.kubernetes.client.util.Config;
 import java.io.IOException;
 import okhttp3.Request;
 import okhttp3.RequestBody;
+import okhttp3.Response;
 
 public class StaleCache {
   public static void main(String[] args) throws Exception {
@@ -28,7 +29,10 @@ public class StaleCache {
   static void control(ApiClient client, String operation) throws IOException {
     String url = client.getBasePath() + "/_freshread/" + operation;
     Request request = new Request.Builder().url(url).post(RequestBody.create(new byte[0])).build();
-    client.getHttpClient().newCall(request).execute().close();
+    try (Response response = client.getHttpClient().newCall(request).execute()) {
+      // Otherwise, the test would go on to write to a real cluster.
+      expect(response.isSuccessful(), operation + " returned " + response.code() + ": this test needs a FreshRead server");
+    }
   }
 
   static boolean has(V1ConfigMapList list) {
