@@ -22,9 +22,10 @@ function shorten(text: string, maxLength: number): string {
   return `${text.slice(0, maxLength - tail - 1)}…${text.slice(-tail)}`
 }
 
-function escapeControls(text: string): string {
+/** Also breaks up `##[`, which GitHub's runner obeys as a command anywhere in a line. */
+export function escapeControls(text: string): string {
   return text.replaceAll(
-    /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu,
+    /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]|#(?=#\[)/gu,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   )
 }

@@ -6,6 +6,7 @@ import { startTimer } from '../../lib/clock.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { type CallLimits, abortable, inheritDeadline, withDeadline } from '../../lib/deadline.ts'
 import { withAnySignal } from '../../lib/any-signal.ts'
+import { escapeControls } from '../../lib/log-text.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { describeValue, duration, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
 import { logWarning } from '../../lib/warnings.ts'
@@ -136,7 +137,7 @@ async function withCleanupLimit<T>(transfer: Promise<T>, signal: AbortSignal | u
 
 /** Truncates and escapes text for a message, because a container's output may be long or have control sequences. */
 export function quote(text: string): string {
-  return JSON.stringify(text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text)
+  return escapeControls(JSON.stringify(text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text))
 }
 
 /** Splits a container's path. It is not normalized, because `..` after a symbolic link depends on the link's target. */
