@@ -1,6 +1,6 @@
 import type { Clock } from '@freshread/core'
 import { noteCreatedName } from '../created-name.ts'
-import type { Journal, JournalEntry } from './journal.ts'
+import { type Journal, type JournalEntry, isOptionalEntry } from './journal.ts'
 import type { RequestTrace } from '../../apiserver/request/scope.ts'
 import type { KubeResponse } from '../../apiserver/wire/message.ts'
 import { firstValue } from '../../apiserver/wire/query.ts'
@@ -64,7 +64,7 @@ export function endEntry(entry: JournalEntry, durationMs: number, trace: Request
   entry.durationMs = durationMs
   entry.source = trace.source
   entry.waitedMs = trace.waitedMs
-  entry.stale = trace.stale === true
+  entry.stale = trace.stale === true && !isOptionalEntry(entry)
   entry.fallback = trace.fallback
   entry.givenResourceVersion = trace.givenResourceVersion
 }

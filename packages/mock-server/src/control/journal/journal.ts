@@ -42,8 +42,8 @@ export interface JournalEntry extends RequestAttributes {
    * that was committed before the request. A cache that is behind only because etcd is slow does not set this flag.
    * Other clients' writes and unfinished writes count, and so do writes between a read's attempts.
    *
-   * Never true for a watch, for a list with `resourceVersionMatch=Exact`, or for the retry of a consistent read at the
-   * version that this server's 429 has named.
+   * Never true for a watch, for a list with `resourceVersionMatch=Exact`, for the retry of a consistent read at the
+   * version that this server's 429 has named, or for a read with `freshread=optional`, such as a wait's search for a cause.
    */
   stale?: boolean
   /** Milliseconds until the response headers. */
