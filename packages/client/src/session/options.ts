@@ -41,7 +41,10 @@ export interface RequestOptions extends DeprecatedRequestOptions {
   readonly retryBudget?: RetryBudget | RetryBudgetOptions | false
   /** Whether this read may share a request with an identical one. */
   readonly share?: boolean
-  /** Declares that the application never sees this response. Later reads from a view may be older. Default false. */
+  /**
+   * Declares that the application never sees this response. Later reads from a view may be older. With `pin: false`, any
+   * later read may be. Default false.
+   */
   readonly background?: boolean
 }
 

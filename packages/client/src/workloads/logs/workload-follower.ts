@@ -1,4 +1,5 @@
 import { cannotRunAgain, hasFinished, isSidecar } from '../status/container-status.ts'
+import { podWithoutOutput } from '../status/container-output.ts'
 import { containerNames } from '../default-container.ts'
 import { describeState } from '../status/object-state.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
@@ -123,9 +124,10 @@ export class WorkloadFollower {
 
   /** Returns why a pod cannot start, but only if something blocks it. It may just be pulling a large image. */
   async #findObstacle(): Promise<string | undefined> {
-    const { text } = await findCause(this.#resource, this.#object!, this.#context.signal, { isProbe: true })
+    const options = { isProbe: true, hidesOutput: true }
+    const { text } = await findCause(this.#resource, this.#object!, this.#context.signal, options)
     const broken = this.#waiting.find((pod) => podProblem(pod).severity === Severity.broken)
-    if (broken) return text || `Pod ${broken.metadata?.name}: ${podProblem(broken).text}`
+    if (broken) return text || `Pod ${broken.metadata?.name}: ${podProblem(podWithoutOutput(broken)).text}`
     return this.#pods.size === 0 || quotesWarning(text) ? text : undefined
   }
 

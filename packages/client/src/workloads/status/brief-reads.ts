@@ -24,7 +24,14 @@ export const MAX_ITEMS = 500
  */
 const ISOLATED_ATTEMPT: CallOptions = /* @__PURE__ */ (() => ({ ...SINGLE_ATTEMPT, retryBudget: false }))()
 
-type Selectors = Readonly<Record<string, string>>
+/**
+ * Accepts any state of the watch cache, so that a list neither waits for a lagging cache nor falls back to etcd. Version 0
+ * would do the same, but makes the server ignore `limit`.
+ */
+const FROM_CACHE = { resourceVersion: '1', resourceVersionMatch: 'NotOlderThan' }
+
+/** A list's query. It may replace the `limit`. */
+type Selectors = Readonly<Record<string, string | number>>
 
 /** Caches one namespace's list results while several objects are diagnosed. The key is the resource and selectors. */
 export type SharedLists = Map<string, Promise<unknown[] | undefined>>
@@ -41,6 +48,12 @@ export interface BriefReadsOptions {
   /** Lets several diagnoses reuse the same lists. */
   readonly shared?: SharedLists | undefined
   readonly isProbe?: boolean
+  /** Lists from the watch cache, which may be outdated. The session does not record the results. */
+  readonly isCached?: boolean
+  /** The resources that earlier diagnoses could not list. They are skipped, and each further 403 is added. */
+  readonly forbidden?: Set<string> | undefined
+  /** Is called before each request. If it returns false, the list counts as failed. */
+  readonly maySend?: () => boolean
   /**
    * Turns on retries for the list requests of one resource. Use it when the wait's result depends on that list. `forMs`
    * limits the retries, and defaults to the usual limit for reads. The last Retry-After may end as late as `leftMs`.
@@ -57,7 +70,7 @@ export interface BriefReadsOptions {
  */
 export class BriefReads {
   /** The resources whose list request got a 403. */
-  readonly forbidden: Set<string> = new Set()
+  readonly forbidden: Set<string>
   /** Whether a list has failed, or was not sent in time. */
   isIncomplete = false
   readonly #client: KubeSender
@@ -70,6 +83,7 @@ export class BriefReads {
     this.#client = client
     this.#namespace = namespace
     this.#options = options
+    this.forbidden = options.forbidden ?? new Set()
     this.#call = bindToClient(client, signal)
   }
 
@@ -111,13 +125,16 @@ export class BriefReads {
     { isProbe = this.#options.isProbe }: Search<T>,
   ): Promise<T[] | undefined> {
     const { signal } = this.#call
-    if (signal.aborted) return undefined
+    const { isCached = false, maySend } = this.#options
+    if (signal.aborted || this.forbidden.has(name) || maySend?.() === false) return undefined
     const collection = collectionPath({ apiVersion, name }, this.#namespace)
     const path = isProbe ? asProbe(collection) : collection
-    const query = { ...selectors, limit: MAX_ITEMS, ...OPTIONAL_READ }
+    const limit = selectors['limit'] ?? MAX_ITEMS
+    const query = { ...selectors, ...(isCached && FROM_CACHE), limit, ...OPTIONAL_READ }
+    const freshness = isCached ? { pin: false } : { consistent: true }
     const send = (attempt: CallOptions): Promise<KubeList<T>> => {
       this.#stopTimers ??= startTimeLimit(this.#client, this.#call.end)
-      const options = { ...attempt, signal, timeoutMs: Infinity, consistent: true, background: true }
+      const options = { ...attempt, ...freshness, signal, timeoutMs: Infinity, background: true }
       return abortable(this.#client.request<KubeList<T>>({ method: 'GET', path, query }, options), signal)
     }
     const onDelay = (): undefined => (this.#stopTimers = void this.#stopTimers?.())

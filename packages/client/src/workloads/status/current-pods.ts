@@ -21,9 +21,11 @@ export interface PodOwner {
   readonly object: Workload | ReplicaSet
   /** Accepts the pods of the current revision. */
   readonly isCurrent: (pod: Pod) => boolean
+  /** It is a Deployment's earlier ReplicaSet, whose own failures no longer matter. */
+  readonly isPrevious?: boolean
 }
 
-/** Finds the owner of the current revision's pods, or `undefined` if that revision is unknown or has no owner yet. */
+/** Finds the owner of the pods that the rollout waits for, or `undefined` if that is unknown or does not exist yet. */
 export async function findPodOwner(
   reads: BriefReads,
   resource: string,
@@ -31,10 +33,8 @@ export async function findPodOwner(
 ): Promise<PodOwner | undefined> {
   const hasLabel = (key: string, value: string | undefined) => (pod: Pod) => pod.metadata?.labels?.[key] === value
   switch (resource) {
-    case 'deployments': {
-      const object = await findNewReplicaSet(reads, workload as Deployment)
-      return object && { kind: 'ReplicaSet', object, isCurrent: () => true }
-    }
+    case 'deployments':
+      return findReplicaSet(reads, workload as Deployment)
     case 'replicasets':
       return { kind: 'ReplicaSet', object: workload, isCurrent: () => true }
     case 'statefulsets': {
@@ -70,9 +70,21 @@ export async function podsOf(
   })
 }
 
-async function findNewReplicaSet(reads: BriefReads, deployment: Deployment): Promise<ReplicaSet | undefined> {
-  const matching = (await replicaSetsOf(reads, deployment))?.filter((set) => hasCurrentTemplate(set, deployment))
-  return matching?.find(({ spec }) => spec?.replicas) ?? matching?.[0]
+async function findReplicaSet(reads: BriefReads, deployment: Deployment): Promise<PodOwner | undefined> {
+  const sets = (await replicaSetsOf(reads, deployment)) ?? []
+  const matching = sets.filter((set) => hasCurrentTemplate(set, deployment))
+  const current = matching.find(({ spec }) => spec?.replicas) ?? matching[0]
+  // `Recreate` starts the new revision only once the previous one's pods are gone.
+  const isRecreating = deployment.spec?.strategy?.type === 'Recreate' && !current?.spec?.replicas
+  const previous = isRecreating ? sets.filter((set) => set !== current).sort(byLatestRevision) : []
+  const object = previous.find(({ status }) => status?.terminatingReplicas) ?? previous[0] ?? current
+  return object && { kind: 'ReplicaSet', object, isCurrent: () => object === current, isPrevious: object !== current }
+}
+
+function byLatestRevision(a: ReplicaSet, b: ReplicaSet): number {
+  const revisionOf = ({ metadata }: ReplicaSet): number =>
+    Number(metadata?.annotations?.['deployment.kubernetes.io/revision']) || 0
+  return revisionOf(b) - revisionOf(a)
 }
 
 export async function replicaSetsOf(reads: BriefReads, deployment: Deployment): Promise<ReplicaSet[] | undefined> {
@@ -98,4 +110,19 @@ function withoutHash(template: PodTemplateSpec | undefined): object {
 
 function isOwnedBy({ metadata }: KubeObject, owner: KubeObject): boolean {
   return metadata?.ownerReferences?.some(({ uid }) => uid === owner.metadata?.uid) ?? false
+}
+
+/** How many pods a workload wants, and how many its status counts. */
+export function podCountsOf({ kind, object }: PodOwner): { readonly desired: number; readonly created: number } {
+  if (kind === 'DaemonSet') {
+    const { desiredNumberScheduled = 0, currentNumberScheduled = 0 } = (object as DaemonSet).status ?? {}
+    return { desired: desiredNumberScheduled, created: currentNumberScheduled }
+  }
+  if (kind === 'Job') {
+    const { spec, status } = object as Job
+    const remaining = (spec?.completions ?? Infinity) - (status?.succeeded ?? 0)
+    return { desired: Math.min(spec?.parallelism ?? 1, remaining), created: status?.active ?? 0 }
+  }
+  const { spec, status } = object as StatefulSet
+  return { desired: spec?.replicas ?? 1, created: status?.replicas ?? 0 }
 }

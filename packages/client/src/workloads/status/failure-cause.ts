@@ -4,42 +4,36 @@
  * A pod or a PersistentVolumeClaim needs one request, for its Events. A workload needs up to four: a Deployment's
  * ReplicaSets, the pods, their owner's Events, and the Events of the least healthy pod. A Job needs up to two more if
  * its failed pods have been deleted. If a request fails, the explanation uses the remaining results.
+ *
+ * A wait that goes on repeats the search as a `Check`, which lists from the watch cache and rarely needs Events.
  */
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
-import type { Event, Job, Pod } from '../../api/types/objects.generated.ts'
+import type { Event, Job, PersistentVolumeClaim as Claim, Pod } from '../../api/types/objects.generated.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
 import { BriefReads, type BriefReadsOptions } from './brief-reads.ts'
-import { type PodOwner, type Workload, findPodOwner, podsOf } from './current-pods.ts'
-import { Severity, containerProblem, isIdle, podProblem, quote } from './pod-problem.ts'
-import { type Failure, type FailureHistory, type PodFailure, findFailure } from './job-failure.ts'
+import { podWithoutOutput } from './container-output.ts'
+import { type PodOwner, type Workload, findPodOwner, podCountsOf, podsOf } from './current-pods.ts'
+import { explainClaim, explainLonePod, explainPod } from './pod-cause.ts'
+import { type Problem, Severity, isIdle, podProblem, quote } from './pod-problem.ts'
+import { type Failure, type PodFailure, findFailure } from './job-failure.ts'
+import { type Explanation, type Search, type Sentence, sentence } from './search.ts'
 import { describeWarnings, eventsOf, timeOf } from './warning-events.ts'
 
-type Sentence = string | undefined
-
-export interface Cause {
-  /** The text to append to a wait's error. It may be empty. */
-  readonly text: string
+interface WorkloadExplanation extends Explanation {
   /** The details of a failed Job. */
   readonly failure?: Failure | undefined
+  /** Where it shows that the server rejects the workload's new pods. */
+  readonly rejectedIn?: 'status' | 'event' | undefined
+}
+
+export interface Cause extends Omit<WorkloadExplanation, 'sentences'> {
+  /** The text to append to a wait's error. It may be empty. */
+  readonly text: string
   /** Whether a list has failed. */
   readonly isIncomplete?: boolean | undefined
-  /** Whether the server rejects the workload's new pods. */
-  readonly isRejected?: boolean
-  /** The pod that the text describes. */
-  readonly pod?: Pod
-  /** The Events of that pod, or of a claim, the latest first. */
-  readonly events?: readonly Event[]
 }
 
-interface Explanation extends Omit<Cause, 'text'> {
-  readonly sentences: readonly Sentence[]
-}
-
-interface SearchOptions extends BriefReadsOptions {
-  readonly history?: FailureHistory | undefined
-  /** The wait continues, so look for what blocks it now, and not for what has failed. */
-  readonly isOngoing?: boolean
-}
+export type SearchOptions = BriefReadsOptions & Omit<Search, 'reads'>
 
 /** The reasons of Events that report a pod's removal by the kubelet, the scheduler or the node controller. */
 const REMOVALS: readonly unknown[] = ['Evicted', 'Preempted', 'Preempting', 'TaintManagerEviction']
@@ -73,12 +67,13 @@ export async function findCause(
   if (!uid || !namespace || !hasCauses(resource) || (isWorkload && !(object as Workload).spec?.selector))
     return { text: '' }
   const reads = new BriefReads(resource.client, namespace, signal, options)
+  const search = { ...options, reads }
   try {
     const { sentences, ...details } = isWorkload
-      ? await explainWorkload(reads, resource.name, object as Workload, options)
-      : await (isPods(resource) ? explainPod : explainClaim)(reads, object as Pod)
+      ? await explainWorkload(search, resource.name, object as Workload)
+      : await (isPods(resource) ? explainLonePod(search, object as Pod) : explainClaim(search, object as Claim))
     const forbidden = [...reads.forbidden].sort().join(' and ')
-    const needsRemedy = forbidden && (!options.isOngoing || sentences.some(Boolean))
+    const needsRemedy = forbidden && (!options.check || sentences.some(Boolean))
     const remedy = needsRemedy && `For more detail, allow "list" on ${forbidden}`
     return { ...details, text: [...sentences, remedy].filter(Boolean).join('. '), isIncomplete: reads.isIncomplete }
   } catch {
@@ -89,68 +84,55 @@ export async function findCause(
   }
 }
 
-/**
- * Describes a pod's problem and warning Events. Omits the phase and conditions, which the wait's message already has.
- */
-async function explainPod(reads: BriefReads, pod: Pod): Promise<Explanation> {
-  const { severity, text } = (pod.status?.reason ? podProblem(pod) : containerProblem(pod)) ?? {}
-  return withEvents(reads, pod, severity ? text : undefined)
-}
-
-async function withEvents(reads: BriefReads, pod: Pod, problem: Sentence): Promise<Explanation> {
-  const all = await eventsOf(reads, { uid: pod.metadata!.uid! }, { among: 'type=Warning' })
-  // Once every container is in its first run, an earlier warning, such as a missing Secret, is over.
-  const containers = pod.status?.containerStatuses ?? []
-  const starts = containers.map(({ restartCount, state }) =>
-    restartCount ? NaN : Date.parse(state?.running?.startedAt ?? ''),
-  )
-  const startedAt = Math.max(0, ...starts) || 0
-  const events = all.filter((event) => timeOf(event) >= startedAt)
-  return { sentences: [sentence('Pod', pod, [problem, describeWarnings(events)])], pod, events }
-}
-
-async function explainClaim(reads: BriefReads, claim: KubeObject): Promise<Explanation> {
-  const events = await eventsOf(reads, { uid: claim.metadata!.uid! }, { among: 'type=Warning' })
-  return { sentences: [sentence('PersistentVolumeClaim', claim, [describeWarnings(events)])], events }
-}
-
-async function explainWorkload(
-  reads: BriefReads,
-  resource: string,
-  workload: Workload,
-  { history, isOngoing = false }: SearchOptions,
-): Promise<Explanation> {
+async function explainWorkload(search: Search, resource: string, workload: Workload): Promise<WorkloadExplanation> {
+  const { reads, history, check, hidesOutput } = search
   const owner = await findPodOwner(reads, resource, workload)
   // A Deployment also repeats the failure of an old ReplicaSet.
-  const rejection = failedCondition(owner?.object ?? workload)
-  if (!owner) return { sentences: [rejection], isRejected: !!rejection }
-  const [pods, events] = await Promise.all([
-    podsOf(reads, owner.object),
-    eventsOf(reads, { uid: owner.object.metadata!.uid! }, { among: `involvedObject.kind=${owner.kind}` }),
-  ])
+  const rejection = failedCondition(owner && !owner.isPrevious ? owner.object : workload)
+  if (!owner) return { sentences: [rejection], rejectedIn: rejection ? 'status' : undefined }
+  const readEvents = (): Promise<Event[]> =>
+    eventsOf(search, { uid: owner.object.metadata!.uid! }, { among: `involvedObject.kind=${owner.kind}` })
+  // A final error is waiting for both lists, whereas a check first finds out whether it needs the Events.
+  const reading = podsOf(reads, owner.object)
+  const finalEvents = check || owner.isPrevious ? undefined : readEvents()
+  const listed = await reading
+  const pods = hidesOutput ? listed?.map(podWithoutOutput) : listed
   const current = pods?.filter(owner.isCurrent) ?? []
+  const worst = worstPod(owner, current, !!check)
+  const isAtFault = !!worst && worst.severity > Severity.minor
+  const needsEvents = check && !isAtFault && mayBeRejected(owner, pods, check.isStalled)
+  const events = (await (needsEvents ? readEvents() : finalEvents)) ?? []
   const recent = recentEvents(owner, current, events)
   const ownerProblem = sentence(owner.kind, owner.object, [describeWarnings(recent)]) ?? rejection
-  const isRejected = !!rejection || recent[0]?.reason === 'FailedCreate'
+  const rejectedIn = rejection ? 'status' : recent[0]?.reason === 'FailedCreate' ? 'event' : undefined
   const removed = (pods && (await history?.removedPods(reads, workload as Job, pods))) ?? []
   const cause = findFailure(workload as Job, [...current, ...removed])
-  if (owner.kind === 'Job' && pods?.length === 0) {
-    const { sentences, failure } = await explainDeletedPod(reads, workload, events, cause)
-    return { sentences: [ownerProblem, ...sentences], failure, isRejected }
+  if (owner.kind === 'Job' && pods?.length === 0 && !check) {
+    const { sentences, failure } = await explainDeletedPod(search, workload, events, cause)
+    return { sentences: [ownerProblem, ...sentences], failure, rejectedIn }
   }
-  const worstPod = await (explainWorstPod(reads, owner, current, isOngoing) ??
-    explainBlockingPod(reads, owner, pods ?? [], isOngoing))
+  const oldPod = isAtFault ? undefined : await explainOldPod(search, owner, pods ?? [])
+  const podCause = oldPod ?? (worst && (await explainPod(search, worst.pod, worst.text)))
   const removedCause = removed.find(({ metadata }) => metadata?.name === cause?.failure.pod)
   return {
-    ...worstPod,
+    ...podCause,
     sentences: [
       ownerProblem,
       removedCause && sentence('Pod', removedCause, ['deleted', cause?.text]),
-      ...(worstPod?.sentences ?? []),
+      ...(podCause?.sentences ?? []),
     ],
     failure: cause?.failure,
-    isRejected,
+    rejectedIn,
   }
+}
+
+/**
+ * Whether a check needs the owner's Events, because pods are missing. A ReplicaSet's status has the reason. A workload
+ * without any pod is stuck already, so it need not wait until it has stalled.
+ */
+function mayBeRejected(owner: PodOwner, pods: readonly Pod[] | undefined, isStalled: boolean): boolean {
+  const { desired, created } = podCountsOf(owner)
+  return owner.kind !== 'ReplicaSet' && created < desired && (isStalled || (created === 0 && pods?.length === 0))
 }
 
 /**
@@ -175,28 +157,27 @@ function failedCondition(workload: PodOwner['object']): Sentence {
   return failed && quote(failed.reason, failed.message)
 }
 
-function explainWorstPod(
-  reads: BriefReads,
+function worstPod(
   owner: PodOwner,
   pods: readonly Pod[],
-  isOngoing: boolean,
-): Promise<Explanation> | undefined {
+  isCheck: boolean,
+): (Problem & { readonly pod: Pod }) | undefined {
   const ranked = pods
     .map((pod) => {
       const { severity, text } = podProblem(pod)
       // Rank a terminating pod low: deletion kills its containers, so their states say little about the cause.
       if (pod.metadata?.deletionTimestamp) return { pod, severity: Severity.minor, text: `terminating; ${text}` }
       // An evicted or gated pod must not hide a blocked one.
-      return { pod, severity: isOngoing && isIdle(pod) ? Severity.minor : severity, text }
+      return { pod, severity: isCheck && isIdle(pod) ? Severity.minor : severity, text }
     })
     // Drop healthy pods, unless the owner is a Job. A healthy pod that is still running explains an unfinished Job.
     .filter(({ severity }) => severity > Severity.none || owner.kind === 'Job')
     .sort(
       (a, b) =>
         b.severity - a.severity ||
-        (isOngoing ? byLikelyObstacle(a.pod, b.pod) : creationTimeOf(b.pod) - creationTimeOf(a.pod)),
+        (isCheck ? byLikelyObstacle(a.pod, b.pod) : creationTimeOf(b.pod) - creationTimeOf(a.pod)),
     )
-  return ranked[0] && withEvents(reads, ranked[0].pod, ranked[0].text)
+  return ranked[0]
 }
 
 /** A scheduled pod's obstacle is more urgent than a lack of nodes, and the oldest pod is the most likely to be stuck. */
@@ -206,17 +187,17 @@ function byLikelyObstacle(a: Pod, b: Pod): number {
 
 /** Explains a Job's deleted pod from the pod's Events, which outlive it. The Job's Events supply the pod's name. */
 async function explainDeletedPod(
-  reads: BriefReads,
+  search: Search,
   job: Workload,
   jobEvents: readonly Event[],
   cause: PodFailure | undefined,
-): Promise<Explanation> {
+): Promise<WorkloadExplanation> {
   const nameIn = (reason: string): string | undefined =>
     / pod: (\S+)$/.exec(jobEvents.find((event) => event.reason === reason)?.message ?? '')?.[1]
   const hasFailed = conditionsOf(job).some(({ type }) => type === 'Failed')
   const name = cause?.failure.pod ?? nameIn('SuccessfulDelete') ?? (hasFailed ? nameIn('SuccessfulCreate') : undefined)
   if (!name) return { sentences: [], failure: cause?.failure }
-  const events = await eventsOf(reads, { kind: 'Pod', name }, { isProbe: !nameIn('SuccessfulDelete') })
+  const events = await eventsOf(search, { kind: 'Pod', name }, { isProbe: !nameIn('SuccessfulDelete') })
   const removal = cause ? undefined : events.find(({ reason }) => REMOVALS.includes(reason))
   const detail = removal?.type === 'Normal' ? quote(removal.reason, removal.message) : cause?.text
   const metadata = { name, namespace: job.metadata!.namespace! }
@@ -226,26 +207,21 @@ async function explainDeletedPod(
   }
 }
 
-/** Reports an old, unready pod of a StatefulSet. An ordered update replaces no pod until all pods are ready. */
-async function explainBlockingPod(
-  reads: BriefReads,
-  { kind, isCurrent }: PodOwner,
-  pods: readonly Pod[],
-  isOngoing: boolean,
-): Promise<Explanation | undefined> {
-  const blocking =
-    kind === 'StatefulSet' && pods.find((pod) => !isCurrent(pod) && podProblem(pod).severity > Severity.minor)
+/** Reports an old pod that does not go away. A StatefulSet's ordered update also replaces no pod until all are ready. */
+async function explainOldPod(search: Search, owner: PodOwner, pods: readonly Pod[]): Promise<Explanation | undefined> {
+  const old = pods.filter((pod) => !owner.isCurrent(pod))
+  const leaving = old.find(({ metadata }) => metadata?.deletionTimestamp)
+  if (leaving) {
+    const node = leaving.spec?.nodeName ? ` on node ${quote(leaving.spec.nodeName)}` : ''
+    return { sentences: [sentence('Pod', leaving, [`has an earlier revision and is still terminating${node}`])] }
+  }
+  const blocking = owner.kind === 'StatefulSet' && old.find((pod) => podProblem(pod).severity > Severity.minor)
   if (!blocking) return undefined
   const problem = 'has an earlier revision and is not ready, which can block the update until you delete it'
-  // Only the pod's Events show whether it is stuck or just slow.
-  return isOngoing
-    ? withEvents(reads, blocking, `${problem}; ${podProblem(blocking).text}`)
+  // Only the pod's status and Events show whether it is stuck or just slow.
+  return search.check
+    ? explainPod(search, blocking, `${problem}; ${podProblem(blocking).text}`)
     : { sentences: [sentence('Pod', blocking, [problem])] }
-}
-
-function sentence(kind: string, { metadata }: KubeObject, parts: readonly Sentence[]): Sentence {
-  const text = parts.filter(Boolean).join('; ')
-  return text ? `${kind} ${metadata?.namespace}/${metadata?.name}: ${text}` : undefined
 }
 
 function conditionsOf({ status }: PodOwner['object']): readonly Condition[] {

@@ -1,3 +1,4 @@
+import { podWithoutOutput } from './container-output.ts'
 import { hasFinished } from './container-status.ts'
 import { podProblem } from './pod-problem.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
@@ -31,10 +32,10 @@ export async function describeFinalState(
   signal: AbortSignal,
 ): Promise<string> {
   if (isPods(resource)) {
-    const pod = object as Pod
+    const pod = podWithoutOutput(object as Pod)
     return `(phase: ${pod.status?.phase}; ${podProblem(pod).text}). Use waitFor() with a predicate that also accepts a finished pod`
   }
-  const { text } = await findCause(resource, object, signal, { isProbe: true })
+  const { text } = await findCause(resource, object, signal, { isProbe: true, hidesOutput: true })
   return [`(${describeState(object)})`, text, 'Use waitForJob(), which ends with either result']
     .filter(Boolean)
     .join('. ')

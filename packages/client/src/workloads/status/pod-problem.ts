@@ -1,5 +1,6 @@
 // Explains why a pod is not ready, from the status that the kubelet and the scheduler write.
 import type { ContainerStateTerminated, ContainerStatus, Pod } from '../../api/types/objects.generated.ts'
+import { escapeControls } from '../../lib/log-text.ts'
 import { hasFinished, isSidecar } from './container-status.ts'
 
 /** How likely a state is to be the cause of a failed wait. */
@@ -10,7 +11,7 @@ export interface Problem {
   readonly text: string
 }
 
-export const STARTING_REASONS: readonly string[] = ['ContainerCreating', 'PodInitializing']
+const STARTING_REASONS: readonly string[] = ['ContainerCreating', 'PodInitializing']
 const MAX_QUOTE_LENGTH = 500
 
 /** Joins a reason and a message on one short line. Container output can be long and contain control characters. */
@@ -20,7 +21,7 @@ export function quote(...parts: readonly (string | undefined)[]): string {
     .join(': ')
     .replace(/[\s\p{Cc}]+/gu, ' ')
     .trim()
-  return text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text
+  return escapeControls(text.length > MAX_QUOTE_LENGTH ? `${text.slice(0, MAX_QUOTE_LENGTH)}…` : text)
 }
 
 /** Whether a pod is not meant to run, because it has finished, is terminating or has a scheduling gate. */

@@ -93,6 +93,18 @@ describe('readinessOf', () => {
     expect(readinessOf(object)).toEqual({ state, message })
   })
 
+  it('prefers a false Ready to Reconciling, and adds a bad condition', () => {
+    const conditions = [
+      { type: 'Reconciling', status: 'True', reason: 'Retrying' },
+      { type: 'Ready', status: 'False', reason: 'Creating' },
+      { type: 'Synced', status: 'False', message: 'access denied' },
+    ]
+    expect(readinessOf({ apiVersion: 'example.com/v1', kind: 'Bucket', status: { conditions } })).toEqual({
+      state: 'progressing',
+      message: 'Ready=False: Creating; Synced=False: access denied',
+    })
+  })
+
   it.each([{ kind: 'Pod' }, { apiVersion: 'v1' }, {}])('throws for %j', (object) => {
     expect(() => readinessOf(object as never)).toThrow(TypeError)
     expect(() => readinessOf(object as never)).toThrow(/^readinessOf: .*raw list lack both, so add them/)
@@ -135,6 +147,22 @@ describe('explainReadiness', () => {
     const cause = await explainReadiness(deployments, object)
     expect(cause).toContain('Failed to pull image "missing"')
     expect(message).toBe(`${message.split('). ')[0]}). ${cause}`)
+  })
+
+  it('names a bad image from the cache if that lags by more than the time limit', async () => {
+    const { server, kube, deployments, object, run } = await startBlocked()
+    server.control.lag(2500)
+    await kube
+      .resource('v1', 'configmaps')
+      .in('default')
+      .create({ metadata: { name: 'other' } })
+    expect(await run(explainReadiness(deployments, object))).toContain('"missing"')
+  })
+
+  it('reads consistently if the cache does not lag', async () => {
+    const { server, deployments, object } = await startBlocked()
+    await explainReadiness(deployments, object)
+    expect(server.journal.reads(({ url }) => url.includes('resourceVersion=1&'))).toEqual([])
   })
 
   it('ignores the old Events of a ready object', async () => {

@@ -57,7 +57,9 @@ export function readinessOf<T extends KubeObject>(object: T): Readiness {
  * ```
  * @remarks
  * It sends up to four lists of pods, Events and ReplicaSets, which take at most two seconds together and are not retried.
- * If one fails, the result only has less detail. It rejects if `signal` aborts or the client closes.
+ * Each list of Events makes etcd read all Events of the namespace. If the lists fail to show a workload's pod, as under a
+ * lagging cache, it spends up to two more seconds on the server's cache, which may be outdated. Any other failure only costs
+ * detail. It rejects if `signal` aborts or the client closes.
  *
  * @param resource the client for the object's kind
  */
@@ -74,10 +76,20 @@ export async function explainReadiness<T extends KubeObject>(
   if (hasCauses(resource) && resource.name !== `${object.kind}s`.toLowerCase())
     throw new TypeError(`explainReadiness: expected the client for the kind ${object.kind}, got ${resource.name}`)
   const call = bindToClient(resource.client, signal)
-  const cause = readinessOf(object).state === 'ready' ? undefined : await findCause(resource, object, call.signal, {})
+  const cause = readinessOf(object).state === 'ready' ? '' : await findCauseDespiteLag(resource, object, call.signal)
   call.release()
   call.signal.throwIfAborted()
-  return cause?.text ?? ''
+  return cause
+}
+
+/** A consistent list waits for a lagging cache, which may have had the cause for a long time. */
+async function findCauseDespiteLag(resource: ResourceClient, object: KubeObject, signal: AbortSignal): Promise<string> {
+  const forbidden = new Set<string>()
+  const { text, pod, isIncomplete } = await findCause(resource, object, signal, { forbidden })
+  if (pod || !isIncomplete) return text
+  const check = { isStalled: false, scan: () => undefined }
+  const cached = await findCause(resource, object, signal, { forbidden, check, isCached: true })
+  return cached.pod ? cached.text : text || cached.text
 }
 
 function checkObject(owner: string, object: KubeObject): void {

@@ -5,6 +5,7 @@
 import { groupKindOf } from '../../api/apply/identity.ts'
 import type { PersistentVolumeClaim, Pod, ReplicaSet, StatefulSet } from '../../api/types/objects.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { podWithoutOutput } from './container-output.ts'
 import { conditionOf, equals, hasCondition, isOutdated } from './object-state.ts'
 import { podProblem, quote } from './pod-problem.ts'
 import { COMPLETE, NOT_OBSERVED, type RolloutStatus, progressing, rolloutStatusOf } from './rollout-status.ts'
@@ -18,6 +19,9 @@ type Rule = (object: KubeObject) => Verdict
 
 /** A wait accepts an object that no rule covers, whereas `readinessOf` calls it unknown. */
 export const NO_RULE: RolloutStatus = { phase: 'complete', detail: 'complete' }
+
+const GOOD_CONDITIONS = ['Available', 'Synced', 'Healthy', 'Reconciled', 'Succeeded', 'Accepted', 'Programmed']
+const BAD_CONDITIONS = ['NotReady', 'Degraded', 'Failed', 'Error']
 
 const RULES: ReadonlyMap<string, Rule> = new Map<string, Rule>([
   ['CustomResourceDefinition.apiextensions.k8s.io', crdStatus],
@@ -60,14 +64,26 @@ function failed(detail: string): RolloutStatus {
   return { phase: 'failed', detail }
 }
 
-export function describeCondition(object: KubeObject, type: string): string {
+function describeCondition(object: KubeObject, type: string): string {
   const { status, reason, message } = conditionOf(object, type)!
   return quote(`${type}=${status}`, reason, message)
 }
 
+/** Describes a condition that looks unhealthy. That is a guess, so it changes warnings and messages, but no verdict. */
+export function describeBadCondition(object: KubeObject): string | undefined {
+  const type =
+    BAD_CONDITIONS.find((each) => hasStatus(object, each, 'True')) ??
+    GOOD_CONDITIONS.find((each) => conditionOf(object, each) && !hasStatus(object, each, 'True'))
+  return type && describeCondition(object, type)
+}
+
+/** Unlike `hasCondition`, this accepts an outdated condition. */
+function hasStatus(object: KubeObject, type: string, status: string): boolean {
+  return equals(conditionOf(object, type)?.status, status)
+}
+
 function conventionalStatus(object: KubeObject): Verdict {
-  const isTrue = (type: string): boolean => equals(conditionOf(object, type)?.status, 'True')
-  const type = ['Stalled', 'Reconciling'].find(isTrue) ?? 'Ready'
+  const type = ['Stalled', 'Reconciling'].find((each) => hasStatus(object, each, 'True')) ?? 'Ready'
   const condition = conditionOf(object, type)
   if (!condition) return NO_RULE
   // If `status.observedGeneration` exists, rely on it alone, as kstatus does. Otherwise check the condition's
@@ -77,7 +93,10 @@ function conventionalStatus(object: KubeObject): Verdict {
     return { ...progressing(`its condition ${type} describes generation ${generations}`), isOutdated: true }
   }
   if (type === 'Stalled') return failed(describeCondition(object, type))
-  return type === 'Ready' && isTrue(type) ? COMPLETE : progressing(describeCondition(object, type))
+  if (type === 'Ready' && hasStatus(object, type, 'True')) return COMPLETE
+  // `Reconciling` only says that the controller is at work, whereas a false `Ready` has the reason.
+  const reason = describeCondition(object, hasStatus(object, 'Ready', 'False') ? 'Ready' : type)
+  return progressing([reason, describeBadCondition(object)].filter(Boolean).join('; '))
 }
 
 function deploymentStatus(deployment: KubeObject): RolloutStatus {
@@ -119,8 +138,8 @@ function podStatus(object: KubeObject): RolloutStatus {
   const { phase, containerStatuses = [] } = pod.status ?? {}
   if (phase === 'Succeeded' || (phase === 'Running' && hasCondition(pod, 'Ready', 'True'))) return COMPLETE
   const isCrashLooping = containerStatuses.some(({ state }) => state?.waiting?.reason === 'CrashLoopBackOff')
-  const { text } = podProblem(pod)
-  return phase === 'Failed' || (phase === 'Running' && isCrashLooping) ? failed(text) : progressing(text)
+  const hasFailed = phase === 'Failed' || (phase === 'Running' && isCrashLooping)
+  return hasFailed ? failed(podProblem(pod).text) : progressing(podProblem(podWithoutOutput(pod)).text)
 }
 
 function claimStatus(claim: KubeObject): RolloutStatus {

@@ -5,11 +5,9 @@ import { Discovery } from '../../api/resource/discovery.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { StatefulSet } from '../../api/types/objects.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { conditionOf, equals } from './object-state.ts'
-import { describeCondition } from './readiness.ts'
+import { conditionOf } from './object-state.ts'
+import { describeBadCondition } from './readiness.ts'
 
-const GOOD_CONDITIONS = ['Available', 'Synced', 'Healthy', 'Reconciled', 'Succeeded', 'Accepted', 'Programmed']
-const BAD_CONDITIONS = ['NotReady', 'Degraded', 'Failed', 'Error']
 const BAD_PHASE = /^(NotReady|Degraded|Failed|Error|Unhealthy|Pending|Progressing|Creating|Provisioning|Initializing)$/i
 
 /** Describes why an object looks unhealthy although the built-in rules count it as ready, or returns `undefined`. */
@@ -24,10 +22,11 @@ export function findUnhealthySign(
     return `it has ${readyReplicas} of ${replicas} replicas ready, with the strategy OnDelete`
   }
   const group = apiVersion.split('/')[0]!
-  if (!group.includes('.') || isBuiltInGroup(group) || conditionOf(object, 'Ready')) return undefined
-  const isTrue = (type: string): boolean => equals(conditionOf(object, type)?.status, 'True')
-  const type = BAD_CONDITIONS.find(isTrue) ?? GOOD_CONDITIONS.find((each) => conditionOf(object, each) && !isTrue(each))
-  if (type) return `it has ${describeCondition(object, type)}`
+  if (!group.includes('.') || isBuiltInGroup(group)) return undefined
+  // Crossplane's `Ready` stays true while `Synced=False` says that the new spec was refused.
+  const badCondition = describeBadCondition(object)
+  if (badCondition) return `it has ${badCondition}`
+  if (conditionOf(object, 'Ready')) return undefined
   const status = object.status ?? {}
   if (typeof status.phase === 'string' && BAD_PHASE.test(status.phase)) return `its phase is ${status.phase}`
   const expectsStatus = Discovery.of(client).cached(apiVersion, name)?.subresources?.includes('status')

@@ -1,8 +1,9 @@
 import { matchFields } from '../../api/resource/selectors.ts'
 import type { Event } from '../../api/types/objects.generated.ts'
 import { compareResourceVersions } from '../../protocol/resource-version.ts'
-import type { BriefReads } from './brief-reads.ts'
+import { eventWithoutOutput } from './container-output.ts'
 import { quote } from './pod-problem.ts'
+import type { Check, Search } from './search.ts'
 
 /**
  * Returns an object's Events, the latest first. Prefer selecting by uid, because a StatefulSet reuses pod names.
@@ -11,27 +12,43 @@ import { quote } from './pod-problem.ts'
  * Event that the caller needs.
  */
 export async function eventsOf(
-  reads: BriefReads,
-  object: { readonly uid: string } | { readonly kind: string; readonly name: string },
+  search: Search,
+  object: { readonly uid: string } | { readonly kind: string; readonly name?: string },
   { isProbe, among }: { readonly isProbe?: boolean; readonly among?: string },
 ): Promise<Event[]> {
+  const { reads, check, hidesOutput } = search
   const fields = Object.entries(object) as ['uid' | 'kind' | 'name', string][]
   const fieldSelector = matchFields(Object.fromEntries(fields.map(([key, value]) => [`involvedObject.${key}`, value])))
-  const events = await reads.find<Event>('v1', 'events', {
-    selectors: { fieldSelector },
-    sharedSelectors: among ? { fieldSelector: among } : undefined,
-    matches: ({ involvedObject }) => fields.every(([key, value]) => involvedObject?.[key] === value),
-    isProbe,
-  })
-  return (events ?? []).sort(
-    (a, b) =>
-      timeOf(b) - timeOf(a) || (compareResourceVersions(b.metadata?.resourceVersion, a.metadata?.resourceVersion) ?? 0),
-  )
+  const matches = ({ involvedObject }: Event): boolean =>
+    fields.every(([key, value]) => involvedObject?.[key] === value)
+  const sharedSelectors = among ? { fieldSelector: among } : undefined
+  const events = check
+    ? (await scannedEvents(search, check, fieldSelector))?.filter(matches)
+    : await reads.find<Event>('v1', 'events', { selectors: { fieldSelector }, sharedSelectors, matches, isProbe })
+  return (events ?? [])
+    .map((event) => (hidesOutput ? eventWithoutOutput(event) : event))
+    .sort(
+      (a, b) =>
+        timeOf(b) - timeOf(a) ||
+        (compareResourceVersions(b.metadata?.resourceVersion, a.metadata?.resourceVersion) ?? 0),
+    )
+}
+
+/** Another wait may have sent the scan, so this records its failure for this search too. */
+async function scannedEvents({ reads }: Search, check: Check, selector: string): Promise<readonly Event[] | undefined> {
+  const result = reads.forbidden.has('events') ? undefined : await check.scan(selector)
+  if (result?.isForbidden) reads.forbidden.add('events')
+  reads.isIncomplete ||= !result?.events
+  return result?.events
 }
 
 /** When an Event last occurred. The kubelet and the scheduler record that in different fields. */
 export function timeOf({ series, lastTimestamp, eventTime, metadata }: Event): number {
   return Date.parse(series?.lastObservedTime ?? lastTimestamp ?? eventTime ?? metadata?.creationTimestamp ?? '') || 0
+}
+
+export function isWarning({ type }: Event): boolean {
+  return type === 'Warning'
 }
 
 const LATEST_WARNING = 'latest warning: '
@@ -45,7 +62,7 @@ export function quotesWarning(diagnosis: string): boolean {
  * Quotes the latest warning Event. If that Event only reports a backoff, also quotes the warning behind the backoff.
  */
 export function describeWarnings(events: readonly Event[]): string | undefined {
-  const warnings = events.filter(({ type }) => type === 'Warning')
+  const warnings = events.filter(isWarning)
   const [latest] = warnings
   if (!latest) return undefined
   const describe = ({ reason, message }: Event): string => quote(reason, message)
@@ -53,4 +70,9 @@ export function describeWarnings(events: readonly Event[]): string | undefined {
     ({ reason, message = '' }) => reason !== 'BackOff' && !/^Error: (ErrImagePull|ImagePullBackOff)$/.test(message),
   )
   return `${LATEST_WARNING}${describe(latest)}${cause && cause !== latest ? `; earlier: ${describe(cause)}` : ''}`
+}
+
+/** Quotes the latest Event if it is no warning. Many causes of a slow start are Events of the type `Normal`. */
+export function describeNormalEvent([latest]: readonly Event[]): string | undefined {
+  return latest && !isWarning(latest) ? `latest Event: ${quote(latest.reason, latest.message)}` : undefined
 }

@@ -54,10 +54,10 @@ export class ObjectWait<T extends KubeObject> {
     const endsAt = monotonicNow(clock) + (timeoutMs ?? 0)
     const wait = async (signal: AbortSignal | undefined): Promise<T | undefined> => {
       signal?.throwIfAborted()
-      if (!this.#failFast) return this.#watch(signal)
+      if (!this.#failFast) return this.#watch(signal, timeoutMs)
       return (await this.target.checkNow(signal, timeOfWait(client, timeoutMs)))
         ? progress.lastSeen?.object
-        : this.#watch(signal)
+        : this.#watch(signal, timeoutMs)
     }
     return showingCaller(
       withDeadline(clock, { ...limits, lastFailure: () => progress.lastError }, wait, () => diagnosis.onTimeout()),
@@ -74,10 +74,13 @@ export class ObjectWait<T extends KubeObject> {
       })
   }
 
-  async #watch(signal: AbortSignal | undefined): Promise<T | undefined> {
+  async #watch(signal: AbortSignal | undefined, timeoutMs: number | undefined): Promise<T | undefined> {
     const { target } = this
     target.ended.throwIfAborted()
-    if (this.#findsObstacles) obstacleMonitor(target.resource.client, target, [target])?.setWaiting(true)
+    if (this.#findsObstacles) {
+      const wait = { ended: target.ended, fail: target.fail, targets: [target], timeoutMs }
+      obstacleMonitor(target.resource.client, wait)?.setWaiting(true)
+    }
     const informer = this.#informer
     const ended = new AbortController()
     const met = new Promise<T | undefined>((resolve, reject) => {

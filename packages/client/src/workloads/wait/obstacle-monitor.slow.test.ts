@@ -81,21 +81,22 @@ async function start(...objects: KubeObject[]) {
 
 describe.each(Object.keys(API_VERSIONS) as Kind[])('a wait for a %s', (kind) => {
   it.each<[string, number, object, RegExp]>([
-    ['an image that cannot be pulled', 70, BAD_IMAGE, /Failed to pull image "missing"/],
+    ['an image that cannot be pulled', 70, BAD_IMAGE, /failed to pull and unpack image "missing"/],
     ['a container that cannot be configured', 70, NEEDS_SECRET, /CreateContainerConfigError: secret "db" not found/],
     ['a missing Secret', 70, mounting({ secret: { secretName: 'db' } }), /FailedMount: .*secret "db" not found/],
     ['a missing ConfigMap', 70, mounting({ configMap: { name: 'db' } }), /FailedMount: .*configmap "db" not found/],
     ['a crashing container', 390, CRASHES, /init container init .*exited with code 3/],
     ['an unschedulable pod', 390, TOO_LARGE, /Insufficient cpu/],
-    ['a failing probe', 390, main(NEVER_READY), /Readiness probe failed/],
+    ['a failing probe', 390, main(NEVER_READY), /readiness probe is not passing/],
   ])('warns once of %s, after %i s', async (_, second, pod, cause) => {
     const { wait, expectWarningAt, warnings, lists, stepTo } = await start(manifest(kind, pod))
     const result = wait(kind)
     await expectWarningAt(second, cause)
-    expect(warnings[0]).toMatch(`FreshRead: ${kind} default/a is blocked, and the wait continues. Pod default/a`)
+    expect(warnings[0]).toMatch(`FreshRead: ${kind} default/a is blocked, and the wait continues. `)
+    if (kind !== 'Pod') expect(warnings[0]).toMatch('continues. Pod default/a')
     await stepTo(second + 130)
     expect(warnings).toHaveLength(1)
-    expect(lists.at(-1)!.at).toBe(second)
+    expect(lists.filter(({ at }) => at > second)).toEqual([])
     expect(result.state).toBe('pending')
   })
 
@@ -107,11 +108,12 @@ describe.each(Object.keys(API_VERSIONS) as Kind[])('a wait for a %s', (kind) => 
     ],
     ['a slow init container', { ...main(), initContainers: [shell('init', 'sleep 560')] }],
     ['a gated pod', { ...main(), schedulingGates: [{ name: 'example.com/queue' }] }],
-  ])('never warns of %s', async (_, pod) => {
+  ])('reads no Events for %s, and does not warn within ten minutes', async (_, pod) => {
     const { wait, stepTo, warnings, lists } = await start(manifest(kind, pod))
     wait(kind)
     await stepTo(520)
-    expect([...new Set(lists.map(({ at }) => at))]).toEqual([10, 30, 70, 150, 270, 390, 510])
+    expect([...new Set(lists.map(({ at }) => at))]).toEqual(kind === 'Pod' ? [] : [10, 30, 70, 150, 270, 390, 510])
+    expect(lists.filter(({ url }) => url.includes('/events'))).toEqual([])
     expect(warnings).toEqual([])
   })
 
@@ -171,13 +173,13 @@ describe('a wait warns', () => {
     wait('Job')
     await stepTo(1)
     await kube.resource('v1', 'secrets').in('default').delete('db')
-    await expectWarningAt(150, /secret "db" not found/)
+    await expectWarningAt(70, /secret "db" not found/)
   })
 
   describe.each<Kind>(['Pod', 'Deployment'])('from the first obstacle of a %s', (kind) => {
     it.each([
       ['crashes', CRASHES, 200, 390, /exited with code 3/],
-      ['cannot pull its image', BAD_IMAGE, 100, 150, /Failed to pull image/],
+      ['cannot pull its image', BAD_IMAGE, 100, 150, /failed to pull/],
     ])('if an unschedulable pod then %s', async (_, pod, scheduledAt, second, cause) => {
       const { wait, expectWarningAt, stepTo, addPool } = await start(manifest(kind, { ...pod, ...IN_POOL }))
       wait(kind)
@@ -202,7 +204,7 @@ describe('a wait warns', () => {
     wait('Deployment')
     await stepTo(20)
     await addPool()
-    await expectWarningAt(270, /Failed to pull image/)
+    await expectWarningAt(270, /failed to pull/)
   })
 
   it('of a container that runs for a while between its crashes', async () => {
@@ -217,7 +219,7 @@ describe('a wait warns', () => {
     const pod = main({ startupProbe: NEVER_READY.readinessProbe })
     const { wait, expectWarningAt } = await start(manifest('Deployment', pod))
     wait('Deployment')
-    await expectWarningAt(390, /Startup probe failed/)
+    await expectWarningAt(390, /CrashLoopBackOff/)
   })
 
   it.each<Kind>(['Job', 'Deployment'])('of a %s whose container is ready between its crashes', async (kind) => {
@@ -248,7 +250,7 @@ describe('a wait warns', () => {
     await stepTo(5)
     await apply(manifest('Deployment', pod, { replicas: 20 }))
     wait('Deployment')
-    await expectWarningAt(75, /Failed to pull image/)
+    await expectWarningAt(75, /failed to pull/)
   })
 
   it('later after progress', async () => {
@@ -368,7 +370,7 @@ describe('onProgress', () => {
     const { progress, stepTo, apply } = await start(object)
     const last = progress(object)
     await stepTo(160)
-    expect(last()[0]).toContain('latest warning')
+    expect(last()[0]).toContain('. Pod default/a: ')
     await apply(SECRET)
     await stepTo(260)
     expect(last()).toEqual(['container main is running but not ready'])
@@ -400,21 +402,14 @@ describe('onProgress', () => {
 
 describe('a check', () => {
   const slow = main({ readinessProbe: { exec: { command: ['true'] }, initialDelaySeconds: 5000 } })
-  const examinedAt = (lists: { at: number; url: string }[], second: number): number[] =>
-    lists
-      .filter(({ at }) => at === second)
-      .flatMap(({ url }) => /\/pods\?.*app=n(\d+)/.exec(url)?.slice(1) ?? [])
-      .map(Number)
 
-  it('examines eight objects: those that are due, and then the least recently examined', async () => {
-    const pods = [BAD_IMAGE, ...Array<object>(27).fill(slow)]
+  it('examines every object of a large manifest, from shared lists', async () => {
+    const pods = [...Array<object>(27).fill(slow), mounting({ secret: { secretName: 'db' } })]
     const objects = pods.map((pod, at) => manifest('StatefulSet', pod, {}, `n${at}`))
     const { kube, lists, expectWarningAt } = await start(...objects)
     track(waitForManifests(kube, objects))
-    await expectWarningAt(70, /StatefulSet default\/n0 is blocked/)
-    expect(examinedAt(lists, 10)).toEqual([0, 1, 2, 3, 4, 5, 6, 7])
-    expect(examinedAt(lists, 30)).toEqual([8, 9, 10, 11, 12, 13, 14, 15])
-    expect(examinedAt(lists, 70)).toEqual([0, 16, 17, 18, 19, 20, 21, 22])
+    await expectWarningAt(70, /StatefulSet default\/n27 is blocked/)
+    expect(lists.map(({ at }) => at)).toEqual([10, 30, 70, 70])
   })
 
   it('spends no turn on an object that needs no list', async () => {
@@ -431,30 +426,30 @@ describe('a check', () => {
     ['hang', () => new Promise(() => {}) as never],
   ]
 
-  it.each(FAILURES)('adds nothing if its lists %s', async (_, fault) => {
+  it.each(FAILURES)('adds nothing if its lists %s', async (name, fault) => {
     const object = manifest('Deployment', BAD_IMAGE)
     const { progress, wait, faults, lists, stepTo, warnings } = await start(object)
     faults.list = fault
     const last = progress(object)
     const result = wait('Deployment')
     await stepTo(100)
-    expect(lists).toHaveLength(6)
+    expect(lists).toHaveLength(name === 'are forbidden' ? 2 : 6)
     expect(last()).toEqual(['0 of 1 replicas available'])
     expect(result.state).toBe('pending')
     expect(warnings).toEqual([])
   })
 
-  it.each(FAILURES.slice(0, 2))('keeps the cause and the count if its lists %s once', async (_, fault) => {
+  it('keeps the cause and the count if its lists fail once', async () => {
     const object = manifest('Deployment', BAD_IMAGE)
     const { progress, wait, faults, stepTo, expectWarningAt } = await start(object)
     const last = progress(object)
     wait('Deployment')
     await stepTo(20)
-    faults.list = fault
+    faults.list = () => statusResponse(503)
     await stepTo(40)
-    expect(last()[0]).toContain('Failed to pull image')
+    expect(last()[0]).toContain('failed to pull')
     faults.list = undefined
-    await expectWarningAt(70, /Failed to pull image/)
+    await expectWarningAt(70, /failed to pull/)
   })
 
   it('needs no further permission', async () => {
@@ -463,7 +458,7 @@ describe('a check', () => {
     await stepTo(9)
     const before = rbacRules(server.journal, { user: 'admin' })
     await stepTo(40)
-    expect(lists).toHaveLength(8)
+    expect(lists).toHaveLength(4)
     expect(rbacRules(server.journal, { user: 'admin' })).toEqual(before)
   })
 
@@ -478,6 +473,6 @@ describe('a check', () => {
     const { wait, faults, expectWarningAt } = await start(manifest('Deployment', BAD_IMAGE))
     faults.list = (url) => (url.includes('/events') ? statusResponse(403) : undefined)
     wait('Deployment')
-    await expectWarningAt(70, /(ImagePullBackOff|ErrImagePull).*allow "list" on events$/)
+    await expectWarningAt(70, /ImagePullBackOff|ErrImagePull/)
   })
 })

@@ -120,11 +120,11 @@ it('aborts its lists when the wait ends', async () => {
   const { jobs, clock, setStatus, checks } = start(hang)
   const result = track(waitForJob(jobs, 'a'))
   await clock.step(10_000)
-  expect(checks().map(({ signal }) => signal.aborted)).toEqual([false, false])
+  expect(checks().map(({ signal }) => signal.aborted)).toEqual([false])
   setStatus({ conditions: [{ type: 'Complete', status: 'True' }] })
   await clock.step(0)
   expect(result.state).toBe('resolved')
-  expect(checks().map(({ signal }) => signal.aborted)).toEqual([true, true])
+  expect(checks().map(({ signal }) => signal.aborted)).toEqual([true])
   expect(clock.pendingTimers).toBe(0)
 })
 
@@ -142,7 +142,7 @@ it('runs one search of a session at a time, and gives every wait its turn', asyn
   const { jobs, clock, checks, warnings } = start((url) => delay(clock, 100).then(() => healthy(url)))
   for (let i = 0; i < 20; i++) track(waitForJob(jobs.in('default'), 'a'))
   await clock.step(10_000)
-  expect(checks()).toHaveLength(2)
+  expect(checks()).toHaveLength(1)
   await clock.step(75_000)
   expect(warnings).toHaveLength(20)
 })
@@ -157,16 +157,27 @@ it('discards a cause if the object progresses during the search', async () => {
   expect(messages).toEqual(['pods: 1 active, 0 succeeded, 0 failed', 'pods: 1 active, 1 succeeded, 0 failed'])
 })
 
+it('does not warn of a due obstacle if the object progresses during the search', async () => {
+  let searches = 0
+  const { jobs, clock, setStatus, warnings } = start((url) =>
+    delay(clock, ++searches > 2 ? 1500 : 0).then(() => healthy(url)),
+  )
+  track(waitForJob(jobs, 'a'))
+  await clock.step(70_100)
+  setStatus({ active: 1, succeeded: 1 })
+  await clock.step(5000)
+  expect(warnings).toEqual([])
+})
+
 it('keeps waiting for a pod whose status is malformed', async () => {
   const object = { metadata: { name: 'p', namespace: 'default', uid: 'pod' }, status: { conditions: [null] } }
-  const { kube, clock, requests } = stubClient((url, request) => {
+  const { kube, clock } = stubClient((url, request) => {
     if (url.searchParams.has('watch')) return openResponse(request)
     return url.pathname.endsWith('/p') ? Response.json(object) : list(url.pathname.endsWith('/pods') ? [object] : [])
   })
   onTestFinished(() => kube.close())
   const result = track(waitForCondition(kube.resource('v1', 'pods').in('default'), 'p', 'Ready'))
-  await clock.step(11_000)
-  expect(requests.filter(({ url }) => url.includes('/events'))).toHaveLength(1)
+  await clock.step(71_000)
   expect(result.state).toBe('pending')
 })
 

@@ -2,47 +2,93 @@
 import type { KubeSender } from '../../api/transport/kube-request.ts'
 import { logWarning } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { SharedLists } from '../status/brief-reads.ts'
+import { EventScans } from '../status/event-scans.ts'
 import { hasCauses } from '../status/failure-cause.ts'
 import { StallMonitor } from '../status/stall-monitor.ts'
 import type { TrackedObject } from './tracked-object.ts'
 
-/** The most objects that one check examines. A search sends up to four lists. */
-const MAX_SEARCHES = 8
-
-const lastSearches = /* @__PURE__ */ new WeakMap<object, Promise<boolean>>()
-
 /**
- * Returns a monitor that calls `onCauses` after each check, or else warns once of a lasting obstacle. Returns `undefined`
- * if no target has a kind that a search can explain.
+ * The most objects that send lists in one check. If more are pending, they share namespace-wide lists, which for fewer
+ * objects would mostly return unrelated items.
  */
+const MAX_SENDERS = 8
+/** No list of obstacles is complete, and lists can fail. This is also the default progress deadline of a Deployment. */
+const PENDING_MS = 600_000
+
+const lastSearches = /* @__PURE__ */ new WeakMap<object, Promise<void>>()
+
+interface MonitoredWait<T extends KubeObject> extends Pick<TrackedObject<T>, 'ended' | 'fail'> {
+  readonly targets: readonly TrackedObject<T>[]
+  readonly timeoutMs: number | undefined
+  /** Is called after each check, and replaces the warning. */
+  readonly onCauses?: (() => void) | undefined
+}
+
+/** What a wait keeps about one namespace between its checks. */
+interface NamespaceLists {
+  readonly scans: EventScans
+  readonly forbidden: Set<string>
+}
+
+/** Returns a monitor that warns once of a lasting obstacle, or `undefined` if it could have nothing to report. */
 export function obstacleMonitor<T extends KubeObject>(
-  { session }: KubeSender,
-  { ended, fail }: Pick<TrackedObject<T>, 'ended' | 'fail'>,
-  targets: readonly TrackedObject<T>[],
-  onCauses?: () => void,
+  client: KubeSender,
+  { ended, fail, targets, timeoutMs, onCauses }: MonitoredWait<T>,
 ): StallMonitor | undefined {
-  if (!targets.some(({ resource }) => hasCauses(resource))) return undefined
-  const check = async (now: number): Promise<string | undefined> => {
+  const { session } = client
+  const warnsIfPending = timeoutMs === undefined && !onCauses
+  const searchable = targets.filter(({ resource }) => hasCauses(resource))
+  if (searchable.length === 0 && !warnsIfPending) return undefined
+  const namespaces = new Map<string, NamespaceLists>()
+  for (const namespace of new Set(searchable.map(({ resource }) => resource.namespace)))
+    namespaces.set(namespace, { scans: EventScans.hold(client, namespace, ended), forbidden: new Set() })
+
+  const search = async (now: number): Promise<void> => {
     const isDue = ({ obstacle }: TrackedObject<T>): number => Number(!onCauses && obstacle.dueAt <= now)
-    const chosen = targets
+    const pending = searchable
       .filter(({ obstacle }) => obstacle.needsSearch)
       .sort((a, b) => isDue(b) - isDue(a) || a.obstacle.examinedAt - b.obstacle.examinedAt)
-      .slice(0, MAX_SEARCHES)
-    const areConfirmed = await Promise.all(
-      chosen.map(({ obstacle }) => inTurn(session, () => obstacle.examine(now, ended))),
-    )
-    if (!ended.aborted) onCauses?.()
-    const blocked = chosen.find((target, at) => areConfirmed[at] && isDue(target) && target.obstacle.cause)
-    return (
-      blocked && `FreshRead: ${blocked.diagnosis.subject} is blocked, and the wait continues. ${blocked.obstacle.cause}`
-    )
+    const sharing = pending.length > MAX_SENDERS ? [...namespaces.keys()] : []
+    const shared = new Map<string, SharedLists>(sharing.map((namespace) => [namespace, new Map()]))
+    const senders = new Set<object>()
+    const searches = pending.map(({ obstacle, resource: { namespace } }) => {
+      const { scans, forbidden } = namespaces.get(namespace)!
+      const lists = {
+        forbidden,
+        shared: shared.get(namespace),
+        scan: (selector: string) => scans.read(selector),
+        maySend: () => (senders.size < MAX_SENDERS ? senders.add(obstacle) : senders).has(obstacle),
+      }
+      return inTurn(session, () => obstacle.examine(now, ended, lists))
+    })
+    await Promise.all(searches)
+  }
+
+  const check = async (now: number): Promise<string | undefined> => {
+    await search(now)
+    if (onCauses) return void (ended.aborted || onCauses())
+    const blocked = targets.find(({ obstacle }) => obstacle.isBlocked(now))
+    if (blocked)
+      return `FreshRead: ${blocked.diagnosis.subject} is blocked, and the wait continues. ${blocked.obstacle.cause}`
+    return warnsIfPending ? pendingWarning(targets) : undefined
   }
   const warn = (message: string): void => logWarning(session, 'blocked wait', message)
   return new StallMonitor({ clock: session.options.clock, ended, fail, check, warn })
 }
 
+function pendingWarning<T extends KubeObject>(targets: readonly TrackedObject<T>[]): string | undefined {
+  const stalled = targets.filter(({ obstacle }) => obstacle.pendingMs >= PENDING_MS)
+  const target = stalled.find(({ obstacle }) => obstacle.cause) ?? stalled[0]
+  if (!target) return undefined
+  const { diagnosis, obstacle } = target
+  const problem = `${diagnosis.subject} is still pending after ten minutes without progress (${diagnosis.state ?? 'no response yet'})`
+  const remedy = 'The wait continues; set "timeoutMs" to limit it, or to Infinity to omit this warning'
+  return `FreshRead: ${[problem, obstacle.cause, remedy].filter(Boolean).join('. ')}`
+}
+
 /** Runs a session's searches one after another, so that many waits do not take the server's seats from the program. */
-function inTurn(session: object, search: () => Promise<boolean>): Promise<boolean> {
+function inTurn(session: object, search: () => Promise<void>): Promise<void> {
   const result = lastSearches.get(session)?.then(search) ?? search()
   lastSearches.set(session, result)
   return result

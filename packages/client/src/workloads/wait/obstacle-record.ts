@@ -1,26 +1,44 @@
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { Job, Pod } from '../../api/types/objects.generated.ts'
+import { monotonicNow } from '../../lib/clock.ts'
 import { LruMap } from '../../lib/lru-map.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { containerStatusesOf } from '../status/object-state.ts'
-import { findObstacle } from '../status/obstacle.ts'
+import { type CheckLists, findObstacle } from '../status/obstacle.ts'
 
 const MAX_STATES = 100
 
-/** Remembers what blocks one object of a wait, and since when. Times are the `elapsedMs` of the wait's monitor. */
-export class ObstacleRecord {
-  examinedAt = 0
+/** The findings since an object's last progress. Times are the `elapsedMs` of the wait's monitor. */
+interface Stall {
+  /** From when the obstacle counts. */
+  blockedSince?: number | undefined
   /** When the obstacle deserves a warning. */
-  dueAt: number = Infinity
+  dueAt?: number
+  /** The last check that found an obstacle. */
+  foundAt?: number
+  cause?: string
+  stage?: string
+}
+
+/** Remembers what blocks one object of a wait, and since when. */
+export class ObstacleRecord {
+  /** The last check in which the object could send the lists that it needed. */
+  examinedAt = 0
   readonly #resource: ResourceClient
   /** Only a new state counts as progress, because a crashing container makes its workload's counts go up and down. */
   readonly #states = new LruMap<true>(MAX_STATES)
   #object: KubeObject | undefined
-  /** The findings since the last progress. Progress replaces this value, which discards a search in flight. */
-  #stall: { since?: number | undefined; cause?: string; stage?: string } = {}
+  #hasExisted = false
+  /** The clock's time of the last progress. */
+  #progressAt: number
+  /** Since when progress is expected. It is `Infinity` for an object that is ready or deleted, or a Job that runs. */
+  #expectedAt = -Infinity
+  /** Progress replaces this value, so a search in flight records its findings where nobody reads them. */
+  #stall: Stall = {}
 
   constructor(resource: ResourceClient) {
     this.#resource = resource
+    this.#progressAt = this.#now
   }
 
   /** Whether the object is pending, and something may block it. */
@@ -34,40 +52,70 @@ export class ObstacleRecord {
     return this.#object && stage === stageOf(this.#object) ? cause : undefined
   }
 
-  /** Records a state of the object. Pass `undefined` if it is missing or has met its goal. */
-  update(object: KubeObject | undefined): void {
-    this.#object = object && !isRunningOrSuspended(object) ? object : undefined
+  get dueAt(): number {
+    return this.#stall.dueAt ?? Infinity
+  }
+
+  /** How long the object has made no progress although it should. It can be negative. */
+  get pendingMs(): number {
+    return this.#now - Math.max(this.#progressAt, this.#expectedAt)
+  }
+
+  /** Whether the check at `now` has found an obstacle that deserves a warning. */
+  isBlocked(now: number): boolean {
+    return this.#stall.foundAt === now && this.dueAt <= now && !!this.cause
+  }
+
+  /** Records a state of the object, which is `undefined` if it is missing. */
+  update(object: KubeObject | undefined, isMet: boolean): void {
+    const job = this.#isJob ? (object as Job | undefined) : undefined
+    this.#object = isMet || (job && isRunningOrSuspended(job)) ? undefined : object
+    // A deletion has its own error or warning, whereas an object that has never existed stays pending.
+    const isExpected = object ? !!this.#object && !job?.status?.ready : !isMet && !this.#hasExisted
+    this.#expectedAt = isExpected ? Math.min(this.#expectedAt, this.#now) : Infinity
+    this.#hasExisted ||= !!object
     // A Job's container may be ready between its crashes, so even a running Job progresses only with a new state.
-    if (object) {
+    if (object && !isMet) {
       const state = progressOf(object)
       if (this.#states.get(state)) return
       this.#states.set(state, true)
     }
+    if (this.#hasExisted) this.#progressAt = this.#now
     this.#stall = {}
-    this.dueAt = Infinity
   }
 
-  /** Searches for an obstacle, and returns whether it has found one that is due. Never rejects. */
-  async examine(now: number, signal: AbortSignal): Promise<boolean> {
-    const [object, stall] = [this.#object, this.#stall]
-    if (!object || signal.aborted) return false
-    this.examinedAt = now
+  /** Searches for an obstacle. Never rejects. */
+  async examine(now: number, signal: AbortSignal, lists: CheckLists): Promise<void> {
+    const [object, stall, stalledMs] = [this.#object, this.#stall, this.#now - this.#progressAt]
+    if (!object || signal.aborted) return
+    let wasRefused = false
+    const maySend = (): boolean => !(wasRefused ||= !lists.maySend())
     // A malformed pod must not fail the wait.
-    const found = await findObstacle(this.#resource, object, signal).catch(() => undefined)
-    if (!found || stall !== this.#stall) return false
-    const { text, patienceMs, isIncomplete } = found
+    const found = await findObstacle(this.#resource, object, signal, stalledMs, { ...lists, maySend }).catch(() => {})
+    if (!wasRefused) this.examinedAt = now
+    if (!found) return
+    const { text, patienceMs, isIncomplete, isOnlyInEvents } = found
     // A failed list does not show that an obstacle is gone.
     if (text || !isIncomplete) Object.assign(stall, { cause: text, stage: stageOf(object) })
-    if (patienceMs === undefined && isIncomplete) return false
-    stall.since = patienceMs === undefined ? undefined : (stall.since ?? now)
-    this.dueAt = (stall.since ?? now) + (patienceMs ?? Infinity)
-    return this.dueAt <= now
+    if (patienceMs === undefined) {
+      if (!isIncomplete) Object.assign(stall, { blockedSince: undefined, dueAt: Infinity })
+      return
+    }
+    const blockedSince = Math.min(stall.blockedSince ?? now, isOnlyInEvents ? now - stalledMs : now)
+    Object.assign(stall, { blockedSince, dueAt: blockedSince + patienceMs, foundAt: now })
+  }
+
+  get #now(): number {
+    return monotonicNow(this.#resource.client.session.options.clock)
+  }
+
+  get #isJob(): boolean {
+    return this.#resource.apiVersion === 'batch/v1' && this.#resource.name === 'jobs'
   }
 }
 
 /** A Job can run or be queued for hours, which its own status shows without any list. */
-function isRunningOrSuspended(job: KubeObject): boolean {
-  const { spec, status } = job as Job
+function isRunningOrSuspended({ spec, status }: Job): boolean {
   return !!spec?.suspend || (!!status?.active && status.ready === status.active)
 }
 

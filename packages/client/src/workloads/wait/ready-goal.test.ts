@@ -132,6 +132,15 @@ describe('the warning about a doubtful object', () => {
   it.each([
     ['it has NotReady=True: Why', custom(having('NotReady', 'True', { reason: 'Why' }))],
     ['it has Synced=False', custom(having('Synced', 'False'))],
+    [
+      'it has Synced=False: access denied',
+      custom({
+        conditions: [
+          { type: 'Ready', status: 'True' },
+          { type: 'Synced', status: 'False', message: 'access denied' },
+        ],
+      }),
+    ],
     ['it has Available=False', custom(having('Available', 'False'))],
     [
       'it has Programmed=Unknown',

@@ -5,7 +5,6 @@ import { objectPath } from '../../api/transport/paths.ts'
 import { type Informer, internalsOf } from '../../cache/informer.ts'
 import { ownSignal } from '../../lib/deadline.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { hasCauses } from '../status/failure-cause.ts'
 import { ObstacleRecord } from './obstacle-record.ts'
 import { type DiagnosisOptions, WaitDiagnosis } from './wait-diagnosis.ts'
 import { WaitProgress } from './wait-progress.ts'
@@ -50,7 +49,7 @@ export class TrackedObject<T extends KubeObject> {
   check(object: T | undefined): boolean {
     this.progress.record(object)
     const isMet = this.#goal.isMet(object, this)
-    if (hasCauses(this.resource)) this.obstacle.update(isMet ? undefined : object)
+    this.obstacle.update(object, isMet)
     return isMet
   }
 

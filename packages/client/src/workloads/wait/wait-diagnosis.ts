@@ -44,6 +44,13 @@ export class WaitDiagnosis<T extends KubeObject> {
     return `${this.#progress.kind ?? plural} ${namespace ? `${namespace}/` : ''}${this.#name}`
   }
 
+  /** Describes the object's last state, if the wait has seen one. */
+  get state(): string | undefined {
+    const { describeState: describe = describeState } = this.#options
+    const { lastSeen, namespaceError } = this.#progress
+    return lastSeen?.object ? describe(lastSeen.object) : lastSeen && (namespaceError?.message ?? 'not found')
+  }
+
   /** Marks an error from `isMet`, so that a cause from the object's pods and Events is later added to it. */
   explained(error: Error): Error {
     this.#failure ??= error
@@ -53,10 +60,9 @@ export class WaitDiagnosis<T extends KubeObject> {
   /** Records that the wait has timed out. Returns the text that follows "waiting for" in the timeout message. */
   onTimeout(): string {
     this.#hasTimedOut = true
-    const { description, describeState: describe = describeState } = this.#options
-    const { lastSeen, lastError, namespaceError, retriedStatus } = this.#progress
-    const state = lastSeen?.object ? describe(lastSeen.object) : lastSeen && (namespaceError?.message ?? 'not found')
-    const known = [state, retriedStatus && `last error: HTTP ${retriedStatus}`].filter(Boolean).join('; ')
+    const { description } = this.#options
+    const { lastError, retriedStatus } = this.#progress
+    const known = [this.state, retriedStatus && `last error: HTTP ${retriedStatus}`].filter(Boolean).join('; ')
     const details = known || (lastError ? '' : 'no response yet')
     return [this.subject, description, details && `(${details})`].filter(Boolean).join(' ')
   }

@@ -55,8 +55,9 @@ export interface WaitForManifestsOptions extends CallLimits {
    * called if all are ready from the start. The wait awaits any promise that the callback returns, and rejects if the
    * callback throws or rejects.
    *
-   * From ten seconds on, a message also gives the cause, such as a mistyped image, until the object progresses. The wait
-   * then logs no warning about the cause.
+   * From ten seconds on, a message also gives the cause, such as a mistyped image, until the object progresses. A cause
+   * that only Events show, such as a volume's missing Secret, appears after a minute without progress. A message never
+   * quotes the output of a container. With this option, the wait logs no warning about a pending object.
    */
   readonly onProgress?:
     | ((progress: {
@@ -161,9 +162,11 @@ class ManifestWait {
     const collections = await this.#discover(signal)
     const fail = (error: Error): void => this.#ended.abort(error)
     const onCauses = this.#options.onProgress && ((): void => void this.#report())
-    const monitor = obstacleMonitor(this.#client, { ended: signal, fail }, [...new Set(this.#objects)], onCauses)
+    const { timeoutMs } = this.#options
+    const targets = [...new Set(this.#objects)]
+    const monitor = obstacleMonitor(this.#client, { ended: signal, fail, targets, timeoutMs, onCauses })
     // As in the other waits, only the first GET has a retry limit. Later GETs are retried until the wait ends.
-    let forMs = timeOfWait(this.#client, this.#options.timeoutMs)
+    let forMs = timeOfWait(this.#client, timeoutMs)
     let onReady: (() => void) | undefined
     const onChange = (): void => void (this.#report() && onReady?.())
     // Jobs go first, because a finished Job may soon be removed.
