@@ -131,6 +131,7 @@ export const groups: Readonly<Record<string, Group>> = {
       stall: task('One read from a stalled cache', benchmark('client/stall/main.ts')),
       pollers: task('Pollers during a stall', benchmark('client/stall/pollers.ts')),
       lag: task('A controller and a view under lag', benchmark('client/stall/lag.ts')),
+      waits: task('What waits read from etcd', benchmark('client/waits.ts')),
       replicas: task('One stalled replica', benchmark('client/stall/replicas.ts')),
       crowds: task(
         'Views with many callers, and long queues of writes',
