@@ -7,6 +7,8 @@ import { FreshReadSession, KubeClient, type KubeObject } from '../../../src/inde
 import { job } from '../manifests.ts'
 import { BASE, settle } from './cluster.ts'
 
+type Loaded = KubeObject & { readonly spec?: { readonly selector?: { readonly matchLabels: object } } }
+
 export interface PodState {
   readonly metadata?: object
   readonly spec?: object
@@ -50,12 +52,12 @@ export function startLoadedWorkloads() {
   const kube = new KubeClient({ baseURL: BASE, fetch, session, namespace: 'default' })
   onTestFinished(() => kube.close().then(() => server.close()))
 
-  const load = async (object: object) => (await server.load(object as never))[0] as KubeObject & { spec: never }
+  const load = async (object: object) => (await server.load(object as never))[0] as Loaded
   const ownedBy = ({ apiVersion, kind, metadata }: KubeObject) => [
     { apiVersion, kind, name: metadata!.name, uid: metadata!.uid },
   ]
-  const addPod = (name: string, { metadata, spec, status }: PodState, owner?: KubeObject & { spec: never }) => {
-    const labels = (owner?.spec as { selector?: { matchLabels: object } } | undefined)?.selector?.matchLabels
+  const addPod = (name: string, { metadata, spec, status }: PodState, owner?: Loaded) => {
+    const labels = owner?.spec?.selector?.matchLabels
     const own = { labels, ownerReferences: owner && ownedBy(owner), ...metadata }
     return load({ ...pod(name, spec, own), status })
   }
