@@ -1,9 +1,9 @@
 // A mock server without controllers, into which a test loads the pods and Events that a real node would write.
 import { FakeClock } from '@freshread/core/testing'
-import { createKubeServer } from '@freshread/mock-server'
+import { type KubeServer, createKubeServer } from '@freshread/mock-server'
 import { onTestFinished } from 'vitest'
 import { deployment, pod } from '../../../../../test/support/objects.ts'
-import { FreshReadSession, KubeClient, type KubeObject } from '../../../src/index.ts'
+import { FreshReadSession, KubeClient, type KubeObject, type ResourceClient } from '../../../src/index.ts'
 import { job } from '../manifests.ts'
 import { BASE, settle } from './cluster.ts'
 
@@ -27,15 +27,62 @@ export const unschedulable = (message: string, reason = 'Unschedulable'): PodSta
   status: { phase: 'Pending', conditions: [{ type: 'PodScheduled', status: 'False', reason, message }] },
 })
 
-export function startLoadedWorkloads() {
+interface Workload {
+  readonly object: Loaded
+  readonly pods: readonly Loaded[]
+}
+
+interface OptionalList {
+  /** Seconds since the start. */
+  readonly at: number
+  readonly resource: string
+  readonly query: URLSearchParams
+  readonly signal: AbortSignal
+}
+
+export interface LoadedWorkloads {
+  readonly clock: FakeClock
+  readonly server: KubeServer
+  readonly kube: KubeClient
+  readonly jobs: ResourceClient
+  readonly deployments: ResourceClient
+  readonly pods: ResourceClient
+  readonly warnings: string[]
+  readonly lists: OptionalList[]
+  /** `list` can respond to an optional list in place of the server. */
+  readonly faults: { list?: (resource: string) => Promise<Response | undefined> | Response | undefined }
+  /** The optional lists of Events. */
+  readonly scans: () => OptionalList[]
+  readonly run: <T>(promise: Promise<T>) => Promise<T>
+  readonly stepTo: (second: number) => Promise<void>
+  readonly load: (object: object) => Promise<Loaded>
+  readonly addPod: (name: string, state: PodState, owner?: Loaded) => Promise<Loaded>
+  /** Adds a Job with one pod for each state. */
+  readonly addJob: (name: string, states: readonly PodState[], namespace?: string) => Promise<Workload>
+  /** Adds a Deployment, its ReplicaSet and its pods. With another `image`, the ReplicaSet is an earlier revision. */
+  readonly addDeployment: (
+    name: string,
+    states: readonly PodState[],
+    spec?: object,
+    image?: string,
+  ) => Promise<Workload>
+  /** Each Event is later than the one before it. */
+  readonly addEvent: (
+    object: KubeObject,
+    type: 'Normal' | 'Warning',
+    reason: string,
+    message?: string,
+  ) => Promise<Loaded>
+}
+
+export function startLoadedWorkloads(): LoadedWorkloads {
   const clock = new FakeClock()
   const server = createKubeServer({ clock })
   const startedAt = clock.now()
   const seconds = () => (clock.now() - startedAt) / 1000
   const warnings: string[] = []
-  /** The optional lists, by resource. */
-  const lists: { at: number; resource: string; query: URLSearchParams; signal: AbortSignal }[] = []
-  const faults: { list?: ((resource: string) => Promise<Response | undefined> | Response | undefined) | undefined } = {}
+  const lists: OptionalList[] = []
+  const faults: LoadedWorkloads['faults'] = {}
   const fetch = async (url: string, init: RequestInit) => {
     const { pathname, searchParams: query } = new URL(url)
     if (!query.getAll('freshread').includes('optional')) return server.fetch(url, init)
@@ -77,7 +124,6 @@ export function startLoadedWorkloads() {
     scans: () => lists.filter(({ resource }) => resource === 'events'),
     run: <T>(promise: Promise<T>) => settle(clock, promise),
     stepTo: (second: number) => clock.step((second - seconds()) * 1000),
-    /** Adds a Job with one pod for each state. */
     async addJob(name: string, states: readonly PodState[], namespace = 'default') {
       const status = { active: states.length }
       const object = await load({ ...job(name, 'true'), metadata: { name, namespace }, status })
@@ -86,7 +132,6 @@ export function startLoadedWorkloads() {
         pods.push(await addPod(`${name}-${index}`, { ...state, metadata: { namespace, ...state.metadata } }, object))
       return { object, pods }
     },
-    /** Adds a Deployment, its ReplicaSet and its pods. With another `image`, the ReplicaSet is an earlier revision. */
     async addDeployment(name: string, states: readonly PodState[], spec: object = {}, image = 'web') {
       const object = await load({ ...deployment(name, 'web', spec), status: { observedGeneration: 1 } })
       const metadata = { name: `${name}-1`, labels: { app: name }, ownerReferences: ownedBy(object) }
@@ -95,7 +140,6 @@ export function startLoadedWorkloads() {
       for (const [index, state] of states.entries()) pods.push(await addPod(`${name}-1-${index}`, state, set))
       return { object, pods }
     },
-    /** Each Event is later than the one before it. */
     addEvent({ kind, metadata }: KubeObject, type: 'Normal' | 'Warning', reason: string, message = '') {
       const { name, uid, namespace = 'default' } = metadata!
       const lastTimestamp = new Date(clock.now() + ++eventCount * 1000).toISOString()
