@@ -7,7 +7,7 @@ export function inheritedOptions(original: Settings, derived: Settings): Request
     return {
       retryBudget,
       ...(resilient && derived.resilient === undefined && { resilient }),
-      ...(orderWrites && derived.orderWrites === undefined && { orderWrites }),
+      ...(orderWrites !== undefined && derived.orderWrites === undefined && { orderWrites }),
     }
   }
   const names = [...Object.keys(dated.options), 'waitForServerMs']

@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest'
 import { BASE, LIST, OBJECT } from '../../../../test/support/stubs/scripted-session.ts'
 import { THROTTLED, startSwitchable } from '../../../../test/support/stubs/switchable-server.ts'
-import type { SessionOptions } from '../../../index.ts'
+import { FreshReadSession, type SessionOptions } from '../../../index.ts'
 
 type Call = readonly [url: string | Request, init?: object]
 
@@ -65,6 +65,13 @@ describe('a session without orderWrites', () => {
       ],
     ],
     ['a patch that a delete has overtaken', [patch(), [OBJECT, { method: 'DELETE' }]]],
+    [
+      'an idempotent create that a delete has overtaken',
+      [
+        [LIST, { method: 'POST', body: '{"metadata":{"name":"a"}}', freshRead: { idempotent: true } }],
+        [OBJECT, { method: 'DELETE' }],
+      ],
+    ],
     ['a write of the status', [patch({}, `${OBJECT}/status`), patch({}, `${OBJECT}/status`)]],
     ['a write that a status write follows', [patch(), patch(), patch({}, `${OBJECT}/status`)]],
     ['an empty resourceVersion', [patch({ metadata: { resourceVersion: '' } }), patch()]],
@@ -94,6 +101,7 @@ describe('a session without orderWrites', () => {
     ['a Lease, which no option orders', [patch({}, LEASE), patch({}, LEASE)]],
     ['a write with orderWrites: false', [patch({}, OBJECT, { freshRead: { orderWrites: false } }), patch()]],
     ['a version in JSON', [patch(VERSIONED), patch()]],
+    ["a delete's uid", [[OBJECT, { method: 'DELETE', body: '{"preconditions":{"uid":"u"}}' }], patch()]],
     ['a version in YAML', [patch('metadata:\n  resourceVersion: "5"'), patch()]],
     ['a version in bytes', [[OBJECT, { method: 'PUT', body: new TextEncoder().encode(VERSIONED) }], patch()]],
     ['a version in a Request', [[new Request(OBJECT, { method: 'PUT', body: VERSIONED })], patch()]],
@@ -122,3 +130,17 @@ it.each<SessionOptions>([{ orderWrites: false }, { orderWrites: true }, { defaul
     expect(await overtake([patch(), patch()], options)).toEqual([])
   },
 )
+
+it('a derived session inherits orderWrites: false', async () => {
+  const { clock, server, kube } = start({ orderWrites: false })
+  const warn = vi.fn()
+  const configMaps = kube
+    .with({ session: new FreshReadSession({ clock, warn }) })
+    .resource('v1', 'configmaps')
+    .in('default')
+  server.next.push(THROTTLED)
+  const calls = [configMaps.patch('a', {}), configMaps.patch('a', {})]
+  await clock.step(5000)
+  await Promise.all(calls)
+  expect(warn).not.toHaveBeenCalled()
+})
