@@ -48,7 +48,7 @@ test("the clean-up deletes an orphan, spares other people's Services, and can ru
 test.each(clientNodeVersions)("withSignal ends client-node %s's create during an outage", async (_, library) => {
   const { server } = await startSampleCluster({ tls: true })
   const { withSignal } = await importSample<{ withSignal: (signal: AbortSignal) => object }>(
-    sampleWith(PAGE, 'withSignal'),
+    sampleWith(PAGE, 'function withSignal'),
   )
   const session = new FreshReadSession({ defaults: '2027-01' })
   onTestFinished(() => session.close())

@@ -17,16 +17,17 @@ describe.each(['axios', 'KubeClient'])('createOnce with %s', (client) => {
     const clock = new FakeClock(0)
     const server = createKubeServer({ clock })
     /** Each caller has its own session, as another process would. */
-    function create(object: KubeObject) {
+    function create(object: KubeObject, options?: object, namespace = '') {
       const session = new FreshReadSession({ defaults: '2027-01', clock, random: () => 0.5, warn() {} })
       if (client === 'axios') {
         const http = axiosOf({ baseURL, fetch: server.fetch, clock })
+        http.defaults.validateStatus = () => true
         attachFreshRead(http, session)
-        return createOnceWithAxios(http, pathOf(), object)
+        return createOnceWithAxios(http, pathOf(), object, options)
       }
       // A client for all namespaces takes the namespace from the object.
       const configMaps = new KubeClient({ baseURL, fetch: server.fetch, session }).resource('v1', 'configmaps')
-      return createOnceWithKubeClient(configMaps, object)
+      return createOnceWithKubeClient(configMaps.in(namespace), object, options)
     }
     const run = <T>(call: Promise<T>) => runUntilSettled(clock, call)
     return { server, create, run, [Symbol.asyncDispose]: () => server.close() }
@@ -91,6 +92,22 @@ describe.each(['axios', 'KubeClient'])('createOnce with %s', (client) => {
     await using setup = start()
     const creating = setup.create({ metadata: { name: '../secrets/db', namespace: 'default' } })
     await expect(setup.run(creating)).rejects.toThrow(/422|Invalid name/)
+  })
+
+  it("finds its object if the manifest's namespace is empty", async () => {
+    await using setup = start()
+    setup.server.control.disruptNext({ effect: 'now', status: 502, match })
+    const object = { metadata: { ...objectOf('me').metadata, namespace: '' } }
+    expect(ownerOf(await setup.run(setup.create(object, {}, 'default')))).toBe('me')
+  })
+
+  it('creates nothing after its signal has aborted', async () => {
+    await using setup = start()
+    const user = new AbortController()
+    const throttle = () => (user.abort(), new Response('', { status: 429, headers: { 'retry-after': '1' } }))
+    setup.server.control.failNext(throttle, match)
+    await expect(setup.run(setup.create(objectOf('me'), { signal: user.signal }))).rejects.toThrow(/abort|cancel/)
+    expect(setup.server.journal.writes({ status: 201 })).toEqual([])
   })
 
   it('refuses generateName', async () => {

@@ -10,8 +10,8 @@ async function load<Recipe>(signature: string): Promise<Recipe> {
   return ((await import(url)) as { createOnce: Recipe }).createOnce
 }
 
-type WithAxios = (http: AxiosInstance, path: string, object: KubeObject) => Promise<KubeObject>
-type WithKubeClient = (resource: ResourceClient, object: KubeObject) => Promise<KubeObject>
+type WithAxios = (http: AxiosInstance, path: string, object: KubeObject, options?: object) => Promise<KubeObject>
+type WithKubeClient = (resource: ResourceClient, object: KubeObject, options?: object) => Promise<KubeObject>
 
-export const createOnceWithAxios: WithAxios = await load('createOnce(http')
-export const createOnceWithKubeClient: WithKubeClient = await load('createOnce<T')
+export const createOnceWithAxios: WithAxios = await load('(http: AxiosInstance, path')
+export const createOnceWithKubeClient: WithKubeClient = await load('(resource: ResourceClient')
