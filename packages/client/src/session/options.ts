@@ -41,10 +41,7 @@ export interface RequestOptions extends DeprecatedRequestOptions {
   readonly retryBudget?: RetryBudget | RetryBudgetOptions | false
   /** Whether this read may share a request with an identical one. */
   readonly share?: boolean
-  /**
-   * Declares that the application never sees this response. Later reads from a view may be older. With `pin: false`, any
-   * later read may be. Default false.
-   */
+  /** Declares that the application never sees this response. Later reads from a view may be older. Default false. */
   readonly background?: boolean
 }
 

@@ -112,7 +112,7 @@ export class BriefReads {
       // Use the shared page only if no match can be on a later page. Matches are adjacent, because they share a name
       // prefix and lists are sorted by name. Even a full page therefore suffices if another item follows the last
       // match.
-      if (page.length < MAX_ITEMS || (found.length > 0 && found.at(-1) !== page.at(-1))) return found
+      if (page.length < limitOf(sharedSelectors) || (found.length > 0 && found.at(-1) !== page.at(-1))) return found
     }
     return (await this.#list<T>(apiVersion, name, selectors, search))?.filter(matches)
   }
@@ -129,8 +129,7 @@ export class BriefReads {
     if (signal.aborted || this.forbidden.has(name) || maySend?.() === false) return undefined
     const collection = collectionPath({ apiVersion, name }, this.#namespace)
     const path = isProbe ? asProbe(collection) : collection
-    const limit = selectors['limit'] ?? MAX_ITEMS
-    const query = { ...selectors, ...(isCached && FROM_CACHE), limit, ...OPTIONAL_READ }
+    const query = { ...selectors, ...(isCached && FROM_CACHE), limit: limitOf(selectors), ...OPTIONAL_READ }
     const freshness = isCached ? { pin: false } : { consistent: true }
     const send = (attempt: CallOptions): Promise<KubeList<T>> => {
       this.#stopTimers ??= startTimeLimit(this.#client, this.#call.end)
@@ -149,6 +148,10 @@ export class BriefReads {
       return undefined
     }
   }
+}
+
+function limitOf(selectors: Selectors): number {
+  return Number(selectors['limit'] ?? MAX_ITEMS)
 }
 
 /** Retries for `forMs`. A last Retry-After of up to a minute is honoured if it ends within `leftMs`. */

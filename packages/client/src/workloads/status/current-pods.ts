@@ -54,16 +54,21 @@ export async function findPodOwner(
   }
 }
 
-/** Lists the pods that `object` owns, except Succeeded pods. With `resourceVersion`, lists them as of that version. */
+/**
+ * Lists the pods that `object` owns, usually without Succeeded pods, of which a Job can have thousands. With
+ * `resourceVersion`, lists them as of that version.
+ */
 export async function podsOf(
   reads: BriefReads,
-  object: PodOwner['object'],
+  { kind, object }: Pick<PodOwner, 'kind' | 'object'>,
   resourceVersion?: string,
 ): Promise<Pod[] | undefined> {
   const fieldSelector = 'status.phase!=Succeeded'
   const earlier = resourceVersion ? { resourceVersion, resourceVersionMatch: 'Exact' } : undefined
+  // These controllers replace a pod only once it is gone, even if its containers have exited with 0.
+  const phases = kind === 'StatefulSet' || kind === 'DaemonSet' ? {} : { fieldSelector }
   return reads.find<Pod>('v1', 'pods', {
-    selectors: { labelSelector: matchSelector(object.spec?.selector), fieldSelector, ...earlier },
+    selectors: { labelSelector: matchSelector(object.spec?.selector), ...phases, ...earlier },
     sharedSelectors: { fieldSelector, ...earlier },
     matches: (pod) => isOwnedBy(pod, object),
     isProbe: earlier && true,
@@ -112,17 +117,30 @@ function isOwnedBy({ metadata }: KubeObject, owner: KubeObject): boolean {
   return metadata?.ownerReferences?.some(({ uid }) => uid === owner.metadata?.uid) ?? false
 }
 
-/** How many pods a workload wants, and how many its status counts. */
-export function podCountsOf({ kind, object }: PodOwner): { readonly desired: number; readonly created: number } {
-  if (kind === 'DaemonSet') {
-    const { desiredNumberScheduled = 0, currentNumberScheduled = 0 } = (object as DaemonSet).status ?? {}
-    return { desired: desiredNumberScheduled, created: currentNumberScheduled }
-  }
+/**
+ * How many pods a workload's controller should have created by now, and how many its status counts.
+ *
+ * @param isWaitingForPod whether a pod of the current revision is not ready, which holds back a gradual rollout
+ */
+export function podCountsOf(
+  { kind, object }: PodOwner,
+  isWaitingForPod: boolean,
+): { readonly desired: number; readonly created: number } {
   if (kind === 'Job') {
     const { spec, status } = object as Job
     const remaining = (spec?.completions ?? Infinity) - (status?.succeeded ?? 0)
     return { desired: Math.min(spec?.parallelism ?? 1, remaining), created: status?.active ?? 0 }
   }
+  if (kind === 'DaemonSet') {
+    const { status } = object as DaemonSet
+    // With `maxSurge`, each node keeps its old pod while the new one is rejected.
+    const created = isWaitingForPod ? status?.currentNumberScheduled : status?.updatedNumberScheduled
+    return { desired: status?.desiredNumberScheduled ?? 0, created: created ?? 0 }
+  }
   const { spec, status } = object as StatefulSet
-  return { desired: spec?.replicas ?? 1, created: status?.replicas ?? 0 }
+  const created = status?.replicas ?? 0
+  return {
+    desired: isWaitingForPod && spec?.podManagementPolicy !== 'Parallel' ? created : (spec?.replicas ?? 1),
+    created,
+  }
 }

@@ -16,14 +16,14 @@ import { BriefReads } from './brief-reads.ts'
 import { EVENTS_WITH_OUTPUT } from './container-output.ts'
 
 const SCAN_INTERVAL_MS = 60_000
-const MAX_EVENTS = 5000
+/** A scan costs etcd the same whatever its limit, so one large page is cheaper than a second scan. */
+export const MAX_EVENTS = 5000
 const MAX_REMEMBERED_SCANS = 2000
 
-/** These Events only repeat a status, or report a success. Most of a namespace's Events have such a reason. */
+/** These Events only repeat a status, or report a success. `Pulling` and `Pulled` are needed, as they end a warning. */
 const ROUTINE_REASONS: readonly string[] = [
   'Scheduled',
   'FailedScheduling',
-  'Pulled',
   'Created',
   'Started',
   'Killing',
@@ -35,7 +35,7 @@ const ROUTINE_REASONS: readonly string[] = [
 ]
 
 /** Returns a field selector for the Events that can explain why a pod or a claim has not started. */
-export function withoutRoutineEvents(): string {
+function withoutRoutineEvents(): string {
   return [...ROUTINE_REASONS, ...EVENTS_WITH_OUTPUT].map((reason) => `reason!=${reason}`).join(',')
 }
 

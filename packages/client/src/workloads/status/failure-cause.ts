@@ -72,9 +72,7 @@ export async function findCause(
     const { sentences, ...details } = isWorkload
       ? await explainWorkload(search, resource.name, object as Workload)
       : await (isPods(resource) ? explainLonePod(search, object as Pod) : explainClaim(search, object as Claim))
-    const forbidden = [...reads.forbidden].sort().join(' and ')
-    const needsRemedy = forbidden && (!options.check || sentences.some(Boolean))
-    const remedy = needsRemedy && `For more detail, allow "list" on ${forbidden}`
+    const remedy = (!options.check || sentences.some(Boolean)) && permissionRemedy(reads.forbidden)
     return { ...details, text: [...sentences, remedy].filter(Boolean).join('. '), isIncomplete: reads.isIncomplete }
   } catch {
     // Ignore an exception from a malformed object, so that the caller still gets the wait's own error.
@@ -82,6 +80,10 @@ export async function findCause(
   } finally {
     reads.end()
   }
+}
+
+export function permissionRemedy(forbidden: ReadonlySet<string>): Sentence {
+  return forbidden.size > 0 ? `For more detail, allow "list" on ${[...forbidden].sort().join(' and ')}` : undefined
 }
 
 async function explainWorkload(search: Search, resource: string, workload: Workload): Promise<WorkloadExplanation> {
@@ -93,14 +95,17 @@ async function explainWorkload(search: Search, resource: string, workload: Workl
   const readEvents = (): Promise<Event[]> =>
     eventsOf(search, { uid: owner.object.metadata!.uid! }, { among: `involvedObject.kind=${owner.kind}` })
   // A final error is waiting for both lists, whereas a check first finds out whether it needs the Events.
-  const reading = podsOf(reads, owner.object)
+  const reading = podsOf(reads, owner)
   const finalEvents = check || owner.isPrevious ? undefined : readEvents()
   const listed = await reading
   const pods = hidesOutput ? listed?.map(podWithoutOutput) : listed
   const current = pods?.filter(owner.isCurrent) ?? []
   const worst = worstPod(owner, current, !!check)
   const isAtFault = !!worst && worst.severity > Severity.minor
-  const needsEvents = check && !isAtFault && mayBeRejected(owner, pods, check.isStalled)
+  const { desired, created } = podCountsOf(owner, isAtFault)
+  // A ReplicaSet's status says why pods are missing. A workload without any pod is stuck already.
+  const lacksPods = owner.kind !== 'ReplicaSet' && created < desired
+  const needsEvents = check && lacksPods && (check.isStalled || (created === 0 && pods?.length === 0))
   const events = (await (needsEvents ? readEvents() : finalEvents)) ?? []
   const recent = recentEvents(owner, current, events)
   const ownerProblem = sentence(owner.kind, owner.object, [describeWarnings(recent)]) ?? rejection
@@ -124,15 +129,6 @@ async function explainWorkload(search: Search, resource: string, workload: Workl
     failure: cause?.failure,
     rejectedIn,
   }
-}
-
-/**
- * Whether a check needs the owner's Events, because pods are missing. A ReplicaSet's status has the reason. A workload
- * without any pod is stuck already, so it need not wait until it has stalled.
- */
-function mayBeRejected(owner: PodOwner, pods: readonly Pod[] | undefined, isStalled: boolean): boolean {
-  const { desired, created } = podCountsOf(owner)
-  return owner.kind !== 'ReplicaSet' && created < desired && (isStalled || (created === 0 && pods?.length === 0))
 }
 
 /**
@@ -213,7 +209,7 @@ async function explainOldPod(search: Search, owner: PodOwner, pods: readonly Pod
   const leaving = old.find(({ metadata }) => metadata?.deletionTimestamp)
   if (leaving) {
     const node = leaving.spec?.nodeName ? ` on node ${quote(leaving.spec.nodeName)}` : ''
-    return { sentences: [sentence('Pod', leaving, [`has an earlier revision and is still terminating${node}`])] }
+    return { sentences: [sentence('Pod', leaving, [`still terminating${node}`])] }
   }
   const blocking = owner.kind === 'StatefulSet' && old.find((pod) => podProblem(pod).severity > Severity.minor)
   if (!blocking) return undefined

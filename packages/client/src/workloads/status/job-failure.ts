@@ -50,7 +50,7 @@ export class FailureHistory {
     const lists = this.#counts.map(async ({ resourceVersion, uids }) => {
       const removed = uids.filter((uid) => !existing.some(({ metadata }) => metadata?.uid === uid))
       if (removed.length === 0) return []
-      const pods = await podsOf(reads, job, resourceVersion)
+      const pods = await podsOf(reads, { kind: 'Job', object: job }, resourceVersion)
       return pods?.filter((pod) => removed.includes(pod.metadata!.uid!)) ?? []
     })
     return (await Promise.all(lists)).flat()

@@ -2,14 +2,14 @@
 import type { Event, PersistentVolumeClaim, Pod } from '../../api/types/objects.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { podWithoutOutput } from './container-output.ts'
-import { withoutRoutineEvents } from './event-scans.ts'
+import { MAX_EVENTS } from './event-scans.ts'
 import { conditionOf, containerStatusesOf } from './object-state.ts'
 import { Severity, containerProblem, isIdle, podProblem } from './pod-problem.ts'
 import { type Explanation, type Search, type Sentence, sentence } from './search.ts'
 import { describeNormalEvent, describeWarnings, eventsOf, isWarning, timeOf } from './warning-events.ts'
 
 const CLAIM = 'PersistentVolumeClaim'
-const AMONG_CLAIMS = { among: 'involvedObject.kind=PersistentVolumeClaim' }
+const AMONG_CLAIMS = { among: 'involvedObject.kind=PersistentVolumeClaim', limit: MAX_EVENTS }
 /** Matches the scheduler's messages about a claim that has no volume yet. */
 const AWAITS_VOLUME = /unbound|VolumeBinding|persistent volumes/
 /** A provisioner's Events repeat with each attempt, so they do not end an earlier warning. */
@@ -32,23 +32,30 @@ export async function explainPod(search: Search, pod: Pod, problem: Sentence): P
   const statusOnly = { sentences: [sentence('Pod', pod, [problem])], pod }
   // In every other state, the status has the cause.
   if (check && !(check.isStalled && (isStarting || claims.length > 0))) return statusOnly
-  if (claims.length > 0) {
-    const subject = claims.length === 1 ? { kind: CLAIM, name: claims[0]! } : { kind: CLAIM }
-    const all = await eventsOf(search, subject, AMONG_CLAIMS)
-    const causes = claims.map((name) =>
-      describeClaim(
-        { metadata: { ...pod.metadata, name } },
-        all.filter(({ involvedObject }) => involvedObject.name === name),
-      ),
-    )
-    const sentences = [...statusOnly.sentences, ...causes.flatMap((cause) => cause.sentences)]
-    return { sentences, pod, warning: causes.find(({ warning }) => warning)?.warning }
+  const causes = await explainClaimsOf(search, pod, claims)
+  const claimSentences = causes.flatMap(({ sentences }) => sentences).filter(Boolean)
+  if (claimSentences.length > 0 || (check && claims.length > 0)) {
+    const warning = causes.find((cause) => cause.warning)?.warning
+    return { sentences: [...statusOnly.sentences, ...claimSentences], pod, warning }
   }
-  const among = isStarting ? withoutRoutineEvents() : 'type=Warning'
-  const all = await eventsOf(search, { uid: pod.metadata!.uid! }, { among })
+  // A list that many pods share has only warnings, because routine Events would fill its page.
+  const all = await eventsOf(search, { uid: pod.metadata!.uid! }, { among: 'type=Warning' })
   const events = currentEvents(pod, all)
   const parts = [problem, describeWarnings(events), isStarting ? describeNormalEvent(events) : undefined]
   return { sentences: [sentence('Pod', pod, parts)], pod, warning: events.find(isWarning) }
+}
+
+async function explainClaimsOf(search: Search, pod: Pod, names: readonly string[]): Promise<Explanation[]> {
+  if (names.length === 0) return []
+  const all = await eventsOf(
+    search,
+    names.length === 1 ? { kind: CLAIM, name: names[0]! } : { kind: CLAIM },
+    AMONG_CLAIMS,
+  )
+  return names.map((name) => {
+    const events = all.filter(({ involvedObject }) => involvedObject.name === name)
+    return describeClaim({ metadata: { ...pod.metadata, name } }, events)
+  })
 }
 
 export async function explainClaim(search: Search, claim: PersistentVolumeClaim): Promise<Explanation> {

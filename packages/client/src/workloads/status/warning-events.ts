@@ -14,14 +14,14 @@ import type { Check, Search } from './search.ts'
 export async function eventsOf(
   search: Search,
   object: { readonly uid: string } | { readonly kind: string; readonly name?: string },
-  { isProbe, among }: { readonly isProbe?: boolean; readonly among?: string },
+  { isProbe, among, limit }: { readonly isProbe?: boolean; readonly among?: string; readonly limit?: number },
 ): Promise<Event[]> {
   const { reads, check, hidesOutput } = search
   const fields = Object.entries(object) as ['uid' | 'kind' | 'name', string][]
   const fieldSelector = matchFields(Object.fromEntries(fields.map(([key, value]) => [`involvedObject.${key}`, value])))
   const matches = ({ involvedObject }: Event): boolean =>
     fields.every(([key, value]) => involvedObject?.[key] === value)
-  const sharedSelectors = among ? { fieldSelector: among } : undefined
+  const sharedSelectors = among ? { fieldSelector: among, ...(limit && { limit }) } : undefined
   const events = check
     ? (await scannedEvents(search, check, fieldSelector))?.filter(matches)
     : await reads.find<Event>('v1', 'events', { selectors: { fieldSelector }, sharedSelectors, matches, isProbe })

@@ -115,6 +115,21 @@ describe('Events', () => {
     expect(scans()[2]!.signal.aborted).toBe(true)
   })
 
+  it("are read twice for a large manifest's timeout, however many pods have pulled an image", async () => {
+    const { load, kube, jobs, run, scans } = await startBlocked(20)
+    for (const name of namesOf(600))
+      await load({
+        apiVersion: 'v1',
+        kind: 'Event',
+        metadata: { name: `a-${name}` },
+        involvedObject: { namespace: 'default' },
+        reason: 'Pulling',
+      })
+    const { items } = await jobs.list().all()
+    await expect(run(waitForManifests(kube, items, { timeoutMs: 1000 }))).rejects.toThrow('secret "db" not found')
+    expect(scans()).toHaveLength(2)
+  })
+
   it('are not read again by a wait that got 403, even from the list of another wait', async () => {
     const { jobs, stepTo, scans, faults } = await startBlocked(3)
     faults.list = (resource) => (resource === 'events' ? statusResponse(403) : undefined)
@@ -177,6 +192,15 @@ describe('pods and ReplicaSets', () => {
     await stepTo(35)
     expect(lists).toHaveLength(4)
     expect(kube.session.toToken()).toBe(token)
+  })
+
+  it('are the only lists that the session ignores', async () => {
+    const { load, kube } = startLoadedWorkloads()
+    await load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } })
+    const configMaps = kube.resource('v1', 'configmaps').in('default')
+    await configMaps.list({ pin: false }).all()
+    await configMaps.get('a', { resourceVersion: '0' })
+    expect(kube.session.stats().pinned).toBe(1)
   })
 
   it('are read consistently for the final error', async () => {

@@ -4,7 +4,7 @@ import { logWarning } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import type { SharedLists } from '../status/brief-reads.ts'
 import { EventScans } from '../status/event-scans.ts'
-import { hasCauses } from '../status/failure-cause.ts'
+import { hasCauses, permissionRemedy } from '../status/failure-cause.ts'
 import { StallMonitor } from '../status/stall-monitor.ts'
 import type { TrackedObject } from './tracked-object.ts'
 
@@ -37,7 +37,7 @@ export function obstacleMonitor<T extends KubeObject>(
   { ended, fail, targets, timeoutMs, onCauses }: MonitoredWait<T>,
 ): StallMonitor | undefined {
   const { session } = client
-  const warnsIfPending = timeoutMs === undefined && !onCauses
+  let warnsIfPending = timeoutMs === undefined && !onCauses
   const searchable = targets.filter(({ resource }) => hasCauses(resource))
   if (searchable.length === 0 && !warnsIfPending) return undefined
   const namespaces = new Map<string, NamespaceLists>()
@@ -65,26 +65,33 @@ export function obstacleMonitor<T extends KubeObject>(
     await Promise.all(searches)
   }
 
+  const warn = (message: string): void => logWarning(session, 'blocked wait', message)
   const check = async (now: number): Promise<string | undefined> => {
     await search(now)
-    if (onCauses) return void (ended.aborted || onCauses())
+    if (ended.aborted) return undefined
+    if (onCauses) return void onCauses()
     const blocked = targets.find(({ obstacle }) => obstacle.isBlocked(now))
     if (blocked)
       return `FreshRead: ${blocked.diagnosis.subject} is blocked, and the wait continues. ${blocked.obstacle.cause}`
-    return warnsIfPending ? pendingWarning(targets) : undefined
+    const stalled = warnsIfPending ? targets.filter(({ obstacle }) => obstacle.pendingMs >= PENDING_MS) : []
+    const target = stalled.find(({ obstacle }) => obstacle.cause) ?? stalled[0]
+    if (!target) return undefined
+    warnsIfPending = false
+    const warning = pendingWarning(target, namespaces.get(target.resource.namespace))
+    // A returned warning ends the checks, but a slow start may still be followed by an obstacle.
+    return searchable.length > 0 ? void warn(warning) : warning
   }
-  const warn = (message: string): void => logWarning(session, 'blocked wait', message)
   return new StallMonitor({ clock: session.options.clock, ended, fail, check, warn })
 }
 
-function pendingWarning<T extends KubeObject>(targets: readonly TrackedObject<T>[]): string | undefined {
-  const stalled = targets.filter(({ obstacle }) => obstacle.pendingMs >= PENDING_MS)
-  const target = stalled.find(({ obstacle }) => obstacle.cause) ?? stalled[0]
-  if (!target) return undefined
-  const { diagnosis, obstacle } = target
-  const problem = `${diagnosis.subject} is still pending after ten minutes without progress (${diagnosis.state ?? 'no response yet'})`
-  const remedy = 'The wait continues; set "timeoutMs" to limit it, or to Infinity to omit this warning'
-  return `FreshRead: ${[problem, obstacle.cause, remedy].filter(Boolean).join('. ')}`
+function pendingWarning<T extends KubeObject>(
+  { diagnosis, obstacle }: TrackedObject<T>,
+  lists?: NamespaceLists,
+): string {
+  const problem = `${diagnosis.subject} is still pending after ten minutes (${diagnosis.state ?? 'no response yet'})`
+  const cause = obstacle.cause || (lists && permissionRemedy(lists.forbidden))
+  const remedy = 'Set "timeoutMs" to limit the wait, or pass Infinity to omit this warning'
+  return `FreshRead: ${[problem, cause, remedy].filter(Boolean).join('. ')}`
 }
 
 /** Runs a session's searches one after another, so that many waits do not take the server's seats from the program. */

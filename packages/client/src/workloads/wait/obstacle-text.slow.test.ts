@@ -42,6 +42,12 @@ describe('a pod that is being created', () => {
       false,
     ],
     ['a pull after a failed mount', [MOUNT, PULLING], /Creating; latest Event: Pulling: [^;]*$/, false],
+    [
+      'an image that is present after a failed mount',
+      [MOUNT, ['Normal', 'Pulled']],
+      /Creating; latest Event: Pulled$/,
+      false,
+    ],
     ['only a lack of nodes', [SCHEDULING], /ContainerCreating$/, false],
     ['a failed mount', [SCHEDULING, MOUNT], /latest warning: FailedMount: timed out$/, true],
   ])('is rated and described by the same Events: %s', async (_, events, text, isBlocked) => {
@@ -100,6 +106,13 @@ describe('a pod that waits for a claim', () => {
     expect(warning).toEqual(isBlocked ? expect.stringMatching(text) : undefined)
   })
 
+  it("quotes the pod's own warning if its claims have no Events", async () => {
+    const { addPod, addEvent, pods } = startLoadedWorkloads()
+    const pod = await addPod('a', BINDING)
+    await addEvent(pod, 'Warning', 'QueueFull')
+    expect(await explainReadiness(pods, pod)).toContain('QueueFull')
+  })
+
   it('follows an ephemeral volume to its claim', async () => {
     const { addPod, addEvent, pods } = startLoadedWorkloads()
     const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1' } } }
@@ -127,23 +140,68 @@ describe('an old pod that does not go away', () => {
     await cluster.addDeployment('a', [running], { strategy: { type: 'Recreate' } }, 'old')
     await cluster.pods.delete('a-1-0')
     const { warning, message } = await reportsOf(cluster)
-    expect(message).toMatch(/Pod default\/a-1-0: .* still terminating on node dead-node$/)
+    expect(message).toMatch(/Pod default\/a-1-0: still terminating on node dead-node$/)
     expect(warning).toBeUndefined()
   })
 
-  it("is named beside a StatefulSet's current pod that has restarted once", async () => {
-    const { load, addPod, kube, pods } = startLoadedWorkloads()
-    const template = { metadata: { labels: { app: 'a' } }, spec: { containers: [{ name: 'app', image: 'new' }] } }
-    const spec = { replicas: 2, selector: { matchLabels: { app: 'a' } }, template }
-    const status = { observedGeneration: 1, updateRevision: 'new', replicas: 2 }
-    const set = await load({ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'a' }, spec, status })
-    const containerStatuses = [{ name: 'app', ready: true, restartCount: 1, state: { running: {} } }]
-    const metadata = { labels: { app: 'a', 'controller-revision-hash': 'new' } }
-    await addPod('a-0', running, set)
-    await addPod('a-1', { ...running, metadata, status: { phase: 'Running', containerStatuses } }, set)
-    await pods.delete('a-0')
-    expect(await explainReadiness(kube.resource('apps/v1', 'statefulsets'), set)).toMatch(/a-0: .* on node dead-node$/)
+  it.each(['Running', 'Succeeded'])(
+    "is named in the phase %s, beside a StatefulSet's pod that has restarted once",
+    async (phase) => {
+      const { load, addPod, kube, pods } = startLoadedWorkloads()
+      const template = { metadata: { labels: { app: 'a' } }, spec: { containers: [{ name: 'app', image: 'new' }] } }
+      const spec = { replicas: 2, selector: { matchLabels: { app: 'a' } }, template }
+      const status = { observedGeneration: 1, updateRevision: 'new', replicas: 2 }
+      const set = await load({ apiVersion: 'apps/v1', kind: 'StatefulSet', metadata: { name: 'a' }, spec, status })
+      const containerStatuses = [{ name: 'app', ready: true, restartCount: 1, state: { running: {} } }]
+      const metadata = { labels: { app: 'a', 'controller-revision-hash': 'new' } }
+      await addPod('a-0', { ...running, metadata: { finalizers: ['example.com/keep'] }, status: { phase } }, set)
+      await addPod('a-1', { ...running, metadata, status: { phase: 'Running', containerStatuses } }, set)
+      await pods.delete('a-0')
+      expect(await explainReadiness(kube.resource('apps/v1', 'statefulsets'), set)).toMatch(
+        /a-0: .* on node dead-node$/,
+      )
+    },
+  )
+})
+
+describe('pods that a quota rejects', () => {
+  const template = { metadata: { labels: { app: 'a' } }, spec: { containers: [{ name: 'app', image: 'new' }] } }
+  const selector = { matchLabels: { app: 'a' } }
+  const unready = {
+    spec: { nodeName: 'n' },
+    status: { phase: 'Running', containerStatuses: [{ name: 'app', state: { running: {} } }] },
+  }
+
+  it.each([
+    ['StatefulSet', { replicas: 3, podManagementPolicy: 'Parallel' }, { replicas: 1 }, true],
+    ['StatefulSet', { replicas: 3 }, { replicas: 1 }, false],
+    ['DaemonSet', {}, { desiredNumberScheduled: 1, currentNumberScheduled: 1, updatedNumberScheduled: 0 }, true],
+  ])('are looked for beside the pod of a %s with %j and %j: %s', async (kind, spec, counts, isMissing) => {
+    const { load, addPod, addEvent, kube, stepTo, warnings, scans } = startLoadedWorkloads()
+    const status = { observedGeneration: 1, ...counts }
+    const set = await load({
+      apiVersion: 'apps/v1',
+      kind,
+      metadata: { name: 'a' },
+      spec: { selector, template, ...spec },
+      status,
+    })
+    await addPod('a-0', unready, set)
+    await addEvent(set, 'Warning', 'FailedCreate', 'exceeded quota')
+    track(waitForManifests(kube, set))
+    await stepTo(390)
+    expect(scans().length > 0).toBe(isMissing)
+    expect(warnings).toEqual(isMissing ? [expect.stringContaining('exceeded quota')] : [])
   })
+})
+
+it("a timeout quotes the last check's cause if its own lists fail", async () => {
+  const { addDeployment, deployments, faults, stepTo, run } = startLoadedWorkloads()
+  await addDeployment('a', [waiting('ErrImagePull')])
+  const failed = waitForRollout(deployments, 'a', { timeoutMs: 45_000 }).catch((error: Error) => error.message)
+  await stepTo(40)
+  faults.list = () => new Promise(() => {})
+  expect(await run(failed)).toMatch(/^Timed out .*\. At the last check: Pod .*ErrImagePull$/)
 })
 
 describe('a wait without timeoutMs', () => {
@@ -196,6 +254,25 @@ describe('a wait without timeoutMs', () => {
     track(waitForRollout(deployments, 'a'))
     await stepTo(630)
     expect(warnings).toEqual([expect.stringMatching(STILL_PENDING)])
+  })
+
+  it('names a missing permission', async () => {
+    const { addDeployment, deployments, faults, stepTo, warnings } = startLoadedWorkloads()
+    await addDeployment('a', [CREATING])
+    faults.list = () => statusResponse(403)
+    track(waitForRollout(deployments, 'a'))
+    await stepTo(630)
+    expect(warnings).toEqual([expect.stringContaining('allow "list" on replicasets')])
+  })
+
+  it('still names an obstacle that follows', async () => {
+    const { addJob, jobs, pods, stepTo, warnings } = startLoadedWorkloads()
+    await addJob('a', [CREATING])
+    track(waitForJob(jobs, 'a'))
+    await stepTo(800)
+    await pods.status.patch('a-0', { status: waiting('ErrImagePull').status })
+    await stepTo(1500)
+    expect(warnings).toEqual([expect.stringMatching(STILL_PENDING), expect.stringMatching(/is blocked.*ErrImagePull/)])
   })
 
   it('counts from the last progress, and names a cause that is no obstacle', async () => {

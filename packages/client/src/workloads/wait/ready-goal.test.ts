@@ -161,6 +161,15 @@ describe('the warning about a doubtful object', () => {
     expect(urls, 'discovery, and one GET for each wait').toHaveLength(4)
   })
 
+  it('is repeated for a bad condition after an empty status', async () => {
+    const object = custom()
+    const { wait, warnings } = serve(object)
+    await wait()
+    object.status = having('Synced', 'False')
+    await wait()
+    expect(warnings).toEqual([expect.stringContaining('is empty'), expect.stringContaining('Synced=False')])
+  })
+
   it('is repeated for another client, but not for a derived one', async () => {
     const { kube, fetch, warnings } = serve(custom())
     for (const client of [kube, kube.with({ namespace: 'b' })]) await waitForManifests(client, custom())

@@ -10,7 +10,7 @@ import { isExpiredJob } from '../status/expired-job.ts'
 import { isPods, isWorkloads } from '../status/failure-cause.ts'
 import { describeJob, describeState } from '../status/object-state.ts'
 import { quote } from '../status/pod-problem.ts'
-import { readinessRule } from '../status/readiness.ts'
+import { describeBadCondition, readinessRule } from '../status/readiness.ts'
 import { COMPLETE, type RolloutStatus, progressing } from '../status/rollout-status.ts'
 import { findUnhealthySign } from '../status/unhealthy-sign.ts'
 import type { WaitGoal } from './tracked-object.ts'
@@ -84,8 +84,9 @@ export function readyGoal(
       const { client } = resource
       const message = `FreshRead: waitForManifests counted ${describeObject(object)} as ready, but ${doubt}. Pass the option "isReady", and return true or false for this kind`
       // Warn once per kind. Derived clients share a `link`, so using it as the key keeps them from repeating the
-      // warning.
-      if (isNewWarning(findTransport(client)?.link ?? client, 'doubtful object', groupKindOf(manifest)))
+      // warning. A new object's empty status must not use up the warning for a bad condition.
+      const key = `${groupKindOf(manifest)} ${!!describeBadCondition(object)}`
+      if (isNewWarning(findTransport(client)?.link ?? client, 'doubtful object', key))
         logWarning(client.session, 'doubtful object', message)
     },
   }

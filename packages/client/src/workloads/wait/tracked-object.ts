@@ -33,8 +33,8 @@ export class TrackedObject<T extends KubeObject> {
     this.#goal = goal
     this.#ended = ended
     this.progress = new WaitProgress(this.resource, internalsOf(informer).connection)
-    this.diagnosis = new WaitDiagnosis(this.resource, name, this.progress, goal)
     this.obstacle = new ObstacleRecord(informer.resource)
+    this.diagnosis = new WaitDiagnosis(this.resource, name, this.progress, this.obstacle, goal)
   }
 
   /** Aborts when the wait ends. */

@@ -6,6 +6,7 @@ import type { SharedLists } from '../status/brief-reads.ts'
 import { findCause } from '../status/failure-cause.ts'
 import { describeState } from '../status/object-state.ts'
 import type { FailureHistory } from '../status/job-failure.ts'
+import type { ObstacleRecord } from './obstacle-record.ts'
 import type { WaitProgress } from './wait-progress.ts'
 
 /** How long to retry listing a failed Job's pods to find its exit code. A longer `waitForServerMs` overrides it. */
@@ -27,14 +28,22 @@ export class WaitDiagnosis<T extends KubeObject> {
   readonly #resource: ResourceClient<T>
   readonly #name: string
   readonly #progress: WaitProgress<T>
+  readonly #obstacle: ObstacleRecord
   readonly #options: DiagnosisOptions<T>
   #hasTimedOut = false
   #failure: Error | undefined
 
-  constructor(resource: ResourceClient<T>, name: string, progress: WaitProgress<T>, options: DiagnosisOptions<T>) {
+  constructor(
+    resource: ResourceClient<T>,
+    name: string,
+    progress: WaitProgress<T>,
+    obstacle: ObstacleRecord,
+    options: DiagnosisOptions<T>,
+  ) {
     this.#resource = resource
     this.#name = name
     this.#progress = progress
+    this.#obstacle = obstacle
     this.#options = options
   }
 
@@ -96,8 +105,11 @@ export class WaitDiagnosis<T extends KubeObject> {
       result: history && { resource: 'pods', forMs: leftMs && Math.min(leftMs, limitMs), leftMs },
     })
     if (failure && 'failure' in error) error.failure = failure
+    // Under lag, a consistent list takes too long, whereas the wait's checks have read the cache.
+    const lastCause = isIncomplete && error !== this.#failure && this.#obstacle.cause
+    const cause = text || (lastCause && `At the last check: ${lastCause}`)
     // Keep the wait's error even if the signal aborted the reads, because the wait failed first.
-    if (text) setMessage(error, `${error.message}. ${text}`)
+    if (cause) setMessage(error, `${error.message}. ${cause}`)
     else this.isCauseOmitted = !!isIncomplete
     return error
   }
