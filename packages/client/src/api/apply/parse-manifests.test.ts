@@ -74,6 +74,11 @@ describe('strict', () => {
     expect(() => parseManifests(HEAD + HEAD, { strict: true })).toThrow('separate documents with "---"')
   })
 
+  it.each(['{ name: b }', '{ labels: {} }'])('names the line of a second metadata: %s', (metadata) => {
+    const parse = () => parseManifests(`${HEAD}metadata: ${metadata}\n`, { strict: true })
+    expect(parse).toThrow('line 4 repeats the key "metadata"')
+  })
+
   it('accepts a key that overrides a merged one', () => {
     const [object] = parseManifests(`${HEAD}a: &x { env: a }\nb:\n  <<: *x\n  env: b\n`, { strict: true })
     expect(object).toMatchObject({ b: { env: 'b' } })

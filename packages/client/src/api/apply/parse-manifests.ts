@@ -5,7 +5,7 @@ import { CONSOLE, warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { mentionsSecret } from '../../protocol/redaction.ts'
 import { describeArgument } from './describe-argument.ts'
-import { parseManifestText } from './manifest-text.ts'
+import { type TextDocument, parseManifestText } from './manifest-text.ts'
 import { readManifestText } from './manifests.ts'
 
 const CALLER = 'parseManifests'
@@ -14,7 +14,7 @@ const CALLER = 'parseManifests'
 export interface ParseManifestsOptions {
   /**
    * Throws a `TypeError` with the line if a map repeats a key. Otherwise the last value wins, as with kubectl, so a second
-   * `env:` silently replaces the first. Set it for text that a user has edited.
+   * `env:` silently replaces the first. Set it for text that a user has edited. A YAML merge (`<<`) may still replace a value.
    *
    * @default false
    */
@@ -56,21 +56,24 @@ export function parseManifests(text: string | Uint8Array, options?: unknown): ob
   if (typeof text !== 'string' && !isBytes(text)) {
     throw new TypeError(`${CALLER}: expected YAML or JSON as a string or a Uint8Array, got ${describeArgument(text)}`)
   }
-  const strict = isStrict(options)
-  let repeatedKey: string | undefined
-  const parse: typeof parseManifestText = (decoded, caller, onDuplicate) =>
-    parseManifestText(decoded, caller, (map, key, line) => {
-      // A Secret's value can turn into keys if it is indented wrongly.
-      repeatedKey ??= `line ${line} repeats ${mentionsSecret(decoded) ? 'a key' : `the key ${quoted(key)}`}`
-      onDuplicate?.(map, key, line)
-    })
+  const parse = isStrict(options) ? parseStrictly : parseManifestText
   const { manifests, lostObject } = readManifestText(text, CALLER, parse, { allowGenerateName: true })
   // Throw if one object has overwritten another. Applying the result with `prune` would delete the overwritten object.
   if (lostObject) {
     throw new TypeError(`${CALLER}: ${lostObject}; separate documents with "---", or remove the repeated key`)
   }
-  if (strict && repeatedKey) throw new TypeError(`${CALLER}: ${repeatedKey}; merge the two, or remove one`)
   return manifests.map(({ object }) => object)
+}
+
+function parseStrictly(text: string, caller?: string): TextDocument[] {
+  let problem: string | undefined
+  const documents = parseManifestText(text, caller, (_map, key, line) => {
+    const remedy = /^(apiVersion|kind|metadata)$/.test(key) ? 'separate documents with "---"' : 'merge the two'
+    // A Secret's value can turn into keys if it is indented wrongly.
+    problem ??= `line ${line} repeats ${mentionsSecret(text) ? 'a key' : `the key ${quoted(key)}`}; ${remedy}, or remove one`
+  })
+  if (problem) throw new TypeError(`${caller}: ${problem}`)
+  return documents
 }
 
 /**
