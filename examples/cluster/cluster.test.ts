@@ -202,6 +202,13 @@ spec:
     expect(await currentImage()).toBe('web:missing')
   })
 
+  it('claims no rollback if the bad image was already in place', async () => {
+    silenceWarnings()
+    await setImage('web:missing')
+    const failure = deploy(kube, 'web', 'web:missing').catch((error: unknown) => error)
+    expect(await settle(failure)).toMatchObject({ code: 'ERR_ROLLOUT_FAILED' })
+  })
+
   it('keeps a healthy image if only the wait fails', async () => {
     kube.session.on('response', ({ request }) => {
       if (request.verb === 'patch') server.control.failNext({ status: 403, match: { verb: 'get' } })

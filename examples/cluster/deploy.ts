@@ -29,6 +29,8 @@ export async function deploy(kube: KubeClient, name: string, image: string, time
     await rollOut(image)
   } catch (cause) {
     if ((cause as { code?: unknown }).code !== 'ERR_ROLLOUT_FAILED') throw cause
+    // A repeated call finds the new image already in place, and cannot know the one before it.
+    if (stored === previous) throw cause
     await rollOut(previous).catch((error: unknown) => {
       throw new AggregateError([error], `${image} did not become ready, and the rollback to ${previous} failed`, {
         cause,

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import type { KubeClient } from '../../packages/client/src/index.ts'
 import { formatManifests } from '../../packages/client/src/yaml.ts'
 import { job } from '../../packages/client/test/support/manifests.ts'
-import { configMap } from '../support/objects.ts'
+import { configMap, deployment } from '../support/objects.ts'
 import { startSampleCluster } from './sample-cluster.ts'
 import { importSample, sampleWith } from './sample-folder.ts'
 
@@ -14,7 +14,7 @@ const hook = (script: string, metadata = {}) => ({
 })
 
 async function start() {
-  const cluster = await startSampleCluster({ cluster: true })
+  const cluster = await startSampleCluster({ cluster: { images: { missing: { pullError: 'not found' } } } })
   await cluster.server.load({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } })
   async function deploy(objects: object[], timeoutMs = 60_000) {
     const code = sampleWith('docs/client/deploying.md', 'deployChart').replace('300_000', String(timeoutMs))
@@ -37,6 +37,21 @@ test.each(['shop', 'default'])('does not kill a running migration in the namespa
   await kube.apply(hook('sleep 1000', { namespace }))
   await expect(deploy([hook('true', { namespace })], 500)).rejects.toMatchObject({ name: 'TimeoutError' })
   expect(server.journal.writes({ verb: 'delete', resource: 'jobs' })).toEqual([])
+})
+
+test('does not start a migration beside one with another name', async () => {
+  const { deploy, names } = await start()
+  await expect(deploy([hook('sleep 1000', { name: 'migrate-1' })], 500)).rejects.toMatchObject({ name: 'TimeoutError' })
+  await expect(deploy([hook('true', { name: 'migrate-2' })], 500)).rejects.toMatchObject({ name: 'TimeoutError' })
+  expect(await names('jobs')).toEqual(['migrate-1'])
+})
+
+test('keeps the old Deployment until a renamed one is ready', async () => {
+  const { deploy, names } = await start()
+  const named = (name: string, image: string) => ({ ...deployment(name, image), metadata: { name } })
+  await deploy([named('old', 'web')])
+  await expect(deploy([named('new', 'missing')], 500)).rejects.toMatchObject({ name: 'TimeoutError' })
+  expect(await names('deployments')).toContain('old')
 })
 
 test('does not hang on a finalizer', async () => {

@@ -1,5 +1,5 @@
 // Runs single tasks of docs/everyday-tasks.md with bad input, twice and under faults.
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import { deployment } from '../support/objects.ts'
 import { startSampleCluster } from './sample-cluster.ts'
 import { importSample, sampleWith } from './sample-folder.ts'
@@ -25,6 +25,13 @@ describe('Delete and recreate', () => {
   test.each([
     ['a selector that misses the pods', MANIFEST.replace('app: web', 'app: front'), 'does not match template'],
     ['a misspelled field', CHANGED.replace('envFrom', 'envsFrom'), 'envsFrom'],
+    [
+      'a repeated variable',
+      CHANGED.replace(/( +)envFrom:/, '$1env: [{ name: A }, { name: A }]\n$&'),
+      'duplicate entries',
+    ],
+    ['a repeated key', CHANGED.replace(/( +)envFrom:/, '$1envFrom: []\n$&'), 'repeats'],
+    ['an old uid', CHANGED.replace('name: web }', 'name: web, uid: old }'), 'uid'],
   ])('keeps the Deployment if the manifest has %s', async (_, manifest, message) => {
     const { deployments } = await startDeployed()
     const { metadata } = await deployments.get('web')
@@ -34,7 +41,7 @@ describe('Delete and recreate', () => {
 
   test('finishes a run that was interrupted after the delete', async () => {
     const { server, deployments } = await startDeployed()
-    server.control.failNext({ status: 403, match: { verb: 'patch', resource: 'deployments' } })
+    server.control.failNext({ status: 403, match: { verb: 'patch', resource: 'deployments', name: 'web' } })
     await expect(run(CHANGED, RECREATE)).rejects.toThrow('injected fault')
     await run(CHANGED, RECREATE)
     expect(await deployments.get('web')).toMatchObject({
@@ -60,6 +67,20 @@ test('the wait for a state does not accept the old pods', async () => {
   await server.cluster.settled()
   const waiting = run(task('readyReplicas').replace('timeoutMs', 'timeoutMs: 500'))
   await expect(waiting).rejects.toMatchObject({ name: 'TimeoutError' })
+})
+
+test('the resize skips a pod that is being deleted', async () => {
+  const { server, kube } = await startDeployed()
+  const pods = kube.resource('v1', 'pods', { namespace })
+  const [{ metadata }] = (await pods.list().all()).items
+  const spec = { containers: [{ name: 'web', image: 'web' }] }
+  await pods.create({ metadata: { name: 'a-old', labels: { app: 'web' }, finalizers: ['example.com/keep'] }, spec })
+  await server.cluster.settled()
+  vi.stubGlobal('items', [await pods.delete('a-old'), { metadata }])
+
+  await run(task("subresource('resize')"))
+
+  expect(server.journal.writes({ subresource: 'resize' })).toMatchObject([{ name: metadata?.name }])
 })
 
 test('an empty list of admins gets no empty name', async () => {

@@ -39,6 +39,18 @@ test('listPods ends when its caller leaves', async () => {
   await expect(listPods(request)).rejects.toMatchObject({ name: 'AbortError' })
 })
 
+test.each([
+  ['Basic a', 401, 401],
+  ['Bearer a', 401, 401],
+  ['Bearer a', 403, 403],
+])('listPods responds to %j and a %i with %i', async (authorization, status, expected) => {
+  const { server } = await startSampleCluster({ tls: true })
+  const { listPods } = await importSample<{ listPods: Handler }>(sampleWith('docs/client/many-users.md', 'listPods'))
+  server.control.fail({ status, match: { verb: 'list' } })
+
+  expect((await listPods(new Request('https://shop.test', { headers: { authorization } }))).status).toBe(expected)
+})
+
 test("requireTeam admits a new namespace's root certificate", async () => {
   const code = sampleWith('docs/client/webhooks.md', 'const requireTeam').replace(
     /^test\(.*/ms,

@@ -63,6 +63,7 @@ describe('the orders', () => {
     listOrders(request: Request): Promise<Response>
     kube: { session: { close(): Promise<void> } }
   }
+  const ID = '6f1c2a9e-3b7d-4c58-9a10-5e8f2d4b7c63'
   const post = (init?: RequestInit) => new Request('https://shop.test/orders', { method: 'POST', ...init })
 
   async function start() {
@@ -75,15 +76,20 @@ describe('the orders', () => {
   test("list no other ConfigMap, and include the caller's write", async () => {
     const { server, orders } = await start()
     await server.load(configMap('passwords'))
-    const { headers } = await orders.createOrder(post(), '1')
+    const { headers } = await orders.createOrder(post(), ID)
     const listed = await orders.listOrders(new Request('https://shop.test/orders', { headers }))
-    expect(await listed.json()).toMatchObject([{ metadata: { name: 'order-1' } }])
+    expect(await listed.json()).toMatchObject([{ metadata: { name: `order-${ID}` } }])
   })
 
   test('are placed once for a double click', async () => {
     const { orders } = await start()
-    const responses = await Promise.all([orders.createOrder(post(), '1'), orders.createOrder(post(), '1')])
+    const responses = await Promise.all([orders.createOrder(post(), ID), orders.createOrder(post(), ID)])
     expect(responses.map(({ status }) => status).toSorted((a, b) => a - b)).toEqual([200, 409])
+  })
+
+  test.each([null, undefined, '', '../a'])('are refused with the id %j', async (id) => {
+    const { orders } = await start()
+    expect((await orders.createOrder(post(), id as string)).status).toBe(400)
   })
 
   test('are not placed after the caller has left', async () => {
@@ -96,7 +102,7 @@ describe('the orders', () => {
       },
       { verb: 'create' },
     )
-    await expect(orders.createOrder(post({ signal: caller.signal }), '1')).rejects.toMatchObject({ name: 'AbortError' })
+    await expect(orders.createOrder(post({ signal: caller.signal }), ID)).rejects.toMatchObject({ name: 'AbortError' })
   })
 })
 

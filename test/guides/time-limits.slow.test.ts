@@ -5,6 +5,7 @@ import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
 import { job } from '../../packages/client/test/support/manifests.ts'
+import { allowWarning } from '../setup/warnings.ts'
 import { pod } from '../support/objects.ts'
 import { startSampleCluster } from './sample-cluster.ts'
 import { importSample, sampleFolder, sampleWith } from './sample-folder.ts'
@@ -40,6 +41,15 @@ test('printLogs times out if the Job never starts', async () => {
   const { printLogs } = await importSample<Sample>(sampleWith('docs/client/logs.md', 'printLogs'))
 
   await expect(printLogs('queued', 200)).rejects.toMatchObject({ name: 'TimeoutError' })
+})
+
+test("the informer's sample times out under a 403", async () => {
+  const { server } = await startSampleCluster()
+  server.control.fail({ status: 403 })
+  allowWarning('configmaps')
+  const code = sampleWith('docs/client/informers.md', 'whenSynced').replace('30_000', '200')
+
+  await expect(importSample(code)).rejects.toMatchObject({ name: 'TimeoutError' })
 })
 
 test('inspect times out if its command never ends', async () => {
