@@ -13,6 +13,7 @@ import {
   waitFor,
 } from '@freshread/client'
 import { listQuery, objectQuery } from '@freshread/client/tanstack-query'
+import { parseManifests } from '@freshread/client/yaml'
 import type { V1Pod } from '@kubernetes/client-node'
 import { expectTypeOf, test } from 'vitest'
 
@@ -133,4 +134,12 @@ test('a manifest that a generic function returns keeps its kind', async () => {
     ['a'].map((name) => setControllerReference(owner, { apiVersion: 'v1', kind: 'Pod', metadata: { name } })),
   )
   expectTypeOf(mapped).toEqualTypeOf(expected)
+})
+
+test('parseManifests keeps its result type as a callback', async () => {
+  type Objects = ReturnType<typeof parseManifests<KubeObject & Record<string, unknown>>>
+  const transform = <T>(parse: (text: string, context: unknown) => T): T => parse('', {})
+  expectTypeOf([''].flatMap(parseManifests)).toEqualTypeOf<Objects>()
+  expectTypeOf(await Promise.resolve('').then(parseManifests)).toEqualTypeOf<Objects>()
+  expectTypeOf(transform(parseManifests)).toEqualTypeOf<Objects>()
 })

@@ -102,6 +102,10 @@ describe('strict', () => {
     expect(parseManifests(REPEATED, second as never)).toHaveLength(1)
   })
 
+  it('has one required parameter, which curry functions count', () => {
+    expect(parseManifests).toHaveLength(1)
+  })
+
   it('works in flatMap', () => {
     expect([HEAD, REPEATED].flatMap(parseManifests).map(({ metadata }) => metadata.name)).toEqual(['a', 'a'])
   })

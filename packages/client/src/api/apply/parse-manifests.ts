@@ -37,22 +37,16 @@ export interface ParseManifestsOptions {
  *
  * @typeParam T the type of the objects, which is not checked
  * @param text YAML or JSON documents, or a file's bytes in UTF-8 or UTF-16
+ * @param options anything else, such as the index that `flatMap` passes, is ignored
  * @throws TypeError with the document and line, if the syntax is invalid, if an object lacks `apiVersion`, `kind` or
  * a name, if one object overwrites another because `---` is missing, or with `strict`, if a key is repeated
  * @throws RangeError if the text exceeds 64 MiB
  */
 export function parseManifests<T extends object = KubeObject & Record<string, unknown>>(
   text: string | Uint8Array,
-  options: ParseManifestsOptions | undefined,
-): (T & { apiVersion: string; kind: string; metadata: { name: string } })[]
-/**
- * Returns the objects that `kube.apply(text)` would apply, in the order of the text. If a map repeats a key, its last value
- * wins. For text that a user has edited, pass `{ strict: true }`, which throws instead.
- */
-export function parseManifests<T extends object = KubeObject & Record<string, unknown>>(
-  text: string | Uint8Array,
-): (T & { apiVersion: string; kind: string; metadata: { name: string } })[]
-export function parseManifests(text: string | Uint8Array, options?: unknown): object[] {
+  // An overload would lose the default of `T` wherever the function is passed as a callback.
+  options: ParseManifestsOptions | {} | null = {},
+): (T & { apiVersion: string; kind: string; metadata: { name: string } })[] {
   if (typeof text !== 'string' && !isBytes(text)) {
     throw new TypeError(`${CALLER}: expected YAML or JSON as a string or a Uint8Array, got ${describeArgument(text)}`)
   }
@@ -62,7 +56,7 @@ export function parseManifests(text: string | Uint8Array, options?: unknown): ob
   if (lostObject) {
     throw new TypeError(`${CALLER}: ${lostObject}; separate documents with "---", or remove the repeated key`)
   }
-  return manifests.map(({ object }) => object)
+  return manifests.map(({ object }) => object) as ReturnType<typeof parseManifests<T>>
 }
 
 function parseStrictly(text: string, caller?: string): TextDocument[] {
