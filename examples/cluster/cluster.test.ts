@@ -267,6 +267,15 @@ describe('undoRollout', () => {
     expect(await currentImage()).toBe('app:3')
   })
 
+  it('rolls back although an autoscaler scales the Deployment meanwhile', async () => {
+    server.control.failNext(async () => void (await deployments().patch('web', { spec: { replicas: 5 } })), {
+      verb: 'list',
+      resource: 'replicasets',
+    })
+    await undoRollout(kube, 'default', 'web')
+    expect(await currentImage()).toBe('app:1')
+  })
+
   it('goes back one revision, although the controller has not seen the latest change', async () => {
     // A paused Deployment gets no new ReplicaSet, and with a frozen cache the controller does not see it resume.
     await deployments().patch('web', { spec: { ...manifest('app:3').spec, paused: true } }, 'strategic')

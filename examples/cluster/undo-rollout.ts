@@ -25,9 +25,9 @@ export async function undoRollout(kube: KubeClient, namespace: string, name: str
   const kept = Object.entries(metadata?.annotations ?? {}).filter(([key]) => BOOKKEEPING.test(key))
   const restored = Object.entries(target.metadata?.annotations ?? {}).filter(([key]) => !BOOKKEEPING.test(key))
   const patch = [
-    // The tests fail with 422 if someone else has changed or recreated the Deployment meanwhile.
+    // The tests fail with 422 if someone else has recreated the Deployment or changed its template meanwhile.
     { op: 'test', path: '/metadata/uid', value: metadata?.uid },
-    { op: 'test', path: '/metadata/generation', value: metadata?.generation },
+    { op: 'test', path: '/spec/template', value: spec?.template },
     { op: 'replace', path: '/spec/template', value: template },
     { op: 'replace', path: '/metadata/annotations', value: Object.fromEntries([...kept, ...restored]) },
   ] as const

@@ -88,6 +88,18 @@ spec: { policyName: images, validationActions: [Deny] }
   await waitForCondition(websites, 'docs', 'Ready')
 })
 
+test('a Website stays ready through a server error', async () => {
+  const { server, websites, controller, settled } = await start()
+  await settled()
+  const failed = new Promise((resolve) => controller.on('error', resolve))
+  server.control.fail({ status: 500, match: { verb: 'patch', resource: 'configmaps' } })
+
+  await websites.patch('docs', { spec: { replicas: 3 } })
+  await failed
+
+  expect(findCondition(await websites.get('docs'), 'Ready')).toMatchObject({ status: 'True' })
+})
+
 test("a Website leaves someone else's Deployment alone, and says why it is not ready", async () => {
   const { kube, websites, controller } = await start()
   const deployments = kube.resource('apps/v1', 'deployments', { namespace: 'default' })

@@ -4,7 +4,6 @@ import {
   type KubeCache,
   type KubeClient,
   generationChanged,
-  isConflict,
   isKubeError,
   isNotFound,
   setCondition,
@@ -38,8 +37,9 @@ export function websiteController(kube: KubeClient, cache: KubeCache): Controlle
         deployment = await deployments.apply(setControllerReference(website, deploymentOf(website)), options)
         await listings.apply(listingOf(website), options)
       } catch (error) {
-        // Otherwise the Website would stay Ready, although its new spec never runs. A conflict passes with the retry.
-        if (isKubeError(error) && !isConflict(error)) await report('False', 'ApplyFailed', error.status?.message ?? '')
+        // Otherwise the Website would stay Ready, although its new spec never runs. Other errors pass with a retry.
+        const isDenied = isKubeError(error) && [400, 403, 422].includes(error.code)
+        if (isDenied) await report('False', 'ApplyFailed', error.status?.message ?? '')
         throw error
       }
 

@@ -95,6 +95,11 @@ it('stores one order after a double click, and reveals no stack trace', async ()
   expect(await repeated.text()).toBe('Conflict')
 })
 
+it('accepts a name with a dot', async () => {
+  const orders = await start()
+  expect((await post(orders, '{"name":"order.1001","item":"b"}')).status).toBe(201)
+})
+
 it('refuses bad input, and stores nothing', async () => {
   const orders = await start()
   const before = await storedNames()

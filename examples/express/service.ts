@@ -5,7 +5,7 @@ import { finished } from 'node:stream'
 import { KubeClient, freshReadToken, isAlreadyExists, isNotFound, type KubeObject } from '@freshread/client'
 import express, { type ErrorRequestHandler, type Request, type Response } from 'express'
 
-const NAME = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/
+const NAME = /^(?=.{1,253}$)[a-z0-9]+((-+|\.)[a-z0-9]+)*$/
 
 interface Order extends KubeObject {
   data?: { item: string }
@@ -38,7 +38,7 @@ app.use(express.json(), freshReadToken({ defaults: '2027-01' }))
 app.post('/orders', async (request, response) => {
   const { name, item } = (request.body ?? {}) as Record<string, unknown>
   if (typeof name !== 'string' || !NAME.test(name) || typeof item !== 'string') {
-    return void response.status(400).json({ message: 'Send JSON with an item, and a name of a-z, 0-9 and "-"' })
+    return void response.status(400).json({ message: 'Send JSON with an item, and a name of a-z, 0-9, "-" and "."' })
   }
   const order = { metadata: { name, labels: { app: 'orders' } }, data: { item } }
   await ordersOf(request).create(order, { signal: signalFor(response) })

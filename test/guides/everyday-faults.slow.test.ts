@@ -72,7 +72,7 @@ test('the wait for a state does not accept the old pods', async () => {
 test('the resize skips a pod that is being deleted', async () => {
   const { server, kube } = await startDeployed()
   const pods = kube.resource('v1', 'pods', { namespace })
-  const [{ metadata }] = (await pods.list().all()).items
+  const { metadata } = (await pods.list().all()).items[0]!
   const spec = { containers: [{ name: 'web', image: 'web' }] }
   await pods.create({ metadata: { name: 'a-old', labels: { app: 'web' }, finalizers: ['example.com/keep'] }, spec })
   await server.cluster.settled()
