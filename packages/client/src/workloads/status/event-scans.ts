@@ -43,6 +43,8 @@ export interface ScanResult {
   /** It is `undefined` if the list has failed. It can include the Events of other objects. */
   readonly events: readonly Event[] | undefined
   readonly isForbidden: boolean
+  /** When the list was sent, by the monotonic clock. */
+  readonly sentAt: number
 }
 
 type ScanKind = 'own' | 'shared'
@@ -104,12 +106,13 @@ export class EventScans {
   }
 
   #send(kind: ScanKind, selector: string): Promise<ScanResult> {
-    this.#sentAt.set(`${kind} ${this.#namespace}`, this.#now)
+    const sentAt = this.#now
+    this.#sentAt.set(`${kind} ${this.#namespace}`, sentAt)
     const reads = new BriefReads(this.#client, this.#namespace, this.#released.signal, { isProbe: true })
     const selectors = { fieldSelector: [selector, withoutRoutineEvents()].filter(Boolean).join(','), limit: MAX_EVENTS }
     const result = reads
       .find<Event>('v1', 'events', { selectors, sharedSelectors: undefined, matches: () => true })
-      .then((events) => ({ events, isForbidden: reads.forbidden.size > 0 }))
+      .then((events) => ({ events, isForbidden: reads.forbidden.size > 0, sentAt }))
       .finally(reads.end)
     this.#latest[kind] = { selector, result }
     return result

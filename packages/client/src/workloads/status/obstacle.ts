@@ -27,6 +27,8 @@ export interface Obstacle extends Pick<Cause, 'text' | 'isIncomplete'> {
   readonly patienceMs: number | undefined
   /** Whether only an Event shows the obstacle. Events are read late, so it can be much older than this search. */
   readonly isOnlyInEvents?: boolean
+  /** Whether a container of the worst pod runs, although the pod may still be initializing. */
+  readonly isRunning?: boolean
 }
 
 /** The lists that a wait's checks may use. */
@@ -69,6 +71,7 @@ export async function findObstacle(
     isIncomplete,
     patienceMs,
     isOnlyInEvents: shortest(ofEvents) !== undefined && (shortest(ofStatus) ?? Infinity) === Infinity,
+    isRunning: !!activePod && containerStatusesOf(activePod).some(({ state }) => state?.running),
   }
 }
 

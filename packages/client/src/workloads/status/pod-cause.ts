@@ -14,6 +14,8 @@ const AMONG_CLAIMS = { among: 'involvedObject.kind=PersistentVolumeClaim', limit
 const AWAITS_VOLUME = /unbound|VolumeBinding|persistent volumes/
 /** A provisioner's Events repeat with each attempt, so they do not end an earlier warning. */
 const ATTEMPTS: readonly unknown[] = ['ExternalProvisioning', 'Provisioning']
+/** Each of these steps of a starting pod ends its earlier warnings. A failure that lasts is reported again. */
+const STEPS: readonly unknown[] = ['SuccessfulAttachVolume', 'Pulling', 'Pulled']
 
 /** Describes a lone pod. Omits its phase and conditions, which the wait's message already has. */
 export async function explainLonePod(search: Search, object: Pod): Promise<Explanation> {
@@ -53,7 +55,9 @@ async function explainClaimsOf(search: Search, pod: Pod, names: readonly string[
     AMONG_CLAIMS,
   )
   return names.map((name) => {
-    const events = all.filter(({ involvedObject }) => involvedObject.name === name)
+    const named = all.filter(({ involvedObject }) => involvedObject.name === name)
+    // The Events of a deleted claim outlive it, and its successor has the same name.
+    const events = named.filter(({ involvedObject }) => involvedObject.uid === named[0]!.involvedObject.uid)
     return describeClaim({ metadata: { ...pod.metadata, name } }, events)
   })
 }
@@ -85,8 +89,7 @@ function currentEvents(pod: Pod, all: readonly Event[]): readonly Event[] {
   // The scheduler's times are more precise than the kubelet's, and can look later, so its Events end by their reason.
   const isFromScheduler = ({ reason }: Event): boolean => reason === 'Scheduled' || reason === 'FailedScheduling'
   const events = all.filter((event) => timeOf(event) >= startedAt && !(pod.spec?.nodeName && isFromScheduler(event)))
-  // The kubelet pulls an image only once the volumes and the network are ready.
-  return isBeingCreated(pod) ? since(events, ({ reason }) => reason === 'Pulling' || reason === 'Pulled') : events
+  return isBeingCreated(pod) ? since(events, ({ reason }) => STEPS.includes(reason)) : events
 }
 
 /** Returns the latest Event that `isStep` accepts and all later ones, or all Events if there is none. */

@@ -8,6 +8,7 @@ import { findCause, hasCauses } from './failure-cause.ts'
 import { describeJob, hasCondition } from './object-state.ts'
 import { NO_RULE, readinessRule } from './readiness.ts'
 import { COMPLETE, type RolloutStatus } from './rollout-status.ts'
+import { WITHOUT_EVENTS } from './search.ts'
 
 /** The result of {@link readinessOf}. */
 export interface Readiness {
@@ -87,8 +88,7 @@ async function findCauseDespiteLag(resource: ResourceClient, object: KubeObject,
   const forbidden = new Set<string>()
   const { text, pod, isIncomplete } = await findCause(resource, object, signal, { forbidden })
   if (pod || !isIncomplete) return text
-  const check = { isStalled: false, scan: () => undefined }
-  const cached = await findCause(resource, object, signal, { forbidden, check, isCached: true })
+  const cached = await findCause(resource, object, signal, { forbidden, check: WITHOUT_EVENTS, isCached: true })
   return cached.pod ? cached.text : text || cached.text
 }
 

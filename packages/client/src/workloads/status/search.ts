@@ -14,6 +14,9 @@ export interface Check {
   readonly scan: (fieldSelector: string) => Promise<ScanResult> | undefined
 }
 
+/** A check that reads only statuses. */
+export const WITHOUT_EVENTS: Check = { isStalled: false, scan: () => undefined }
+
 /** The state of one search for a cause. */
 export interface Search {
   readonly reads: BriefReads

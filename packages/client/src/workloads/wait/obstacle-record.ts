@@ -3,6 +3,7 @@ import type { Job, Pod } from '../../api/types/objects.generated.ts'
 import { monotonicNow } from '../../lib/clock.ts'
 import { LruMap } from '../../lib/lru-map.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { hasCauses } from '../status/failure-cause.ts'
 import { containerStatusesOf } from '../status/object-state.ts'
 import { type CheckLists, findObstacle } from '../status/obstacle.ts'
 
@@ -16,6 +17,10 @@ interface Stall {
   dueAt?: number
   /** The last check that found an obstacle. */
   foundAt?: number
+  /** When that check's evidence was read. A shared scan of Events can be a minute older than the check. */
+  seenAt?: number
+  /** Whether the last check found a Job's container running. The Job's status does not show an init container. */
+  isRunning?: boolean
   cause?: string
   stage?: string
 }
@@ -58,12 +63,13 @@ export class ObstacleRecord {
 
   /** How long the object has made no progress although it should. It can be negative. */
   get pendingMs(): number {
-    return this.#now - Math.max(this.#progressAt, this.#expectedAt)
+    return this.#stall.isRunning ? 0 : this.#now - Math.max(this.#progressAt, this.#expectedAt)
   }
 
   /** Whether the check at `now` has found an obstacle that deserves a warning. */
   isBlocked(now: number): boolean {
-    return this.#stall.foundAt === now && this.dueAt <= now && !!this.cause
+    const { foundAt, seenAt = now } = this.#stall
+    return foundAt === now && this.dueAt <= seenAt && !!this.cause
   }
 
   /** Records a state of the object, which is `undefined` if it is missing. */
@@ -76,7 +82,7 @@ export class ObstacleRecord {
     this.#hasExisted ||= !!object
     // A Job's container may be ready between its crashes, so even a running Job progresses only with a new state.
     if (object && !isMet) {
-      const state = progressOf(object)
+      const state = [progressOf(object), hasCauses(this.#resource) || stepOf(object)].join()
       if (this.#states.get(state)) return
       this.#states.set(state, true)
     }
@@ -86,23 +92,34 @@ export class ObstacleRecord {
 
   /** Searches for an obstacle. Never rejects. */
   async examine(now: number, signal: AbortSignal, lists: CheckLists): Promise<void> {
-    const [object, stall, stalledMs] = [this.#object, this.#stall, this.#now - this.#progressAt]
+    const [object, stall, startedAt] = [this.#object, this.#stall, this.#now]
     if (!object || signal.aborted) return
+    const stalledMs = startedAt - this.#progressAt
+    let scanAgeMs = 0
+    const scan: CheckLists['scan'] = (selector) =>
+      lists.scan(selector)?.then((result) => {
+        scanAgeMs = Math.max(scanAgeMs, startedAt - result.sentAt)
+        return result
+      })
     let wasRefused = false
     const maySend = (): boolean => !(wasRefused ||= !lists.maySend())
     // A malformed pod must not fail the wait.
-    const found = await findObstacle(this.#resource, object, signal, stalledMs, { ...lists, maySend }).catch(() => {})
+    const found = await findObstacle(this.#resource, object, signal, stalledMs, { ...lists, maySend, scan }).catch(
+      () => {},
+    )
     if (!wasRefused) this.examinedAt = now
     if (!found) return
-    const { text, patienceMs, isIncomplete, isOnlyInEvents } = found
+    const { text, patienceMs, isIncomplete, isOnlyInEvents, isRunning = false } = found
     // A failed list does not show that an obstacle is gone.
-    if (text || !isIncomplete) Object.assign(stall, { cause: text, stage: stageOf(object) })
+    if (text || !isIncomplete)
+      Object.assign(stall, { cause: text, stage: stageOf(object), isRunning: isRunning && this.#isJob })
     if (patienceMs === undefined) {
       if (!isIncomplete) Object.assign(stall, { blockedSince: undefined, dueAt: Infinity })
       return
     }
     const blockedSince = Math.min(stall.blockedSince ?? now, isOnlyInEvents ? now - stalledMs : now)
-    Object.assign(stall, { blockedSince, dueAt: blockedSince + patienceMs, foundAt: now })
+    const seenAt = isOnlyInEvents ? now - scanAgeMs : now
+    Object.assign(stall, { blockedSince, dueAt: blockedSince + patienceMs, foundAt: now, seenAt })
   }
 
   get #now(): number {
@@ -127,6 +144,12 @@ function progressOf(object: KubeObject): string {
   )
   const readyContainers = containerStatusesOf(object).filter(({ ready }) => ready).length
   return [metadata?.uid, metadata?.generation, readyContainers, counts].join()
+}
+
+/** A custom resource usually reports its progress in words. Messages are omitted, because they can hold a time. */
+function stepOf(object: KubeObject): string {
+  const { phase, conditions } = Object((object as Pod).status) as NonNullable<Pod['status']>
+  return JSON.stringify([phase, conditions], ['type', 'status', 'reason'])
 }
 
 /** Changes when a pod is scheduled or starts a container. That outdates its cause, but another obstacle may follow. */

@@ -48,6 +48,15 @@ describe('a pod that is being created', () => {
       /Creating; latest Event: Pulled$/,
       false,
     ],
+    [
+      'a volume that was attached at last',
+      [
+        ['Warning', 'FailedAttachVolume', 'Multi-Attach'],
+        ['Normal', 'SuccessfulAttachVolume'],
+      ],
+      /Creating; latest Event: SuccessfulAttachVolume$/,
+      false,
+    ],
     ['only a lack of nodes', [SCHEDULING], /ContainerCreating$/, false],
     ['a failed mount', [SCHEDULING, MOUNT], /latest warning: FailedMount: timed out$/, true],
   ])('is rated and described by the same Events: %s', async (_, events, text, isBlocked) => {
@@ -57,6 +66,22 @@ describe('a pod that is being created', () => {
     const { warning, message } = await reportsOf(cluster)
     expect(message).toMatch(text)
     expect(warning).toEqual(isBlocked ? expect.stringMatching(text) : undefined)
+  })
+
+  it.each([true, false])("does not warn from another wait's earlier scan (the Secret arrives: %s)", async (arrives) => {
+    const { addJob, addEvent, jobs, stepTo, warnings } = startLoadedWorkloads()
+    for (const name of ['x', 'y']) {
+      await addJob(name, [CREATING])
+      track(waitForJob(jobs, name))
+    }
+    await stepTo(55)
+    const { pods } = await addJob('a', [CREATING])
+    await addEvent(pods[0]!, 'Warning', 'FailedMount', 'secret "db" not found')
+    track(waitForJob(jobs, 'a'))
+    await stepTo(75)
+    if (arrives) await addEvent(pods[0]!, ...PULLING)
+    await stepTo(210)
+    expect(warnings).toEqual(arrives ? [] : [expect.stringContaining('secret "db" not found')])
   })
 
   it('counts an obstacle that only an Event shows from the last progress', async () => {
@@ -104,6 +129,14 @@ describe('a pod that waits for a claim', () => {
     expect(message).toMatch(text)
     expect(message).not.toContain('Unrelated')
     expect(warning).toEqual(isBlocked ? expect.stringMatching(text) : undefined)
+  })
+
+  it('does not quote the Events of a claim that has been recreated', async () => {
+    const { addPod, addEvent, pods } = startLoadedWorkloads()
+    const pod = await addPod('a', BINDING)
+    await addEvent({ ...claimOf('data'), metadata: { name: 'data', uid: 'deleted' } }, ...FAILED)
+    await addEvent(claimOf('data'), ...NO_DRIVER)
+    expect(await explainReadiness(pods, pod)).toMatch(/data: latest Event: ExternalProvisioning/)
   })
 
   it("quotes the pod's own warning if its claims have no Events", async () => {
@@ -195,6 +228,18 @@ describe('pods that a quota rejects', () => {
   })
 })
 
+it('the warning for a failed Job needs no scan', async () => {
+  const { addJob, jobs, stepTo, warnings, scans } = startLoadedWorkloads()
+  const containerStatuses = [{ name: 'app', state: { terminated: { exitCode: 3 } } }]
+  await addJob('a', [{ status: { phase: 'Failed', containerStatuses } }])
+  const conditions = ['FailureTarget', 'Failed'].map((type) => ({ type, status: 'True' }))
+  await jobs.status.patch('a', { status: { conditions, active: 0, startTime: '2027-01-01T00:00:00Z' } })
+  track(waitForCondition(jobs, 'a', 'Complete'))
+  await stepTo(15)
+  expect(warnings).toEqual([expect.stringMatching(/will never have Complete=True.*exited with code 3/)])
+  expect(scans()).toEqual([])
+})
+
 it("a timeout quotes the last check's cause if its own lists fail", async () => {
   const { addDeployment, deployments, faults, stepTo, run } = startLoadedWorkloads()
   await addDeployment('a', [waiting('ErrImagePull')])
@@ -209,7 +254,7 @@ describe('a wait without timeoutMs', () => {
 
   async function startWithCustomResource() {
     const cluster = startLoadedWorkloads()
-    await cluster.run(cluster.server.load(crd('App')))
+    await cluster.run(cluster.server.load(crd('App', { versions: [{ subresources: { status: {} } }] })))
     const status = { conditions: [{ type: 'Ready', status: 'False', reason: 'Creating' }] }
     const spec = { suspend: true }
     const app = await cluster.run(
@@ -237,6 +282,31 @@ describe('a wait without timeoutMs', () => {
     track(waitForManifests(kube, app, { onProgress() {} }))
     track(waitFor(apps, 'a', () => false))
     await clock.step(1_000_000)
+    expect(warnings).toEqual([])
+  })
+
+  it.each([
+    (step: string) => ({ phase: step }),
+    (step: string) => ({ conditions: [{ type: 'Ready', status: 'False', reason: step }] }),
+  ])("counts a custom resource's new phase or reason as progress (%#)", async (statusAt) => {
+    const { apps, run, stepTo, warnings } = await startWithCustomResource()
+    track(waitForCondition(apps, 'a', 'Ready'))
+    await stepTo(400)
+    await run(apps.status.patch('a', { status: statusAt('Restoring') }))
+    await stepTo(990)
+    expect(warnings).toEqual([])
+    await stepTo(1200)
+    expect(warnings).toEqual([expect.stringMatching(STILL_PENDING)])
+  })
+
+  it('does not warn of a Job whose init container runs', async () => {
+    const { addJob, jobs, stepTo, warnings } = startLoadedWorkloads()
+    const { spec, status } = waiting('PodInitializing')
+    await addJob('a', [
+      { spec: spec!, status: { ...status, initContainerStatuses: [{ name: 'i', state: { running: {} } }] } },
+    ])
+    track(waitForJob(jobs, 'a'))
+    await stepTo(1500)
     expect(warnings).toEqual([])
   })
 
