@@ -57,6 +57,11 @@ test('the duplicated writes are as in performance.md', () => {
   expect(duplicates('Kill mid-write, nginx')).toEqual(['0', '0', /duplicates (\d+) writes/.exec(readme)![1]])
 })
 
+test("the recipe's failures are as in performance.md", () => {
+  const row = rowOf('Interruption', 'Kill mid-write, nginx')!
+  expect(/FreshRead fails (\d+) too/.exec(readme)![1]).toBe(row['FreshRead with createOnce'])
+})
+
 test('the cost of a session on axios is as in performance.md', () => {
   expect(/On axios, .* by (\S+)\./.exec(readme)![1]).toBe(/by (\S+) with axios/.exec(performance)![1])
 })
