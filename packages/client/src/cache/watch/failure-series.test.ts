@@ -1,0 +1,70 @@
+import { describe, expect, it, onTestFinished } from 'vitest'
+import { bookmark, manualServer } from '../../../test/support/stubs/manual-server.ts'
+import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
+import { Informer, type InformerOptions } from '../informer.ts'
+
+type Server = ReturnType<typeof manualServer>
+
+/** Starts an informer without an `error` listener. */
+function follow(server: Server, options: InformerOptions<object> = {}) {
+  const informer = new Informer(server.maps, { watchList: false, ...options }).start()
+  onTestFinished(() => informer.stop())
+  return informer
+}
+
+function respondToAll({ overrides }: Server, respond: (request: Request) => Response | Promise<Response>) {
+  for (const kind of ['list', 'watch', 'watch-list', 'probe']) overrides.set(kind, respond)
+}
+
+const forbid = (server: Server) => respondToAll(server, () => statusResponse(403))
+const failWatch = (server: Server, code: number) => server.send('ERROR', { kind: 'Status', code })
+const failures = ({ warnings }: Server) => warnings.filter((warning) => warning.includes('fails and keeps retrying'))
+
+async function untilWatching({ watches, clock }: Server) {
+  while (watches.size === 0) await clock.step(1000)
+}
+
+/** Returns a server whose informer has warned of a 403, and has just recovered. */
+async function recovered() {
+  const server = manualServer()
+  forbid(server)
+  follow(server)
+  await server.clock.step(10_000)
+  server.overrides.clear()
+  await untilWatching(server)
+  return server
+}
+
+describe('a second 403', () => {
+  it.each<[string, (server: Server) => Promise<unknown>]>([
+    ['has lasted', ({ clock }) => clock.step(30_000)],
+    ['has delivered a change', (server) => server.send('BOOKMARK', bookmark(11))],
+    [
+      'a proxy has cut several times',
+      async (server) => {
+        await server.clock.step(20_000)
+        await server.endWatch()
+        await untilWatching(server)
+        await server.clock.step(20_000)
+      },
+    ],
+  ])('warns again after a watch that %s', async (_, beHealthy) => {
+    for (const end of [(server: Server) => server.endWatch(), (server: Server) => failWatch(server, 503)]) {
+      const server = await recovered()
+      await beHealthy(server)
+      forbid(server)
+      await end(server)
+      await server.clock.step(600_000)
+      expect(failures(server)).toHaveLength(2)
+    }
+  })
+
+  it('does not warn again while each watch fails as soon as it has opened', async () => {
+    const server = await recovered()
+    for (const _ of Array(10)) {
+      await failWatch(server, 403)
+      await untilWatching(server)
+    }
+    expect(failures(server)).toHaveLength(1)
+  })
+})
