@@ -1,6 +1,8 @@
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { bookmark, manualServer } from '../../../test/support/stubs/manual-server.ts'
 import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
+import { delay } from '../../lib/clock.ts'
+import { abortable } from '../../lib/deadline.ts'
 import { Informer, type InformerOptions } from '../informer.ts'
 
 type Server = ReturnType<typeof manualServer>
@@ -65,6 +67,39 @@ describe('a second 403', () => {
       await failWatch(server, 403)
       await untilWatching(server)
     }
+    expect(failures(server)).toHaveLength(1)
+  })
+})
+
+describe('a server that never responds', () => {
+  const silence = ({ signal }: Request) => abortable(new Promise<Response>(() => {}), signal)
+
+  it.each([false, true])('causes one warning, at the first timeout of a list (watchList: %s)', async (watchList) => {
+    const server = manualServer()
+    respondToAll(server, silence)
+    follow(server, { watchList })
+    await server.clock.step(watchList ? 185_000 : 125_000)
+    expect(failures(server)).toEqual([expect.stringContaining('imed out')])
+    await server.clock.step(3_600_000)
+    expect(failures(server)).toHaveLength(1)
+  })
+
+  it('causes a warning if it stops responding after the load', async () => {
+    const server = await recovered()
+    await server.clock.step(30_000)
+    respondToAll(server, silence)
+    await server.endWatch()
+    await server.clock.step(3_600_000)
+    expect(failures(server)).toHaveLength(2)
+  })
+
+  it("causes a warning at a gateway's third slow error", async () => {
+    const server = manualServer()
+    respondToAll(server, () => delay(server.clock, 60_000, undefined).then(() => statusResponse(500)))
+    follow(server)
+    await server.clock.step(170_000)
+    expect(failures(server)).toEqual([])
+    await server.clock.step(3_600_000)
     expect(failures(server)).toHaveLength(1)
   })
 })

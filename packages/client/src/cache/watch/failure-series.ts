@@ -1,4 +1,5 @@
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
+import { fieldsOf } from '../../lib/thrown.ts'
 import { isPermanent } from '../../retry/classify.ts'
 import { HEALTHY_MS } from './reconnects.ts'
 import type { ReflectorEvent } from './reflector.ts'
@@ -15,6 +16,8 @@ export class FailureSeries {
   #opened: { readonly at: number; readonly version: string } | undefined
   /** How long watches have been open since the last failure. A proxy may end each of them early. */
   #openMs = 0
+  /** The reflector's own count starts again after a long connection, so it never grows if each failure is slow. */
+  #count = 0
   #isLasting = false
   #hasWarned = false
 
@@ -54,10 +57,14 @@ export class FailureSeries {
   #onFailed(error: unknown, failures: number): void {
     if (failures === 1) this.#endSeries()
     this.#openMs = 0
-    this.#isLasting = isPermanent(error) || failures >= WARN_AFTER_FAILURES
+    this.#count++
+    // A request that has timed out has already been failing for a long time.
+    const hasTimedOut = fieldsOf(error).name === 'TimeoutError'
+    this.#isLasting = isPermanent(error) || hasTimedOut || Math.max(failures, this.#count) >= WARN_AFTER_FAILURES
   }
 
   #endSeries(): void {
+    this.#count = 0
     this.#hasWarned = false
   }
 }
