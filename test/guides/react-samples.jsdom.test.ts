@@ -1,8 +1,8 @@
 // @vitest-environment jsdom
 // Renders the manual's React samples under StrictMode.
-import { expect, onTestFinished, test, vi } from 'vitest'
-import { KubeCache, KubeClient } from '../../packages/client/src/index.ts'
-import { createKubeServer } from '../../packages/mock-server/src/index.ts'
+import { describe, expect, onTestFinished, test, vi } from 'vitest'
+import { FreshReadSession, KubeCache, KubeClient } from '../../packages/client/src/index.ts'
+import { FakeClock, createKubeServer } from '../../packages/mock-server/src/index.ts'
 import { expectWarning } from '../setup/warnings.ts'
 import { pod } from '../support/objects.ts'
 import { importSample, sampleWith } from './sample-folder.ts'
@@ -73,6 +73,56 @@ test("usePods does not delete a new pod that has an old row's name", async () =>
 
   await expect.poll(() => root.textContent).toBe('409')
   expect(await server.dump('pods')).toHaveLength(1)
+})
+
+describe('ViewStatus', () => {
+  async function renderStatus(server: ReturnType<typeof start>) {
+    const clock = new FakeClock()
+    const session = new FreshReadSession({ defaults: '2027-01', clock, random: () => 0.5, warn() {} })
+    const cache = new KubeCache()
+    const view = cache.of(
+      new KubeClient({ baseURL: '/kube', session }).resource('v1', 'pods', { namespace: 'default' }),
+    )
+    vi.stubGlobal('view', view).stubGlobal('cache', cache)
+    await server.ready()
+    const root = await render(
+      sampleWith('docs/client/live-pages.md', 'function ViewStatus'),
+      '<ViewStatus view={view} />',
+    )
+    await expect.poll(() => view.connection).toBe('connecting')
+    return { root, view, clock }
+  }
+
+  test('recovers from a 403 with one click', async () => {
+    const server = start()
+    const allow = server.control.fail({ status: 403 })
+    const { root, view, clock } = await renderStatus(server)
+    await expect.poll(() => root.textContent).toContain('Retry')
+    root.querySelector('button')!.click()
+    await clock.step(70_000)
+    expect(root.textContent).toContain('Retry')
+
+    allow()
+    root.querySelector('button')!.click()
+
+    await expect.poll(() => root.textContent).toBe('')
+    expect(view.connection).toBe('live')
+  })
+
+  test('tells the user after ten seconds that the server is silent, until the view has loaded', async () => {
+    const server = start()
+    const responds = Promise.withResolvers<undefined>()
+    server.control.failNext(() => responds.promise)
+    const { root, clock } = await renderStatus(server)
+    await clock.step(9000)
+    expect(root.textContent).toBe('')
+    await clock.step(1000)
+    await expect.poll(() => root.textContent).toContain('has not responded')
+
+    responds.resolve(undefined)
+
+    await expect.poll(() => root.textContent).toBe('')
+  })
 })
 
 const NODES = `${sampleWith('docs/client/closing.md', 'useNodes')}
