@@ -104,6 +104,8 @@ describe('ViewStatus', () => {
 
     allow()
     root.querySelector('button')!.click()
+    await expect.poll(() => server.journal.reads({ verb: 'list' }).at(-1)?.status).toBe(200)
+    await clock.step(1000)
 
     await expect.poll(() => root.textContent).toBe('')
     expect(view.connection).toBe('live')
