@@ -33,6 +33,11 @@ describe.each([false, true])('with resilient: %s', (resilient) => {
   })
 })
 
+it("does not let a watch's probe hide a list that is in flight", async () => {
+  const { log } = await playCache(cacheScriptOf(58_233_003, 300))
+  expect(describeViolations(58_233_003, log).join('\n\n')).toBe('')
+})
+
 // In this history, two views of a replaced cache and two of the current cache request one object at the same time.
 it('counts the requests in flight separately for each cache of a replica', async () => {
   const { log } = await playCache(steadyLagScriptOf(5, 300))

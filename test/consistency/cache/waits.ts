@@ -94,7 +94,7 @@ export function checkWaitLimit(
     if (read.ended.ms <= deadline) continue
     const sent = requests.filter(
       (each) =>
-        each.sender === read.process && each.kind !== 'watch' && each.sent.ms <= deadline && covers(each.scope, read),
+        each.sender === read.process && canServeRead(each) && each.sent.ms <= deadline && covers(each.scope, read),
     )
     // Count a failed request as still in flight, because the read may be waiting for its retry.
     const lastByScope = new Map(sent.map((each) => [JSON.stringify(each.scope), each]))
@@ -103,4 +103,9 @@ export function checkWaitLimit(
     const text = `took ${read.ended.ms - read.began.ms} ms, and had sent no request after ${limitMs} ms`
     log.fail('availability', read.endLine, text, read.line)
   }
+}
+
+/** A watch's probe is a list with `limit=1`, which only asks for the server's version. */
+function canServeRead({ kind, text }: MeteredRequest): boolean {
+  return kind !== 'watch' && !/[?&]limit=1(&|$)/.test(text)
 }
