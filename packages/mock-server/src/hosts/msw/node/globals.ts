@@ -41,7 +41,8 @@ export function reclaimWebSockets(matches: (url: URL) => boolean): () => void {
   return replaceGlobal('WebSocket', proxy)
 }
 
-function replaceGlobal(name: 'fetch' | 'WebSocket', value: unknown): () => void {
+/** Returns a function that restores the original, unless other code has replaced the global again. */
+export function replaceGlobal(name: 'fetch' | 'WebSocket', value: unknown): () => void {
   const original = Object.getOwnPropertyDescriptor(globalThis, name)
   if (original === undefined) return () => undefined
   Object.defineProperty(globalThis, name, { value, configurable: true, writable: true })

@@ -6,6 +6,7 @@ import { captureEarlierConnections } from './earlier-connections.ts'
 import { runFakedTicks } from './faked-ticks.ts'
 import { acceptForeignSignals } from './foreign-signals.ts'
 import { markFetchConnections } from './globals.ts'
+import { keepHandshakeHeaders } from './handshake-headers.ts'
 import { blockHttp2 } from './http2-streams.ts'
 import { HttpClients } from './http-clients.ts'
 import { onRequestFirst } from './interceptors-internals.ts'
@@ -52,6 +53,7 @@ export const processRouter: RequestRouter = new RequestRouter((router) => {
       clients.start(),
       markFetchConnections(),
       acceptForeignSignals(),
+      keepHandshakeHeaders(),
       captureEarlierConnections((url) => router.matches(url)),
       runFakedTicks(),
       closeIdleSocketsUnderFakeTimers(),

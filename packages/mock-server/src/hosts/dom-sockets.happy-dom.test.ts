@@ -1,0 +1,4 @@
+// @vitest-environment happy-dom
+import { testDomSockets } from '../../test/dom-sockets.ts'
+
+testDomSockets()

@@ -1,0 +1,4 @@
+// @vitest-environment jsdom
+import { testDomSockets } from '../../test/dom-sockets.ts'
+
+testDomSockets()
