@@ -46,7 +46,7 @@ export class FakeClock implements Clock {
     return this.#timers.size
   }
 
-  /** Advances by `ms`, fires the timers that fall due, and waits for the work that they start. */
+  /** Advances by `ms`, fires the timers that fall due, and waits for the work that they start. Overlapping steps do not add up: the clock ends at the latest of their targets. */
   async step(ms: number): Promise<void> {
     if (!Number.isFinite(ms) || ms < 0) {
       throw new TypeError(`step: ms must be a number of milliseconds ≥ 0, got ${String(ms)}`)
@@ -61,7 +61,8 @@ export class FakeClock implements Clock {
       due.callback()
       await flushTasks()
     }
-    this.#now = end
+    // An overlapping step may have advanced further.
+    this.#now = Math.max(this.#now, end)
     await flushTasks()
   }
 
