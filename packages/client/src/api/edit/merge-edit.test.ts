@@ -59,7 +59,8 @@ const MERGES: [title: string, ...Sides, result: Body][] = [
   ['reads null labels as no labels', labels({ a: '1' }), labels(null), labels({ a: '1', b: '1' }), labels({ b: '1' })],
   ['removes the last label', labels({ a: '1' }), {}, labels({ a: '1' }), {}],
   ['merges the first labels of both sides', {}, labels({ a: '1' }), labels({ b: '1' }), labels({ a: '1', b: '1' })],
-  ['merges the first limits of both sides', {}, { limits: { cpu: '1' } }, { limits: { memory: '1' } }, { limits: { cpu: '1', memory: '1' } }],
+  ...['limits', 'requests', 'matchLabels', 'nodeSelector'].map((map): (typeof MERGES)[number] =>
+    [`merges the first ${map} of both sides`, {}, { [map]: { cpu: '1' } }, { [map]: { memory: '1' } }, { [map]: { cpu: '1', memory: '1' } }]),
   ['adds to data that the server has omitted', { data: { a: '1' } }, { data: { a: '1', b: '1' } }, {}, { data: { b: '1' } }],
   ['treats the keys of data as independent', { data: { a: '1' } }, { data: { b: '1' } }, { data: { c: '1' } }, { data: { b: '1', c: '1' } }],
   ['adds a field beside one that both have removed', { spec: { paused: true } }, { spec: { a: 1 } }, { spec: {} }, { spec: { a: 1 } }],
