@@ -292,9 +292,9 @@ describe('a snapshot', () => {
   })
 })
 
-test('suggests the correct name for an option that is spelled as in other libraries', () => {
-  expect(() => createKubeServer({ baseURL: 'https://my.cluster' } as KubeServerOptions)).toThrow(
-    'unknown option baseURL; did you mean baseUrl?',
+test.each(['baseURL', 'baseUrl'])('says which functions take an address, given %s', (name) => {
+  expect(() => createKubeServer({ [name]: 'https://my.cluster' })).toThrow(
+    `unknown option ${name}; server.fetch responds at any address. To intercept one, pass baseUrl to setupKubeServer()`,
   )
 })
 

@@ -534,8 +534,9 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
 
 /** Says where an unknown option belongs, if that is known. */
 function adviceFor(name: string): string {
-  // The mock's option is `baseUrl`, but axios and `KubeClient` spell theirs `baseURL`.
-  if (name === 'baseURL') return '; did you mean baseUrl?'
+  // axios and `KubeClient` spell theirs `baseURL`. This message also serves the functions that pass their options on.
+  if (name === 'baseURL' || name === 'baseUrl')
+    return '; server.fetch responds at any address. To intercept one, pass baseUrl to setupKubeServer() or kubeHandlers()'
   const nested = Object.entries({ tuning: tuningChecks, cluster: clusterChecks, admissionPlugins: pluginChecks })
   const parent = nested.find(([, fields]) => Object.hasOwn(fields, name))?.[0]
   return parent ? `; pass it as { ${parent}: { ${name}: … } }` : ''

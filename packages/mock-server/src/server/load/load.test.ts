@@ -6,6 +6,7 @@ import type { V1Pod } from '@kubernetes/client-node'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { widgetDefinition } from '../../../../../test/support/widgets.ts'
 import { isLoadError } from './errors.ts'
+import type { LoadOptions } from './load.ts'
 import type { LoadInput } from './source.ts'
 import { createKubeServer, type KubeServer } from '../kube-server.ts'
 import { pod as basePod } from '../../../../../test/support/objects.ts'
@@ -20,6 +21,27 @@ afterEach(() => kube.close())
 
 const namesOf = async (input: LoadInput): Promise<(string | undefined)[]> =>
   (await kube.load(input)).map(({ metadata }) => metadata.name)
+
+describe('an unknown option', () => {
+  test.each([false, true])('causes a warning, and the objects still load (strict: %s)', async (strict) => {
+    const onWarning = vi.fn()
+    const loaded = await kube.load(configMap('a'), { namespace: 'shop', strict, onWarning } as LoadOptions)
+    expect(loaded).toMatchObject([{ metadata: { namespace: 'default' } }])
+    expect(onWarning).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/option "namespace".*metadata\.namespace/))
+  })
+
+  test('is printed with the valid names', async () => {
+    using warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
+    await kube.load(configMap('a'), { stict: true } as LoadOptions)
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/option "stict".*strict, onWarning/))
+  })
+
+  test.each([0, 'a.yaml', { namespace: undefined }])('is not assumed for the second argument %j', async (options) => {
+    using warn = vi.spyOn(console, 'warn')
+    await kube.load(configMap('a'), options as LoadOptions)
+    expect(warn).not.toHaveBeenCalled()
+  })
+})
 
 describe('files', () => {
   let folder: string

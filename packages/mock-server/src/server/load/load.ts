@@ -20,6 +20,7 @@ import { storeObject } from './store-object.ts'
  * - An object has an unknown field. The field is dropped.
  * - A key appears twice. Its last value is used.
  * - A file is empty.
+ * - An option is unknown. It is ignored, even with `strict`.
  * - A manifest has an invalid status.
  * - A dump with a `resourceVersion` and a `creationTimestamp` fails validation. The rules may have changed since the
  *   cluster stored it, so it is still loaded.
@@ -43,6 +44,8 @@ interface LoadTarget {
   readonly verbs: VerbHost
   readonly loopback: LoopbackClient
 }
+
+const OPTIONS: readonly string[] = ['strict', 'onWarning', 'onProgress'] satisfies (keyof LoadOptions)[]
 
 /** The number of objects to load before yielding to the event loop. */
 const LOAD_BATCH_SIZE = 200
@@ -70,6 +73,7 @@ export async function loadObjects(
   input: LoadInput,
   options: LoadOptions = {},
 ): Promise<readonly KubeObject[]> {
+  warnOfUnknownOptions(options)
   const entries = await readEntries(input, options)
   const loader = new Loader(target, options)
   const ordered = entries.toSorted((a, b) => rankOf(a.object) - rankOf(b.object))
@@ -86,6 +90,21 @@ export async function loadObjects(
   const loaded = entries.flatMap((entry) => loader.stored.get(entry) ?? [])
   if (loader.failures.length > 0) throw newLoadError(loader.failures, loaded, entries.length)
   return loaded
+}
+
+/** It does not throw, even with `strict`, because released programs may pass such options. */
+function warnOfUnknownOptions(options: LoadOptions): void {
+  // As a callback, `load` receives an index or a key.
+  if (typeof options !== 'object') return
+  const { onWarning = printWarning } = options
+  for (const [name, value] of Object.entries(options)) {
+    if (value === undefined || OPTIONS.includes(name)) continue
+    const remedy =
+      name === 'namespace'
+        ? 'an object without metadata.namespace goes to "default", so set that field'
+        : `the options are ${OPTIONS.join(', ')}`
+    onWarning(`load: ignoring the unknown option "${name}"; ${remedy}`)
+  }
 }
 
 class Loader {
