@@ -29,10 +29,10 @@ describe('FakeClock.step', () => {
     expect(times).toEqual([10, 20, 30])
   })
 
-  test('never runs backwards if steps overlap', async () => {
+  test.each([[[]], [[50, 5000]]])('never runs backwards if steps overlap, with timers at %j', async (delays) => {
     const clock = new FakeClock(0)
     const times: number[] = []
-    for (const ms of [50, 5000]) clock.setTimeout(() => times.push(clock.now()), ms)
+    for (const ms of delays) clock.setTimeout(() => times.push(clock.now()), ms)
     await Promise.all([10_000, 100].map((ms) => clock.step(ms).then(() => times.push(clock.now()))))
     expect(times).toEqual(times.toSorted((a, b) => a - b))
     expect(clock.now()).toBe(10_000)
