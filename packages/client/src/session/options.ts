@@ -219,11 +219,14 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * - The resource's current pin has been missed for longer than both 30 seconds and `maxWaitMs`, even by earlier calls.
    * - The server rejects the pin, a 504 has no `Retry-After`, or an initializing cache needs the list's `limit`.
    *
-   * A watch, and a call with a `timeoutMs` below eight seconds, treat `wait` as `unpin`. Only a rewind or `clear()`
-   * replaces a waiting read's pin.
+   * A watch, and a call with a `timeoutMs` below eight seconds, treat `wait` as `unpin`.
    *
-   * A list holds up to ten of the server's seats while it waits there. For ten seconds after a resource's cache has
-   * missed a pin, only one of the session's pinned lists therefore waits at the server, and the others in the client.
+   * Each retry of a waiting read asks for the same version, even if the session has written again since. The read gives up
+   * that version if the session detects that etcd was restored from a backup, or if you call `session.clear()`.
+   *
+   * While a list waits at the server, it counts as up to ten requests against the server's concurrency limit. For ten
+   * seconds after a pinned read of a resource has got 504, the session therefore sends only one pinned list of that
+   * resource at a time. The others wait in the client.
    *
    * @see `docs/client/retries.md#a-lagging-cache`
    */
