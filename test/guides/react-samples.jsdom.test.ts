@@ -90,7 +90,7 @@ describe('ViewStatus', () => {
       '<ViewStatus view={view} />',
     )
     await expect.poll(() => view.connection).toBe('connecting')
-    return { root, view, clock }
+    return { root, view, clock, cache }
   }
 
   test('recovers from a 403 with one click', async () => {
@@ -111,7 +111,16 @@ describe('ViewStatus', () => {
     expect(view.connection).toBe('live')
   })
 
-  test('tells the user after ten seconds that the server is silent, until the view has loaded', async () => {
+  test('does not blame the connection for a closed cache', async () => {
+    const server = start()
+    server.control.failNext(() => new Promise<undefined>(() => {}))
+    const { root, clock, cache } = await renderStatus(server)
+    await cache.close()
+    await clock.step(20_000)
+    expect(root.textContent).toBe('')
+  })
+
+  test('shows after ten seconds that the server is silent, until the view has loaded', async () => {
     const server = start()
     const responds = Promise.withResolvers<undefined>()
     server.control.failNext(() => responds.promise)

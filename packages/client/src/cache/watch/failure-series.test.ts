@@ -71,6 +71,30 @@ describe('a second 403', () => {
   })
 })
 
+describe('after a healthy watch', () => {
+  it.each([410, 503])('one %i causes no warning, and does not hide a later 403', async (code) => {
+    const server = await recovered()
+    await server.clock.step(45_000)
+    await failWatch(server, code)
+    expect(failures(server)).toHaveLength(1)
+    forbid(server)
+    await server.clock.step(10_000)
+    expect(failures(server).slice(1)).toEqual([expect.stringContaining('403')])
+  })
+
+  it("the deadline of a program's own fetch causes no warning", async () => {
+    const server = manualServer()
+    follow(server)
+    for (const _ of Array(5)) {
+      await untilWatching(server)
+      await server.clock.step(30_000)
+      for (const body of server.watches) body.error(new DOMException('Timed out', 'TimeoutError'))
+      server.watches.clear()
+    }
+    expect(failures(server)).toEqual([])
+  })
+})
+
 describe('a server that never responds', () => {
   const silence = ({ signal }: Request) => abortable(new Promise<Response>(() => {}), signal)
 
@@ -91,6 +115,16 @@ describe('a server that never responds', () => {
     await server.endWatch()
     await server.clock.step(3_600_000)
     expect(failures(server)).toHaveLength(2)
+  })
+
+  it('does not hide a 403 that follows', async () => {
+    const server = manualServer()
+    respondToAll(server, silence)
+    follow(server)
+    await server.clock.step(100_000)
+    forbid(server)
+    await server.clock.step(600_000)
+    expect(failures(server)).toEqual([expect.stringContaining('imed out'), expect.stringContaining('403')])
   })
 
   it("causes a warning at a gateway's third slow error", async () => {

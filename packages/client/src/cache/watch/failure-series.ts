@@ -6,20 +6,24 @@ import type { ReflectorEvent } from './reflector.ts'
 
 const WARN_AFTER_FAILURES = 3
 
+/** A timeout has its own warning, which must not hide the error that the server returns once it responds. */
+type Problem = 'timeout' | 'error'
+
 /**
- * Allows one warning for each series of a reflector's failures. A healthy watch ends the series. A watch that only opens
- * does not, because a server may accept every watch and then fail it.
+ * Allows one warning for each problem in a series of a reflector's failures. A healthy watch ends the series. A watch that
+ * only opens does not, because a server may accept every watch and then fail it.
  */
 export class FailureSeries {
   readonly #clock: Clock
   readonly #store: { readonly resourceVersion: string }
+  readonly #reported = new Set<Problem>()
   #opened: { readonly at: number; readonly version: string } | undefined
   /** How long watches have been open since the last failure. A proxy may end each of them early. */
   #openMs = 0
   /** The reflector's own count starts again after a long connection, so it never grows if each failure is slow. */
   #count = 0
-  #isLasting = false
-  #hasWarned = false
+  /** It is set if the last failure deserves a warning. */
+  #problem: Problem | undefined
 
   constructor(clock: Clock, store: { readonly resourceVersion: string }) {
     this.#clock = clock
@@ -34,16 +38,22 @@ export class FailureSeries {
       case 'closed':
         return this.#onWatchEnded(event.isRoutine)
       case 'failed':
-        this.#onWatchEnded(false)
-        return this.#onFailed(event.error, event.failures)
+        return this.#onFailed(event.error)
     }
   }
 
-  /** Whether the last failure needs a warning. After it has returned true, the rest of the series needs none. */
+  /** Whether the last failure needs a warning. Once it has returned true, the same problem needs no further one. */
   takeWarning(): boolean {
-    const isDue = this.#isLasting && !this.#hasWarned
-    this.#hasWarned ||= isDue
-    return isDue
+    if (!this.#problem || this.#reported.has(this.#problem)) return false
+    this.#reported.add(this.#problem)
+    return true
+  }
+
+  /** Ends the series. */
+  reset(): void {
+    this.#opened = undefined
+    this.#count = 0
+    this.#reported.clear()
   }
 
   #onWatchEnded(isRoutine: boolean): void {
@@ -51,20 +61,15 @@ export class FailureSeries {
     const { at, version } = this.#opened
     this.#opened = undefined
     this.#openMs += monotonicNow(this.#clock) - at
-    if (isRoutine || this.#openMs >= HEALTHY_MS || version !== this.#store.resourceVersion) this.#endSeries()
+    if (isRoutine || this.#openMs >= HEALTHY_MS || version !== this.#store.resourceVersion) this.reset()
   }
 
-  #onFailed(error: unknown, failures: number): void {
-    if (failures === 1) this.#endSeries()
+  #onFailed(error: unknown): void {
+    // A request that timed out has been failing for a long time, unless a deadline has only ended an open watch.
+    const hasTimedOut = !this.#opened && fieldsOf(error).name === 'TimeoutError'
+    this.#onWatchEnded(false)
     this.#openMs = 0
-    this.#count++
-    // A request that has timed out has already been failing for a long time.
-    const hasTimedOut = fieldsOf(error).name === 'TimeoutError'
-    this.#isLasting = isPermanent(error) || hasTimedOut || Math.max(failures, this.#count) >= WARN_AFTER_FAILURES
-  }
-
-  #endSeries(): void {
-    this.#count = 0
-    this.#hasWarned = false
+    const isLasting = ++this.#count >= WARN_AFTER_FAILURES || isPermanent(error)
+    this.#problem = hasTimedOut ? 'timeout' : isLasting ? 'error' : undefined
   }
 }

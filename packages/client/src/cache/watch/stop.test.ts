@@ -54,3 +54,18 @@ it('stop() leaves no timer while the store hides an object whose removal is late
   await server.clock.step(0)
   expect(server.clock.pendingTimers).toBe(0)
 })
+
+it('a restart in the first `connection` listener opens one watch', async () => {
+  const server = manualServer()
+  const informer = new Informer(server.maps, { watchList: false })
+  informer.once('connection', () => {
+    informer.stop()
+    informer.start()
+  })
+  informer.start()
+  await server.clock.step(0)
+  await server.endWatch()
+  await server.clock.step(1000)
+  informer.stop()
+  expect(server.takeRequests()).toEqual(['list', 'watch 10', 'watch 10'])
+})
