@@ -20,7 +20,7 @@ async function startRefused(kinds: string[], code = 403) {
   return { ...server, view }
 }
 
-describe.each([403, 404])('a view whose list got %i', (code) => {
+describe.each([403, 404, 500])('a view whose list got %i', (code) => {
   it('recovers when a list of the whole view succeeds', async () => {
     const { view, overrides, clock } = await startRefused(['list'], code)
     await clock.step(1000)

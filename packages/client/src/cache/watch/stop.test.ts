@@ -1,5 +1,5 @@
 // Nothing is emitted or scheduled after `stop()`, wherever it is called.
-import { expect, it } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { item, manualServer, track } from '../../../test/support/stubs/manual-server.ts'
 import { Informer } from '../informer.ts'
 
@@ -68,4 +68,14 @@ it('a restart in the first `connection` listener opens one watch', async () => {
   await server.clock.step(1000)
   informer.stop()
   expect(server.takeRequests()).toEqual(['list', 'watch 10', 'watch 10'])
+})
+
+it("stop() in the listener for an index function's error ends those errors", async () => {
+  const server = manualServer([item('a', 5), item('b', 6)])
+  const indexes = { broken: () => JSON.parse('{') as string[] }
+  const informer = new Informer(server.maps, { watchList: false, indexes })
+  const onError = vi.fn(() => informer.stop())
+  informer.on('error', onError).start()
+  await server.clock.step(0)
+  expect(onError).toHaveBeenCalledOnce()
 })
