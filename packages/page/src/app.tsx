@@ -54,7 +54,11 @@ function Header({ offersThaw }: { readonly offersThaw: boolean }): JSX.Element {
             value={total('waiting')}
             title="Reads that are waiting for a watch cache to catch up with the resourceVersion that they need"
           />
-          <Fact name="watches" value={state.watches} />
+          <Fact
+            name="client watches"
+            value={state.watches}
+            title="Open watches of clients. The table of caches also counts those of the simulated cluster"
+          />
         </dl>
       )}
       {problem.value !== undefined && (

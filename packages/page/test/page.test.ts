@@ -137,9 +137,9 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
         page.locator(`header dt:text-is("${name}") + dd`).textContent()
       expect(server.control.caches().some(({ watchers }) => watchers > 0)).toBe(true)
       expect(await server.control.state()).toMatchObject({ pending: 2 })
-      expect(await total('watches')).toBe('0')
+      expect(await total('client watches')).toBe('0')
       await server.fetch(`${SECRETS}?watch=true&resourceVersion=0`)
-      await expect.poll(() => total('watches'), POLL).toBe('1')
+      await expect.poll(() => total('client watches'), POLL).toBe('1')
       await expect.poll(() => total('changes held'), POLL).toBe('2')
     })
 

@@ -150,7 +150,7 @@ function FaultForm({
       }}
     >
       <h2>{title}</h2>
-      {children}
+      <div class="fields">{children}</div>
       {hasVerb && (
         <label>
           Verb
@@ -162,7 +162,7 @@ function FaultForm({
           </select>
         </label>
       )}
-      <label>
+      <label class="resource">
         Resource
         <select name="resource">
           <option value="">any</option>
