@@ -170,7 +170,7 @@ function createdName({ exchange, settings, signal }: Call<Answered>): string | u
   return withDeadline(settings.clock, limits, (limited) => abortable(loading, limited)).then(nameIn, () => undefined)
 }
 
-function nameIn(body: unknown): string | undefined {
+export function nameIn(body: unknown): string | undefined {
   const name = metadataOf(jsonOf(body))?.name
   return typeof name === 'string' ? name : undefined
 }

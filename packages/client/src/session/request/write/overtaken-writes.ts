@@ -1,18 +1,18 @@
 // Without `orderWrites`, a later write can succeed while an earlier one waits for its retry, which then undoes it. Both
 // calls succeed, so nothing else would show that. This file only warns, and changes no request.
 import { LruMap } from '../../../lib/lru-map.ts'
-import { isBytes, jsonOf, textOfBytes } from '../../../lib/platform.ts'
+import { isBytes, textOfBytes } from '../../../lib/platform.ts'
 import { warnOnce } from '../../../lib/warnings.ts'
 import type { Answered } from '../../exchange.ts'
 import { metadataOf } from '../../observe-stream.ts'
 import type { Call } from '../call.ts'
 import { storesNothing } from './dry-run.ts'
+import { nameIn } from './ordered-write.ts'
 import { mustNotQueue } from './queueing.ts'
 
 const MAX_OBJECTS = 1000
 /** Matches a precondition in JSON, YAML or a JSON patch. The server then refuses a late write. */
 const HAS_PRECONDITION = /preconditions|resourceVersion(?!": ?(""|null))/
-const REMEDY = "Give the session defaults: '2027-01', or accept this with orderWrites: false"
 
 type Write = Call<Answered> & { readonly sequence: number }
 
@@ -29,14 +29,14 @@ export class OvertakenWrites {
   /** Call this before a retry. A create fails if the object exists, but an idempotent one can undo a delete. */
   async warnIfOvertaken(write: Write): Promise<void> {
     const { address, exchange, request, sequence, session, settings } = write
-    const name = request.name || (settings.idempotent && metadataOf(jsonOf(exchange.body))?.name)
+    const name = request.name || (settings.idempotent && nameIn(exchange.body))
     const key = keyOf(write, name)
     if (!key || sequence > (this.#latest.get(key) ?? 0)) return
-    const loading = exchange.loadBody?.()
-    const body = loading ? await loading : exchange.body
+    const body = (await exchange.loadBody?.()) ?? exchange.body
     if (HAS_PRECONDITION.test(isBytes(body) ? textOfBytes(body) : String(body))) return
     const object = [address.resource, address.namespace, name].filter(Boolean).join('/')
-    warnOnce(session, 'order', `FreshRead: a retry may undo a later write to ${object}. ${REMEDY}`, 'overtaken')
+    const message = `FreshRead: a retry may undo a later write to ${object}. Give the session defaults: '2027-01', or accept this with orderWrites: false`
+    warnOnce(session, 'order', message, 'order')
   }
 }
 
