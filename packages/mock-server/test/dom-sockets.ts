@@ -12,6 +12,8 @@ import { test as base } from '../src/hosts/vitest.ts'
 
 const test = base.extend({ kubeOptions: { cluster: true } })
 
+const Saved = WebSocket
+
 function connect(options: KubeClientOptions) {
   const kube = new KubeClient({ watchTransport: 'websocket', defaults: '2027-01', namespace: 'default', ...options })
   onTestFinished(() => kube.session.close())
@@ -27,10 +29,11 @@ function followNames(kube: KubeClient) {
   return { view, names: () => view.getSnapshot().items?.map(({ metadata }) => metadata?.name) }
 }
 
-/** Starts a real server, which counts its connections. */
+/** Starts a real server, which counts the sockets that reach it. */
 async function startRealServer() {
   const real = { host: '', connections: 0 }
-  const server = createServer().on('connection', (socket) => {
+  const server = createServer((_, response) => response.writeHead(404, { connection: 'close' }).end())
+  server.on('upgrade', (_, socket) => {
     real.connections++
     socket.destroy()
   })
@@ -80,6 +83,18 @@ export function testDomSockets(): void {
     expect(output).toBe('hi\n')
   })
 
+  test.for<[string, () => typeof WebSocket]>([
+    ['the global class', () => WebSocket],
+    ['a class that was saved before the test', () => Saved],
+    ['a subclass', () => class extends WebSocket {}],
+  ])("a page's socket from %s opens, and is the DOM's own", async ([, classOf]) => {
+    using close = vi.spyOn(WebSocket.prototype, 'close')
+    const socket = new (classOf())('ws://kube.test/api/v1/configmaps?watch=true')
+    expect(await nextEvent(socket, 'open')).toBeInstanceOf(Event)
+    socket.close()
+    expect(close).toHaveBeenCalledOnce()
+  })
+
   test('a refused socket closes without an uncaught error', async () => {
     const socket = new WebSocket('ws://kube.test/api/v1/namespaces/default/pods/missing/exec?command=ls&stdout=true')
     expect(await nextEvent(socket, 'close')).toMatchObject({ code: 1006 })
@@ -92,10 +107,23 @@ export function testDomSockets(): void {
     expect(real.connections).toBe(0)
   })
 
-  test("a socket for another URL keeps the DOM's class", async () => {
-    const socket = new WebSocket(`ws://${(await startRealServer()).host}/chat`)
-    expect(socket).toBeInstanceOf(WebSocket)
-    socket.close()
+  test("no socket reaches it if the test's own setupServer() starts later", async ({ kube: server }) => {
+    const own = setupServer()
+    own.listen({ onUnhandledFrame: 'bypass' })
+    onTestFinished(() => own.close())
+    await server.load(pod('web'))
+    await server.cluster.settled()
+    const real = await startRealServer()
+    const pods = connect({ baseURL: `http://${real.host}` }).resource('v1', 'pods', { namespace: 'default' })
+    const result = await execInPod(pods, 'web', ['echo', 'hi'], { timeoutMs: 20_000 }).catch((error: unknown) => error)
+    expect(real.connections).toBe(0)
+    expect(result).toMatchObject({ stdout: 'hi\n' })
+  })
+
+  test('a socket for another URL still reaches its server', async () => {
+    const real = await startRealServer()
+    await nextEvent(new WebSocket(`ws://${real.host}/chat`), 'close')
+    expect(real.connections).toBe(1)
   })
 
   test("a handler from kube.use() serves the page's other socket", async ({ kube: server }) => {
@@ -129,6 +157,19 @@ export function testDomSockets(): void {
     const socket = new WebSocket('ws://kube.test/api/v1/namespaces/default/pods/missing/exec?command=ls&stdout=true')
 
     expect(socket).toBeInstanceOf(Own)
+  })
+
+  plainTest("a closed server no longer takes a socket from the test's own handler", async () => {
+    const link = (text: string) =>
+      ws.link('ws://chat.test/room').addEventListener('connection', ({ client }) => client.send(text))
+    const own = setupServer(link('own'))
+    own.listen()
+    onTestFinished(() => own.close())
+    const first = await setupKubeServer({ handlers: [link('closed')] })
+    const second = await setupKubeServer({ baseUrl: 'https://second.test' })
+    await first.close()
+    await second.close()
+    expect(await nextEvent(new WebSocket('ws://chat.test/room'), 'message')).toMatchObject({ data: 'own' })
   })
 
   plainTest('closing the server restores the global class', async () => {

@@ -42,8 +42,8 @@ export type { UnhandledRequest } from './msw/unhandled.ts'
  * | A request for a Kubernetes resource over `node:http2` | It fails, from Node 22.17 and 24.1. Earlier versions send it to the network |
  * | Other protocols, such as gRPC and database drivers | To the network, with real connections and real errors. A write that starts with an HTTP request line for a Kubernetes resource fails its connection, because it could be in a SOCKS tunnel |
  *
- * Both `ws` and the global `WebSocket` are intercepted. If your own `setupServer()` starts listening later, the global
- * `WebSocket` opens a real connection before it is intercepted, so the address must be reachable.
+ * Both `ws` and the global `WebSocket` are intercepted. If your own `setupServer()` starts listening later, Node's global
+ * `WebSocket` opens a real connection before it is intercepted, so the address must be reachable. That of jsdom or happy-dom does not.
  *
  * @example
  * ```ts

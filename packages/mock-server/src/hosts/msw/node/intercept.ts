@@ -1,7 +1,8 @@
 import { interceptWith, type Intercept } from '../interception.ts'
 import type { Route } from '../router.ts'
+import { repairDomSockets } from './dom-sockets.ts'
+import { acceptForeignEvents } from './foreign-events.ts'
 import { reclaimWebSockets } from './globals.ts'
-import { repairJsdomSockets } from './jsdom-sockets.ts'
 import { processRouter } from './router.ts'
 import { hasLink, serveLinks } from './socket-links.ts'
 
@@ -10,11 +11,17 @@ export async function interceptProcess(rank?: Route['rank']): Promise<Intercept>
   const intercept = await interceptWith('setupKubeServer', { router: processRouter, rank, onUpgrade: serveLinks })
   return async (target) => {
     const interception = await intercept(target)
-    const isMocked = (url: URL): boolean => processRouter.matches(url) || hasLink(interception.listHandlers(), url.href)
+    // A wrapper of the WebSocket class stays in place if other code has wrapped it again, so it must become inactive.
+    let isStopped = false
+    const isMocked = (url: URL): boolean =>
+      !isStopped && (processRouter.matches(url) || hasLink(interception.listHandlers(), url.href))
     const restoreWebSocket = reclaimWebSockets(isMocked)
-    const restoreJsdomSockets = repairJsdomSockets(isMocked)
+    const restoreDomSockets = repairDomSockets(isMocked)
+    const restoreEvents = acceptForeignEvents(isMocked)
     const stop = async (): Promise<void> => {
-      restoreJsdomSockets()
+      isStopped = true
+      restoreEvents()
+      restoreDomSockets()
       restoreWebSocket()
       await interception.stop()
     }
