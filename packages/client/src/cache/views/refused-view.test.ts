@@ -59,6 +59,16 @@ describe('the backoff continues', () => {
     expect((await snapshotAfter(server, () => read(server.view))).error).toMatchObject({ code: 403 })
   })
 
+  it('if a list follows at once on a failed watch, as it would on each of its errors', async () => {
+    const { view, clock, takeRequests } = await startRefused(['watch'], 503)
+    const { error } = view.getSnapshot()
+    while (view.getSnapshot().error === error) await clock.step(100)
+    takeRequests()
+    await view.list()
+    await clock.step(5000)
+    expect(takeRequests()).toEqual(['list'])
+  })
+
   it('if the watch was refused', async () => {
     const server = await startRefused(['watch'])
     expect((await snapshotAfter(server, () => server.view.list())).error).toMatchObject({ code: 403 })
