@@ -169,7 +169,7 @@ export interface SessionOptions extends DeprecatedSessionOptions {
    * write to the probed collection. That write may then overtake the caller's other writes.
    *
    * From Kubernetes 1.38, a probe waits for a lagging watch cache. If one is silent for 250 ms, the session therefore
-   * also lists that name in a way that avoids the cache. The caller needs `get` and `list` for `freshread-probe`.
+   * also sends a list for that name at the exact version 1, which only etcd can respond to. The caller needs `get` and `list` for `freshread-probe`.
    *
    * A held write emits one `wait` event, and its probes emit no events.
    *

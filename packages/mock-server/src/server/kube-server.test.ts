@@ -294,7 +294,7 @@ describe('a snapshot', () => {
 
 test.each(['baseURL', 'baseUrl'])('says which functions take an address, given %s', (name) => {
   expect(() => createKubeServer({ [name]: 'https://my.cluster' })).toThrow(
-    `unknown option ${name}; server.fetch responds at any address. To intercept one, pass baseUrl to setupKubeServer()`,
+    `unknown option ${name}; a server by itself has no address to match. setupKubeServer(), kubeHandlers() and the fixture accept baseUrl`,
   )
 })
 

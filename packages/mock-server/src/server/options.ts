@@ -534,9 +534,11 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
 
 /** Says where an unknown option belongs, if that is known. */
 function adviceFor(name: string): string {
-  // axios and `KubeClient` spell theirs `baseURL`. This message also serves the functions that pass their options on.
-  if (name === 'baseURL' || name === 'baseUrl')
-    return '; server.fetch responds at any address. To intercept one, pass baseUrl to setupKubeServer() or kubeHandlers()'
+  // axios and `KubeClient` spell theirs `baseURL`. The fixture and `setupKubeServer` pass their unknown options on to here.
+  if (name === 'baseURL' || name === 'baseUrl') {
+    const spelling = name === 'baseURL' ? ', with a lowercase "rl"' : ''
+    return `; a server by itself has no address to match. setupKubeServer(), kubeHandlers() and the fixture accept baseUrl${spelling}`
+  }
   const nested = Object.entries({ tuning: tuningChecks, cluster: clusterChecks, admissionPlugins: pluginChecks })
   const parent = nested.find(([, fields]) => Object.hasOwn(fields, name))?.[0]
   return parent ? `; pass it as { ${parent}: { ${name}: … } }` : ''

@@ -36,6 +36,13 @@ describe('an unknown option', () => {
     expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/option "stict".*strict, onWarning/))
   })
 
+  test("is not assumed for the arguments of a Set's forEach", async () => {
+    using warn = vi.spyOn(console, 'warn')
+    const object = basePod('a')
+    await kube.load(object, object as LoadOptions)
+    expect(warn).not.toHaveBeenCalled()
+  })
+
   test.each([0, 'a.yaml', { namespace: undefined }])('is not assumed for the second argument %j', async (options) => {
     using warn = vi.spyOn(console, 'warn')
     await kube.load(configMap('a'), options as LoadOptions)

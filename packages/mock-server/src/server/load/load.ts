@@ -73,7 +73,7 @@ export async function loadObjects(
   input: LoadInput,
   options: LoadOptions = {},
 ): Promise<readonly KubeObject[]> {
-  warnOfUnknownOptions(options)
+  warnOfUnknownOptions(options, input)
   const entries = await readEntries(input, options)
   const loader = new Loader(target, options)
   const ordered = entries.toSorted((a, b) => rankOf(a.object) - rankOf(b.object))
@@ -93,10 +93,10 @@ export async function loadObjects(
 }
 
 /** It does not throw, even with `strict`, because released programs may pass such options. */
-function warnOfUnknownOptions(options: LoadOptions): void {
-  // As a callback, `load` receives an index or a key.
-  if (typeof options !== 'object') return
-  const { onWarning = printWarning } = options
+function warnOfUnknownOptions(options: LoadOptions, input: unknown): void {
+  // As a callback, `load` receives an index, a key, or from a Set, the object again.
+  if (typeof options !== 'object' || options === input) return
+  const onWarning = options.onWarning || printWarning
   for (const [name, value] of Object.entries(options)) {
     if (value === undefined || OPTIONS.includes(name)) continue
     const remedy =
