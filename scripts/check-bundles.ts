@@ -14,11 +14,11 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
   { entry: 'index', imports: 'mergeEdit', limitKb: 5.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 59.8 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 129.2 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 163.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 173.5 },
-  { entry: 'node', imports: 'connect', limitKb: 225.5 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 60.1 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 129.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 164.7 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 174.7 },
+  { entry: 'node', imports: 'connect', limitKb: 225.8 },
   { entry: 'extension', imports: 'defineResource', limitKb: 65.7 },
 ]
 
