@@ -1,4 +1,4 @@
-// Nothing is emitted or scheduled after `stop()`, wherever it is called.
+// Nothing is emitted or scheduled after `stop()`, wherever it is called, except the error of an earlier failure.
 import { expect, it, vi } from 'vitest'
 import { item, manualServer, track } from '../../../test/support/stubs/manual-server.ts'
 import { Informer } from '../informer.ts'
@@ -24,6 +24,7 @@ it('stop() in any listener ends all events and timers', async () => {
     const server = manualServer([item('a', 5), item('b', 6), item('c', 7)])
     const informer = new Informer(server.maps, { watchList: false })
     const late: string[] = []
+    const expected: string[] = []
     let hasStopped = false
     count = 0
     for (const event of EVENTS) {
@@ -31,6 +32,7 @@ it('stop() in any listener ends all events and timers', async () => {
         if (hasStopped) late.push(event)
         if (++count !== stopAt) return
         stoppedIn.add(event)
+        if (event === 'connection' && informer.connection === 'reconnecting') expected.push('error')
         informer.stop()
         hasStopped = true
       })
@@ -38,9 +40,22 @@ it('stop() in any listener ends all events and timers', async () => {
     await play(server, informer.start())
     informer.stop()
     await server.clock.step(0)
-    expect({ stopAt, late, timers: server.clock.pendingTimers }).toEqual({ stopAt, late: [], timers: 0 })
+    expect({ stopAt, late, timers: server.clock.pendingTimers }).toEqual({ stopAt, late: expected, timers: 0 })
   }
   expect(stoppedIn).toEqual(new Set(EVENTS))
+})
+
+it('reports the failure after which a `connection` listener has stopped the informer', async () => {
+  const server = manualServer()
+  const informer = new Informer(server.maps, { watchList: false })
+  const onError = vi.fn()
+  informer.on('connection', (state) => state === 'reconnecting' && informer.stop())
+  informer.on('error', onError).start()
+  await server.clock.step(0)
+  await server.send('ERROR', { kind: 'Status', code: 403 })
+  expect(informer.connection).toBe('stopped')
+  expect(onError.mock.calls).toEqual([[expect.objectContaining({ code: 403 })]])
+  expect(server.clock.pendingTimers).toBe(0)
 })
 
 it('stop() leaves no timer while the store hides an object whose removal is late', async () => {
