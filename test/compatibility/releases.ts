@@ -17,6 +17,7 @@ const COMMITS: Readonly<Record<string, string>> = {
   'v0.10.0': '4f9b19ac9ff2b1a500d454f8746f51160e5b1aa0',
   'v0.11.0': '002e0c76db0947f36861a764fc05f589984a1999',
   'v0.12.0': '1303ad5d1a85a0bca7d251478d8ef6f0b1503543',
+  'v0.13.0': '9941082407df0347a82bb93214846d214bbc9648',
 }
 
 /** Sorts the abbreviated commits first, and then the versions from the oldest: v0.9.0 comes before v0.10.0. */
