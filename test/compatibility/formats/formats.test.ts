@@ -1,16 +1,15 @@
-import { existsSync } from 'node:fs'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { expectWarning } from '../../setup/warnings.ts'
 import { MemoryKV, StoredValue, type KubeObject } from '../../../packages/core/src/index.ts'
 import { explore } from '../../../packages/mock-server/src/explore/explore.ts'
 import { createKubeServer, type KubeServerOptions } from '../../../packages/mock-server/src/index.ts'
 import { fromLink, toLink } from '../../../packages/page/src/lab/link.ts'
-import { readReleaseLines, releaseFile, releases } from '../releases.ts'
+import { releases } from '../releases.ts'
 import { fragileProgram } from './explored-program.ts'
+import { recordsOf, releasesWith } from './records.ts'
 
-const records = (release: string, name: string) => readReleaseLines(release, name).map((line) => JSON.parse(line))
-const ofAllReleases = (name: string) =>
-  releases.filter((release) => existsSync(releaseFile(release, name))).flatMap((release) => records(release, name))
+const ofAllReleases = <Parsed>(name: string) =>
+  releasesWith(name).flatMap((release) => recordsOf<Parsed>(release, name))
 
 function start(options?: KubeServerOptions) {
   const server = createKubeServer(options)
@@ -29,11 +28,11 @@ function byName(objects: readonly KubeObject[]) {
 }
 
 describe.each(releases)('data stored by release %s', (release) => {
-  const dump = records(release, 'dump.jsonl')
+  const dump = recordsOf<KubeObject>(release, 'dump.jsonl')
 
   it('serves every object and field of its etcd', async () => {
     const storage = new MemoryKV()
-    for (const { key, value } of records(release, 'etcd.jsonl')) {
+    for (const { key, value } of recordsOf<{ key: string; value: string }>(release, 'etcd.jsonl')) {
       await storage.txn({ key, expectedRevision: 0, put: StoredValue.fromBytes(new TextEncoder().encode(value)) })
     }
     const server = start({ storage })
@@ -54,9 +53,12 @@ describe.each(releases)('data stored by release %s', (release) => {
 describe('schedules', () => {
   const replay = (only: string) => explore({ ...fragileProgram(), schedules: { only } })
 
-  it.each(ofAllReleases('schedules.jsonl'))('$schedule reproduces its failure', async ({ schedule, failure }) => {
-    await expect(replay(schedule)).rejects.toThrow(failure)
-  })
+  it.each(ofAllReleases<{ schedule: string; failure: string }>('schedules.jsonl'))(
+    '$schedule reproduces its failure',
+    async ({ schedule, failure }) => {
+      await expect(replay(schedule)).rejects.toThrow(failure)
+    },
+  )
 
   it.each(['fresh', 'stale pods', 'restart', 'tooOld', 'unanswered', 'watchEnd', 'slow 11 ms', 'other a user'])(
     'still accept the event %s',
@@ -73,12 +75,15 @@ describe('schedules', () => {
 })
 
 describe('lab links', () => {
-  it.each(ofAllReleases('lab-links.jsonl'))('open $opens.scenario for $opens.client', ({ link, opens }) => {
-    const opened = fromLink(link)
-    expect(opened).toMatchObject(opens)
-    expect(toLink(opened)).toMatch(/^\/v1\//)
-    expect(fromLink(toLink(opened))).toEqual(opened)
-  })
+  it.each(ofAllReleases<{ link: string; opens: object }>('lab-links.jsonl'))(
+    'open $opens.scenario for $opens.client',
+    ({ link, opens }) => {
+      const opened = fromLink(link)
+      expect(opened).toMatchObject(opens)
+      expect(toLink(opened)).toMatch(/^\/v1\//)
+      expect(fromLink(toLink(opened))).toEqual(opened)
+    },
+  )
 
   it.each(['/v1//fetch', '/unknown/fetch/%7B%7D'])('without a known scenario keep their default: %s', (link) => {
     expect(fromLink(link).scenario).toBe('write-then-list')

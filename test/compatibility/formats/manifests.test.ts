@@ -1,15 +1,15 @@
 // Tests an operator's upgrade: today's code first runs with a release's manifests, and then with today's applied over
 // them.
-import { existsSync } from 'node:fs'
 import { dirname } from 'node:path'
 import { rootCertificates } from 'node:tls'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import * as extension from '../../../packages/client/src/extension.ts'
 import { KubeClient, type KubeObject } from '../../../packages/client/src/index.ts'
 import { resolveOperatorSettings } from '../../../packages/client/src/operator/options.ts'
+import type { Deployment } from '../../../packages/client/src/types.ts'
 import { createKubeServer } from '../../../packages/mock-server/src/index.ts'
-import { readReleaseLines, releaseFile, releases } from '../releases.ts'
 import { backupOperator } from './operator.ts'
+import { recordsOf, releasesWith } from './records.ts'
 
 type Backup = KubeObject & { spec: object; status?: object }
 
@@ -34,10 +34,8 @@ async function install(...sets: extension.OperatorManifest[][]) {
   }
 }
 
-const withManifests = releases.filter((release) => existsSync(releaseFile(release, 'manifests.jsonl')))
-
-describe.each(withManifests)("an operator's manifests of release %s", (release) => {
-  const recorded = readReleaseLines(release, 'manifests.jsonl').map((line) => JSON.parse(line))
+describe.each(releasesWith('manifests.jsonl'))("an operator's manifests of release %s", (release) => {
+  const recorded = recordsOf<extension.OperatorManifest>(release, 'manifests.jsonl')
 
   describe.each([
     ["with today's image", [recorded]],
@@ -106,7 +104,8 @@ describe.each(withManifests)("an operator's manifests of release %s", (release) 
   })
 
   it("fit runOperator's default port and certificate folder", () => {
-    const [container] = recorded.find(({ kind }) => kind === 'Deployment').spec.template.spec.containers
+    const deployment = recorded.find(({ kind }) => kind === 'Deployment') as Deployment
+    const container = deployment.spec!.template.spec!.containers[0]!
     const { port, certFile } = resolveOperatorSettings({
       name: 'backups',
       webhooks: operator.webhooks,

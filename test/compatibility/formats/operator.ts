@@ -1,28 +1,6 @@
 // The operator whose manifests are recorded. It runs on every release since 0.1.0, so do not change it.
 import type * as Extension from '../../../packages/client/src/extension.ts'
-
-/** Builds an object's Standard JSON Schema without a schema library, whose version could affect the recording. */
-function objectSchema<T>(properties: Record<keyof T, object>, required: (keyof T)[]): ObjectSchema<T> {
-  const toJsonSchema = (): Record<string, unknown> => ({ type: 'object', properties, required })
-  return {
-    '~standard': {
-      version: 1,
-      vendor: 'compatibility',
-      validate: (value) => ({ value: value as T }),
-      jsonSchema: { input: toJsonSchema, output: toJsonSchema },
-    },
-  }
-}
-
-interface ObjectSchema<T> {
-  readonly '~standard': {
-    readonly version: 1
-    readonly vendor: string
-    readonly validate: (value: unknown) => { value: T }
-    readonly jsonSchema: Record<'input' | 'output', () => Record<string, unknown>>
-    readonly types?: { readonly input: T; readonly output: T }
-  }
-}
+import { objectSchema } from './object-schema.ts'
 
 /**
  * Defines an operator with a conversion webhook and admission webhooks. The admission webhooks cover default and

@@ -1,22 +1,16 @@
 // Records the pins and tokens of a release by running that release's own client against its own server.
-//   node test/compatibility/formats/record-pins.ts REVISION BUILT_CHECKOUT
-import { writeFileSync } from 'node:fs'
-import { resolve } from 'node:path'
-import { pathToFileURL } from 'node:url'
+//   node test/compatibility/formats/record-pins.ts RELEASE BUILT_CHECKOUT
 import type * as Client from '../../../packages/client/src/index.ts'
 import type * as Server from '../../../packages/mock-server/src/index.ts'
-import { releaseFile } from '../releases.ts'
+import { importReleased, writeRecords } from './released-code.ts'
 
-const [release = '', checkout] = process.argv.slice(2)
-if (!checkout) throw new Error('Usage: node test/compatibility/formats/record-pins.ts REVISION BUILT_CHECKOUT')
-const entryOf = (name: string): string => pathToFileURL(resolve(checkout, 'packages', name, 'dist/index.mjs')).href
-const { FreshReadSession, wrapFetch } = (await import(entryOf('client'))) as typeof Client
-const { createKubeServer } = (await import(entryOf('mock-server'))) as typeof Server
+const { FreshReadSession, wrapFetch } = await importReleased<typeof Client>('client')
+const { createKubeServer } = await importReleased<typeof Server>('mock-server')
 
 const server = createKubeServer()
 const session = new FreshReadSession()
 const fetch = wrapFetch((input, init) => server.fetch(input, init), session)
-const lines: string[] = []
+const records: object[] = []
 
 async function send(method: string, path: string, name?: string): Promise<void> {
   const body = name ? JSON.stringify({ metadata: { name } }) : null
@@ -29,7 +23,7 @@ async function send(method: string, path: string, name?: string): Promise<void> 
 }
 
 function record(after: string): void {
-  lines.push(`${JSON.stringify({ after, pins: session.exportPins(), token: session.toToken() })}\n`)
+  records.push({ after, pins: session.exportPins(), token: session.toToken() })
 }
 
 record('nothing')
@@ -43,5 +37,5 @@ await send('DELETE', '/api/v1/namespaces/default/configmaps/a')
 await send('DELETE', '/api/v1/namespaces/shop/secrets')
 await send('DELETE', '/apis/rbac.authorization.k8s.io/v1/clusterroles/a')
 record('deletes in several scopes')
-writeFileSync(releaseFile(release, 'pins.jsonl'), lines.join(''))
+writeRecords('pins.jsonl', records)
 await server.close()

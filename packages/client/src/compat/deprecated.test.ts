@@ -1,6 +1,5 @@
 import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it } from 'vitest'
-import { readReleaseLines, releases } from '../../../../test/compatibility/releases.ts'
 import {
   NOT_YET,
   STORAGE_BEHIND,
@@ -119,35 +118,6 @@ describe('an adapter with view() and share()', () => {
     const { clock, send } = start([{ broken: true }, { status: 403, body: {} }])
     expect(triesOf(await after(clock, 250, send('GET')))).toMatchObject([{ status: 0 }, { status: 403 }])
   })
-})
-
-describe.each(releases)('pins and tokens of release %s', (release) => {
-  const samples = readReleaseLines(release, 'pins.jsonl').map((line) => JSON.parse(line))
-
-  it.each(samples)('load after $after', async ({ pins, token }) => {
-    for (const format of ['json', 'token']) {
-      const { session, fetch, queries, clock } = setup([configMap('a', '99')])
-      // Plain reads are pinned only shortly after the write.
-      await clock.step(pins.writtenAt?.['http://kube.test']?.configmaps ?? 0)
-      if (format === 'json') session.importPins(pins)
-      else session.fromToken(token)
-      const expected = JSON.parse(JSON.stringify(pins.servers).replace(/![^"]*/g, '!'))
-      expect(session.exportPins().servers).toEqual(expected)
-      const pin = expected['http://kube.test']?.configmaps ?? '!'
-      await fetch(
-        `http://kube.test/api/v1/namespaces/shop/configmaps/a${pin.endsWith('!') ? '?resourceVersion=0' : ''}`,
-      )
-      expect(queries()).toEqual([pin.endsWith('!') ? '' : `?resourceVersion=${pin}`])
-    }
-  })
-})
-
-it('writes the same tokens as d513c27, which must be able to read them', async () => {
-  for (const { pins, token } of readReleaseLines('d513c27', 'pins.jsonl').map((line) => JSON.parse(line))) {
-    const { session, clock } = setup([])
-    await clock.step(Date.UTC(2030, 0))
-    expect(session.importPins(pins).toToken()).toBe(token)
-  }
 })
 
 it.each(['HEAD', 'OPTIONS'])('retries %s, as both releases did', async (method) => {
