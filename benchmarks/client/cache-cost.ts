@@ -45,7 +45,6 @@ for (const [name, workload] of Object.entries(WORKLOADS)) {
       namespace,
       scale,
       isCached,
-      defaults: '2027-01',
     })
     rows[`${name}, ${isCached ? 'KubeCache' : 'no cache'}`] = {
       requests: cost.reads.length,

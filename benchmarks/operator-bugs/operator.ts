@@ -25,7 +25,7 @@ export class Api {
 
   constructor({ fetch }: Pick<RunContext, 'fetch'>) {
     this.#fetch = fetch
-    this.kube = new KubeClient({ baseURL: 'http://cluster', fetch, defaults: '2027-01' })
+    this.kube = new KubeClient({ baseURL: 'http://cluster', fetch })
     this.databases = this.kube.resource<Database>('example.com/v1', 'databases', { namespace: 'default' })
     this.children = this.kube.resource<Child>('v1', 'configmaps', { namespace: 'default' })
   }

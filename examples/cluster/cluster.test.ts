@@ -30,7 +30,7 @@ let kube: KubeClient
 beforeEach(async () => {
   await server.control.reset()
   server.journal.clear()
-  const session = new FreshReadSession({ defaults: '2027-01', clock, random: () => 0.5 })
+  const session = new FreshReadSession({ clock, random: () => 0.5 })
   kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session })
 })
 afterEach(() => kube.session.close())

@@ -8,7 +8,7 @@ test.override({ kubeOptions: { clock: new FakeClock(), cluster: { delays: 'reali
 
 /** Returns a client whose calls end with the current test. */
 function openDeployments() {
-  const client = new KubeClient({ baseURL: 'https://my.cluster', defaults: '2027-01' })
+  const client = new KubeClient({ baseURL: 'https://my.cluster' })
   onTestFinished(() => client.session.close())
   return client.resource('apps/v1', 'deployments', { namespace: 'default' })
 }

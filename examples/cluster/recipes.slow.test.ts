@@ -51,7 +51,7 @@ async function start(objects: Manifest[]) {
   const kube = new KubeClient({
     baseURL: served.url,
     fetch: server.fetch,
-    session: new FreshReadSession({ defaults: '2027-01', clock }),
+    session: new FreshReadSession({ clock }),
   })
   onTestFinished(() => kube.session.close())
   return { server, kube, kubectl: (line: string) => promisify(execFile)(KUBECTL, line.split(' '), { env }) }

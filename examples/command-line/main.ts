@@ -32,7 +32,7 @@ async function run(): Promise<string[][]> {
   if (!(timeoutMs > 0)) throw new Error(`--timeout must be a number of seconds above 0, got "${timeout}"`)
 
   // A user at a terminal wants to know at once that the cluster is down.
-  const kube = connect({ ...target, defaults: '2027-01', waitForServerMs: 0, timeoutMs: 30_000 })
+  const kube = connect({ ...target, waitForServerMs: 0, timeoutMs: 30_000 })
   try {
     if (command === 'get' && first) return await get(kube, first)
     if (command === 'top') return await top(kube)

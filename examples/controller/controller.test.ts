@@ -9,7 +9,7 @@ const crd = readFileSync(new URL('website.yaml', import.meta.url), 'utf8')
 async function start() {
   const server = createKubeServer({ cluster: { delays: 'realistic' } })
   await server.load(crd)
-  const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, defaults: '2027-01' })
+  const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch })
   const cache = new KubeCache()
   const controller = websiteController(kube, cache)
   const stop = new AbortController()

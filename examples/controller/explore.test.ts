@@ -20,7 +20,7 @@ test('a Website gets a listing that never outlives it, whatever fails', { timeou
     },
     async run({ fetch, signal }) {
       const cache = new KubeCache()
-      const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch, defaults: '2027-01' })
+      const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch })
       await websiteController(kube, cache).run({ signal })
       await cache.close()
     },

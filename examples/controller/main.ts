@@ -8,7 +8,7 @@ const logger = pino()
 
 await runOperator({
   name: MANAGER,
-  client: connect({ defaults: '2027-01' }),
+  client: connect(),
   port: Number(process.env['PORT'] ?? 8080),
   logger,
   controllers: ({ kube, cache }) => [

@@ -17,7 +17,6 @@ async function runLifecycle(server: KubeServer) {
     baseURL: 'https://cluster.test',
     fetch: server.fetch,
     namespace: 'default',
-    defaults: '2027-01',
   })
   onTestFinished(() => kube.session.close())
   const stop = new AbortController()

@@ -14,7 +14,7 @@ async function start() {
   const server = createKubeServer({ clock, cluster: true, webhookHandlers: { 'ops/cronjobs': webhooks } })
   // The operator runs in this process, so it needs no Deployment or certificate.
   await server.load(manifests.filter(({ kind }) => /CustomResourceDefinition|WebhookConfiguration/.test(kind)))
-  const session = new FreshReadSession({ defaults: '2027-01', clock })
+  const session = new FreshReadSession({ clock })
   const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session })
   const cache = new KubeCache()
   const controller = cronJobController(kube.with({ impersonate: { user: OPERATOR } }), cache)

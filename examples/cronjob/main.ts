@@ -8,7 +8,7 @@ const { PORT = 8080, TLS_PORT = 9443, TLS_CERT_FILE, TLS_KEY_FILE } = process.en
 
 await runOperator({
   name: 'cronjobs',
-  client: connect({ defaults: '2027-01' }),
+  client: connect(),
   port: Number(PORT),
   logger: pino(),
   controllers: ({ kube, cache }) => [cronJobController(kube, cache)],

@@ -22,7 +22,7 @@ export interface Clients {
 }
 
 export function recommendedSession(clock: Clock): FreshReadSession {
-  return new FreshReadSession({ defaults: '2027-01', clock })
+  return new FreshReadSession({ clock })
 }
 
 export function createClients({ baseURL, clock }: Stage): Clients {

@@ -2,7 +2,7 @@
 import { KubeClient, freshReadToken } from '@freshread/client'
 
 export function orderPage(baseURL: string): (request: Request) => Promise<Response> {
-  const token = freshReadToken({ defaults: '2027-01' })
+  const token = freshReadToken()
   return (request) =>
     token(request, async (session) => {
       const orders = new KubeClient({ baseURL, session }).resource('v1', 'configmaps', { namespace: 'default' })

@@ -34,7 +34,7 @@ const reportError: ErrorRequestHandler = (error, _request, response, _next) => {
 }
 
 const app = express()
-app.use(express.json(), freshReadToken({ defaults: '2027-01' }))
+app.use(express.json(), freshReadToken())
 app.post('/orders', async (request, response) => {
   const { name, item } = (request.body ?? {}) as Record<string, unknown>
   if (typeof name !== 'string' || !NAME.test(name) || typeof item !== 'string') {

@@ -33,7 +33,7 @@ const CACHED = { resourceVersion: '0' }
 export async function run(): Promise<ClientOutcome> {
   const clock = new FakeClock()
   const server = await setupKubeBrowser({ baseUrl: BASE, clock })
-  const session = new FreshReadSession({ defaults: '2027-01', clock })
+  const session = new FreshReadSession({ clock })
   const http = axios.create({ adapter: 'xhr' })
   attachFreshRead(http, session)
   const settle = async <T>(promise: Promise<T>): Promise<T> => {

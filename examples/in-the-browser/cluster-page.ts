@@ -12,7 +12,7 @@ const web: ContainerFunction = ({ stdout, listen }) => {
 
 async function run(): Promise<object> {
   const server = await setupKubeBrowser({ baseUrl, cluster: { images: { web } } })
-  const kube = new KubeClient({ baseURL: baseUrl, namespace: 'default', defaults: '2027-01' })
+  const kube = new KubeClient({ baseURL: baseUrl, namespace: 'default' })
   const pods = await kube.kind('v1', 'Pod')
   await pods.create({ metadata: { name: 'web' }, spec: { containers: [{ name: 'main', image: 'web' }] } })
   await server.cluster.settled()

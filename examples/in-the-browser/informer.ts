@@ -8,7 +8,7 @@ export interface InformerOutcome {
 
 /** Creates objects one after the other, each when the informer has told of the one before. */
 async function run(): Promise<InformerOutcome> {
-  const kube = new KubeClient({ baseURL: location.origin, defaults: '2027-01' })
+  const kube = new KubeClient({ baseURL: location.origin })
   const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
   const informer = new Informer(maps)
   const told: string[] = []

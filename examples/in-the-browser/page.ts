@@ -29,7 +29,7 @@ const SETTINGS = `${URL_OF_CLUSTER}/api/v1/namespaces/default/configmaps`
 export async function run(): Promise<Outcome> {
   const clock = new FakeClock()
   const server = await setupKubeBrowser({ baseUrl: URL_OF_CLUSTER, clock })
-  const session = new FreshReadSession({ defaults: '2027-01', clock })
+  const session = new FreshReadSession({ clock })
   const http = axios.create()
   attachFreshRead(http, session)
   let waits = 0

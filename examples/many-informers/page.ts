@@ -5,7 +5,6 @@ const query = new URLSearchParams(location.search)
 const kube = new KubeClient({
   baseURL: query.get('server')!,
   watchTransport: query.get('transport') === 'fetch' ? 'fetch' : 'websocket',
-  defaults: '2027-01',
 })
 const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
 

@@ -5,5 +5,5 @@ import { Volume } from './release-3.ts'
 
 // Throws for any argument, so that a flag such as --dry-run or --context is not ignored.
 parseArgs()
-const kube = connect({ defaults: '2027-01' })
+const kube = connect()
 await migrateStorage(kube, Volume, { onProgress: ({ done, total }) => console.log(`${done} of ${total}`) })

@@ -17,7 +17,7 @@ async function start() {
   const server = createKubeServer({ webhookHandlers: { 'ops/volumes': served } })
   onTestFinished(() => server.close())
   const baseURL = 'https://cluster.test'
-  const kube = new KubeClient({ baseURL, fetch: server.fetch, defaults: '2027-01' })
+  const kube = new KubeClient({ baseURL, fetch: server.fetch })
   onTestFinished(() => kube.session.close())
   const writer = new Writer('user', (path, init) => server.fetch(baseURL + path, init))
 

@@ -40,7 +40,7 @@ async function listen(handler: RequestListener) {
 
 /** Attaches the session to a sample's instance, and lists a write that the cache receives only after a 504. */
 async function listAfter504(http: AxiosInstance, { control }: KubeServer) {
-  const session = new FreshReadSession({ defaults: '2027-01' })
+  const session = new FreshReadSession()
   attachFreshRead(http, session)
   control.freeze()
   session.on('wait', () => control.thaw())

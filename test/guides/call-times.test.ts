@@ -52,7 +52,7 @@ async function run(cause: Cause, index: number, given: SessionOptions & { timeou
   const clock = new FakeClock(0)
   const adapter = axiosAdapter(scriptedFetch(clock, scripts[index]!).fetch, clock)
   const http = create({ baseURL: BASE, timeout, adapter })
-  attachFreshRead(http, new FreshReadSession({ defaults: '2027-01', clock, random: () => 0, warn() {}, ...options }))
+  attachFreshRead(http, new FreshReadSession({ clock, random: () => 0, warn() {}, ...options }))
   const ended = call(http)
     .catch((error: unknown) => error)
     .then((result) => ({ result, ms: clock.now() }))

@@ -26,7 +26,7 @@ function programWithChecks(): string {
 }
 
 function clientOf(server: KubeServer) {
-  return new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, defaults: '2027-01' })
+  return new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch })
 }
 
 /** The check to run after each task, by heading. Some checks also add data that the next task must preserve. */

@@ -50,7 +50,7 @@ test.each(clientNodeVersions)("withSignal ends client-node %s's create during an
   const { withSignal } = await importSample<{ withSignal: (signal: AbortSignal) => object }>(
     sampleWith(PAGE, 'function withSignal'),
   )
-  const session = new FreshReadSession({ defaults: '2027-01' })
+  const session = new FreshReadSession()
   onTestFinished(() => session.close())
   const kubeConfig = new library.KubeConfig()
   kubeConfig.loadFromFile(process.env['KUBECONFIG']!)

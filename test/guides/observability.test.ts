@@ -17,7 +17,7 @@ async function setup(options: SessionOptions = {}) {
   const clock = new FakeClock()
   const server = createKubeServer({ clock })
   onTestFinished(() => server.close())
-  const session = new FreshReadSession({ clock, defaults: '2027-01', random: () => 0, ...options })
+  const session = new FreshReadSession({ clock, random: () => 0, ...options })
   const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session })
   const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
   const create = () => configMaps.create({ metadata: { generateName: 'a-' } })

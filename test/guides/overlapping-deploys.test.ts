@@ -9,7 +9,7 @@ function setUp() {
   const clock = new FakeClock()
   const server = createKubeServer({ clock })
   onTestFinished(() => server.close())
-  const session = new FreshReadSession({ clock, defaults: '2027-01' })
+  const session = new FreshReadSession({ clock })
   onTestFinished(() => session.close())
   const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session })
   const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })

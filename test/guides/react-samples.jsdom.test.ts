@@ -48,7 +48,7 @@ test('PodNames shows a 401 beside its old rows', async () => {
 
 test("usePods does not delete a new pod that has an old row's name", async () => {
   const server = start()
-  const kube = new KubeClient({ baseURL: '/kube', defaults: '2027-01' })
+  const kube = new KubeClient({ baseURL: '/kube' })
   onTestFinished(() => kube.session.close())
   vi.stubGlobal('pods', kube.resource('v1', 'pods', { namespace: 'default' })).stubGlobal('cache', new KubeCache())
   await server.load(pod('web'))
@@ -78,7 +78,7 @@ test("usePods does not delete a new pod that has an old row's name", async () =>
 describe('ViewStatus', () => {
   async function renderStatus(server: ReturnType<typeof start>) {
     const clock = new FakeClock()
-    const session = new FreshReadSession({ defaults: '2027-01', clock, random: () => 0.5, warn() {} })
+    const session = new FreshReadSession({ clock, random: () => 0.5, warn() {} })
     const cache = new KubeCache()
     const view = cache.of(
       new KubeClient({ baseURL: '/kube', session }).resource('v1', 'pods', { namespace: 'default' }),

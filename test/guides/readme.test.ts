@@ -89,7 +89,7 @@ test('a misspelled image causes the quoted error', async () => {
   const clock = new FakeClock()
   const server = createKubeServer({ clock, cluster: true })
   onTestFinished(() => server.close())
-  const session = new FreshReadSession({ clock, defaults: '2027-01' })
+  const session = new FreshReadSession({ clock })
   const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, session })
   const manifest = /const manifest = `(.*?)`/s.exec(readme)![1]!.replace('image: nginx', 'image: Nginx')
   const timeoutMs = Number(/timeoutMs: ([\d_]+)/.exec(readme)![1]!.replaceAll('_', ''))

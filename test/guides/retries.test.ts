@@ -88,7 +88,7 @@ it("the original defaults' table has only rows of the date's table", () => {
 // The checker in test/consistency/operations runs the original table, also with the date.
 it("under the date, an operation outlasts a failure as with the original table's options", () => {
   const original = rowsOf('reference/original-defaults.md', ['Kind', 'Outage'])
-  const seconds = new FreshReadSession({ defaults: '2027-01' }).options.waitForServerMs / 1000
+  const seconds = new FreshReadSession().options.waitForServerMs / 1000
   expect(rowsOf('reference/retry-rules.md', ['Kind', 'Examples']).map((row) => row.toSpliced(1, 1))).toEqual(
     original.map((row) => row.map((cell) => (/waitForServerMs|resilient/.test(cell) ? `${seconds} s` : cell))),
   )
@@ -111,7 +111,7 @@ function expand(cell: string): string {
 
 describe.each<[string, SessionOptions, string[][]]>([
   ['without options', {}, originalRows],
-  ['with the date', { defaults: '2027-01', warn: () => {} }, []],
+  ['with the date', { warn: () => {} }, []],
   ['with the three flags', { resilient: true, fallback: 'wait', orderWrites: true, warn: () => {} }, []],
 ])('%s', (_name, options, differences) => {
   const [pinnedRow, ...retryRows] = datedRows.map((row) =>
@@ -146,7 +146,7 @@ describe.each<[string, SessionOptions, string[][]]>([
 })
 
 it('a read retries a 503 with Retry-After for 90 seconds', async () => {
-  const { fetch, clock, times } = setup([retryAfter(503, 1)], { defaults: '2027-01', warn: () => {} })
+  const { fetch, clock, times } = setup([retryAfter(503, 1)], { warn: () => {} })
   await Promise.all([fetch(LIST), clock.step(300_000)])
   expect(times().at(-1)).toBeGreaterThan(85_000)
   expect(times().at(-1)).toBeLessThanOrEqual(90_000)

@@ -14,7 +14,7 @@ import { importSample, sampleFolder } from './sample-folder.ts'
  */
 export async function startSampleCluster(options: ServeOptions = {}) {
   const { url, server, kubeconfig, close } = await serve({ journalLimit: 10_000, ...options })
-  const kube = new KubeClient({ baseURL: url, namespace: 'default', defaults: '2027-01' })
+  const kube = new KubeClient({ baseURL: url, namespace: 'default' })
   const file = join(sampleFolder(), 'kubeconfig')
   writeFileSync(file, kubeconfig)
   vi.stubEnv('KUBECONFIG', file)
@@ -39,7 +39,7 @@ export async function plainAxios(baseURL: string) {
 /** Returns an axios instance with a session that closes with the test. */
 export async function axiosWithSession(baseURL: string) {
   const http = await plainAxios(baseURL)
-  const session = new FreshReadSession({ defaults: '2027-01' })
+  const session = new FreshReadSession()
   onTestFinished(() => session.close())
   attachFreshRead(http, session)
   return { http, session }

@@ -20,7 +20,7 @@ it('lists every option', () => {
 })
 
 it.each(rows.filter(([, value]) => value!.startsWith('`')))('under the date, %s is %s', (name, value) => {
-  const { options } = new FreshReadSession({ defaults: '2027-01' })
+  const { options } = new FreshReadSession()
   expect(options).toHaveProperty(codeOf(name), runInNewContext(codeOf(value)))
 })
 

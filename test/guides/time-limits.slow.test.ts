@@ -17,7 +17,7 @@ test('on SIGTERM in an outage, the timer ends the calls, and the process exits',
   const service = `
     import { createServer } from 'node:http'
     import { FreshReadSession as Session, KubeClient } from '@freshread/client'
-    globalThis.session = new Session({ defaults: '2027-01', warn() {} })
+    globalThis.session = new Session({ warn() {} })
     const nodes = new KubeClient({ baseURL: '${url}', session }).resource('v1', 'nodes')
     globalThis.server = createServer((_, response) => {
       nodes.get('a').catch((error) => response.setHeader('connection', 'close').end(String(error.code)))

@@ -4,7 +4,7 @@ import { Informer, KubeClient, KubeError, followLogs } from '../../packages/clie
 
 /** Runs a page's code until the test ends. An error before then fails the test. */
 function mount(root: HTMLElement, run: (kube: KubeClient, signal: AbortSignal) => Promise<void>): void {
-  const kube = new KubeClient({ baseURL: 'https://cluster.test', namespace: 'default', defaults: '2027-01' })
+  const kube = new KubeClient({ baseURL: 'https://cluster.test', namespace: 'default' })
   const unmount = new AbortController()
   const errors: unknown[] = []
   const running = run(kube, unmount.signal).catch((error: unknown) => {

@@ -71,7 +71,7 @@ describe("the recipes' warnings", () => {
     const server = start()
     const resourceAttributes = { verb: 'delete', resource: 'configmaps' }
     server.control.fail({ status: 403, match: resourceAttributes })
-    const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, defaults: '2027-01' })
+    const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch })
     const reviews = kube.resource('authorization.k8s.io/v1', 'selfsubjectaccessreviews')
     expect((await reviews.create({ spec: { resourceAttributes } })).status?.allowed).toBe(true)
   })

@@ -7,7 +7,7 @@ import { type Target, connectTo } from '../../../test/consistency/restarts/clien
 const INTERVAL_MS = 200
 const TIMEOUT_MS = 1500
 
-const kube = connectTo(workerData as Target, new FreshReadSession({ defaults: '2027-01', share: false }))
+const kube = connectTo(workerData as Target, new FreshReadSession({ share: false }))
 const namespaces = kube.resource('v1', 'namespaces')
 await namespaces.get('default')
 

@@ -17,7 +17,7 @@ type Outcome = 'saved' | 'refused' | 'LOST' | 'NEEDLESS'
 const { values: flags } = parseArgs({ options: { verbose: { type: 'boolean' } } })
 using folder = mkdtempDisposableSync(join(tmpdir(), 'freshread-edits-'))
 const server = new RealServer()
-const kube = new KubeClient({ baseURL: server.base, defaults: '2027-01' })
+const kube = new KubeClient({ baseURL: server.base })
 const outcomes: Record<string, Record<string, Outcome>> = {}
 try {
   await server.start()

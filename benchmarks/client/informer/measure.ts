@@ -27,7 +27,7 @@ async function clientNode(): Promise<Subject> {
 }
 
 function freshRead(): Subject {
-  const pods = new KubeClient({ baseURL: url, defaults: '2027-01' }).resource('v1', 'pods')
+  const pods = new KubeClient({ baseURL: url }).resource('v1', 'pods')
   const informer = new Informer(pods, {
     watchList: name === 'list' ? false : 'auto',
     metadataOnly: name === 'metadata-only',
@@ -36,7 +36,7 @@ function freshRead(): Subject {
 }
 
 function cache(): Subject {
-  const view = new KubeCache().of(new KubeClient({ baseURL: url, defaults: '2027-01' }).resource('v1', 'pods'))
+  const view = new KubeCache().of(new KubeClient({ baseURL: url }).resource('v1', 'pods'))
   const middle = (): ObjectMeta => view.getSnapshot().items![Number(count) >> 1]!.metadata!
   let target: ObjectMeta | undefined
   return {

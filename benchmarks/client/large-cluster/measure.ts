@@ -76,19 +76,15 @@ async function measureReads(view: CacheView): Promise<Partial<Figures>> {
   return { listMs, ...(client === 'observed-view' && { snapshotMs: await afterChange(view.getSnapshot) }) }
 }
 
-const leases = new KubeClient({ baseURL: leaseUrl!, defaults: '2027-01' }).resource(
-  'coordination.k8s.io/v1',
-  'leases',
-  {
-    namespace: 'default',
-  },
-)
+const leases = new KubeClient({ baseURL: leaseUrl! }).resource('coordination.k8s.io/v1', 'leases', {
+  namespace: 'default',
+})
 const elector = new LeaderElector(leases, { name: `benchmark-${process.pid}`, identity: 'benchmark' })
 const leadership = await new Promise<AbortSignal>((resolve) => {
   void elector.run((signal) => new Promise(() => resolve(signal)))
 })
 
-const objects = new KubeClient({ baseURL: url!, defaults: '2027-01' }).resource('v1', resource!)
+const objects = new KubeClient({ baseURL: url! }).resource('v1', resource!)
 const view = client === 'informer' ? undefined : new KubeCache().of(objects, { watchList: client !== 'paged-view' })
 const bytesBefore = retainedBytes()
 function start(): unknown {

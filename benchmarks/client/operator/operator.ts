@@ -12,7 +12,7 @@ function controllerUids({ metadata }: KubeObject): string[] {
 
 await runOperator({
   name: 'benchmark',
-  client: connect({ defaults: '2027-01' }),
+  client: connect(),
   port: 0,
   controllers({ kube, cache }) {
     const websites = kube.resource('example.com/v1', 'websites')

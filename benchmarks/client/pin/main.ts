@@ -30,8 +30,8 @@ try {
   await server.start()
   const config = targetOf(server).kubeconfig
   const clients = {
-    plain: connect({ config, defaults: '2027-01' }),
-    pinned: connect({ config, session: new FreshReadSession({ defaults: '2027-01', plainReads: 'after-write' }) }),
+    plain: connect({ config }),
+    pinned: connect({ config, session: new FreshReadSession({ plainReads: 'after-write' }) }),
   }
   const { gitVersion } = await clients.plain.request<{ gitVersion: string }>({ method: 'GET', path: '/version' })
   await createObjects(connect({ config }))

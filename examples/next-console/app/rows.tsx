@@ -9,9 +9,7 @@ import { Table } from './table'
 
 export function Rows({ initial }: { initial: Deployment[] }) {
   // In state, so that the next user to sign in gets a new cache.
-  const [view] = useState(() =>
-    new KubeCache().of(deploymentsOf(new KubeClient({ baseURL: '/kube', defaults: '2027-01' }))),
-  )
+  const [view] = useState(() => new KubeCache().of(deploymentsOf(new KubeClient({ baseURL: '/kube' }))))
   const { items = initial, connection, error } = useLiveList(view, { initial })
   const [message, setMessage] = useState('')
 

@@ -5,7 +5,7 @@ import { deploymentsOf } from './deployments'
 
 function createService() {
   // Calls outlast a restart of the API server, and views wait for a lagging watch cache.
-  const kube = connect({ defaults: '2027-01' })
+  const kube = connect()
   return { kube, deployments: new KubeCache().of(deploymentsOf(kube)) }
 }
 
@@ -20,7 +20,7 @@ export async function userClient(): Promise<KubeClient | undefined> {
   const jar = await cookies()
   const [token, writes] = [jar.get('token')?.value, jar.get('writes')?.value]
   if (!token) return undefined
-  const session = new FreshReadSession({ defaults: '2027-01' })
+  const session = new FreshReadSession()
   try {
     if (writes) session.fromToken(writes, { mayBeOutdated: true })
   } catch (error) {

@@ -6,7 +6,6 @@ const kube = new KubeClient({
   // Over HTTP/1.1, six watches or logs would block every other request.
   watchTransport: 'websocket',
   // Calls outlast a restart of the API server, and views wait for a lagging watch cache.
-  defaults: '2027-01',
 })
 
 export const cache = new KubeCache()

@@ -9,7 +9,7 @@ const DEADLINE_MS = 20_000
 const WAIT_FOR_SERVER_MS = 5000
 
 /** The options of `connect()`, in production and in the tests. */
-export const CLIENT_OPTIONS = { defaults: '2027-01', waitForServerMs: WAIT_FOR_SERVER_MS } as const
+export const CLIENT_OPTIONS = { waitForServerMs: WAIT_FOR_SERVER_MS } as const
 
 /** Stores settings as ConfigMaps. Reads come from the cache, and include this process's earlier writes. */
 export async function createApp(kube: KubeClient, cache: KubeCache): Promise<Express> {

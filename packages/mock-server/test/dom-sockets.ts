@@ -15,7 +15,7 @@ const test = base.extend({ kubeOptions: { cluster: true } })
 const Saved = WebSocket
 
 function connect(options: KubeClientOptions) {
-  const kube = new KubeClient({ watchTransport: 'websocket', defaults: '2027-01', namespace: 'default', ...options })
+  const kube = new KubeClient({ watchTransport: 'websocket', namespace: 'default', ...options })
   onTestFinished(() => kube.session.close())
   return kube
 }

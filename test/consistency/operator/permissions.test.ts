@@ -60,7 +60,7 @@ async function operate(rbac: string) {
   const context = Promise.withResolvers<{ kube: KubeClient; cache: KubeCache }>()
   const running = runOperator({
     name: MANAGER,
-    client: connect('operator', 'ops', { defaults: '2027-01' }),
+    client: connect('operator', 'ops'),
     signal: stop.signal,
     syncTimeoutMs: 3000,
     controllers({ kube, cache }) {

@@ -91,7 +91,7 @@ function revisionController(kube: KubeClient, cache: KubeCache): Controller<Webs
 }
 
 const shards = Number(process.env['SHARDS']) || undefined
-const client = connect({ defaults: '2027-01' })
+const client = connect()
 observeRequests(client)
 await runOperator({
   name: 'variant',

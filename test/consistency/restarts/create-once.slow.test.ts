@@ -18,7 +18,7 @@ describe.each(['axios', 'KubeClient'])('createOnce with %s', (client) => {
     const server = createKubeServer({ clock })
     /** Each caller has its own session, as another process would. */
     function create(object: KubeObject, options?: object, namespace = '') {
-      const session = new FreshReadSession({ defaults: '2027-01', clock, random: () => 0.5, warn() {} })
+      const session = new FreshReadSession({ clock, random: () => 0.5, warn() {} })
       if (client === 'axios') {
         const http = axiosOf({ baseURL, fetch: server.fetch, clock })
         http.defaults.validateStatus = () => true

@@ -91,7 +91,7 @@ describe.each(clientNodeVersions)('client-node %s', (major, clientNode) => {
 
   test("clients that share a session read each other's writes from a lagging cache", async () => {
     const { server } = await startCluster()
-    const session = new freshRead.FreshReadSession({ defaults: '2027-01', timeoutMs: 120_000 })
+    const session = new freshRead.FreshReadSession({ timeoutMs: 120_000 })
     const kubeConfig = new clientNode.KubeConfig()
     kubeConfig.loadFromDefault()
     attachKubeConfig(kubeConfig, session)

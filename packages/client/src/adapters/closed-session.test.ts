@@ -92,8 +92,8 @@ const time = (max: number) => fc.oneof(fc.constant(0), fc.integer({ min: 0, max 
 const programs = fc.record({
   options: fc.constantFrom<SessionOptions>(
     { defaults: '2027-01' },
-    { defaults: '2027-01', maxConcurrentWrites: 1, share: true },
-    { defaults: '2027-01', timeoutMs: 20_000 },
+    { maxConcurrentWrites: 1, share: true },
+    { timeoutMs: 20_000 },
     { pinTimeoutMs: 500, share: true },
     {},
   ),
@@ -358,7 +358,7 @@ it.each([
 it.each([false, true])(
   "mayHaveBeenApplied of a KubeClient's write after close(), with idempotent: %s",
   async (idempotent) => {
-    const session = new FreshReadSession({ defaults: '2027-01' })
+    const session = new FreshReadSession()
     const kube = new KubeClient({ baseURL: BASE, session, fetch: async () => Response.json({}) })
     await session.close()
     const error = await kube.request({ method: 'DELETE', path: `${MAPS}/a` }, { idempotent }).catch((e: unknown) => e)

@@ -22,12 +22,9 @@ export const KUBECTL_PROFILE: ConnectionProfile = {
 }
 
 /**
- * Adapts a profile for the `config` and `server` options of `connect()`. The result bypasses undici's global
+ * Returns the profile for the `config` and `server` options of `connect()`. It bypasses undici's global
  * dispatcher, which could add the application's own client certificate.
  */
-export function isolatedProfile(
-  profile: ConnectionProfile,
-  { isTrusted }: { readonly isTrusted: boolean },
-): ConnectionProfile {
-  return { ...profile, globalDispatcher: 'none', useProxyVariables: profile.useProxyVariables && isTrusted }
+export function isolatedProfile({ isTrusted }: { readonly isTrusted: boolean }): ConnectionProfile {
+  return { ...KUBECTL_PROFILE, globalDispatcher: 'none', useProxyVariables: isTrusted }
 }

@@ -22,7 +22,7 @@ const THROTTLED: Scripted = {
   body: { kind: 'Status', code: 429, reason: 'TooManyRequests' },
 }
 
-const start = (script: Scripted[], options: SessionOptions = {}) => setup(script, { defaults: '2027-01', ...options })
+const start = (script: Scripted[], options: SessionOptions = {}) => setup(script, { ...options })
 const errorOf = (call: Promise<unknown>): Promise<Error> =>
   call.then(
     () => expect.unreachable('The call succeeded'),
@@ -181,7 +181,7 @@ describe('an attempt in flight', () => {
   })
 
   it('gives a custom fetch no signal', async () => {
-    const session = new FreshReadSession({ defaults: '2027-01' })
+    const session = new FreshReadSession()
     const signals: unknown[] = []
     const fetch = wrapFetch(async (_: unknown, init?: RequestInit) => {
       signals.push(init?.signal)
@@ -219,7 +219,7 @@ describe('axios-retry', () => {
     ['in flight', { ...THROTTLED, after: 500 }, { status: 429 }],
   ])('does not repeat a call that was %s, even after detach()', async (_, response, expected) => {
     const clock = new FakeClock(0)
-    const session = new FreshReadSession({ clock, defaults: '2027-01' })
+    const session = new FreshReadSession({ clock })
     const server = scriptedFetch(clock, [response])
     const http = create({ adapter: 'fetch', env: { fetch: server.fetch } })
     axiosRetry(http, { retries: 3, retryCondition: () => true, retryDelay: () => 0 })

@@ -83,7 +83,7 @@ describe("a session's timeoutMs", () => {
       ['late', [failure, { ...failure, after: 500 }]],
     ])('with probes that fail %s, the cause of a held write has no query', async (_when, script) => {
       allowWarning('calls keep trying')
-      const options = { defaults: '2027-01', timeoutMs: 70_000, waitForServerMs: 120_000 } as const
+      const options = { timeoutMs: 70_000, waitForServerMs: 120_000 } as const
       const { clock, session, transport, http, fetch, sent, finish } = setUp(options, ...script)
       const events: unknown[] = []
       session.on('response', ({ error }) => events.push(error))
@@ -115,7 +115,7 @@ describe("a session's timeoutMs", () => {
   })
 
   it('frees the object of a hung write, which may have been applied', async () => {
-    const { clock, fetch, finish } = setUp({ defaults: '2027-01', timeoutMs: 5000 }, SILENT, configMap('a', '7'))
+    const { clock, fetch, finish } = setUp({ timeoutMs: 5000 }, SILENT, configMap('a', '7'))
     const hung = fetch(OBJECT, { method: 'PATCH' }).catch((error: unknown) => error)
     await clock.step(1000)
     expect(await finish(fetch(OBJECT, { method: 'PATCH' }))).toMatchObject({ result: { status: 200 } })
@@ -140,7 +140,7 @@ describe("a session's timeoutMs", () => {
   it.each([5000, 10_000, 30_000])('of %i ms lets a list under a frozen cache fall back in time', async (timeoutMs) => {
     allowWarning('a consistent read follows')
     const list = (url: URL) => (url.search ? NOT_YET : { ...configMapList('7'), after: 3000 })
-    const { fetch, finish } = setUp({ defaults: '2027-01', timeoutMs }, configMap('a', '7'), list)
+    const { fetch, finish } = setUp({ timeoutMs }, configMap('a', '7'), list)
     await fetch(OBJECT, { method: 'PATCH' })
     expect(await finish(fetch(`${LIST}?resourceVersion=0`))).toMatchObject({ result: { status: 200 } })
   })
@@ -321,7 +321,7 @@ describe.each([FreshReadSession, class Subclass extends FreshReadSession {}])('a
     { client: {}, call: { timeoutMs: Infinity }, ms: HOUR_MS },
   ])("with $client and $call ends after $ms ms, if the session's timeoutMs is 5000", async ({ client, call, ms }) => {
     const { clock, transport, finish } = setUp({}, SILENT)
-    const session = new Session({ clock, defaults: '2027-01', timeoutMs: 5000 })
+    const session = new Session({ clock, timeoutMs: 5000 })
     const kube = new KubeClient({ baseURL, fetch: transport, session, ...client })
     expect(await finish(kube.resource('v1', 'nodes').get('a', call))).toMatchObject({ ms })
   })

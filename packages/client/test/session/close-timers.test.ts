@@ -21,7 +21,7 @@ async function closeWith({ before = '', after = '', response = 'new Promise(() =
     ${before}
     const { FreshReadSession, wrapFetch } = await import(${CLIENT})
     ${after}
-    const session = new FreshReadSession({ defaults: '2027-01' })
+    const session = new FreshReadSession()
     const sent = new Promise((resolve) => session.once('try', resolve))
     void wrapFetch(() => ${response}, session)('https://kube.invalid/api/v1/nodes/a', { method: 'DELETE' })
     await sent

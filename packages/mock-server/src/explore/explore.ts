@@ -76,7 +76,7 @@ export interface Exploration {
  * await explore({
  *   setup: (server) => server.load(manifests),
  *   run: ({ fetch, signal }) =>
- *     myOperator(new KubeClient({ baseURL: 'https://cluster', fetch, defaults: '2027-01' }), signal),
+ *     myOperator(new KubeClient({ baseURL: 'https://cluster', fetch }), signal),
  *   always: async (server) => expect((await server.dump('pods')).length).toBeLessThanOrEqual(1),
  * })
  * ```

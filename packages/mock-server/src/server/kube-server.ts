@@ -43,7 +43,7 @@ export interface KubeServer {
    * @example
    * ```ts
    * const { fetch, webSocket } = server
-   * const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch, webSocket, defaults: '2027-01' })
+   * const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch, webSocket })
    * ```
    */
   webSocket(

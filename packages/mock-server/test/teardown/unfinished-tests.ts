@@ -32,7 +32,7 @@ export const CLIENTS: Record<'axios' | 'fetch' | 'KubeClient', Connect> = {
 /** The code under test, with the calls that the test has not awaited. */
 export class Program {
   readonly clock: FakeClock = new FakeClock()
-  readonly session: FreshReadSession = new FreshReadSession({ defaults: '2027-01', clock: this.clock, warn: () => {} })
+  readonly session: FreshReadSession = new FreshReadSession({ clock: this.clock, warn: () => {} })
   readonly send: Send
   readonly calls: Promise<unknown>[] = []
 

@@ -4,12 +4,12 @@ import { classified, failureOf, isTransient, noResponse } from '../../retry/clas
 import type { Result } from '../../session/retry-attempts.ts'
 
 /** Converts the error of a `KubeClient` call to a `Result`, whose outcome tells a retry loop whether to retry. */
-export function failedAttempt(error: unknown, now: number, usesResilientRules = false): Result {
+export function failedAttempt(error: unknown, now: number, retriesAnyServerError = false): Result {
   // Check the cause too, because a wrapper around the client may have wrapped the error in its own.
   const failure = [error, causeOf(error)].map(failureOf).find(({ status }) => status > 0) ?? { status: 0 }
-  if (failure.status === 0) return noResponse(error, isNetworkFailure(error), { isWide: usesResilientRules })
+  if (failure.status === 0) return noResponse(error, isNetworkFailure(error), { isWide: retriesAnyServerError })
   // A redirect that was not followed is a failure, although its status is below 400.
-  return classified({ ...failure, error }, now, { isWide: usesResilientRules, isFinal: failure.status < 400 })
+  return classified({ ...failure, error }, now, { isWide: retriesAnyServerError, isFinal: failure.status < 400 })
 }
 
 /** Whether a long-running loop should retry after this error. Timeouts, 408 and most 5xx count as transient. */

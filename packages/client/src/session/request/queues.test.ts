@@ -7,7 +7,7 @@ const patch = { method: 'PATCH', body: '{}' }
 const SLOW: Scripted = { ...configMap('a', '7'), after: 1000 }
 
 function start(script: Scripted[], options: SessionOptions = {}) {
-  const started = setup(script, { defaults: '2027-01', share: false, ...options })
+  const started = setup(script, { share: false, ...options })
   const waits: object[] = []
   started.session.on('wait', ({ reason, delayMs, queue }) => waits.push({ reason, delayMs, queue }))
   return { ...started, waits }

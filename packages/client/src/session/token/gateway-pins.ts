@@ -1,5 +1,5 @@
 // Releases up to 0.6.0 mistake a gateway's prefix, such as `/api/v1/proxy/NAME/k8s`, for a resource of the gateway. They
-// store the cluster's writes in that resource's pin. During a rolling upgrade, tokens pass between both kinds of replica.
+// store the cluster's writes in that resource's pin, and the tokens of releases up to 0.13.0 mark them there.
 import { resourceKey } from '../../protocol/cluster.ts'
 import { gatewayOf } from '../../protocol/request-path.ts'
 import type { Address } from '../tracker/scope-tree.ts'
@@ -15,7 +15,7 @@ export function coveredClusters(pins: readonly Address[]): Set<string> {
 }
 
 /** Returns the address under which those releases store the writes to a cluster behind a gateway's prefix. */
-export function formerAddress(cluster: string): Address | undefined {
+function formerAddress(cluster: string): Address | undefined {
   const gateway = gatewayOf(cluster)
   return gateway && { cluster: gateway.server + cluster.replace(/^[^#]*/, ''), resource: resourceKey(gateway) }
 }

@@ -91,7 +91,6 @@ export function startLoadedWorkloads(): LoadedWorkloads {
     return (await faults.list?.(resource)) ?? server.fetch(url, init)
   }
   const session = new FreshReadSession({
-    defaults: '2027-01',
     clock,
     random: () => 0.5,
     warn: (text) => warnings.push(text),

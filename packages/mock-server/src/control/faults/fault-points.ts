@@ -147,7 +147,7 @@ export interface FaultPoint {
 /** kube-apiserver's default `--request-timeout`. */
 export const requestTimeoutMs = 60_000
 
-/** A silence outlasts the 120 s timeout of a `resilient` client, even if that timer fires late. */
+/** A silence outlasts the 120 s timeout of a `KubeClient`, even if that timer fires late. */
 const SILENCE = { isExplicit: true, reply: 'silent', delayMs: 125_000 } as const
 
 const READS: ReadonlySet<string> = new Set(['get', 'list', 'watch'])

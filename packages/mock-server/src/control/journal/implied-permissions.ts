@@ -18,7 +18,7 @@ export interface Permission {
   readonly isProbe?: boolean
 }
 
-/** With `resilient`, the client gets or lists this absent object to learn whether storage responds. */
+/** The client gets or lists this absent object to learn whether storage responds. */
 export const PROBE_NAME = 'freshread-probe'
 
 const STREAMS: ReadonlySet<string> = new Set(['exec', 'attach', 'portforward'])

@@ -59,7 +59,7 @@ export interface RbacRule {
  * - A call that waits for a condition sends only a `get` if the condition already holds. The rules then lack `list` and
  *   `watch`, so make the call really wait in at least one test.
  *
- * The probes of a `resilient` client are granted `get` and `list` only for the name `freshread-probe`, and only if the
+ * The probes of a session are granted `get` and `list` only for the name `freshread-probe`, and only if the
  * test has caused them. No other rule has `resourceNames`.
  *
  * Some verbs grant another identity's rights: `impersonate`, `bind`, `escalate`, and

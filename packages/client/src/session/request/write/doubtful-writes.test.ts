@@ -10,7 +10,7 @@ describe.each(['KubeClient', 'axios'])('after an idempotent create of a %s has l
     ['the same prefix', { generateName: 'a-' }, { generateName: 'a-' }, true],
     ['another prefix', { generateName: 'a-' }, { generateName: 'b-' }, false],
   ])('mayHaveBeenApplied follows the name, for a 422 with %s', async (_, lost, refused, expected) => {
-    const { clock, server, http, configMaps } = startSwitchable({ defaults: '2027-01' })
+    const { clock, server, http, configMaps } = startSwitchable()
     async function create(metadata: ObjectMeta) {
       const options = { idempotent: true }
       const call =
