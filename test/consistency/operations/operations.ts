@@ -1,5 +1,4 @@
 // Every public operation that sends a request.
-// Import a new export through its module's namespace, because this file must also load with the last release.
 import assert from 'node:assert/strict'
 import { once } from 'node:events'
 import { mkdtempSync, rmSync } from 'node:fs'
@@ -7,6 +6,7 @@ import { connect } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import * as client from '@freshread/client'
+import { attachFreshRead } from '@freshread/client/axios'
 import { attachKubeConfig, freshReadHttpLibrary, makeApi } from '@freshread/client/client-node'
 import { migrateStorage } from '@freshread/client/extension'
 import { copyFromPod, copyToPod, portForward, runOperator } from '@freshread/client/node'
@@ -355,7 +355,7 @@ const ADAPTERS = [
   }),
   ...adapter('attachFreshRead', async (w, { body, ...call }) => {
     const axios = createAxios({ baseURL: BASE, adapter: 'fetch', env: { fetch: w.network.fetch } })
-    client.attachFreshRead(axios, w.session)
+    attachFreshRead(axios, w.session)
     return (await axios.request({ url: path(w), ...(body && { data: body }), ...call })).status
   }),
   ...adapter('freshReadInterceptor', async (w, call) => {
