@@ -17,7 +17,7 @@ import { ROOT } from './packaging/workspace.ts'
 type Table<T> = Readonly<Record<string, T>>
 
 /** The model of the last release. It includes everything that this release kept from the earlier ones. */
-export const RELEASED_MODEL: string = join(ROOT, 'test/compatibility/released-names/recorded-types.json')
+export const RELEASED_MODEL: string = join(ROOT, 'test/compatibility/recorded-types.json')
 
 /** Returns the released model, with upstream's additions and descriptions. */
 export function compatibleModel(

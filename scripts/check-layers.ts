@@ -61,12 +61,8 @@ const packages: readonly LayeredPackage[] = [
       ['extension/webhooks/'],
       // The entry points.
       [''],
-      // The old API wraps the new one.
-      ['compat/'],
       ['operator/'],
       ['integrations/'],
-      // `makeKubeClient` and `makeInformer` select this profile.
-      ['compat/client-node-profile.ts'],
       ['node/'],
       ['controller/'],
       ['controller/election/'],
@@ -108,11 +104,7 @@ const packages: readonly LayeredPackage[] = [
       ['protocol/'],
       ['registries/'],
       ['lib/'],
-      // This file has only types: the deprecated members that public interfaces inherit.
-      ['compat/deprecated-members.ts'],
     ],
-    // These public classes may import `compat/`, because they translate the names and options of earlier releases.
-    openTo: { 'compat/': ['session/fresh-read-session.ts', 'api/kube-client.ts', 'controller/controller.ts'] },
     // `extension/` may import only the public API, the process-wide registries and generic helpers. The exception is
     // the private retry loop, which migrations need.
     limitedTo: { 'extension/': ['index.ts', 'types.ts', 'registries/', 'lib/', 'api/transport/outlast.ts'] },

@@ -29,37 +29,29 @@ function run(args: readonly string[], { failing = '', isRoot = false } = {}) {
   return { status, stdout, tasks: commands.filter((command) => command !== FIND_BROWSER) }
 }
 
-test('without an argument, runs the quick checks, the selected slow tests, the build and the comparison', () => {
+test('without an argument, runs the quick checks, the selected slow tests and the build', () => {
   expect(run([])).toMatchObject({
     status: 0,
-    tasks: [
-      'install --frozen-lockfile',
-      'check quick',
-      'test',
-      CHANGED_TESTS,
-      'build',
-      'check --no-build built',
-      'check --no-build behaviour',
-    ],
+    tasks: ['install --frozen-lockfile', 'check quick', 'test', CHANGED_TESTS, 'build', 'check --no-build built'],
   })
 })
 
-test('all runs each task of the source and built stages once, and then the whole compatibility check', () => {
-  const stages = new Set([...run(['source']).tasks, ...run(['built']).tasks])
-  expect(run(['all'])).toMatchObject({ status: 0, tasks: [...stages, 'check --no-build compatibility'] })
+test('all runs each task of every stage once', () => {
+  const stages = new Set(['source', 'built', 'releases'].flatMap((stage) => run([stage]).tasks))
+  expect(run(['all'])).toMatchObject({ status: 0, tasks: [...stages] })
 })
 
 test.each([
   ['source', ['check quick', 'test', 'test:slow', 'suite cluster', 'suite correct-programs']],
   ['built', ['build', 'check built', 'suite kubeconfig', 'check installs', 'check pages']],
-  ['releases', ['build', 'check releases', 'check released-tests', 'check behaviour']],
+  ['releases', ['build', 'check releases']],
 ])('the %s stage runs whole', (stage, expected) => {
   const { status, tasks } = run([stage])
   const names = tasks.slice(1).map((task) => task.replace('--no-build ', '').split(' ', 2).join(' '))
   expect({ status, names }).toEqual({ status: 0, names: expected })
 })
 
-test.each(['test', CHANGED_TESTS, 'check --no-build behaviour'])('stops and fails if pnpm %s fails', (failing) => {
+test.each(['test', CHANGED_TESTS, 'check --no-build built'])('stops and fails if pnpm %s fails', (failing) => {
   const { status, stdout, tasks } = run([], { failing })
   expect(status).toBe(1)
   expect(tasks.at(-1)).toBe(failing)

@@ -9,14 +9,14 @@ afterEach(() => root !== undefined && rmSync(root, { recursive: true }))
 
 const layers = [['door.ts'], ['verbs/', 'virtual/'], ['wire/'], ['go/']]
 
-function violations(files: Readonly<Record<string, string>>, openTo = {}, limitedTo = {}): string[] {
+function violations(files: Readonly<Record<string, string>>, limitedTo = {}): string[] {
   root = mkdtempSync(join(tmpdir(), 'layers-'))
   for (const [file, text] of Object.entries(files)) {
     const path = join(root, file)
     mkdirSync(dirname(path), { recursive: true })
     writeFileSync(path, text)
   }
-  return checkLayers({ root, layers, openTo, limitedTo }).map(({ file, message }) => `${file} ${message}`)
+  return checkLayers({ root, layers, limitedTo }).map(({ file, message }) => `${file} ${message}`)
 }
 
 describe('checkLayers', () => {
@@ -28,7 +28,7 @@ describe('checkLayers', () => {
       'wire/a.ts': '',
       'go/b.ts': '',
     }
-    expect(violations(files, {}, { 'verbs/': ['go/'] })).toEqual([
+    expect(violations(files, { 'verbs/': ['go/'] })).toEqual([
       'verbs/get.ts imports wire/a.ts, but verbs/ may import only go/',
     ])
   })
@@ -61,15 +61,6 @@ describe('checkLayers', () => {
   it('rejects an import from another folder of the same layer', () => {
     expect(violations({ 'virtual/a.ts': "import { get } from '../verbs/get.ts'", 'verbs/get.ts': '' })).toEqual([
       'virtual/a.ts imports sideways: verbs/get.ts (virtual/ → verbs/)',
-    ])
-  })
-
-  it('opens a higher layer only to the files that are named', () => {
-    const text = "import { get } from '../verbs/get.ts'"
-    const files = { 'wire/a.ts': `${text}\nimport { b } from '../door.ts'`, 'wire/b.ts': text }
-    expect(violations(files, { 'verbs/': ['wire/a.ts'] })).toEqual([
-      'wire/a.ts imports upwards: door.ts (wire/ → door.ts)',
-      'wire/b.ts imports upwards: verbs/get.ts (wire/ → verbs/)',
     ])
   })
 

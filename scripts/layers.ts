@@ -12,8 +12,6 @@ export interface LayeredPackage {
    * file may import only from a lower layer or from its own folder.
    */
   readonly layers: readonly (readonly string[])[]
-  /** Exceptions: maps an entry of `layers` to the files in lower layers that may import it. */
-  readonly openTo?: Readonly<Record<string, readonly string[]>>
   /** Restrictions: maps a folder to the only other folders and files that it may import. */
   readonly limitedTo?: Readonly<Record<string, readonly string[]>>
 }
@@ -66,13 +64,7 @@ function layerOf(
 }
 
 /** Reports the imports that break a package's rules, import cycles, and files that belong to no layer. */
-export function checkLayers({
-  root,
-  files = '**/*.ts',
-  layers,
-  openTo = {},
-  limitedTo = {},
-}: LayeredPackage): Violation[] {
+export function checkLayers({ root, files = '**/*.ts', layers, limitedTo = {} }: LayeredPackage): Violation[] {
   const graph = readGraph(root, files)
   const violations: Violation[] = []
   for (const [file, targets] of graph) {
@@ -90,7 +82,6 @@ export function checkLayers({
     for (const target of targets) {
       const to = layerOf(target, layers)
       if (to === undefined || to.layer > from.layer || to.entry === from.entry) continue
-      if (openTo[to.entry]?.includes(file)) continue
       const direction = to.layer === from.layer ? 'sideways' : 'upwards'
       violations.push({ file, message: `imports ${direction}: ${target} (${from.entry} → ${to.entry})` })
     }

@@ -40,7 +40,6 @@ export const groups: Readonly<Record<string, Group>> = {
       default: [...QUICK, ...BUILT, 'releases'],
       quick: QUICK,
       built: BUILT,
-      compatibility: ['releases', 'released-tests', 'behaviour'],
     },
     tasks: {
       format: task('Formatting', 'oxfmt --check'),
@@ -49,7 +48,7 @@ export const groups: Readonly<Record<string, Group>> = {
       lint: task('Lint rules', 'oxlint --deny-warnings'),
       types: task('Types', 'node scripts/typecheck.ts'),
       unused: task('Unused files, exports and dependencies', 'knip'),
-      api: afterBuild('The API reports, and every released name', install(API), `pnpm --dir ${API} check`),
+      api: afterBuild('The API reports', install(API), `pnpm --dir ${API} check`),
       size: afterBuild(
         'Bundle sizes, with two bundlers',
         'node scripts/check-bundles.ts',
@@ -58,12 +57,7 @@ export const groups: Readonly<Record<string, Group>> = {
       ),
       packages: afterBuild('The contents and types of the tarballs', 'node scripts/check-packages.ts'),
       audit: afterBuild('Known vulnerabilities in what users install', 'node scripts/audit.ts'),
-      releases: afterBuild("The releases' examples and samples", 'node test/compatibility/samples/main.ts'),
-      'released-tests': afterBuild("The last release's own tests", 'node test/compatibility/released-tests/main.ts'),
-      behaviour: afterBuild(
-        'Behaviour under failures, against the last release',
-        'node test/compatibility/behaviour/main.ts',
-      ),
+      releases: afterBuild("The last release's examples and samples", 'node test/compatibility/samples/main.ts'),
       installs: afterBuild('Each documented install route', 'node test/environments/installs/main.ts'),
       pages: afterBuild('React and Playwright at both ends of their ranges', 'node test/environments/pages/main.ts'),
       next: afterBuild('The Next.js example, as two replicas', 'node test/environments/next/main.ts'),
@@ -152,7 +146,6 @@ export const groups: Readonly<Record<string, Group>> = {
         'The memory of 50,000 pods',
         benchmark('client/large-cluster/main.ts --objects 50000 --clients view,observed-view,informer,client-go'),
       ),
-      'original-defaults': task('A session with no options', benchmark('client/original-defaults.ts')),
       'mock-server': afterBuild(
         'The mock server, against kube-apiserver',
         benchmark('compare/main.ts --only list,get,patch,apply,custom,watch'),

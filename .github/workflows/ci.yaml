@@ -18,7 +18,7 @@ jobs:
       matrix: { stage: [source, built, releases] }
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        # The compatibility checks read earlier releases from the history.
+        # The checks read the last release from the history.
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         # The oldest Node that can install the workspace. Its scripts then run on the Node 24 that it installs.

@@ -27,19 +27,6 @@ jobs:
         env: { FRESHREAD_SEED: '${{ github.run_number }}' }
       - run: FRESHREAD_LOG_RUNS=2000 node_modules/.bin/vitest run packages/client/src/workloads/logs/properties
         env: { FRESHREAD_SEED: '${{ github.run_number }}' }
-  # The samples of every release, and all of the last release's tests. On each change, only a part of them runs.
-  compatibility:
-    runs-on: ubuntu-latest
-    timeout-minutes: 90
-    steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with: { fetch-depth: 0 }
-      - uses: actions/setup-go@b7ad1dad31e06c5925ef5d2fc7ad053ef454303e # v7.0.0
-        with: { go-version: stable }
-      - uses: ./.github/actions/pnpm
-      - run: pnpm install --frozen-lockfile
-      - run: FRESHREAD_ETCD=$(.ci/install-etcd) pnpm check compatibility
-        env: { FRESHREAD_REQUIRE: 'chromium,etcd,kubectl' }
   correct-programs:
     runs-on: ubuntu-latest
     timeout-minutes: 180
@@ -51,7 +38,6 @@ jobs:
       - run: pnpm suite stalls --seeds 300 --from $((GITHUB_RUN_NUMBER * 300))
       - run: pnpm suite stalls --steady-lag --seeds 30 --from $((GITHUB_RUN_NUMBER * 30))
       - run: pnpm suite restarts --seeds 10 --from $((GITHUB_RUN_NUMBER * 10))
-      - run: pnpm suite stalls --resilient --seeds 300 --from $((GITHUB_RUN_NUMBER * 300))
   checkers:
     runs-on: ubuntu-latest
     timeout-minutes: 30

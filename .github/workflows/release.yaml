@@ -6,17 +6,8 @@ permissions: { contents: read }
 jobs:
   ci:
     uses: ./.github/workflows/ci.yaml
-  # Checks every earlier release. Those install programs that are not in our lockfile, so the publish job must not run them.
-  compatibility:
-    runs-on: ubuntu-latest
-    timeout-minutes: 120
-    steps:
-      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
-        with: { fetch-depth: 0 }
-      - uses: ./.github/actions/pnpm
-      - run: pnpm check compatibility
   publish:
-    needs: [ci, compatibility]
+    needs: [ci]
     runs-on: ubuntu-latest
     timeout-minutes: 120
     environment: npm

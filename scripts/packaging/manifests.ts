@@ -53,7 +53,7 @@ export function rootFields(manifests: readonly Manifest[]): Fields {
   const dependencies = mergeRanges(manifests, 'dependencies')
   const peers = [...mergeRanges(manifests, 'peerDependencies')].filter(([name]) => !dependencies.has(name))
   return {
-    // Changesets gives the public packages one version.
+    // The public packages share one version.
     version: manifests[0]?.version,
     bin: Object.fromEntries(commands),
     typesVersions: typesVersions(entries),

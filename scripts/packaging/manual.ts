@@ -1,6 +1,6 @@
 // The copy of the manual in a package.
 //
-// Pages keep their repository paths, except that the package's own README and changelog move to the top.
+// Pages keep their repository paths, except that the package's own README moves to the top.
 import { existsSync, globSync, readFileSync } from 'node:fs'
 import { join, posix } from 'node:path'
 import { toString } from 'mdast-util-to-string'
@@ -8,7 +8,12 @@ import { hasInstallBlock, type InstallSource, withRegistrySteps } from './instal
 import { parseMarkdown, rangeOf, type Reference, referencesOf } from './markdown.ts'
 import { PUBLIC_PACKAGES } from './workspace.ts'
 
-const PAGES = ['docs/**/*.md', ...PUBLIC_PACKAGES.map((name) => `packages/${name}/README.md`), 'SECURITY.md']
+const PAGES = [
+  'docs/**/*.md',
+  ...PUBLIC_PACKAGES.map((name) => `packages/${name}/README.md`),
+  'CHANGELOG.md',
+  'SECURITY.md',
+]
 /** Folders that the site's build creates, which are not part of the manual. */
 const GENERATED = ['docs/{api-reference,dist,node_modules}']
 
@@ -18,24 +23,17 @@ export interface Layout {
   readonly root: string
   /** The page that becomes the package's README.md. */
   readonly readme: string
-  /** The page that becomes the package's CHANGELOG.md. */
-  readonly changelog?: string
   readonly installSource: InstallSource
   /** The repository's web address and this version's tag, if the repository is public. */
   readonly repository?: { readonly url: string; readonly tag: string } | undefined
 }
 
 /** The path of each page in the package, by its path in the repository. */
-export function manualPaths({
-  root,
-  readme,
-  changelog,
-}: Pick<Layout, 'root' | 'readme' | 'changelog'>): Map<string, string> {
-  const topPages = changelog === undefined ? [readme] : [readme, changelog]
-  const pages = globSync([...topPages, ...PAGES], { cwd: root, exclude: GENERATED }).map((page) =>
+export function manualPaths({ root, readme }: Pick<Layout, 'root' | 'readme'>): Map<string, string> {
+  const pages = globSync([readme, ...PAGES], { cwd: root, exclude: GENERATED }).map((page) =>
     page.replaceAll('\\', '/'),
   )
-  return new Map(pages.map((page) => [page, topPages.includes(page) ? posix.basename(page) : page]))
+  return new Map(pages.map((page) => [page, page === readme ? posix.basename(page) : page]))
 }
 
 /** Reads a page of the repository, with the install steps for the package's source. */

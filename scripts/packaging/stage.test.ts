@@ -86,7 +86,7 @@ describe('stagePackage', () => {
   })
 
   it('includes the changelog, with links to the manual in the package', () => {
-    const { read } = stage({ 'packages/client/CHANGELOG.md': '[a](../../docs/guides/install.md)' })
+    const { read } = stage({ 'CHANGELOG.md': '[a](docs/guides/install.md)' })
     expect(read('CHANGELOG.md')).toBe('[a](docs/guides/install.md)')
   })
 
@@ -143,14 +143,14 @@ describe('a package with a repository', () => {
   it.each([
     ['registry', '../../docs/a.md#b', `${url}/blob/v1.2.3/docs/a.md#b`],
     ['registry', '../core', `${url}/blob/v1.2.3/packages/core/README.md`],
-    ['registry', 'CHANGELOG.md', `${url}/blob/v1.2.3/packages/client/CHANGELOG.md`],
+    ['registry', '../../CHANGELOG.md', `${url}/blob/v1.2.3/CHANGELOG.md`],
     ['registry', '../../docs/steps.md', `${url}/blob/HEAD/docs/steps.md`],
     ['tarballs', '../../docs/a.md#b', 'docs/a.md#b'],
   ] as const)("for %s, rewrites the README's link to %s", (source, link, expected) => {
     const files = {
       'docs/a.md': '',
       'docs/steps.md': '<!-- install -->\n<!-- /install -->',
-      'packages/client/CHANGELOG.md': '',
+      'CHANGELOG.md': '',
       'packages/client/README.md': `[a](${link})`,
     }
     expect(stage(files, fields, source).read('README.md')).toBe(`[a](${expected})`)

@@ -7,7 +7,7 @@ import { llmsTxt } from './llms-txt.ts'
 import { type Layout, manualFiles } from './manual.ts'
 import { type Manifest, readManifest, STAGING_DIRECTORY } from './workspace.ts'
 
-/** Fills a package's staging directory with its `files`, its manifest, its changelog and the manual. */
+/** Fills a package's staging directory with its `files`, its manifest, the changelog and the manual. */
 export function stagePackage(root: string, name: string, installSource: InstallSource): void {
   const source = join(root, 'packages', name)
   const staging = join(source, STAGING_DIRECTORY)
@@ -23,7 +23,6 @@ export function stagePackage(root: string, name: string, installSource: InstallS
   const layout: Layout = {
     root,
     readme: `packages/${name}/README.md`,
-    changelog: `packages/${name}/CHANGELOG.md`,
     installSource,
     repository: repositoryOf(manifest),
   }

@@ -1,16 +1,14 @@
 // Usage: node test/compatibility/changed-tests/main.ts COMMAND [VITEST ARGUMENT]...
-// Runs a vitest command on the slow tier's files that have changed since the base, and on those that always run.
+// Runs a vitest command on the slow tier's files that have changed since the last release, and on those that always run.
 // `list --filesOnly` prints them.
 import spawn from 'cross-spawn'
-import { findBase } from '../base.ts'
-import { commitOf } from '../releases.ts'
+import { lastRelease, lastReleaseCommit } from '../releases.ts'
 import { selectTests } from './selection.ts'
 import { ROOT } from '../../../scripts/packaging/workspace.ts'
 
 const [command = 'run', ...options] = process.argv.slice(2)
-const base = findBase()
-const files = selectTests(ROOT, commitOf(base))
-console.log(`The slow tests that have changed since ${base}, and those that always run:`)
+const files = selectTests(ROOT, lastReleaseCommit)
+console.log(`The slow tests that have changed since ${lastRelease}, and those that always run:`)
 
 // Ignore Ctrl-C and wait for vitest, which also receives the signal and needs time to stop its workers.
 process.on('SIGINT', () => {})

@@ -55,3 +55,7 @@ test('throws if a file that always runs has moved', () => {
   git('mv', 'src/a.test.ts', 'src/renamed.test.ts')
   expect(() => select('guards/*.test.ts', 'src/a.test.ts')).toThrow('No test file matches src/a.test.ts')
 })
+
+test('a clone that lacks the commit gets the remedy', () => {
+  expect(() => selectTests(setUp().root, 'f'.repeat(40), [])).toThrow('run git fetch --unshallow')
+})

@@ -1,7 +1,7 @@
 // Chooses the files of the slow tier that `.ci/run` runs.
+import { spawnSync } from 'node:child_process'
 import { existsSync, globSync } from 'node:fs'
 import { join } from 'node:path'
-import { changedFiles } from '../base.ts'
 
 /** These tests run even if they have not changed, because their failure would harm users most. */
 const ALWAYS_RUN: readonly string[] = [
@@ -21,11 +21,28 @@ const ALWAYS_RUN: readonly string[] = [
 
 /** Returns the test files of any tier that have changed since the commit, and those that always run. */
 export function selectTests(root: string, commit: string, alwaysRun: readonly string[] = ALWAYS_RUN): string[] {
-  const changed = changedFiles(root, commit, ['*.test.ts']).filter((file) => existsSync(join(root, file)))
+  const changed = changedTests(root, commit).filter((file) => existsSync(join(root, file)))
   const always = alwaysRun.flatMap((pattern) => {
     const files = globSync(pattern, { cwd: root })
     if (files.length > 0) return files
     throw new Error(`No test file matches ${pattern}. If it has moved, update ALWAYS_RUN in ${import.meta.filename}`)
   })
   return [...new Set([...changed, ...always])].sort()
+}
+
+/** Returns the test files that differ from the commit, including uncommitted, untracked and deleted ones. */
+function changedTests(root: string, commit: string): string[] {
+  function git(...args: string[]): string[] {
+    const { status, error, stdout, stderr } = spawnSync('git', [...args, '--', '*.test.ts'], {
+      cwd: root,
+      encoding: 'utf8',
+    })
+    if (status === 0) return stdout.split('\0').filter(Boolean)
+    const reason = error?.message ?? stderr.trim()
+    throw new Error(`Cannot compare ${root} with ${commit} (${reason}). In a shallow clone, run git fetch --unshallow`)
+  }
+  return [
+    ...git('diff', '--name-only', '--no-renames', '-z', commit),
+    ...git('ls-files', '--others', '--exclude-standard', '-z'),
+  ]
 }

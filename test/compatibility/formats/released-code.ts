@@ -1,5 +1,5 @@
 // The command line that the recorders share: RELEASE BUILT_CHECKOUT, and any further arguments.
-import { writeFileSync } from 'node:fs'
+import { mkdirSync, writeFileSync } from 'node:fs'
 import { relative, resolve } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { releaseFile } from '../releases.ts'
@@ -16,5 +16,6 @@ export function importReleased<Module>(name: 'client' | 'mock-server', entry = '
 
 /** Writes a file of the release, with one line of JSON for each record. */
 export function writeRecords(name: string, records: readonly unknown[]): void {
+  mkdirSync(releaseFile(release, '.'), { recursive: true })
   writeFileSync(releaseFile(release, name), records.map((record) => `${JSON.stringify(record)}\n`).join(''))
 }

@@ -2,11 +2,11 @@
 import { spawnSync } from 'node:child_process'
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { delimiter, dirname, join } from 'node:path'
-import { commitOf } from './releases.ts'
+import { lastRelease, lastReleaseCommit } from '../releases.ts'
 
 export type Versions = Record<string, string>
 
-const repository = join(import.meta.dirname, '../..')
+const repository = join(import.meta.dirname, '../../..')
 const TEST_TOOLS = new Set(['@types/node', 'fast-check', 'happy-dom', 'jsdom', 'typescript', 'vitest'])
 
 /** Runs a command with the project's programs on PATH, and returns whether it succeeded. */
@@ -21,20 +21,14 @@ export function mustRun(project: string, command: readonly string[]): void {
   if (!run(project, command)) throw new Error(`${command.join(' ')} failed in ${project}`)
 }
 
-/** Copies paths of a release from the Git history. */
-export function extractRelease(project: string, release: string, paths: readonly string[]): void {
+/** Copies paths of the last release from the Git history. */
+export function extractRelease(project: string, paths: readonly string[]): void {
   const archive = `${project}.tar`
   mkdirSync(project, { recursive: true })
-  if (!run(repository, ['git', 'archive', '--output', archive, commitOf(release), ...paths])) {
-    throw new Error(`Cannot read release ${release} from Git. In a shallow clone, run git fetch --unshallow`)
+  if (!run(repository, ['git', 'archive', '--output', archive, lastReleaseCommit, ...paths])) {
+    throw new Error(`Cannot read release ${lastRelease} from Git. In a shallow clone, run git fetch --unshallow`)
   }
   mustRun(project, ['tar', '-xf', archive])
-}
-
-/** The hash of a folder's content in a release, or `undefined` if it has no such folder. */
-export function treeOf(release: string, path: string): string | undefined {
-  const command = ['rev-parse', '--verify', '--quiet', `${commitOf(release)}:${path}`]
-  return spawnSync('git', command, { cwd: repository, encoding: 'utf8' }).stdout.trim() || undefined
 }
 
 /** Replaces the release's package.json with one for its test tools and `packages`, and installs them. */
