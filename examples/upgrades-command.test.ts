@@ -23,6 +23,7 @@ async function start() {
   const program = ['--conditions=@freshread/source', join(import.meta.dirname, 'upgrades/migrate.ts')]
   return {
     server,
+    close,
     migrate: (...args: string[]) => promisify(execFile)(process.execPath, [...program, ...args], { env }),
   }
 }
@@ -39,4 +40,13 @@ it('fails without a permission, and a rerun finishes the migration', async () =>
   await expect(migrate()).rejects.toMatchObject({ code: 1 })
   allow()
   expect((await migrate()).stdout).toContain('1 of 1')
+})
+
+it('does not wait for an unreachable server', async () => {
+  const { close, migrate } = await start()
+  await close()
+  const error = await migrate().catch((reason: unknown) => reason)
+  expect(error).toMatchObject({ code: 1, stderr: expect.stringContaining('ECONNREFUSED') })
+  // A call that waits for the server warns after five seconds.
+  expect(error).toMatchObject({ stderr: expect.not.stringContaining('FreshRead:') })
 })

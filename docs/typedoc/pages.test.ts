@@ -27,7 +27,7 @@ test('each entry point lists all its exports', () => {
 test('deprecated names and members come last', () => {
   const misordered = pages.filter((page) => headingsOf(read(page)).slice(0, -1).includes('Deprecated'))
   deepEqual(misordered, [])
-  equal(headingsOf(overviewOf('@freshread/client')).at(-1), 'Deprecated')
+  equal(headingsOf(overviewOf('@freshread/core')).at(-1), 'Deprecated')
 })
 
 test("each symbol's page names its source file", () => {
@@ -72,22 +72,6 @@ test('an alias that is composed of object types lists its members', () => {
   )
 })
 
-test('a member that is also declared as any keeps its own type and comment', () => {
-  match(pageOf('Exchange'), /\*\*isBroken\??\*\*.*`boolean`.*\n+Whether a rejection is a network failure/)
-})
-
-test("an alias's methods are on its own page", () => {
-  match(pageOf('Exchange'), /^### send\(\)/m)
-})
-
-test('the members of a union describe all its alternatives', () => {
-  match(pageOf('Decision'), /\*\*action\*\*:(?=.*"wait")(?=.*"give-up")/)
-})
-
-test('a member is optional if one alternative of a union may omit it', () => {
-  match(pageOf('AnswerView'), /\*\*headers\?\*\*: `HeaderLookup`/)
-})
-
-test('a deprecated method stays deprecated under Partial', () => {
-  match(pageOf('AnswerView'), /^## Deprecated$[^]*^### ~*json/m)
+test("an alias's members are on its own page", () => {
+  match(pageOf('PodResource'), /^### namespace/m)
 })

@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { promisify } from 'node:util'
 import { createKubeServer } from '@freshread/mock-server'
 import { serve } from '@freshread/mock-server/http'
-import { afterAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 
 const images = { app: { files: { '/etc/app.conf': 'port = 8080\n' } }, missing: { pullError: 'not found' } }
 const server = createKubeServer({ cluster: { images } })
@@ -78,6 +78,25 @@ it("prints the sum of each pod's containers", async () => {
 it('copies a file from a pod', async () => {
   await run('cp', 'worker:/etc/app.conf', 'copy.conf')
   expect(readFileSync(join(home, 'copy.conf'), 'utf8')).toBe('port = 8080\n')
+})
+
+it.each([
+  ['get', 'pods'],
+  ['top'],
+  ['cp', 'worker:/etc/app.conf', 'unreachable.conf'],
+  ['deploy', 'shop', 'unreachable.yaml'],
+])('%s does not wait for an unreachable server', async (...args) => {
+  const stopped = await serve({ port: 0 })
+  await stopped.close()
+  writeFileSync(join(home, 'unreachable.yaml'), 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }')
+  writeFileSync(kubeconfig, stopped.kubeconfig)
+  onTestFinished(() => writeFileSync(kubeconfig, served.kubeconfig))
+
+  const error = await run(...args).catch((reason: unknown) => reason)
+
+  expect(error).toMatchObject({ code: 1, stderr: expect.stringContaining('ECONNREFUSED') })
+  // A call that waits for the server warns after five seconds, and ends with the program's timeout.
+  expect(error).toMatchObject({ stderr: expect.not.stringMatching(/FreshRead:|timed out/i) })
 })
 
 it('fails for an unknown resource', async () => {

@@ -1,10 +1,10 @@
-import { Informer, KubeCache, KubeClient } from '@freshread/client'
-import { type Stage, recommendedSession } from './scene.ts'
+import { FreshReadSession, Informer, KubeCache, KubeClient } from '@freshread/client'
+import type { Stage } from './scene.ts'
 
 /** Reads a write from a plain informer and from a KubeCache, while their watches lag. */
 export async function showCachedRead({ control, baseURL, clock, timeline }: Stage): Promise<void> {
   timeline.heading('Reading from memory: a plain informer, and KubeCache')
-  const session = recommendedSession(clock)
+  const session = new FreshReadSession({ clock })
   const configMaps = new KubeClient({ baseURL, session }).resource('v1', 'configmaps', { namespace: 'shop' })
   await configMaps.create({ metadata: { name: 'site' }, data: { banner: 'none' } })
   const informer = new Informer(configMaps).start()

@@ -1,4 +1,4 @@
-// Compares plain axios with axios that has the recommended session. In each scene, both send the same requests.
+// Compares plain axios with axios that has a session. In each scene, both send the same requests.
 import { readFileSync } from 'node:fs'
 import { parseManifests } from '@freshread/client/yaml'
 import type { Clock } from '@freshread/core'

@@ -21,12 +21,8 @@ export interface Clients {
   readonly session: FreshReadSession
 }
 
-export function recommendedSession(clock: Clock): FreshReadSession {
-  return new FreshReadSession({ clock })
-}
-
 export function createClients({ baseURL, clock }: Stage): Clients {
-  const session = recommendedSession(clock)
+  const session = new FreshReadSession({ clock })
   const [plain, fresh] = [axios.create({ baseURL }), axios.create({ baseURL })]
   attachFreshRead(fresh, session)
   return { clients: Object.entries({ axios: plain, FreshRead: fresh }), session }

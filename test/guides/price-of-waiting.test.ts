@@ -1,13 +1,12 @@
 // Checks "When a list still reaches etcd" in docs/client/retries.md, and the reference's advice on `waitMs` and old servers.
-import { expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { KubeCache, KubeClient, type SessionOptions } from '../../packages/client/src/index.ts'
 import { BASE } from '../../packages/client/test/support/clusters/cluster.ts'
 import { GENERATED, startLagging } from '../../packages/client/test/support/clusters/lagging-cluster.ts'
-import { RECOMMENDED, THREE_FLAGS } from '../consistency/wiring/recommended.ts'
 
 const LISTS = 10
 
-async function setup(options: SessionOptions = RECOMMENDED) {
+async function setup(options: SessionOptions = {}) {
   const cluster = await startLagging(0, { session: { share: false, ...options } })
   const { server, session, timed } = cluster
   const kube = new KubeClient({ baseURL: BASE, fetch: server.fetch, session })
@@ -42,7 +41,7 @@ it.each([
   [15_000, LISTS],
   [20_000, 0],
 ])('under a lag of 8 s and other writes, lists with a timeoutMs of %i scan etcd %i times', async (timeoutMs, scans) => {
-  const { server, clock, countScans } = await setup({ ...RECOMMENDED, timeoutMs })
+  const { server, clock, countScans } = await setup({ timeoutMs })
   // Without these writes, the cache would catch up while the consistent list waits.
   for (let second = 1; second < 15; second++) {
     const metadata = { name: `other-${second}`, namespace: 'kube-system' }
@@ -55,7 +54,7 @@ it.each([
   [{}, LISTS],
   [{ maxObjects: 5000 }, 0],
 ])('after a get in each of 520 namespaces, a session with %o scans etcd %i times', async (options, scans) => {
-  const { server, mapsIn, countScans } = await setup({ ...RECOMMENDED, ...options })
+  const { server, mapsIn, countScans } = await setup(options)
   for (let index = 0; index < 520; index++) {
     const namespace = `team-${index}`
     await server.load([
@@ -71,9 +70,9 @@ it.each([
   [{}, 8],
   [{ waitMs: 30_000 }, 0],
 ])(
-  'under a lag of 8 s, 20 lists from a view with the three flags and %o scan etcd %i times',
+  "under a lag of 8 s, 20 lists from a view with fallback: 'unpin' and %o scan etcd %i times",
   async (options, count) => {
-    const { server, clock, maps, timed } = await setup(THREE_FLAGS)
+    const { server, clock, maps, timed } = await setup({ fallback: 'unpin' })
     const cache = new KubeCache(options)
     onTestFinished(() => cache.close())
     const view = cache.of(maps)
@@ -94,10 +93,9 @@ it.each([
   },
 )
 
-it.each(['a delete', 'a 404', 'a plain list'])(
-  'before Kubernetes 1.31, a poll after %s can take 30 seconds',
-  async (cause) => {
-    const { server, maps, timed } = await startLagging(0, { server: { emulatedVersion: '1.30' }, session: RECOMMENDED })
+describe.each(['a delete', 'a 404', 'a plain list'])('before Kubernetes 1.31, a poll after %s', (cause) => {
+  async function timePoll(options: SessionOptions): Promise<number> {
+    const { server, maps, timed } = await startLagging(0, { server: { emulatedVersion: '1.30' }, session: options })
     const poll = () => timed(maps.list({ resourceVersion: '0' }).all())
     await maps.create({ metadata: { name: 'a' } })
     if (cause === 'a delete') await maps.delete('a')
@@ -106,6 +104,18 @@ it.each(['a delete', 'a 404', 'a plain list'])(
     await server.load({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'other' } })
     await (cause === 'a plain list' ? timed(maps.list().all()) : poll())
 
-    expect((await poll()).ms).toBeGreaterThanOrEqual(30_000)
-  },
-)
+    const { value, ms } = await poll()
+    expect(value?.items).toHaveLength(cause === 'a delete' ? 0 : 1)
+    return ms
+  }
+
+  it('can take 30 to 33 seconds', async () => {
+    const ms = await timePoll({})
+    expect(ms).toBeGreaterThanOrEqual(30_000)
+    expect(ms).toBeLessThanOrEqual(33_000)
+  })
+
+  it("takes 250 ms with fallback: 'unpin'", async () => {
+    expect(await timePoll({ fallback: 'unpin' })).toBe(250)
+  })
+})

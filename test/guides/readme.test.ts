@@ -47,10 +47,9 @@ test.each(rowsOf(readme, '').map((row) => Object.values(row)))('"%s" is as in pe
   expect(cells).toEqual(RETITLED[title]?.() ?? cellsOf('Measure', title))
 })
 
-test("the controller's lists with older options are as in original-defaults.md", () => {
-  const rows = rowsOf(read('docs/reference/original-defaults.md'), 'Session', 'Measure')
-  const row = rows.find(({ Measure }) => Measure!.startsWith("A controller's"))
-  expect(/, it sends (\d+) such lists/.exec(readme)![1]).toBe(row!['Result'])
+test("the controller's time under lag is as in performance.md", () => {
+  expect(readme).toContain('each of its reconciles takes eight seconds')
+  expect(rowOf('Program', 'Controller')?.['Time for each write and read']).toBe('8.0 s')
 })
 
 test('the duplicated writes are as in performance.md', () => {

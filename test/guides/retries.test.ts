@@ -1,7 +1,7 @@
 // Runs each row of the manual's tables of retries and of a pin's timing.
 import { readFileSync } from 'node:fs'
 import { describe, expect, it } from 'vitest'
-import { FreshReadSession, type SessionOptions } from '../../packages/client/src/index.ts'
+import type { SessionOptions } from '../../packages/client/src/index.ts'
 import { withDeadline } from '../../packages/client/src/lib/deadline.ts'
 import { LIST, OBJECT, setup, write } from '../../packages/client/test/support/stubs/scripted-session.ts'
 import {
@@ -77,23 +77,6 @@ const RESULTS: Record<string, Scripted[][]> = {
 }
 const REQUESTS: Record<string, RequestInit[]> = { Read: [{}], Write: [write], Any: [{}, write] }
 
-const datedRows = rowsOf('reference/retry-rules.md', ['Request', 'Result'])
-const originalRows = rowsOf('reference/original-defaults.md', ['Request', 'Result'])
-const isSameCase = (a: string[], b: string[]) => a[0] === b[0] && a[1] === b[1]
-
-it("the original defaults' table has only rows of the date's table", () => {
-  expect(originalRows.filter((row) => !datedRows.some((dated) => isSameCase(row, dated)))).toEqual([])
-})
-
-// The checker in test/consistency/operations runs the original table, also with the date.
-it("under the date, an operation outlasts a failure as with the original table's options", () => {
-  const original = rowsOf('reference/original-defaults.md', ['Kind', 'Outage'])
-  const seconds = new FreshReadSession().options.waitForServerMs / 1000
-  expect(rowsOf('reference/retry-rules.md', ['Kind', 'Examples']).map((row) => row.toSpliced(1, 1))).toEqual(
-    original.map((row) => row.map((cell) => (/waitForServerMs|resilient/.test(cell) ? `${seconds} s` : cell))),
-  )
-})
-
 /** The seconds between each response and the next attempt. */
 const delaysOf = (times: number[], { after = 0 }: Scripted) =>
   times.slice(1).map((time, index) => (time - times[index]! - after) / 1000)
@@ -109,13 +92,10 @@ function expand(cell: string): string {
   return delays.join(', ')
 }
 
-describe.each<[string, SessionOptions, string[][]]>([
-  ['without options', {}, originalRows],
-  ['with the date', { warn: () => {} }, []],
-  ['with the three flags', { resilient: true, fallback: 'wait', orderWrites: true, warn: () => {} }, []],
-])('%s', (_name, options, differences) => {
-  const [pinnedRow, ...retryRows] = datedRows.map((row) =>
-    row.with(3, differences.find((other) => isSameCase(row, other))?.[2] ?? expand(row[3]!)),
+describe('What is retried', () => {
+  const options = { warn: () => {} }
+  const [pinnedRow, ...retryRows] = rowsOf('reference/retry-rules.md', ['Request', 'Result']).map((row) =>
+    row.with(3, expand(row[3]!)),
   )
 
   it.each([pinnedRow!])('%s: %s', async (_request, _result, reason, expected) => {
@@ -153,47 +133,58 @@ it('a read retries a 503 with Retry-After for 90 seconds', async () => {
 })
 
 interface Read {
-  readonly url?: string
   readonly signal?: AbortSignal
   readonly timeoutMs?: number
-  readonly pinTimeoutMs?: number
+  readonly fallback?: SessionOptions['fallback']
   readonly response?: Scripted
   readonly isSecond?: boolean
 }
 
-const getAndList = (read: Read) => [read, { ...read, url: LIST }]
+/** Sends a cached read after a write, to a server whose cache never reaches that write. */
+async function readUnderStall(url: string, { response = NOT_YET, fallback = 'wait', isSecond, ...limits }: Read) {
+  const respond = ({ searchParams }: URL) => (searchParams.has('resourceVersion') ? response : configMap('a', '7'))
+  const { fetch, clock, session } = setup([respond], { fallback, warn: () => {} })
+  await fetch(LIST, write)
+  if (isSecond) await Promise.all([fetch(`${OBJECT}?resourceVersion=0`), clock.step(7000)])
+  const { pinned } = session.stats()
+  const startedAt = clock.now()
+  const ended = withDeadline(clock, limits, (signal) =>
+    fetch(`${url}?resourceVersion=0`, { signal: signal ?? null }),
+  ).then(({ status }) => ({ status, seconds: (clock.now() - startedAt) / 1000 }))
+  await clock.step(60_000)
+  return { ...(await ended), attempts: session.stats().pinned - pinned }
+}
 
 const READS: Record<string, Read[]> = {
-  'A GET': [{}],
-  'A LIST, which is more expensive for etcd': [{ url: LIST }],
-  "With a signal, or a timeout for each attempt such as axios's": [
-    ...getAndList({ signal: new AbortController().signal }),
-    { url: `${OBJECT}?timeout=10s` },
-  ],
-  'With `timeoutMs: 20_000`': getAndList({ timeoutMs: 20_000 }),
-  'With `timeoutMs: 2000`, too short to wait for the 504': getAndList({ timeoutMs: 2000 }),
-  'With `pinTimeoutMs: 250`': getAndList({ pinTimeoutMs: 250 }),
-  'Behind a gateway that returns 504 after two seconds': getAndList({ response: { status: 504, after: 2000 } }),
-  'If the 504 has no `Retry-After`, because storage is behind too': getAndList({ response: STORAGE_BEHIND }),
+  'Without options': [{}],
+  'With a signal, whose deadline the session cannot see': [{ signal: new AbortController().signal }],
+  'With `timeoutMs: 20_000`': [{ timeoutMs: 20_000 }],
+  'With `timeoutMs: 2000`, too short to wait for the 504': [{ timeoutMs: 2000 }],
+  "With `fallback: 'unpin'`": [{ fallback: 'unpin' }],
+  "With `fallback: 'unpin'`, after another read has met the stall": [{ fallback: 'unpin', isSecond: true }],
+  'Behind a gateway that returns 504 after two seconds': [{ response: { status: 504, after: 2000 } }],
+  'If the 504 has no `Retry-After`, because storage is behind too': [{ response: STORAGE_BEHIND }],
   'If the server rejects the pin with 400, 422, 500 or 501': [400, 422, 500, 501].map((status) => ({
     response: { status },
   })),
-  'After another read has met the stall': getAndList({ isSecond: true }),
 }
 
-it.each(rowsOf('internals/pin-timing.md', ['Read', 'Pinned attempts']))('%s', async (read, attempts, time) => {
-  for (const { url = OBJECT, response = NOT_YET, pinTimeoutMs = Infinity, isSecond, ...limits } of READS[read]!) {
-    const respond = ({ searchParams }: URL) => (searchParams.has('resourceVersion') ? response : configMap('a', '7'))
-    const { fetch, clock, session } = setup([respond], { pinTimeoutMs })
-    await fetch(LIST, write)
-    if (isSecond) await Promise.all([fetch(OBJECT), clock.step(7000)])
-    const { pinned } = session.stats()
-    const startedAt = clock.now()
-    const endedAt = withDeadline(clock, limits, (signal) => fetch(url, { signal: signal ?? null })).then(({ ok }) =>
-      ok ? clock.now() : Infinity,
-    )
-    await clock.step(60_000)
-    expect(`${((await endedAt) - startedAt) / 1000} s`).toBe(time)
-    expect(session.stats().pinned - pinned).toBe(Number(attempts))
-  }
+describe.each([
+  ['get', OBJECT],
+  ['list', LIST],
+])('under a frozen cache, a %s', (_verb, url) => {
+  it.each(rowsOf('internals/pinned-read.md', ['Read', 'Pinned attempts']))('%s', async (name, attempts, time) => {
+    for (const read of READS[name]!) {
+      expect(await readUnderStall(url, read)).toEqual({
+        status: 200,
+        seconds: parseFloat(time),
+        attempts: Number(attempts),
+      })
+    }
+  })
+
+  it("with fallback: 'error' waits like the default, and then fails with the 504", async () => {
+    const waiting = await readUnderStall(url, {})
+    expect(await readUnderStall(url, { fallback: 'error' })).toEqual({ ...waiting, status: 504 })
+  })
 })

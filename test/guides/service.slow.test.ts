@@ -124,7 +124,7 @@ it('ends the waiting calls and exits after SIGTERM', async () => {
 })
 
 describe.each([7000, 10_000, 15_000, 20_000, 30_000])('under a stuck cache, with a timeoutMs of %i', (timeoutMs) => {
-  const start = () => startLagging(600_000, { session: { defaults: '2027-01' } })
+  const start = () => startLagging(600_000)
   const { signal } = new AbortController()
 
   it('a cached list succeeds in time', async () => {

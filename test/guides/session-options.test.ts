@@ -19,20 +19,16 @@ it('lists every option', () => {
   expect(new Set(rows.map(([name]) => codeOf(name)))).toEqual(new Set(optionsOf('SessionOptions')))
 })
 
-it.each(rows.filter(([, value]) => value!.startsWith('`')))('under the date, %s is %s', (name, value) => {
+it.each(rows.filter(([, value]) => value!.startsWith('`')))('by default, %s is %s', (name, value) => {
   const { options } = new FreshReadSession()
   expect(options).toHaveProperty(codeOf(name), runInNewContext(codeOf(value)))
 })
 
-it.each(readTable(read('docs/reference/original-defaults.md'), ['Option', 'No options']))(
-  'without a date, %s is %s, and with resilient %s',
-  (name, ...cells) => {
-    const values = [{}, { resilient: true }].map((each) =>
-      Reflect.get(new FreshReadSession(each).options, codeOf(name)),
-    )
-    expect(values).toEqual(cells.map((cell) => (cell === 'Off' ? undefined : runInNewContext(codeOf(cell)))))
-  },
-)
+it('defaults has no effect, and throws for any other value', () => {
+  const { retryBudget: _, ...options } = new FreshReadSession({ defaults: '2027-01' }).options
+  expect(new FreshReadSession().options).toMatchObject(options)
+  expect(() => new FreshReadSession({ defaults: '2028-01' as never })).toThrow('"defaults"')
+})
 
 it('names every request option under "For one request"', () => {
   const [, section] = read('docs/reference/options.md').split('## For one request')
@@ -40,7 +36,7 @@ it('names every request option under "For one request"', () => {
 })
 
 it('a session rejects the options that only a request has', () => {
-  // Earlier releases accept these as defaults for every request.
+  // A session accepts these as defaults for every request.
   const accepted = new Set(['pin', 'consistent', 'background', ...optionsOf('SessionOptions')])
   const requestOnly = optionsOf('RequestOptions').filter((name) => !accepted.has(name))
   expect(requestOnly).toContain('idempotent')

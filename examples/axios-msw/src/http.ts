@@ -7,7 +7,7 @@ export function createHttp(
   baseURL: string,
   options: SessionOptions = {},
 ): { http: AxiosInstance; session: FreshReadSession } {
-  const session = new FreshReadSession({ ...options })
+  const session = new FreshReadSession(options)
   const http = axios.create({ baseURL, timeout: 10_000 })
   attachFreshRead(http, session)
   return { http, session }
