@@ -11,7 +11,7 @@ import {
 } from '../../../retry/refusals.ts'
 import { wasUnsent } from '../../../retry/unsent.ts'
 import type { Answered } from '../../exchange.ts'
-import { waitsForAdmission } from '../../options.ts'
+import { waitsForAdmission } from '../../request-marks.ts'
 import type { Attempt, AttemptInput } from '../attempt.ts'
 import { isDryRun } from './dry-run.ts'
 

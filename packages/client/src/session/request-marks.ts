@@ -1,0 +1,55 @@
+// Symbol keys with which this package marks the options of its own requests. Applications cannot set them.
+import { BUILD_ID } from '../lib/shared-state.ts'
+import type { RequestOptions } from './options.ts'
+
+/**
+ * Marks a call as one step of a longer operation, which continues if the call fails. All copies of this package share
+ * the symbol.
+ */
+const IS_STEP: unique symbol = /* @__PURE__ */ Symbol.for('freshread.isStep')
+
+/**
+ * Options that disable retries and the `give-up` event. Use them for a request that is optional or has its own loop.
+ */
+export const SINGLE_ATTEMPT: RequestOptions = /* @__PURE__ */ (() => ({
+  maxWaitMs: 0,
+  waitForServerMs: 0,
+  [IS_STEP]: true,
+}))()
+
+/** The key under which request options carry a `RetriedRequest`. Only this build can read it. */
+export const RETRIED_REQUEST: unique symbol = /* @__PURE__ */ Symbol.for(`freshread.retriedRequest.${BUILD_ID}`)
+
+const SKIPS_ADMISSION: unique symbol = /* @__PURE__ */ Symbol.for('freshread.skipsAdmission')
+
+const HAS_OWN_TIMEOUT: unique symbol = /* @__PURE__ */ Symbol.for('freshread.hasOwnTimeout')
+
+/** Exempts a `KubeClient`'s call from the session's `timeoutMs`, which the client has already taken into account. */
+export function withOwnTimeout(options: RequestOptions): RequestOptions {
+  return { ...options, [HAS_OWN_TIMEOUT]: true } as RequestOptions
+}
+
+export function hasOwnTimeout(settings: object): boolean {
+  return HAS_OWN_TIMEOUT in settings
+}
+
+/** Makes the writes with these options fail at once if admission is unavailable. */
+export function skipAdmissionWaits(options: RequestOptions): void {
+  Object.assign(options, { [SKIPS_ADMISSION]: true })
+}
+
+export function waitsForAdmission(settings: object): boolean {
+  return !(SKIPS_ADMISSION in settings)
+}
+
+/** Whether options include {@link SINGLE_ATTEMPT}. */
+export function isStep(options: object): boolean {
+  return IS_STEP in options
+}
+
+/** Copies the marks, which the validation of options omits. */
+export function copyMarks(from: object, to: object): void {
+  for (const mark of [IS_STEP, RETRIED_REQUEST, SKIPS_ADMISSION, HAS_OWN_TIMEOUT]) {
+    if (mark in from) Reflect.set(to, mark, Reflect.get(from, mark))
+  }
+}
