@@ -31,7 +31,8 @@ const refuseWith = (seconds: string) => (name: string, now: number) => {
 }
 
 it.each([
-  ['5', {}, 120_000],
+  ['5', {}, 105_000],
+  ['5', { client: { timeoutMs: Infinity } }, 120_000],
   ['5', { client: { timeoutMs: 50_000 } }, 45_000],
   ['5', { session: { maxWaitMs: 30_000 } }, 30_000],
   ['61', {}, 0],
@@ -45,8 +46,8 @@ it.each([
 it.each([
   ['5', 30_000],
   ['32', 0],
-])('a 503 with Retry-After %j gets no extra time, and fails at %d ms', async (seconds, at) => {
-  const { clock, failureOf } = setup(refuseWith(seconds), { status: 503 })
+])('with waitForServerMs: 0, a 503 with Retry-After %j gets no extra time, and fails at %d ms', async (seconds, at) => {
+  const { clock, failureOf } = setup(refuseWith(seconds), { status: 503, session: { waitForServerMs: 0 } })
   void failureOf('lucky')
   expect(await settle(clock, failureOf('a'))).toEqual({ code: 503, at })
 })

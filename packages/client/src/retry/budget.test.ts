@@ -7,9 +7,9 @@ const DOWN: Scripted = { status: 503, body: '' }
 const THROTTLED: Scripted = { status: 429, body: '', headers: { 'retry-after': '1' } }
 const urls = (count: number) => Array.from({ length: count }, (_, i) => `${LIST}/item-${i}`)
 
-describe('the retry budget', () => {
+describe('the retry budget, with waitForServerMs: 0', () => {
   it('limits 1,000 GETs during an outage to 1,100 requests, and reports why', async () => {
-    const { fetch, clock, queries, session } = setup([DOWN])
+    const { fetch, clock, queries, session } = setup([DOWN], { waitForServerMs: 0 })
     const reasons = new Set()
     session.on('give-up', ({ reason }) => reasons.add(reason))
     await after(clock, 5000, Promise.all(urls(1000).map((url) => fetch(url))))
@@ -20,7 +20,7 @@ describe('the retry budget', () => {
   it('is shared by sessions, separate per cluster, and refilled by successes up to its capacity', async () => {
     const retryBudget = new RetryBudget({ capacity: 1, refillPerSuccess: 0.5 })
     const attempts = async (response: Scripted, url = OBJECT) => {
-      const { fetch, clock, queries } = setup([response], { retryBudget })
+      const { fetch, clock, queries } = setup([response], { retryBudget, waitForServerMs: 0 })
       await after(clock, 5000, fetch(url))
       return queries().length
     }

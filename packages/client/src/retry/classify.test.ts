@@ -1,10 +1,14 @@
 import { describe, expect, it } from 'vitest'
-import { classify } from '../index.ts'
+import { type Outcome, classified } from './classify.ts'
 
 const NOW = Date.UTC(2026, 0, 1)
 
-function outcome(status: number, body?: unknown, headers: Record<string, string> = {}): unknown {
-  return classify(status, new Headers(headers), body, NOW)
+function outcome(code: number, body?: unknown, headers: Record<string, string> = {}): Outcome {
+  return classified({ status: code, headers: new Headers(headers), body }, NOW).outcome
+}
+
+function pinnedOutcome(code: number, body?: unknown, headers: Record<string, string> = {}): Outcome {
+  return classified({ status: code, headers: new Headers(headers), body }, NOW, { source: 'pin' }).outcome
 }
 
 function status(more: object): object {
@@ -88,14 +92,14 @@ describe('classify', () => {
   })
 
   it.each([400, 422, 500, 501])('takes a %i for the refusal of a pin that was on the request', (code) => {
-    expect(classify(code, new Headers(), status({}), NOW, true)).toEqual({ kind: 'rejected' })
-    expect(classify(code, new Headers(), status({}), NOW)).toEqual({ kind: 'failed' })
+    expect(pinnedOutcome(code, status({}))).toEqual({ kind: 'rejected' })
+    expect(outcome(code, status({}))).toEqual({ kind: 'failed' })
   })
 
   it('takes a 504 that cannot be read for "not yet" when it answers our pin and asks to wait', () => {
-    const header = new Headers({ 'retry-after': '1' })
-    expect(classify(504, header, undefined, NOW, true)).toEqual({ kind: 'behind', hintMs: 1000 })
-    expect(classify(504, header, undefined, NOW)).toMatchObject({ kind: 'unavailable' })
+    const header = { 'retry-after': '1' }
+    expect(pinnedOutcome(504, undefined, header)).toEqual({ kind: 'behind', hintMs: 1000 })
+    expect(outcome(504, undefined, header)).toMatchObject({ kind: 'unavailable' })
   })
 
   it('tells a disruption budget and, where we pinned, the cache’s 429 from a plain one', () => {
@@ -104,8 +108,8 @@ describe('classify', () => {
     const message = 'Cannot evict pod as it would violate the pod’s disruption budget.'
     expect(outcome(429, status({ message }))).toEqual({ kind: 'failed' })
     const late = status({ message: 'storage is (re)initializing', details: { retryAfterSeconds: 1 } })
-    expect(classify(429, new Headers(), late, NOW, true)).toEqual({ kind: 'behind', hintMs: 1000 })
-    expect(classify(429, new Headers(), late, NOW)).toEqual({ kind: 'throttled', hintMs: 1000 })
+    expect(pinnedOutcome(429, late)).toEqual({ kind: 'behind', hintMs: 1000 })
+    expect(outcome(429, late)).toEqual({ kind: 'throttled', hintMs: 1000 })
   })
 
   it('keeps a 410’s token', () => {
@@ -146,9 +150,8 @@ it.each([
   'rpc error: code = Unavailable desc = error reading from server: EOF',
   'rpc error: code = DeadlineExceeded desc = context deadline exceeded',
 ])('treats the 500 "%s" as transient, and does not blame the pin', (message) => {
-  for (const pinned of [false, true]) {
-    expect(classify(500, new Headers(), status({ message }), NOW, pinned)).toEqual({ kind: 'unavailable' })
-  }
+  expect(outcome(500, status({ message }))).toEqual({ kind: 'unavailable' })
+  expect(pinnedOutcome(500, status({ message }))).toEqual({ kind: 'unavailable' })
 })
 
 it.each([
@@ -167,6 +170,6 @@ it.each([
 it.each([500, 501, 504, 507])('treats a %i with Retry-After as transient', (code) => {
   const expected = { kind: 'unavailable', hintMs: 2000 }
   expect(outcome(code, undefined, { 'retry-after': '2' })).toEqual(expected)
-  expect(classify(code, new Headers(), status({ details: { retryAfterSeconds: 2 } }), NOW, true)).toEqual(expected)
+  expect(pinnedOutcome(code, status({ details: { retryAfterSeconds: 2 } }))).toEqual(expected)
   expect(outcome(403, undefined, { 'retry-after': '2' })).toEqual({ kind: 'failed' })
 })

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { BASE, LIST, after, setup, write } from '../../test/support/stubs/scripted-session.ts'
 import { type Scripted, configMap, scriptedFetch } from '../../test/support/stubs/scripted.ts'
 import { wrapFetch } from '../fetch.ts'
-import { FreshReadSession, Informer, KubeClient, type KubeError, classify, waitFor } from '../index.ts'
+import { FreshReadSession, Informer, KubeClient, type KubeError, waitFor } from '../index.ts'
 import { failureOf, isFromApiServer } from './classify.ts'
 
 const TEXT = 'Too many requests, please try again later.\n'
@@ -123,10 +123,6 @@ describe('a hidden Retry-After', () => {
     const { response } = await errorOf(THROTTLED, 'configmaps')
     expect((response as Response).headers.has('retry-after')).toBe(false)
   })
-
-  it('does not change the exported classify', () => {
-    expect(classify(429, new Headers(), TEXT, 0)).toEqual({ kind: 'throttled' })
-  })
 })
 
 // A gateway can send the aggregator's text too.
@@ -136,7 +132,7 @@ it.each([
   ['the same text with visible headers', { ...UNAVAILABLE, headers: { 'x-content-type-options': 'nosniff' } }],
   ['a 502 with the same text', { ...UNAVAILABLE, status: 502 }],
 ])('%s without an Audit-Id holds a write to another API', async (_, response) => {
-  const { clock, kube, maps, sent } = start([response, OK], { resilient: true })
+  const { clock, kube, maps, sent } = start([response, OK])
   await Promise.allSettled([kube.request({ method: 'POST', path: '/apis/metrics.k8s.io/v1beta1/nodes', body: {} })])
   await after(clock, 60_000, maps.create({ metadata: { name: 'a' } }))
   expect(sent[1]!.method).toBe('GET')

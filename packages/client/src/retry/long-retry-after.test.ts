@@ -40,7 +40,6 @@ describe('a Retry-After beyond the default maxWaitMs', () => {
   it.each([
     ["the session's limit", 32, { maxWaitMs: 30_000 }, {}],
     ["the request's limit", 32, {}, { maxWaitMs: 30_000 }],
-    ['the deprecated limit', 32, { deadlineMs: 30_000 }, {}],
     ['a delay of more than a minute', 61, {}, {}],
   ])('is returned at once with %s', async (_, seconds, options, freshRead) => {
     const { fetch } = setup([throttled(seconds), OK], options)

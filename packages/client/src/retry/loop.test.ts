@@ -23,7 +23,7 @@ async function run(respond: () => AttemptResponse, conditions: Conditions = {}) 
   const { verb = 'get', deadline = 30_000, retryBudget = new RetryBudget(), signal = endless.signal } = conditions
   const clock = new FakeClock(0)
   const log: string[] = []
-  const time = new CallTime({ clock, maxWaitMs: deadline, pinTimeoutMs: Infinity }, signal)
+  const time = new CallTime({ clock, maxWaitMs: deadline }, signal)
   const loop = new RetryLoop<AttemptResponse>({
     settings: { clock, random: () => 0 },
     time,

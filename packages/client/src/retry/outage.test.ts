@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import isNetworkError from 'is-network-error'
 import { describe, expect, it, vi } from 'vitest'
 import { BASE } from '../../test/support/stubs/scripted-session.ts'
-import { NOT_YET, type Scripted, configMap, scriptedFetch } from '../../test/support/stubs/scripted.ts'
+import { type Scripted, configMap, scriptedFetch } from '../../test/support/stubs/scripted.ts'
 import { KubeClient, type KubeClientOptions } from '../api/kube-client.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'
 import type { SessionOptions } from '../session/options.ts'
@@ -13,6 +13,7 @@ const OK = configMap('a', '7')
 const OBJECT = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } } as const
 const THROTTLED = { status: 429, headers: { 'retry-after': '1' } }
 const DENIED = { status: 403, body: { kind: 'Status', message: 'User "jane" cannot get resource "configmaps"' } }
+const ABSENT = { status: 404, body: { kind: 'Status', details: { name: 'freshread-probe' } } }
 const refused = (): never => {
   throw new TypeError('fetch failed', { cause: { code: 'ECONNREFUSED', syscall: 'connect' } })
 }
@@ -22,7 +23,7 @@ const downUntil =
   (_, now) =>
     now < ms ? refused() : { ...OK, after: 10 }
 
-function start(script: Step[], client: KubeClientOptions = { waitForServerMs: 60_000 }, options: SessionOptions = {}) {
+function start(script: Step[], client: KubeClientOptions = {}, options: SessionOptions = {}) {
   const clock = new FakeClock(0)
   const warn = vi.fn()
   const session = new FreshReadSession({ clock, warn, random: () => 0.999, ...options })
@@ -62,13 +63,15 @@ describe.each<[string, (context: Context, options?: object) => Promise<unknown>]
   ['a get', ({ maps }, options) => maps.get('a', options)],
   ['a create', ({ maps }, options) => maps.create(OBJECT, options)],
   ['discovery', ({ kube }, options) => kube.version(options)],
-])('with waitForServerMs, %s', (_, call) => {
+])('while the server is unreachable, %s', (_, call) => {
   it('outlasts the retry budget and the default maxWaitMs, emits each wait, and logs once', async () => {
     const context = start([downUntil(45_000)], undefined, { retryBudget: { capacity: 0 } })
     const { error, ms } = await context.run(call(context))
     expect(error).toBeUndefined()
     expect(ms).toBeLessThan(47_000)
-    expect(context.session.stats().wait).toBe(context.sent.length - 1)
+    // A write that is held back emits one event, and its probes emit none.
+    const attempts = context.sent.filter(({ url }) => !/freshread-probe|readyz/.test(url))
+    expect(context.session.stats().wait).toBe(attempts.length - (attempts.length < context.sent.length ? 0 : 1))
     expect(context.warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(`${BASE} is unreachable`))
   })
 
@@ -132,25 +135,18 @@ describe.each<[string, (context: Context, options?: object) => Promise<unknown>]
     expect(await context.run(call(context))).toMatchObject({ ms: 0, error: { name: 'TypeError' } })
   })
 
-  it('is suggested by an error, which p-retry still recognizes', async () => {
-    const context = start([refused], {})
+  it('ends with an error that p-retry recognizes', async () => {
+    const context = start([refused])
     const { error } = await context.run(call(context))
-    expect(error.stack).toContain('"waitForServerMs"')
     expect(isNetworkError(error)).toBe(true)
   })
 })
 
-it('names waitForServerMs only if it would have helped', async () => {
-  const { maps, run } = start([{ status: 503 }], {})
-  expect((await run(maps.get('a'))).error.message).toContain('"waitForServerMs"')
-  expect((await run(maps.create(OBJECT))).error.message).not.toContain('waitForServerMs')
-})
-
-it("applies a client's defaults to a derived client with another session", async () => {
-  const { kube, clock, run } = start([refused, OK, NOT_YET, OK], { waitForServerMs: 5000, pinTimeoutMs: 250 })
+it("applies a client's waitForServerMs to a derived client with another session", async () => {
+  const { kube, clock, run } = start([refused], { waitForServerMs: 5000 })
   const session = new FreshReadSession({ clock, random: () => 0 })
   const maps = kube.with({ session }).resource('v1', 'configmaps', { namespace: 'default' })
-  expect(await run(maps.create(OBJECT).then(() => maps.get('a')))).toEqual({ ms: 500 })
+  expect(await run(maps.get('a'))).toMatchObject({ ms: 5000, error: { name: 'TypeError' } })
 })
 
 describe('waiting calls', () => {
@@ -199,7 +195,9 @@ it('finishes nearly all of a burst of which a server throttles 70% at random', a
   const draws = fc.sample(fc.nat(999), { seed: 1, numRuns: 10_000, unbiased: true })
   const random = () => draws.pop()! / 1000
   const { maps, runAll } = start([() => ({ ...(random() < 0.7 ? THROTTLED : OK), after: 5 })], {}, { random })
-  const ends = await runAll(Array.from({ length: 500 }, () => maps.create(OBJECT)))
+  const ends = await runAll(
+    Array.from({ length: 500 }, (_, index) => maps.create({ metadata: { name: `a-${index}` } })),
+  )
   // Even a retry after each delay fails one call in 5,000.
   expect(ends.filter(({ error }) => error).length).toBeLessThanOrEqual(2)
 })
@@ -212,7 +210,9 @@ it('finishes a burst without flooding a server that accepts twenty requests a se
     return counts[second] > 20 ? THROTTLED : { ...OK, after: 20 }
   }
   const { maps, runAll, sent } = start([respond], {})
-  const ends = await runAll(Array.from({ length: 500 }, () => maps.create(OBJECT)))
+  const ends = await runAll(
+    Array.from({ length: 500 }, (_, index) => maps.create({ metadata: { name: `a-${index}` } })),
+  )
   expect(ends.filter(({ error }) => error)).toEqual([])
   expect(sent.length).toBeLessThan(1600)
 })
@@ -225,10 +225,10 @@ describe('idempotent', () => {
   })
 
   it('makes the next read consistent if a lost attempt was followed by a refusal', async () => {
-    const { maps, run, sent } = start([OK, { broken: true }, { status: 403 }, OK])
+    const { maps, run, sent } = start([OK, { broken: true }, ABSENT, { status: 403 }, OK])
     await maps.create(OBJECT)
-    await run(maps.patch('a', {}, 'merge', { idempotent: true }).catch(() => maps.get('a')))
-    expect(sent.at(-1)!.url).not.toContain('resourceVersion')
+    await run(maps.patch('a', {}, 'merge', { idempotent: true }).catch(() => maps.get('a', { resourceVersion: '0' })))
+    expect(sent.at(-1)).toMatchObject({ method: 'GET', url: expect.stringMatching(/configmaps\/a$/) })
   })
 
   it('is no option of a session or client', () => {
@@ -253,8 +253,8 @@ describe('mayHaveBeenApplied', () => {
     ['a 422', [{ status: 422 }], {}, false],
     ['a timeout between attempts', [refused], { timeoutMs: 5000 }, false],
     ['an earlier abort', [OK], { signal: AbortSignal.abort() }, false],
-    ['a timeout in flight', [refused, { after: 9000 }], { timeoutMs: 5000 }, true],
-    ['a reset', [refused, { broken: true }], {}, true],
+    ['a timeout in flight', [refused, ABSENT, { after: 9000 }], { timeoutMs: 5000 }, true],
+    ['a reset', [refused, ABSENT, { broken: true }], {}, true],
     ["a gateway's 503", [{ status: 503 }], {}, true],
     ["a gateway's 408", [{ status: 408 }], {}, true],
     ['a success that is not JSON', [{ body: 'text' }], {}, true],
@@ -271,7 +271,7 @@ describe('mayHaveBeenApplied', () => {
     const { maps, clock, runAll } = start([{ after: 9000 }, refused])
     const stop = new AbortController()
     clock.setTimeout(() => stop.abort(), 1000)
-    const [first] = await runAll([1, 2].map(() => maps.create(OBJECT, { signal: stop.signal })))
+    const [first] = await runAll(['a', 'b'].map((name) => maps.create({ metadata: { name } }, { signal: stop.signal })))
     expect(mayHaveBeenApplied(first!.error)).toBe(true)
   })
 
@@ -283,19 +283,19 @@ describe('mayHaveBeenApplied', () => {
     const { error } = await run(
       kube.apply([OBJECT, { ...OBJECT, metadata: { name: 'b' } }], { signal: stop.signal, idempotent: true }),
     )
-    expect(sent.at(-1)!.url).toContain('/configmaps/b')
+    expect(sent.findLast(({ method }) => method !== 'GET')!.url).toContain('/configmaps/b')
     expect(mayHaveBeenApplied(error)).toBe(true)
   })
 
   it('is true for the deletion of a shard that fails after its first object', async () => {
     const items = ['a', 'b'].map((name) => configMap(name, '7').body)
-    const { maps, run, sent } = start([{ body: { kind: 'ConfigMapList', metadata: {}, items } }, OK, refused], {})
+    const { maps, run, sent } = start([{ body: { kind: 'ConfigMapList', metadata: {}, items } }, OK, refused])
     const { error } = await run(
       maps.deleteCollection({
         shardSelector: "shardRange(object.metadata.uid, '0x0000000000000000', '0x10000000000000000')",
       }),
     )
-    expect(sent).toHaveLength(3)
+    expect(sent.slice(0, 3).map(({ method }) => method)).toEqual(['GET', 'DELETE', 'DELETE'])
     expect(mayHaveBeenApplied(error)).toBe(true)
   })
 

@@ -24,6 +24,7 @@ const THROTTLED = { status: 429, headers: { 'retry-after': '1' } }
 const GATEWAY = { status: 502, body: '<html>' }
 const failure = (status: number, message: string) => ({ status, body: { kind: 'Status', message } })
 const DENIED = failure(403, 'User "jane" cannot get resource "configmaps"')
+const ABSENT = { status: 404, body: { kind: 'Status', details: { name: 'freshread-probe' } } }
 const refused = (): never => {
   throw new TypeError('fetch failed', { cause: { code: 'ECONNREFUSED', syscall: 'connect' } })
 }
@@ -58,7 +59,7 @@ function start(script: Step[], options: SessionOptions = {}, client: KubeClientO
   }
 }
 
-describe('a read that succeeds alone and without options', () => {
+describe('a read that succeeds alone and with waitForServerMs: 0', () => {
   const cases = fc.record({
     throttledMs: fc.constantFrom(0, 0, 3000, 20_000),
     downMs: fc.nat(3000),
@@ -79,23 +80,27 @@ describe('a read that succeeds alone and without options', () => {
     return results
   }
 
-  it.each([{ share: true }, { waitForServerMs: 60 }, { waitForServerMs: 1000 }, { waitForServerMs: 10_000 }])(
-    'also succeeds with %j',
-    async (options) => {
-      const property = fc.asyncProperty(cases, async (given) => {
-        // Queues pace the retries after a 429, so only one read then has a schedule that can be compared.
-        const input = given.throttledMs ? { ...given, startsMs: [0] } : given
-        const plain = await successes(input, { share: false })
-        expect(await successes(input, { share: false, ...options })).toMatchObject({ ...plain })
-      })
-      const everyTenth = {
-        throttledMs: 0,
-        downMs: 2000,
-        startsMs: Array.from({ length: 20 }, (_, index) => index * 100),
-      }
-      await fc.assert(property, { numRuns: 40, examples: [[everyTenth]] })
-    },
-  )
+  it.each([
+    {},
+    { share: true },
+    { share: true, waitForServerMs: 0 },
+    { waitForServerMs: 60 },
+    { waitForServerMs: 1000 },
+    { waitForServerMs: 10_000 },
+  ])('also succeeds with %j', async (options) => {
+    const property = fc.asyncProperty(cases, async (given) => {
+      // Queues pace the retries after a 429, so only one read then has a schedule that can be compared.
+      const input = given.throttledMs ? { ...given, startsMs: [0] } : given
+      const plain = await successes(input, { share: false, waitForServerMs: 0 })
+      expect(await successes(input, { share: false, ...options })).toMatchObject({ ...plain })
+    })
+    const everyTenth = {
+      throttledMs: 0,
+      downMs: 2000,
+      startsMs: Array.from({ length: 20 }, (_, index) => index * 100),
+    }
+    await fc.assert(property, { numRuns: 40, examples: [[everyTenth]] })
+  })
 })
 
 it('counts the retries of discovery by their cause, as for any read', async () => {
@@ -107,14 +112,14 @@ it.each([
   ["a gateway's 502", GATEWAY, 200],
   ["an aggregated API's 503", { status: 503, body: 'service unavailable', headers: { 'audit-id': '1' } }, 403],
 ])('decides whether a waiting adapter retries a 403 after %s', async (_, first, expected) => {
-  const { fetch, session, clock } = start([first, DENIED, OK], { waitForServerMs: 60_000 })
+  const { fetch, session, clock } = start([first, DENIED, OK])
   const response = wrapFetch(fetch, session)(OBJECT)
   await clock.step(5000)
   expect((await response).status).toBe(expected)
 })
 
 it('returns a lasting 403 after an outage, instead of a timeout', async () => {
-  const { maps, errorOf } = start([GATEWAY, DENIED], { waitForServerMs: 60_000 })
+  const { maps, errorOf } = start([GATEWAY, DENIED])
   expect(await errorOf(maps.get('a', { timeoutMs: 5000 }))).toMatchObject({ name: 'KubeError', code: 403 })
 })
 
@@ -165,7 +170,7 @@ describe.each([
 
   it("a failed Job's error arrives within the timeout", async () => {
     const body = { metadata, spec, status: { conditions: [{ type: 'Failed', status: 'True' }] } }
-    const { kube, clock } = start([{ body }, response], { waitForServerMs: 60_000 })
+    const { kube, clock } = start([{ body }, response])
     const onError = vi.fn()
     waitForJob(kube.resource('batch/v1', 'jobs', { namespace: 'default' }), 'a', { timeoutMs: 2000 }).catch(onError)
     await clock.step(2000)
@@ -197,19 +202,19 @@ describe.each([
 it.each(['/api/v1/namespaces?dryRun=All', '/apis/authorization.k8s.io/v1/selfsubjectaccessreviews'])(
   'knows that a lost POST to %s has stored nothing',
   async (path) => {
-    const { fetch, session } = start([GATEWAY])
-    expect(mayHaveBeenApplied(await wrapFetch(fetch, session)(BASE + path, { method: 'POST' }))).toBe(false)
+    const { fetch, session, clock } = start([GATEWAY])
+    const response = wrapFetch(fetch, session)(BASE + path, { method: 'POST' })
+    await clock.step(60_000)
+    expect(mayHaveBeenApplied(await response)).toBe(false)
   },
 )
 
 describe('a timeout', () => {
-  const waiting = { waitForServerMs: 60_000 }
-
   it.each([
     ['a network error', refused, 'fetch failed: ECONNREFUSED', { name: 'TypeError' }],
     ['a response', failure(503, 'no backend'), 'no backend', { name: 'KubeError', code: 503 }],
   ])('after %s has it in its message and cause', async (_, step, text, cause) => {
-    const { maps, kube, errorOf } = start([step], waiting)
+    const { maps, kube, errorOf } = start([step])
     for (const call of [() => maps.get('a', { timeoutMs: 5000 }), () => kube.version({ timeoutMs: 5000 })]) {
       const error = await errorOf(call())
       expect(error).toMatchObject({ name: 'TimeoutError', cause })
@@ -218,7 +223,7 @@ describe('a timeout', () => {
   })
 
   it('in flight leaves a write in doubt, although its cause is a refused connection', async () => {
-    const { maps, errorOf } = start([refused, { after: 9000 }], waiting)
+    const { maps, errorOf } = start([refused, ABSENT, { after: 9000 }])
     const error = await errorOf(maps.create(NEW, { timeoutMs: 5000 }))
     expect(error.cause.cause.code).toBe('ECONNREFUSED')
     expect(mayHaveBeenApplied(error)).toBe(true)
@@ -226,7 +231,7 @@ describe('a timeout', () => {
   })
 
   it("of the application's own stays unchanged", async () => {
-    const { maps, clock, errorOf } = start([refused], waiting)
+    const { maps, clock, errorOf } = start([refused])
     const stop = new AbortController()
     clock.setTimeout(() => stop.abort(new DOMException('Mine', 'TimeoutError')), 1000)
     const error = await errorOf(maps.get('a', { signal: stop.signal }))
@@ -235,23 +240,10 @@ describe('a timeout', () => {
   })
 })
 
-it('emits a successful response if an abandoned attempt wins between two later ones', async () => {
-  const { maps, session, errorOf } = start([
-    OK,
-    { ...OK, after: 1500 },
-    { status: 429, headers: { 'retry-after': '2' } },
-  ])
+it('sends a cached get with a timeout just above three seconds once', async () => {
+  const { maps, sent, errorOf } = start([OK, { ...OK, after: 100 }])
   await maps.create(NEW)
-  const statuses: number[] = []
-  session.on('response', ({ status }) => statuses.push(status))
-  expect(await errorOf(maps.get('a', { timeoutMs: 5000 }))).toBeUndefined()
-  expect(statuses).toEqual([0, 429, 200])
-})
-
-it('with resilient, sends a get with a timeout just above three seconds once', async () => {
-  const { maps, sent, errorOf } = start([OK, { ...OK, after: 100 }], { resilient: true, plainReads: 'after-write' })
-  await maps.create(NEW)
-  await errorOf(maps.get('a', { timeoutMs: 3050 }))
+  await errorOf(maps.get('a', { resourceVersion: '0', timeoutMs: 3050 }))
   expect(sent).toHaveLength(2)
 })
 
@@ -261,11 +253,11 @@ describe("the API server's own 504", () => {
   it.each([
     ['an idempotent write', 'create', true, 2],
     ['another write', 'create', false, 1],
-    ['a read', 'get', true, 1],
+    ['a read', 'get', false, 2],
   ])('of %s', async (_, verb, idempotent, attempts) => {
     const { maps, sent, errorOf } = start([timeout, OK])
     await errorOf(verb === 'get' ? maps.get('a', { idempotent }) : maps.create(NEW, { idempotent }))
-    expect(sent).toHaveLength(attempts)
+    expect(sent.filter(({ url }) => !url.includes('freshread-probe'))).toHaveLength(attempts)
   })
 })
 
@@ -281,7 +273,7 @@ it.each([
   expect(mayHaveBeenApplied(await wrapFetch(fetch, session)(url, { method }))).toBe(expected)
 })
 
-describe('an apply of five objects', () => {
+describe('an apply of five objects sends only the first into an outage, unless it cannot wait:', () => {
   const discovery = { body: { resources: [{ name: 'configmaps', kind: 'ConfigMap', namespaced: true }] } }
   const objects = [...'abcde'].map((name) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }))
   const aggregated = { status: 503, body: 'service unavailable', headers: { 'audit-id': '1' } }
@@ -289,15 +281,16 @@ describe('an apply of five objects', () => {
   it.each<[string, Step, object, number]>([
     ['refused connections', refused, {}, 1],
     ["a gateway's errors", GATEWAY, { idempotent: true }, 1],
-    ["a gateway's errors for writes that cannot wait", GATEWAY, {}, 5],
+    ["a gateway's errors for writes that cannot be repeated", GATEWAY, {}, 1],
+    ["a gateway's errors without a wait", GATEWAY, { waitForServerMs: 0 }, 5],
     ['refused connections without a wait', refused, { waitForServerMs: 0 }, 5],
-    ['timeouts', refused, { timeoutMs: 2000 }, 5],
-    ["an aggregated API's errors", aggregated, { idempotent: true }, 5],
+    ['timeouts', refused, { timeoutMs: 2000 }, 1],
+    ["an aggregated API's errors", aggregated, { idempotent: true }, 1],
   ])('after %s', async (_, step, options, expected) => {
     const { kube, sent, errorOf } = start([discovery, step], {}, { waitForServerMs: 5000 })
     const error: ApplyError = await errorOf(kube.apply(objects, options))
     expect(error.failures).toHaveLength(5)
-    expect(new Set(sent.slice(1).map(({ url }) => url)).size).toBe(expected)
+    expect(new Set(sent.filter(({ method }) => method !== 'GET').map(({ url }) => url)).size).toBe(expected)
   })
 
   it('does not count the unsent ones as possibly applied', async () => {

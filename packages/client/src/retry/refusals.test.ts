@@ -6,7 +6,9 @@ it.each([
   [503, false],
   [502, true],
 ])('after a %i that mentions a shutdown, mayHaveBeenApplied is %s', async (status, expected) => {
-  const { fetch, clock } = setup([{ status, body: { kind: 'Status', message: 'apiserver is shutting down' } }])
+  const { fetch, clock } = setup([{ status, body: { kind: 'Status', message: 'apiserver is shutting down' } }], {
+    warn() {},
+  })
   expect(mayHaveBeenApplied(await after(clock, 60_000, fetch(LIST, write)))).toBe(expected)
 })
 

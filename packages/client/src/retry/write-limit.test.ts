@@ -53,8 +53,8 @@ function setup(max: number | undefined, options: SessionOptions = {}) {
 }
 
 describe('the limit', () => {
-  it('does not exist by default, even with resilient', async () => {
-    const { burst, names } = setup(undefined, { resilient: true })
+  it('does not exist by default', async () => {
+    const { burst, names } = setup(undefined)
     await burst(20)
     expect(names()).toHaveLength(20)
   })
@@ -81,6 +81,8 @@ describe('the limit', () => {
     const { burst, names, respond } = setup(50)
     await burst(20)
     await respond(failure)
+    // An outage holds the next write until its probe has a response.
+    if (names().includes('freshread-probe')) await respond(notFound, 1, 'freshread-probe')
     expect(names()).toEqual(['1', '2', '3', '4'])
   })
 
@@ -178,6 +180,8 @@ describe('a waiting write', () => {
     expect(names()).toEqual(['1'])
     await clock.step(5000)
     await respond()
+    // The silent write has raised a doubt, so the retry has sent a probe.
+    await respond(notFound, 1, 'freshread-probe')
     expect(names()).toEqual(['0'])
   })
 
@@ -199,8 +203,8 @@ describe('a waiting write', () => {
     expect(clock.pendingTimers).toBe(0)
   })
 
-  it.each([false, true])('times out unsent with the rest of its burst, with resilient: %s', async (resilient) => {
-    const { clock, names, write } = setup(1, { resilient })
+  it('times out unsent with the rest of its burst', async () => {
+    const { clock, names, write } = setup(1)
     const failures = [0, 1, 2].map((ms) => delay(clock, ms).then(() => write(ms, { timeoutMs: 500 })))
     await clock.step(502)
     expect(names()).toEqual(['0'])
@@ -234,7 +238,7 @@ describe('a waiting write', () => {
   })
 
   it('keeps its position if another write takes its place during a hold', async () => {
-    const { burst, kube, names, respond, write } = setup(1, { resilient: true })
+    const { burst, kube, names, respond, write } = setup(1)
     await burst(2)
     void kube.request({ method: 'PUT', path: `${MAPS}/dry`, query: { dryRun: 'All' }, body: {} })
     void write('later')
@@ -245,7 +249,7 @@ describe('a waiting write', () => {
   })
 
   it('is held without a place if an outage begins', async () => {
-    const { clock, burst, kube, names, respond } = setup(1, { resilient: true })
+    const { clock, burst, kube, names, respond } = setup(1)
     await burst(3)
     await respond(() => new Response('', { status: 502 }))
     expect(names()).toEqual(['freshread-probe'])
@@ -268,10 +272,10 @@ it('keeps its maximum, the order and its places under any failures and aborts', 
   const plans = fc.array(plan, { minLength: 10, maxLength: 20 })
   const property = fc.asyncProperty(
     fc.integer({ min: 1, max: 6 }),
-    fc.boolean(),
+    fc.constantFrom(0, 60_000),
     plans,
-    async (max, resilient, all) => {
-      const { clock, link, write } = setup(max, { resilient })
+    async (max, waitForServerMs, all) => {
+      const { clock, link, write } = setup(max, { waitForServerMs })
       const called: number[] = []
       const sent = new Set<number>()
       let [inFlight, peak] = [0, 0]

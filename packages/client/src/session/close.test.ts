@@ -2,7 +2,7 @@ import { FakeClock } from '@freshread/core/testing'
 import { AxiosError, create } from 'axios'
 import axiosRetry from 'axios-retry'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { LIST, OBJECT, setup } from '../../test/support/stubs/scripted-session.ts'
+import { CACHED_OBJECT, LIST, OBJECT, setup } from '../../test/support/stubs/scripted-session.ts'
 import { NOT_YET, type Scripted, configMap, configMapList, scriptedFetch } from '../../test/support/stubs/scripted.ts'
 import { attachFreshRead } from '../adapters/axios/axios.ts'
 import { wrapFetch } from '../adapters/fetch/fetch.ts'
@@ -169,10 +169,10 @@ describe('an attempt in flight', () => {
     expect(events).not.toContain('wait')
   })
 
-  it('gets no hedge, and delivers its own result', async () => {
-    const { fetch, clock, session, queries } = setup([OK, SLOW], { pinTimeoutMs: 500 })
+  it('delivers its own result, instead of dropping its pin', async () => {
+    const { fetch, clock, session, queries } = setup([OK, SLOW], { fallback: 'unpin' })
     await fetch(OBJECT, PATCH)
-    const call = fetch(OBJECT)
+    const call = fetch(CACHED_OBJECT)
     await clock.step(100)
     await session.close()
     await clock.step(10_000)

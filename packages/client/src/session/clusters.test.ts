@@ -1,6 +1,14 @@
 import { expect, it } from 'vitest'
 import { configMap, configMapList } from '../../test/support/stubs/scripted.ts'
-import { BASE, LIST, OBJECT, PINNED_LIST, setup, write } from '../../test/support/stubs/scripted-session.ts'
+import {
+  BASE,
+  CACHED_LIST,
+  LIST,
+  OBJECT,
+  PINNED_LIST,
+  setup,
+  write,
+} from '../../test/support/stubs/scripted-session.ts'
 import type { SessionOptions } from './options.ts'
 
 const consistent = { freshRead: { consistent: true } }
@@ -15,8 +23,8 @@ it.each<[string, SessionOptions]>([
     options,
   )
   await fetch(LIST, { ...write, headers: { [header]: 'a' } })
-  for (const name of ['b', 'a']) await fetch(LIST, { headers: { [header]: name } })
-  expect(queries().slice(1)).toEqual(['', PINNED_LIST])
+  for (const name of ['b', 'a']) await fetch(CACHED_LIST, { headers: { [header]: name } })
+  expect(queries().slice(1)).toEqual(['?resourceVersion=0', PINNED_LIST])
   expect(events).not.toContain('rewind')
   expect(Object.keys(session.exportPins().servers)).toEqual([`${BASE}#a`, `${BASE}#b`])
   session.clear(BASE)

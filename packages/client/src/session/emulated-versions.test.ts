@@ -23,7 +23,7 @@ async function start() {
 
 describe('on Kubernetes 1.38 without the fallback to storage', () => {
   it.each([
-    ['GET', [504, 504, 429, 504, 504, 200]],
+    ['GET', [429, 504, 504, 504, 504, 200]],
     ['PUT', [429, 429, 429, 429, 429, 200]],
     ['DELETE', [429, 429, 429, 429, 429, 200]],
   ])('a %s outlasts a cache that stalls for 20 seconds', async (method, expected) => {
@@ -41,7 +41,7 @@ describe('on Kubernetes 1.38 without the fallback to storage', () => {
     kube.control.lag(500)
     const { kind, metadata } = await (await send('DELETE', '/a')).json()
     expect(kind).toBe('Status')
-    expect((await send('GET', '/a')).status).toBe(404)
+    expect((await send('GET', '/a?resourceVersion=0')).status).toBe(404)
     expect(sent.at(-1)).toBe(`${CONFIG_MAPS}/a?resourceVersion=${metadata.resourceVersion}`)
   })
 })

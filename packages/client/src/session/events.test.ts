@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest'
-import { DELETED, LIST_NOT_YET, type Scripted, configMap, configMapList } from '../../test/support/stubs/scripted.ts'
-import { BASE, LIST, OBJECT, after, setup, write } from '../../test/support/stubs/scripted-session.ts'
+import {
+  DELETED,
+  LIST_NOT_YET,
+  NOT_YET,
+  type Scripted,
+  configMap,
+  configMapList,
+} from '../../test/support/stubs/scripted.ts'
+import { BASE, CACHED_OBJECT, LIST, OBJECT, after, setup, write } from '../../test/support/stubs/scripted-session.ts'
 import { triesOf } from './history.ts'
 import type { FreshReadSession } from './fresh-read-session.ts'
 import type { SessionEvents } from './session-events.ts'
@@ -19,7 +26,7 @@ describe('events', () => {
     const [responses, writes] = [payloads(session, 'response'), payloads(session, 'write')]
     await clock.step(1000)
     await after(clock, 30, fetch(LIST, { ...write, method: 'post' }))
-    await Promise.all([fetch(OBJECT), fetch(OBJECT)])
+    await Promise.all([fetch(CACHED_OBJECT), fetch(CACHED_OBJECT)])
     await fetch(OBJECT, { method: 'DELETE' })
     expect(responses.slice(0, 2)).toMatchObject([
       { method: 'POST', url: LIST, attempt: 1, status: 200, durationMs: 30, pin: undefined },
@@ -36,13 +43,14 @@ describe('events', () => {
     const { fetch, session, clock } = setup([response, configMapList('7')])
     const throttled = payloads(session, 'throttled')
     await after(clock, 5000, fetch(LIST))
-    expect(throttled).toMatchObject([{ attempt: 1, outcome: { hintMs: 1000, behind, disruptionBudget: false } }])
+    expect(throttled).toMatchObject([{ attempt: 1, outcome: { hintMs: 1000, behind } }])
   })
 
   it.each([
-    ['policy', {}, 4],
+    ['policy', { waitForServerMs: 0 }, 4],
     ['deadline', { maxWaitMs: 300 }, 2],
-    ['retry-budget', { retryBudget: { capacity: 0 } }, 1],
+    ['deadline', { waitForServerMs: 3000 }, 6],
+    ['retry-budget', { waitForServerMs: 0, retryBudget: { capacity: 0 } }, 1],
   ])('emit give-up with the reason %s for the options %j', async (reason, options, attempt) => {
     const { fetch, session, clock } = setup([{ status: 503 }], options)
     const givenUp = payloads(session, 'give-up')
@@ -50,17 +58,12 @@ describe('events', () => {
     expect([givenUp, triesOf(response)?.length]).toMatchObject([[{ reason, attempt }], attempt])
   })
 
-  it("emit unpin for a read that bypasses the cache after a 409, except with fallback: 'error'", async () => {
-    const { fetch, session, queries } = setup([configMap('a', '7'), { status: 409 }, configMap('a', '7')])
+  it('emit unpin for a read that drops its pin', async () => {
+    const { fetch, session, clock } = setup([configMap('a', '7'), NOT_YET, configMap('a', '7')], { fallback: 'unpin' })
     const unpinned = payloads(session, 'unpin')
     await fetch(LIST, write)
-    await fetch(`${LIST}/b`, { ...write, method: 'PUT' })
-    await fetch(OBJECT)
-    await fetch(OBJECT, { freshRead: { fallback: 'error' } })
-    expect([unpinned, queries().slice(2)]).toMatchObject([
-      [{ attempt: 1, reason: 'behind', delayMs: 0 }],
-      ['', '?resourceVersion=7'],
-    ])
+    await after(clock, 250, fetch(CACHED_OBJECT))
+    expect(unpinned).toMatchObject([{ attempt: 1, reason: 'behind', delayMs: 0 }])
   })
 })
 
@@ -77,6 +80,7 @@ it.each<[Scripted, number]>([
   const outage = { status: 503 }
   const { fetch, clock, queries } = setup([outage, outage, response, outage], {
     retryBudget: { capacity: 1, refillPerSuccess: 1 },
+    waitForServerMs: 0,
   })
   await after(clock, 5000, fetch(OBJECT))
   await Promise.allSettled([fetch(LIST, write)])
@@ -84,12 +88,13 @@ it.each<[Scripted, number]>([
   expect(queries().slice(3)).toHaveLength(attempts)
 })
 
-describe('retries after a 503', () => {
+describe('retries after a 503, with waitForServerMs: 0,', () => {
   const overloaded = { status: 503, headers: { 'retry-after': '1' } }
   /** Every read's retry takes ten seconds. */
   async function retryTimes(first: Scripted, urls: string[], options = {}) {
     const { fetch, clock, times, session } = setup([...urls.map(() => first), { after: 10_000 }], {
       share: false,
+      waitForServerMs: 0,
       ...options,
     })
     const givenUp = payloads(session, 'give-up')

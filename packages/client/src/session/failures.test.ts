@@ -1,7 +1,7 @@
 import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it } from 'vitest'
 import { LIST_NOT_YET, type Scripted, configMap, configMapList } from '../../test/support/stubs/scripted.ts'
-import { BASE, LIST, OBJECT, setup, write, after } from '../../test/support/stubs/scripted-session.ts'
+import { BASE, CACHED_LIST, LIST, OBJECT, after, setup, write } from '../../test/support/stubs/scripted-session.ts'
 import { wrapFetch } from '../adapters/fetch/fetch.ts'
 import { triesOf } from './history.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
@@ -121,11 +121,25 @@ describe('network and proxy errors', () => {
     expect(times()).toEqual([0, 250, 750, 1750])
   })
 
-  it('reject a read with the original error after three retries, and triesOf() lists the attempts', async () => {
-    const { fetch, clock } = setup([{ broken: true }])
-    const error: unknown = await after(clock, 2000, fetch(OBJECT)).catch((error: unknown) => error)
+  it('reject a read with the original error after a minute, and triesOf() lists the attempts', async () => {
+    const { fetch, clock, times } = setup([{ broken: true }], { warn() {} })
+    const error: unknown = await after(clock, 60_000, fetch(OBJECT)).catch((error: unknown) => error)
     expect(error).toMatchObject({ name: 'TypeError', message: 'fetch failed' })
-    expect(triesOf(error)).toHaveLength(4)
+    expect(times().at(-1)).toBe(60_000)
+    expect(triesOf(error)).toHaveLength(times().length)
+  })
+
+  it('reject a read after three retries with waitForServerMs: 0', async () => {
+    const { fetch, clock, times } = setup([{ broken: true }], { waitForServerMs: 0 })
+    await expect(after(clock, 2000, fetch(OBJECT))).rejects.toThrow('fetch failed')
+    expect(times()).toEqual([0, 250, 750, 1750])
+  })
+
+  it.each(['HEAD', 'OPTIONS'])('are retried for %s, as is a 429', async (method) => {
+    const throttled = { status: 429, headers: { 'retry-after': '1' } }
+    const { fetch, clock, times } = setup([throttled, { broken: true }, { status: 200 }])
+    expect((await after(clock, 1250, fetch(OBJECT, { method }))).status).toBe(200)
+    expect(times()).toEqual([0, 1000, 1250])
   })
 
   it.each([{ broken: true }, { status: 503, body: '' }, { status: 500, body: '' }, { status: 504, body: '' }])(
@@ -139,16 +153,16 @@ describe('network and proxy errors', () => {
       ])
       await fetch(LIST, write)
       await after(clock, 0, fetch(LIST, write)).catch(() => {})
-      await fetch(LIST)
+      await fetch(CACHED_LIST)
       expect(queries()).toEqual(['POST ', 'POST ', ''])
       expect(session.exportPins().servers[BASE]).toEqual({ configmaps: '9' })
     },
   )
 
-  it('do not include a 500, which is returned without a retry', async () => {
-    const { fetch, queries } = setup([{ status: 500, body: { kind: 'Status', message: 'boom' } }])
-    expect((await fetch(OBJECT)).status).toBe(500)
-    expect(queries()).toHaveLength(1)
+  it('do not include a 500, which is returned after three retries', async () => {
+    const { fetch, clock, queries } = setup([{ status: 500, body: { kind: 'Status', message: 'boom' } }])
+    expect((await after(clock, 2000, fetch(OBJECT))).status).toBe(500)
+    expect(queries()).toHaveLength(4)
   })
 
   it.each([
@@ -193,6 +207,7 @@ describe('network and proxy errors', () => {
 
   it('are not retried for a URL outside the option servers', async () => {
     const { fetch, clock, queries, session } = setup([{ status: 503, body: '' }], {
+      maxWaitMs: 1750,
       servers: [BASE, 'https://r/k8s/c/'],
     })
     for (const url of ['https://other/api/v1/users', 'https://r/api/v1/users', `${BASE}0/api/v1/users`]) {

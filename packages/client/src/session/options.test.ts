@@ -3,16 +3,26 @@ import { BASE } from '../../test/support/stubs/scripted-session.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 
 describe('options', () => {
-  it('accepts its own resolved options, which also have their former names', () => {
-    const { options } = new FreshReadSession({ deadlineMs: 5, maxOwnObjects: 6, servers: [`${BASE}//`] })
-    expect([options.share, options.deadlineMs, options.maxOwnObjects, ...options.servers!.keys()]).toEqual([
-      true,
-      5,
-      6,
-      BASE,
-    ])
+  it('accepts its own resolved options', () => {
+    const { options } = new FreshReadSession({ maxWaitMs: 5, servers: [`${BASE}//`] })
+    expect(options.share).toBe(true)
+    expect([...options.servers!.keys()]).toEqual([BASE])
     const copy = new FreshReadSession({ ...options, servers: [], share: false }).options
-    expect([copy.retryBudget === options.retryBudget, copy.share]).toEqual([true, false])
+    expect(copy.retryBudget).toBe(options.retryBudget)
+    expect(copy).toMatchObject({ maxWaitMs: 5, share: false })
+  })
+
+  it.each(['timeout', 'timeOut', 'timeoutMS', 'readTimeoutMs'])('suggests timeoutMs for %s', (name) => {
+    expect(() => new FreshReadSession({ [name]: 5000 })).toThrow('; did you mean "timeoutMs"?')
+  })
+
+  it.each([
+    [2000, 0],
+    [250, 1],
+  ])("with fallback: 'unpin', a timeout of %d ms causes %d warnings", (timeoutMs, count) => {
+    const warn = vi.fn()
+    new FreshReadSession({ warn, fallback: 'unpin' }).checkTimeout(timeoutMs)
+    expect(warn).toHaveBeenCalledTimes(count)
   })
 
   it.each([

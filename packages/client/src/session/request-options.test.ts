@@ -13,6 +13,18 @@ const PINS = { [BASE]: { configmaps: '7' } }
 const CREATED = { metadata: { name: 'a', namespace: 'default', resourceVersion: '7' } }
 const created = async (): Promise<Response> => Response.json(CREATED, { status: 201 })
 
+/** No option selects another behaviour, or switches a guarantee off. */
+const UNKNOWN: object[] = [
+  { resilient: true },
+  { orderWrites: false },
+  { rv0: 'leave' },
+  { unpinned: 'any' },
+  { waitForVersion: true },
+  { pinTimeoutMs: 250 },
+  { deadlineMs: 1000 },
+  { maxOwnObjects: 5 },
+]
+
 type Create = (session: FreshReadSession, server: typeof created, options: object) => Promise<unknown>
 
 const entryPoints: Record<string, Create> = {
@@ -42,15 +54,14 @@ describe.each(Object.entries(entryPoints))('the options of a write through %s', 
     { retryBudget: { capacity: 1 } },
     { retryBudget: new RetryBudget() },
     { pin: false, consistent: true, background: true, share: false, fallback: 'error', maxWaitMs: 0 },
-    { plainReads: 'keep', pinWindowMs: 1, rv0: 'leave', unpinned: 'any', clock: new FakeClock(), random: () => 0 },
-    { deadlineMs: 1 },
+    { plainReads: 'keep', pinWindowMs: 1, clock: new FakeClock(), random: () => 0 },
   ])('accepts %j and records the write', async (options) => {
     const session = new FreshReadSession()
     await create(session, created, options)
     expect(session.exportPins().servers).toEqual(PINS)
   })
 
-  it.each([{ retryBudget: { capacity: -1 } }, { retryBudget: true }, { deadlineMs: -1 }, { servers: 1 }, { pim: 1 }])(
+  it.each([{ retryBudget: { capacity: -1 } }, { retryBudget: true }, { maxWaitMs: -1 }, { servers: 1 }, { pim: 1 }])(
     'refuses %j before sending',
     async (options) => {
       const server = vi.fn(created)
@@ -59,36 +70,36 @@ describe.each(Object.entries(entryPoints))('the options of a write through %s', 
     },
   )
 
-  it.each([{ servers: [] }, { cluster: () => 'other' }, { maxObjects: 0 }, { warn() {} }])(
-    'warns once that %o belongs to the session',
-    async (options) => {
-      const warn = vi.fn()
-      const session = new FreshReadSession({ warn })
-      await create(session, created, options)
-      await create(session, created, options)
-      expect(warn.mock.calls).toEqual([[expect.stringContaining(`ignoring option "${Object.keys(options)[0]}"`)]])
-      expect(session.exportPins().servers).toEqual(PINS)
-    },
-  )
-
-  it("accepts the session's own options", async () => {
-    const session = new FreshReadSession({ servers: [BASE] })
-    await create(session, created, { ...session.options })
-    expect(session.exportPins().servers).toEqual(PINS)
+  it.each([
+    { servers: [] },
+    { cluster: () => 'other' },
+    { maxObjects: 0 },
+    { warn() {} },
+    { defaults: '2027-01' },
+    ...UNKNOWN,
+  ])('refuses %o as unknown before sending', async (options) => {
+    const server = vi.fn(created)
+    const message = `unknown option "${Object.keys(options)[0]}"`
+    await expect(create(new FreshReadSession(), server, options)).rejects.toThrow(message)
+    expect(server).not.toHaveBeenCalled()
   })
 })
 
+it.each(UNKNOWN)('a session refuses %o as unknown', (options) => {
+  expect(() => new FreshReadSession(options)).toThrow(`unknown option "${Object.keys(options)[0]}"`)
+})
+
 it("replaces the session's retry budget for one request", async () => {
-  const { fetch, clock, times } = setup([{ status: 503 }], { retryBudget: { capacity: 0 } })
+  const { fetch, clock, times } = setup([{ status: 503 }], { retryBudget: { capacity: 0 }, waitForServerMs: 0 })
   await after(clock, 10_000, fetch(OBJECT, { freshRead: { retryBudget: false } as object }))
   expect(times()).toHaveLength(4)
 })
 
-it('does not retry with deadlineMs: 0, even with a long timeoutMs', async () => {
+it('does not retry with maxWaitMs: 0, even with a long timeoutMs', async () => {
   const clock = new FakeClock()
   const { fetch, sent } = scriptedFetch(clock, [{ status: 503 }, configMap('a', '7')])
   const kube = new KubeClient({ baseURL: BASE, session: new FreshReadSession({ clock }), fetch })
-  const read = kube.resource('v1', 'configmaps', { namespace: 'default' }).get('a', { timeoutMs: 9000, deadlineMs: 0 })
+  const read = kube.resource('v1', 'configmaps', { namespace: 'default' }).get('a', { timeoutMs: 9000, maxWaitMs: 0 })
   await expect(after(clock, 1000, read)).rejects.toMatchObject({ code: 503 })
   expect(sent).toHaveLength(1)
 })
@@ -104,17 +115,10 @@ describe('a write is recorded although this throws after its response', () => {
       return event === 'response' && fail()
     }
   }
-  class Hooked extends FreshReadSession {
-    protected override async run(call: Parameters<FreshReadSession['run']>[0]) {
-      await super.run(call)
-      return fail()
-    }
-  }
 
   it.each([
     ['the budget', () => new FreshReadSession({ retryBudget: Object.assign(new RetryBudget(), { refill: fail }) })],
     ['an override of emit', () => new Emitting()],
-    ['an override of run', () => new Hooked()],
   ])('%s', async (_, createSession) => {
     const session = createSession()
     await expect(wrapFetch(created, session)(LIST, write)).rejects.toBe(failure)
@@ -126,7 +130,15 @@ describe('a write is recorded although this throws after its response', () => {
     ["the adapter's isBroken", () => Promise.reject(new Error('reset'))],
   ])('%s, if the result is uncertain', async (_, send) => {
     const session = new FreshReadSession({ random: fail })
-    const exchange = { method: 'PUT', url: OBJECT, replayable: true, send, read: async () => '', isBroken: fail }
+    const exchange = {
+      method: 'PUT',
+      url: OBJECT,
+      replayable: true,
+      send,
+      read: async () => '',
+      isBroken: fail,
+      heard: fail,
+    }
     await expect(session.request(exchange)).rejects.toBe(failure)
     expect(session.exportPins().servers).toEqual({ [BASE]: { configmaps: '!' } })
   })

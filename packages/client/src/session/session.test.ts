@@ -1,13 +1,20 @@
 import { describe, expect, it, vi } from 'vitest'
 import { NOT_YET, type Scripted, configMap, scriptedFetch } from '../../test/support/stubs/scripted.ts'
-import { LIST, OBJECT, PINNED_GET, setup, write, after } from '../../test/support/stubs/scripted-session.ts'
+import {
+  CACHED_OBJECT,
+  LIST,
+  OBJECT,
+  PINNED_GET,
+  after,
+  setup,
+  write,
+} from '../../test/support/stubs/scripted-session.ts'
 import { wrapFetch } from '../adapters/fetch/fetch.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 
 describe('the session', () => {
   it.each([
-    ['rv0', 'x'],
-    ['unpinned', 'none'],
+    ['plainReads', 'x'],
     ['fallback', null],
     ['maxWaitMs', -1],
     ['maxWaitMs', Number.NaN],
@@ -28,7 +35,7 @@ describe('the session', () => {
   })
 
   it('uses the default for an option that is undefined', () => {
-    expect(new FreshReadSession({ rv0: undefined } as never).options.rv0).toBe('pin')
+    expect(new FreshReadSession({ fallback: undefined } as never).options.fallback).toBe('wait')
   })
 
   it('does not fail a request if a listener throws', async () => {
@@ -57,9 +64,11 @@ describe('the session', () => {
   })
 
   it('counts requests and events in stats()', async () => {
-    const { fetch, clock, session } = setup([configMap('a', '7'), NOT_YET, NOT_YET, configMap('a', '8')])
+    const { fetch, clock, session } = setup([configMap('a', '7'), NOT_YET, NOT_YET, configMap('a', '8')], {
+      maxWaitMs: 7000,
+    })
     await fetch(LIST, write)
-    await after(clock, 7000, fetch(OBJECT))
+    await after(clock, 7000, fetch(CACHED_OBJECT))
     expect(session.stats()).toEqual({
       sent: 4,
       pinned: 2,
@@ -77,16 +86,17 @@ describe('the session', () => {
       throttled: 0,
       gone: 0,
       'give-up': 0,
+      end: 2,
     })
   })
 
   it("does not multiply the retries if it wraps another session's fetch", async () => {
     const { clock } = setup([])
     const server = scriptedFetch(clock, [{ status: 503, body: '' }])
-    const inner = wrapFetch(server.fetch, new FreshReadSession({ clock }))
-    const fetch = wrapFetch(inner, new FreshReadSession({ clock }))
+    const inner = wrapFetch(server.fetch, new FreshReadSession({ clock, random: () => 0, waitForServerMs: 2000 }))
+    const fetch = wrapFetch(inner, new FreshReadSession({ clock, random: () => 0, waitForServerMs: 2000 }))
     await after(clock, 10_000, fetch(OBJECT))
-    expect(server.sent).toHaveLength(4)
+    expect(server.sent).toHaveLength(5)
   })
 
   it('fetches through the global fetch, looked up at each call', async () => {
@@ -96,7 +106,7 @@ describe('the session', () => {
     try {
       const session = new FreshReadSession({ clock })
       await session.fetch(LIST, write)
-      await session.fetch(OBJECT)
+      await session.fetch(CACHED_OBJECT)
       expect(server.sent[1]!.url).toBe(OBJECT + PINNED_GET)
     } finally {
       vi.unstubAllGlobals()
@@ -106,23 +116,21 @@ describe('the session', () => {
 describe('conflicts', () => {
   const conflict: Scripted = { status: 409, body: { kind: 'Status', reason: 'Conflict', code: 409 } }
 
-  it('bypass the cache for one second each, however long ago the first one was', async () => {
-    const { fetch, queries, clock } = setup([conflict, conflict, configMap('a', '7')])
-    for (const ms of [60_000, 1000]) await after(clock, ms, fetch(`${LIST}/b`, { method: 'PUT', body: '{}' }))
-    await fetch(LIST, write)
-    await fetch(OBJECT)
-    expect(queries().at(-1)).toBe(PINNED_GET)
-  })
-
-  it('are returned, and make reads of the object consistent for one second', async () => {
-    const { fetch, queries, clock } = setup([configMap('a', '7'), conflict, configMap('a', '9')], { plainReads: 'pin' })
+  it("are returned, and make the object's next read consistent", async () => {
+    const { fetch, queries } = setup([configMap('a', '7'), conflict, configMap('a', '9')])
     await fetch(LIST, write)
     expect((await fetch(OBJECT, { method: 'PUT', body: '{}' })).status).toBe(409)
-    await fetch(`${OBJECT}?resourceVersion=0`)
-    await fetch(OBJECT)
-    await clock.step(1000)
-    await fetch(OBJECT)
-    expect(queries()).toEqual(['POST ', 'PUT ', '', '', '?resourceVersion=9'])
+    await fetch(CACHED_OBJECT)
+    await fetch(CACHED_OBJECT)
+    expect(queries()).toEqual(['POST ', 'PUT ', '', '?resourceVersion=9'])
+  })
+
+  it('leave the pins of other objects alone', async () => {
+    const { fetch, queries } = setup([configMap('a', '7'), conflict, configMap('a', '7')])
+    await fetch(LIST, write)
+    await fetch(`${LIST}/b`, { method: 'PUT', body: '{}' })
+    await fetch(CACHED_OBJECT)
+    expect(queries().at(-1)).toBe(PINNED_GET)
   })
 })
 
@@ -140,7 +148,7 @@ describe('410 Gone', () => {
 
 it.each([
   [{ maxWait: 5 }, 'unknown option "maxWait"; did you mean "maxWaitMs"?'],
-  [{ rv0: 'x' }, 'option "rv0" must be "pin" or "leave", got "x"'],
+  [{ fallback: 'x' }, 'option "fallback" must be "wait" or "unpin" or "error", got "x"'],
   [{ retryBudget: { capcity: 1 } }, 'did you mean "capacity"?'],
   ['https://cluster', 'options must be an object'],
 ])('explains what is wrong with the options %j', (options, message) => {
@@ -162,6 +170,6 @@ it('records a write whose response races with an abort', async () => {
   const controller = new AbortController()
   session.once('response', () => controller.abort())
   await fetch(LIST, { ...write, signal: controller.signal }).catch(() => {})
-  await fetch(OBJECT)
+  await fetch(CACHED_OBJECT)
   expect(queries()[1]).toBe(PINNED_GET)
 })

@@ -123,7 +123,7 @@ describe("a session's timeoutMs", () => {
   })
 
   it('reports that an axios write in a queue was not applied, and names that queue', async () => {
-    const { http, finish } = setUp({ defaults: '2027-01' }, SILENT)
+    const { http, finish } = setUp({}, SILENT)
     void http.patch(OBJECT)
     const { result } = await finish(http.patch(OBJECT, undefined, { freshRead: { timeoutMs: 1000 } }))
     expect(mayHaveBeenApplied(result)).toBe(false)
@@ -248,18 +248,15 @@ it.each([0, -1, NaN, '5000' as never])('timeoutMs: %j throws, and says how to ha
   await expect(setUp({}).fetch(OBJECT, { freshRead: { timeoutMs } })).rejects.toThrow('above 0, or Infinity')
 })
 
-it.each([{ defaults: '2027-01' }, { timeoutMs: Infinity }] as const)(
-  'with %o, a silent call has no limit and no signal',
-  async (options) => {
-    const { session, clock } = setUp(options)
-    const transport = vi.fn((_url, _init) => new Promise<Response>(() => {}))
-    const onEnd = vi.fn()
-    wrapFetch(transport, session)(OBJECT, { method: 'PATCH' }).then(onEnd, onEnd)
-    await clock.step(HOUR_MS)
-    expect(onEnd).not.toHaveBeenCalled()
-    expect(transport.mock.calls[0]![1].signal).toBeUndefined()
-  },
-)
+it.each([{}, { timeoutMs: Infinity }])('with %o, a silent call has no limit and no signal', async (options) => {
+  const { session, clock } = setUp(options)
+  const transport = vi.fn((_url, _init) => new Promise<Response>(() => {}))
+  const onEnd = vi.fn()
+  wrapFetch(transport, session)(OBJECT, { method: 'PATCH' }).then(onEnd, onEnd)
+  await clock.step(HOUR_MS)
+  expect(onEnd).not.toHaveBeenCalled()
+  expect(transport.mock.calls[0]![1].signal).toBeUndefined()
+})
 
 describe("with timeoutMs, the caller's signal", () => {
   it.each([undefined, new RangeError('left the page'), 'a string'])(
@@ -327,17 +324,13 @@ describe.each([FreshReadSession, class Subclass extends FreshReadSession {}])('a
   })
 })
 
-it.each([
-  [
-    { defaults: '2027-01' } as const,
-    ['FreshRead: ignoring the request option "timeoutMs"; pass it as { freshRead: { timeoutMs: … } }'],
-  ],
-  [{}, []],
-])('with %o, a timeoutMs outside freshRead causes the warnings %j', async (options, expected) => {
+it('a timeoutMs outside freshRead causes a warning', async () => {
   const warnings: string[] = []
-  const { http } = setUp({ ...options, warn: (message) => warnings.push(message) }, configMap('a', '7'))
+  const { http } = setUp({ warn: (message) => warnings.push(message) }, configMap('a', '7'))
   await http.get(OBJECT, { timeoutMs: 5000 } as AxiosRequestConfig)
-  expect(warnings).toEqual(expected)
+  expect(warnings).toEqual([
+    'FreshRead: ignoring the request option "timeoutMs"; pass it as { freshRead: { timeoutMs: … } }',
+  ])
 })
 
 it("the error for a call's timeoutMs of the wrong type names that option", async () => {

@@ -1,5 +1,6 @@
 import { expect, it, vi } from 'vitest'
 import { KubeClient } from '../api/kube-client.ts'
+import { freshReadToken } from '../integrations/middleware/token-middleware.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 
 /** A client whose server warns with the name of the object that is read. */
@@ -40,10 +41,13 @@ it('logs once for derived clients, even if each session has its own warn functio
   expect(log).toHaveBeenCalledOnce()
 })
 
-it('logs once for sessions that share their capabilities, as those of the token middleware do', async () => {
-  const [log, shared] = [vi.fn(), new FreshReadSession()]
+it('logs once for the sessions of the token middleware, even if each has its own warn function', async () => {
+  const log = vi.fn()
+  const withSession = freshReadToken({ session: () => new FreshReadSession({ warn: (text) => log(text) }) })
   for (const _ of [1, 2]) {
-    await provoke(clientOf(new FreshReadSession({ warn: (text) => log(text) }).shareCapabilitiesWith(shared)), 'a')
+    await withSession(new Request('https://app.test'), async (session) =>
+      Response.json(await provoke(clientOf(session), 'a')),
+    )
   }
   expect(log).toHaveBeenCalledOnce()
 })

@@ -86,7 +86,7 @@ describe.skipIf(!api || !control)('on a real server with frozen watch caches', (
 
   it.each(ROWS)('%s: the result is the same with and without a session', { timeout: 120_000 }, async (what, story) => {
     const told: string[][] = []
-    for (const [i, session] of [undefined, { plainReads: 'keep' as const }, {}].entries()) {
+    for (const [i, session] of [undefined, {}, { plainReads: 'after-write' as const }].entries()) {
       const [me, other] = [actor(session), actor(undefined)]
       const name = `row-${ROWS.findIndex(([one]) => one === what)}-${i}-${Date.now()}`
       await me('POST', '', map(`${name}-mine`))
@@ -98,29 +98,25 @@ describe.skipIf(!api || !control)('on a real server with frozen watch caches', (
     expect(told.slice(1)).toEqual([told[0], told[0]])
   })
 
-  it(
-    "a get returns another client's write at once with plainReads: 'keep', on every replica",
-    { timeout: 120_000 },
-    async () => {
-      const told: string[][] = []
-      for (const session of [undefined, { plainReads: 'keep' as const }, {}]) {
-        const [me, other] = [actor(session, [replica!, api!]), actor(undefined)]
-        const name = `replicas-${Date.now()}`
-        await me('POST', '', map(name))
-        await new Promise((resolve) => setTimeout(resolve, 500))
-        await set('freeze')
-        await other('PATCH', `/${name}`, { data: { v: '2' } })
-        const all: string[] = []
-        for (let i = 0; i < 6; i++) all.push(seen(await me('GET', `/${name}`)))
-        await set('thaw')
-        told.push(all)
-      }
-      console.log('replicas', told)
-      expect(told.slice(0, 2)).toEqual(Array(2).fill(Array(6).fill('2')))
-      // From the cache, never back.
-      expect(told[2]!.toSorted()).toEqual(told[2])
-    },
-  )
+  it("a get returns another client's write at once by default, on every replica", { timeout: 120_000 }, async () => {
+    const told: string[][] = []
+    for (const session of [undefined, {}, { plainReads: 'after-write' as const }]) {
+      const [me, other] = [actor(session, [replica!, api!]), actor(undefined)]
+      const name = `replicas-${Date.now()}`
+      await me('POST', '', map(name))
+      await new Promise((resolve) => setTimeout(resolve, 500))
+      await set('freeze')
+      await other('PATCH', `/${name}`, { data: { v: '2' } })
+      const all: string[] = []
+      for (let i = 0; i < 6; i++) all.push(seen(await me('GET', `/${name}`)))
+      await set('thaw')
+      told.push(all)
+    }
+    console.log('replicas', told)
+    expect(told.slice(0, 2)).toEqual(Array(2).fill(Array(6).fill('2')))
+    // From the cache, never back.
+    expect(told[2]!.toSorted()).toEqual(told[2])
+  })
 
   it('waitForFresh for a write that its selector does not match takes less than a second', async () => {
     const maps = new KubeClient({ baseURL: api! }).resource('v1', 'configmaps', { namespace: 'default' })

@@ -35,7 +35,7 @@ async function start(session: SessionOptions | undefined, replicas = 1): Promise
         })(),
       )
   const through =
-    session && wrapFetch(direct, new FreshReadSession({ clock: servers.clock, random: () => 0, ...session }))
+    session && wrapFetch(direct, new FreshReadSession({ clock: servers.clock, random: () => 0, warn() {}, ...session }))
   return { me: actor(through ?? direct), other: actor(direct) }
 }
 
@@ -140,7 +140,7 @@ describe('a session guarantees', () => {
   it.each(GUARANTEES)('%s', async (_, story, withSession, without) => {
     expect(await story({})).toEqual(withSession)
     await cluster!.close()
-    expect(await story({ plainReads: 'keep' })).toEqual(withSession)
+    expect(await story({ plainReads: 'after-write' })).toEqual(withSession)
     await cluster!.close()
     expect(await story(undefined)).toEqual(without)
   })
@@ -212,10 +212,10 @@ describe('a session does no harm:', () => {
     await cluster!.close()
     expect(await story({})).toEqual(without)
     await cluster!.close()
-    expect(await story({ plainReads: 'keep' })).toEqual(without)
+    expect(await story({ plainReads: 'after-write' })).toEqual(without)
   })
 
-  it("a get returns another client's write at once with plainReads: 'keep', and may lag by default", async () => {
+  it("a get returns another client's write at once by default, and may lag with plainReads: 'after-write'", async () => {
     const story: Story = async (session) => {
       const { me, other } = await start(session, 2)
       await me('POST', '', map('a'))
@@ -231,8 +231,8 @@ describe('a session does no harm:', () => {
     }
     expect(await story(undefined)).toEqual(Array(6).fill('2'))
     await cluster!.close()
-    expect(await story({ plainReads: 'keep' })).toEqual(Array(6).fill('2'))
+    expect(await story({})).toEqual(Array(6).fill('2'))
     await cluster!.close()
-    expect(await story({})).toEqual(['1', '2', '2', '2', '2', '2'])
+    expect(await story({ plainReads: 'after-write' })).toEqual(['1', '2', '2', '2', '2', '2'])
   })
 })

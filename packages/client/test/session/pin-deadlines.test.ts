@@ -7,8 +7,8 @@ import { type Adapter, adapters } from '../support/adapters.ts'
 import { BASE, CONFIG_MAPS, type Cluster, settle, startCluster } from '../support/clusters/cluster.ts'
 import { type ServerVersion, serverVersions } from '../support/clusters/server-versions.ts'
 
-// The promise: if a plain read without a session succeeds with a second to spare, it succeeds with a session, and
-// includes the write. Each scenario runs on two equal servers, once without a session and once with one.
+// The promise: if a plain read without a session succeeds with a second to spare, a cached read succeeds with a
+// session, and includes the write. Each scenario runs on two equal servers, once without a session and once with one.
 
 interface Reader {
   readonly startMs: number
@@ -136,7 +136,7 @@ async function successfulReaders(adapter: Adapter, scenario: Scenario): Promise<
   const cluster = await startServer(scenario)
   const { clock } = cluster
   // An interceptor does not receive the caller's signal, so it cannot know the deadline.
-  const limit = adapter.name === 'undici' && { pinTimeoutMs: 800 }
+  const limit = adapter.name === 'undici' && ({ fallback: 'unpin' } as const)
   const session = new FreshReadSession({ clock, random: () => scenario.random, share: true, warn() {}, ...limit })
   const sockets = adapter.realMs > 0 ? watchSockets(cluster, session) : undefined
   const subject = await adapter.make(sockets?.cluster ?? cluster)
@@ -147,7 +147,7 @@ async function successfulReaders(adapter: Adapter, scenario: Scenario): Promise<
     const { path, startMs, timeoutMs } = reader
     await delay(clock, startMs)
     const call = withDeadline(clock, { timeoutMs, signal }, (limited) =>
-      subject.call(session, { path, signal: limited! }),
+      subject.call(session, { path: `${path}?resourceVersion=0`, signal: limited! }),
     )
     const result = await call.catch(() => undefined)
     if (result?.status === 200 && result.text.includes('"name":"a"')) successful.add(reader)
@@ -198,14 +198,14 @@ it.each(transports)('a read succeeds despite a stalled cache with $name', { time
 
 it.each(transports)('$name cancels the request of an abandoned attempt', async (adapter) => {
   const cluster = await startCluster()
-  const session = new FreshReadSession({ clock: cluster.clock, pinTimeoutMs: 250 })
+  const session = new FreshReadSession({ clock: cluster.clock, fallback: 'unpin' })
   const subject = await adapter.make(cluster)
   onTestFinished(() => subject.close().then(cluster.close))
   await subject.call(session, WRITE)
   const pinned = new Promise<Request>((resolve) => {
     cluster.instead.push((request) => (resolve(request), delay(cluster.clock, Infinity, request.signal) as never))
   })
-  const read = subject.call(session, { path: `${CONFIG_MAPS}/a` })
+  const read = subject.call(session, { path: `${CONFIG_MAPS}/a?resourceVersion=0` })
   const request = await pinned
   await cluster.clock.step(250)
   expect((await read).status).toBe(200)

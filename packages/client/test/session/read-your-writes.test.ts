@@ -144,7 +144,7 @@ describe('a read through a session', () => {
         const cluster = await startCluster({ replicas: 2 })
         try {
           const clients = Array.from({ length: SESSIONS }, () =>
-            wrapFetch(direct(cluster), new FreshReadSession({ clock: cluster.clock, random: () => 0.5 })),
+            wrapFetch(direct(cluster), new FreshReadSession({ clock: cluster.clock, random: () => 0.5, warn() {} })),
           )
           expect(await play(script, cluster, clients)).toEqual([])
         } finally {
@@ -173,7 +173,7 @@ describe('a read through a session', () => {
     expect(plain).toHaveLength(2)
 
     const again = await startCluster({ replicas: 2 })
-    const session = new FreshReadSession({ clock: again.clock, random: () => 0.5 })
+    const session = new FreshReadSession({ clock: again.clock, random: () => 0.5, warn() {} })
     expect(await play(script, again, [wrapFetch(direct(again), session)])).toEqual([])
     await again.close()
   })

@@ -1,9 +1,19 @@
 import { describe, expect, it } from 'vitest'
 import { GATE, GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
-import { LIST, OBJECT, after, setup, write } from '../../../test/support/stubs/scripted-session.ts'
+import {
+  CACHED_LIST,
+  CACHED_OBJECT,
+  LIST,
+  OBJECT,
+  after,
+  setup,
+  write,
+} from '../../../test/support/stubs/scripted-session.ts'
 import { DELETED, LIST_NOT_YET, NOT_YET, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
 
-const POLL = `${LIST}?resourceVersion=0`
+const CACHED = { resourceVersion: '0' }
+const UNPIN = { fallback: 'unpin' } as const
+const PINS_PLAIN_READS = { plainReads: 'after-write' } as const
 const [FIRST, SECOND, LISTED] = [configMap('a', '7'), configMap('a', '8'), configMapList('30')]
 const NAMES_20 = { ...LIST_NOT_YET, body: JSON.stringify(LIST_NOT_YET.body).replace('version: 7', 'version: 20') }
 const listAt = (version: number) => `?resourceVersion=${version}&resourceVersionMatch=NotOlderThan`
@@ -30,10 +40,9 @@ describe('after a 504', () => {
 
   describe.each([{}, GATE])('with %j', (options) => {
     it.each([
-      ['a resilient list', { resilient: true }, {}, 9000],
-      ['a resilient list at version 0', { resilient: true }, { resourceVersion: '0' }, 9000],
-      ['a consistent list', {}, { consistent: true }, 9000],
-      ['a default list', {}, {}, 27_000],
+      ['a plain list', {}, {}, 9000],
+      ['a list at version 0 that drops its pin', UNPIN, CACHED, 9000],
+      ['a consistent list', PINS_PLAIN_READS, { consistent: true }, 9000],
     ])('%s in a busy session is not stale', async (_, session, listOptions, maxMs) => {
       const { maps, server, timed, keepWriting } = await startLagging(8000, { server: options, session })
       const created = await keepWriting(maps)
@@ -72,16 +81,16 @@ describe('after a 504', () => {
     await maps.create(GENERATED)
     await clock.step(2000)
     await others.create(GENERATED)
-    await timed(maps.list().all())
+    await timed(maps.list(CACHED).all())
     expect(server.journal.reads().at(-1)).toMatchObject({ status: 200, stale: true })
   })
 
   it.each([
-    ['a list', LIST, {}, listAt(8)],
-    ['a list at version 0', POLL, {}, listAt(8)],
-    ['a get', OBJECT, {}, '?resourceVersion=8'],
-    ['a get that cannot fall back', OBJECT, { fallback: 'error' }, '?resourceVersion=8'],
-  ] as const)('%s is retried at the version of a later write', async (_, url, options, expected) => {
+    ['a pinned plain list', LIST, PINS_PLAIN_READS, listAt(7)],
+    ['a list at version 0', CACHED_LIST, {}, listAt(7)],
+    ['a get', CACHED_OBJECT, {}, '?resourceVersion=7'],
+    ['a get that cannot fall back', CACHED_OBJECT, { fallback: 'error' }, '?resourceVersion=7'],
+  ] as const)('%s keeps its version despite a later write', async (_, url, options, expected) => {
     const { fetch, clock, queries } = await start([NOT_YET, SECOND, LISTED], options)
     const read = fetch(url)
     await clock.step(1000)
@@ -97,22 +106,25 @@ describe('after a 504', () => {
   ])("a list with fallback: 'error' that starts %s includes its own write", async (_, lagMs, delayMs) => {
     const { clock, maps, timed } = await startLagging(lagMs, { session: { fallback: 'error' } })
     await maps.create(GENERATED)
-    const first = maps.list().all()
+    const first = maps.list(CACHED).all()
     await clock.step(1100)
     const created = await maps.create(GENERATED)
     await clock.step(delayMs)
-    const { value } = await timed(Promise.all([first, maps.list().all()]))
+    const { value } = await timed(Promise.all([first, maps.list(CACHED).all()]))
     expect(value?.[1].items).toContainEqual(created)
   })
 
-  it.each(['a delete', 'clear()'])('%s removes the pin', async (change) => {
+  it.each([
+    ['a delete that starts later leaves the pin', listAt(7)],
+    ['clear() removes the pin', '?resourceVersion=0'],
+  ])('%s', async (title, expected) => {
     const { fetch, clock, queries, session } = await start([NOT_YET, DELETED, LISTED])
-    const read = fetch(LIST)
+    const read = fetch(CACHED_LIST)
     await clock.step(3500)
-    if (change === 'clear()') session.clear()
+    if (title.startsWith('clear()')) session.clear()
     else await fetch(OBJECT, { method: 'DELETE' })
     await after(clock, 500, read)
-    expect(queries().at(-1)).toBe('')
+    expect(queries().at(-1)).toBe(expected)
   })
 
   it.each([500, 2000, 3500, 5000, 6500])(
@@ -120,7 +132,7 @@ describe('after a 504', () => {
     async (ms) => {
       const { clock, maps, timed } = await startLagging(10_000)
       let shown: unknown[] = []
-      const refresh = async () => void (shown = (await maps.list().all()).items)
+      const refresh = async () => void (shown = (await maps.list(CACHED).all()).items)
       await maps.create(GENERATED)
       const first = refresh()
       await clock.step(ms)
@@ -132,19 +144,18 @@ describe('after a 504', () => {
 })
 
 describe('after the 429 of a lagging cache', () => {
-  it.each([{ resilient: true }, { pinTimeoutMs: 250 }])('a list with %j takes about the lag', async (session) => {
-    const { maps, others, timed, keepWriting } = await startLagging(20_000, { server: GATE, session })
+  it.each([{}, CACHED])('a list with %j takes about the lag', async (options) => {
+    const { maps, others, timed, keepWriting } = await startLagging(20_000, { server: GATE, session: UNPIN })
     await keepWriting(others)
     const created = await maps.create(GENERATED)
-    const { value, ms } = await timed(maps.list({ timeoutMs: 30_000 }).all())
+    const { value, ms } = await timed(maps.list({ ...options, timeoutMs: 30_000 }).all())
     expect(value?.items).toContainEqual(created)
     expect(ms).toBeLessThanOrEqual(21_000)
   })
 
   it.each([
-    ['resilient', { resilient: true }, {}],
+    ["fallback: 'unpin'", UNPIN, {}],
     ['a timeout', {}, { timeoutMs: 15_000 }],
-    ['a signal', {}, { signal: new AbortController().signal }],
   ])("a list at version 0 with %s includes another client's earlier write", async (_, session, options) => {
     const { clock, maps, others, server, timed } = await startLagging(10_000, { server: GATE, session })
     await maps.create(GENERATED)
@@ -177,7 +188,7 @@ describe('after the 429 of a lagging cache', () => {
     const data = { by: 'other' }
     await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' }, data })
     clock.setTimeout(() => void keepWriting(maps), 1000)
-    expect(await timed(maps.get('a'))).toMatchObject({ value: { data }, ms: 21_000 })
+    expect(await timed(maps.get('a'))).toMatchObject({ value: { data }, ms: 16_000 })
   })
 
   it('a late consistent list and a delete do not fail an earlier list', async () => {
@@ -205,32 +216,32 @@ describe('after the 429 of a lagging cache', () => {
     expect((await timed(Promise.all([first, maps.list({ consistent: true }).all()]))).error).toBeUndefined()
   })
 
-  it.each([POLL, LIST])('a read of %s that skipped its pin stays consistent', async (url) => {
-    const { fetch, clock, queries } = await start([NAMES_20, NOT_YET, LISTED], { pinTimeoutMs: 0 })
-    await after(clock, 8000, fetch(url))
-    expect(queries().slice(1)).toEqual(['', listAt(20), listAt(20)])
+  it('a read that has dropped its pin stays consistent', async () => {
+    const { fetch, clock, queries } = await start([NOT_YET, NAMES_20, NOT_YET, LISTED], UNPIN)
+    await after(clock, 8250, fetch(CACHED_LIST))
+    expect(queries().slice(1)).toEqual([listAt(7), '', listAt(20), listAt(20)])
   })
 
   it('a later write does not raise the version that the 429 named', async () => {
-    const { fetch, clock, queries } = await start([NOT_YET, NAMES_20, configMap('a', '25'), LISTED])
-    const read = fetch(LIST, { signal: new AbortController().signal })
-    await clock.step(5000)
+    const { fetch, clock, queries } = await start([NOT_YET, NAMES_20, configMap('a', '25'), LISTED], UNPIN)
+    const read = fetch(CACHED_LIST)
+    await clock.step(2000)
     await fetch(LIST, write)
     await after(clock, 3000, read)
     expect(queries().at(-1)).toBe(listAt(20))
   })
 
   it('a read whose pin is never reached returns the 429', async () => {
-    const { fetch, clock } = await start([NOT_YET, NOT_YET, NAMES_20, NOT_YET])
-    expect((await after(clock, 35_000, fetch(OBJECT))).status).toBe(429)
+    const { fetch, clock } = await start([NOT_YET, NAMES_20, NOT_YET], UNPIN)
+    expect((await after(clock, 35_000, fetch(CACHED_OBJECT))).status).toBe(429)
   })
 
   it('a shared read is retried at the version that the 429 named', async () => {
     const busy = { status: 429, headers: { 'retry-after': '1' } }
-    const script = [NOT_YET, NOT_YET, busy, SECOND, NAMES_20, configMap('a', '10'), configMap('a', '25')]
+    const script = [busy, SECOND, NAMES_20, configMap('a', '10'), configMap('a', '25')]
     const { fetch, clock, queries, session } = await start(script)
     const first = fetch(OBJECT)
-    await clock.step(7100)
+    await clock.step(100)
     await fetch(LIST, write)
     await clock.step(400)
     const second = fetch(OBJECT)
@@ -238,7 +249,6 @@ describe('after the 429 of a lagging cache', () => {
     await fetch(LIST, write)
     await after(clock, 4000, Promise.all([first, second]))
     expect(session.stats().shared).toBe(1)
-    // The last request is the check for a rewind.
-    expect(queries().at(-2)).toBe('?resourceVersion=20')
+    expect(queries().at(-1)).toBe('?resourceVersion=20')
   })
 })

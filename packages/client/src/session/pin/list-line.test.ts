@@ -15,10 +15,9 @@ import { ListLine } from './list-line.ts'
 
 const PATH = '/api/v1/namespaces/default/configmaps'
 const MISS = { ...NOT_YET, after: 0 }
-const RECOMMENDED = { resilient: true, fallback: 'wait' } as const
 
 /** A session whose reads wait until the test responds. Each read has a name, which is its label selector. */
-function start(client: 'fetch' | 'KubeClient' = 'fetch', options: SessionOptions = RECOMMENDED) {
+function start(client: 'fetch' | 'KubeClient' = 'fetch', options: SessionOptions = {}) {
   const clock = new FakeClock(0)
   const warn = vi.fn()
   const session = new FreshReadSession({ clock, warn, random: () => 0, ...options })
@@ -153,8 +152,8 @@ it.each([
   expect(atServer()).toEqual(['a', 'b'])
 })
 
-it("forms no line with fallback: 'error'", async () => {
-  const { lineUp, atServer } = start('fetch', { fallback: 'error' })
+it("forms no line with fallback: 'unpin'", async () => {
+  const { lineUp, atServer } = start('fetch', { fallback: 'unpin' })
   await lineUp()
   expect(atServer()).toEqual(['a', 'b', 'c', 'd'])
 })
@@ -175,7 +174,7 @@ it.each([
 describe('under a steady lag', () => {
   /** Each user writes and then lists. Resolves to the duration of the slowest list. */
   async function slowestListMs({ lagMs, count, gapMs }: { lagMs: number; count: number; gapMs: number }) {
-    const { clock, maps, timed } = await startLagging(lagMs, { session: RECOMMENDED })
+    const { clock, maps, timed } = await startLagging(lagMs)
     const users = Array.from({ length: count }, async (_, index) => {
       await delay(clock, index * gapMs)
       await maps.create(GENERATED)
@@ -197,7 +196,7 @@ describe('under a steady lag', () => {
 })
 
 it('keeps a shared list in line if its first caller aborts', async () => {
-  const { lineUp, read, atServer, clock } = start('KubeClient', { ...RECOMMENDED, share: true })
+  const { lineUp, read, atServer, clock } = start('KubeClient', { share: true })
   await lineUp()
   const controller = new AbortController()
   await read('shared', { signal: controller.signal })
@@ -350,7 +349,7 @@ it('close() ends the lists in line, and leaves no timer', async () => {
 describe('under a frozen cache', () => {
   /** Starts twenty lists after the first miss. Resolves to the time from each one's start to its consistent read. */
   async function dropTimes({ startMs = 3500, writes = true, ...options }) {
-    const { clock, maps, session, timed } = await startLagging(3_600_000, { session: RECOMMENDED })
+    const { clock, maps, session, timed } = await startLagging(3_600_000)
     const droppedAt = new Map<unknown, number>()
     const begin = clock.now()
     session.on('unpin', ({ request }) =>

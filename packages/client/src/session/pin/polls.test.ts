@@ -1,9 +1,10 @@
 import { expect, it } from 'vitest'
 import { GATE, GENERATED, startLagging } from '../../../test/support/clusters/lagging-cluster.ts'
+import type { SessionOptions } from '../options.ts'
 
-/** A resilient session that has written once, at a lag of six seconds. `poll` returns the time of each list. */
-async function start(server = {}, session = {}) {
-  const lagging = await startLagging(6000, { server, session: { resilient: true, ...session } })
+/** A session that has written once, at a lag of six seconds. `poll` returns the time of each list. */
+async function start(server = {}, session: SessionOptions = { fallback: 'unpin' }) {
+  const lagging = await startLagging(6000, { server, session })
   const { clock, maps, others, timed, keepWriting } = lagging
   await keepWriting(others)
   await maps.create(GENERATED)
@@ -25,7 +26,7 @@ it('warns once after five polls in a row from etcd', async () => {
   await poll(4)
   expect(warnings).toEqual([])
   await poll(1)
-  expect(warnings).toEqual([expect.stringMatching(/configmaps.*etcd.*"fallback": "wait".*view/)])
+  expect(warnings).toEqual([expect.stringMatching(/configmaps.*etcd.*without "fallback": "unpin".*view/)])
   await poll(5)
   expect(warnings).toHaveLength(1)
 })
@@ -44,25 +45,16 @@ it('does not warn if the caller asks for consistent lists', async () => {
   expect(warnings).toEqual([])
 })
 
-it.each([{}, GATE])('with pinTimeoutMs: Infinity and %j, only the first poll waits', async (server) => {
-  const { poll, warnings } = await start(server, { pinTimeoutMs: Infinity })
+it.each([{}, GATE])('by default and with %j, only the first poll waits', async (server) => {
+  const { poll, warnings } = await start(server, {})
   expect(await poll(6)).toEqual([6000, 0, 0, 0, 0, 0])
   expect(warnings).toEqual([])
 })
 
-it.each([{}, GATE])("a poll between probes includes another client's earlier write, with %j", async (options) => {
-  const { clock, maps, others, server, timed } = await startLagging(6000, {
-    server: options,
-    session: { resilient: true },
-  })
-  const poll = () => timed(maps.list({ resourceVersion: '0' }).all())
+it.each([{}, GATE])("a poll that drops its pin includes another client's earlier write, with %j", async (options) => {
+  const { maps, others, server, timed } = await startLagging(6000, { server: options, session: { fallback: 'unpin' } })
   await maps.create(GENERATED)
-  await poll()
-  // This write takes the probe's result beyond its pin, so the next poll has a pin that the cache has not yet served.
-  await others.create(GENERATED)
-  await clock.step(7000)
-  expect((await poll()).ms).toBe(0)
   const foreign = await others.create(GENERATED)
-  expect((await poll()).value?.items).toContainEqual(foreign)
+  expect((await timed(maps.list({ resourceVersion: '0' }).all())).value?.items).toContainEqual(foreign)
   expect(server.journal.reads({ stale: true })).toEqual([])
 })

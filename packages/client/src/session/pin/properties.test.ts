@@ -1,8 +1,17 @@
-// An example of each rule behind the properties in docs/internals/pin-states.md. The stall checker combines them.
+// Examples in which a pin must not make a read fail, or outlast its cause. The stall checker combines such cases.
 import { create } from 'axios'
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { CONFIG_MAPS, settle, startCluster } from '../../../test/support/clusters/cluster.ts'
-import { BASE, LIST, OBJECT, PINNED_GET, setup, write } from '../../../test/support/stubs/scripted-session.ts'
+import {
+  BASE,
+  CACHED_LIST,
+  CACHED_OBJECT,
+  LIST,
+  OBJECT,
+  PINNED_GET,
+  setup,
+  write,
+} from '../../../test/support/stubs/scripted-session.ts'
 import { NOT_YET, type Scripted, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
 import { attachFreshRead } from '../../adapters/axios/axios.ts'
 import { wrapFetch } from '../../adapters/fetch/fetch.ts'
@@ -14,7 +23,6 @@ import { triesOf } from '../history.ts'
 import { FreshReadSession } from '../fresh-read-session.ts'
 
 const OK = configMap('a', '7')
-const POLL = `${LIST}?resourceVersion=0`
 const retryAfter = (status: number, seconds: number) => ({ status, headers: { 'retry-after': String(seconds) } })
 const INITIALIZING = { ...retryAfter(429, 30), body: { kind: 'Status', message: 'storage is (re)initializing' } }
 
@@ -51,84 +59,63 @@ async function startMock(emulatedVersion = '1.37') {
   const poll = (session: FreshReadSession) =>
     settle(
       cluster.clock,
-      wrapFetch(fetch, session)(POLL).then((response) => response.json()),
+      wrapFetch(fetch, session)(CACHED_LIST).then((response) => response.json()),
     )
   return { ...cluster, mapsOf, poll }
 }
 
 describe('a pinned read still succeeds', () => {
   it.each<[string, Scripted[], string]>([
-    ['two 504s', [NOT_YET, NOT_YET], '200 after 8000'],
+    ['a 504', [NOT_YET], '200 after 4000'],
     ['a rejection', [{ status: 400 }], '200 after 1000'],
   ])('if the consistent read after %s needs a retry', async (_, before, expected) => {
     const { read } = await start([...before, retryAfter(503, 1), OK])
-    expect(await read(OBJECT)).toBe(expected)
+    expect(await read(CACHED_OBJECT, { timeoutMs: 9000 })).toBe(expected)
   })
 
-  it('if the consistent read is throttled while the abandoned attempt is silent', async () => {
+  it('if the consistent read after an abandoned attempt is throttled', async () => {
     const { read } = await start([NOT_YET, retryAfter(429, 1), { ...configMapList('7'), after: 3000 }])
-    expect(await read(LIST, { timeoutMs: 7000 })).toBe('200 after 4800')
-  })
-
-  it('if the abandoned attempt responds during a delay', async () => {
-    const { read, clock } = await start([{ ...OK, after: 1500 }, retryAfter(429, 3)])
-    expect(await read(OBJECT, { timeoutMs: 7000 })).toBe('200 after 1500')
-    expect(clock.pendingTimers).toBe(0)
+    expect(await read(CACHED_LIST, { timeoutMs: 7000 })).toBe('200 after 4250')
   })
 
   it("and an abandoned attempt's response is not shared with a read that follows a later write", async () => {
     const { fetch, clock } = await start([{ ...OK, after: 1500 }, retryAfter(429, 3), configMap('a', '8')])
-    void withDeadline(clock, { timeoutMs: 7000 }, (signal) => fetch(OBJECT, { signal: signal! }))
+    void withDeadline(clock, { timeoutMs: 7000 }, (signal) => fetch(CACHED_OBJECT, { signal: signal! }))
     await clock.step(1000)
     await fetch(LIST, write)
-    const response = await settle(clock, fetch(OBJECT))
+    const response = await settle(clock, fetch(CACHED_OBJECT))
     expect(await response.json()).toMatchObject({ metadata: { resourceVersion: '8' } })
   })
 
-  it.each([Infinity, 0])(
-    'if an initializing cache accepts only lists with a limit, with a pinTimeoutMs of %d',
-    async (pinTimeoutMs) => {
+  it.each(['wait', 'unpin', 'error'] as const)(
+    'if an initializing cache accepts only lists with a limit, with fallback: %s',
+    async (fallback) => {
       const respond = ({ searchParams }: URL) => (searchParams.has('limit') ? configMapList('7') : INITIALIZING)
-      const { read } = await start([respond], { pinTimeoutMs })
-      expect(await read(`${POLL}&limit=500`)).toBe('200 after 0')
+      const { read } = await start([respond], { fallback })
+      expect(await read(`${CACHED_LIST}&limit=500`)).toBe('200 after 0')
     },
   )
 
-  it("if a healthy cache's list outlasts the pin's time limit, and a list from etcd would time out", async () => {
-    const { read } = await start([({ search }) => ({ ...configMapList('7'), after: search ? 900 : 2500 })])
-    for (let i = 0; i < 3; i++) expect(await read(POLL, { timeoutMs: 2000 })).toBe('200 after 900')
-  })
-
-  it('if a hedged attempt is merely slow', async () => {
-    const { read, clock } = await start([NOT_YET, { ...OK, after: 850 }])
-    await read(OBJECT)
-    expect(await read(OBJECT, { signal: timeoutSignal(clock, 1000) })).toBe('200 after 850')
-  })
-
   it('if a gateway returns 502 while the retry budget is empty', async () => {
     const { read } = await start([{ status: 502, after: 2000 }, OK], { retryBudget: { capacity: 0 } })
-    expect(await read(OBJECT)).toBe('200 after 2250')
+    expect(await read(CACHED_OBJECT)).toBe('200 after 2250')
   })
 
   it('if an initializing cache responds in YAML', async () => {
     const headers = { 'retry-after': '30', 'content-type': 'application/yaml' }
     const { read } = await start([{ status: 429, headers, body: 'kind: Status' }, configMapList('7')])
-    expect(await read(`${POLL}&limit=500`)).toBe('200 after 0')
+    expect(await read(`${CACHED_LIST}&limit=500`)).toBe('200 after 0')
   })
 
   it('if an initializing cache returns 429 only for pinned lists', async () => {
     const { read } = await start([({ search }) => (search ? { ...INITIALIZING, after: 5 } : configMapList('7'))])
-    expect(await read(LIST)).toBe('200 after 30005')
+    expect(await read(CACHED_LIST)).toBe('200 after 30005')
   })
 
-  it('if a healthy replica has closed the breaker, and another is still stalled', async () => {
-    const newer = configMap('a', '8')
-    const { read, fetch, clock } = await start([NOT_YET, newer, newer, NOT_YET, newer])
-    await read(OBJECT, { signal: timeoutSignal(clock, 2000) })
-    await clock.step(5000)
-    await fetch(LIST, write)
-    await read(OBJECT)
-    expect(await read(OBJECT, { signal: timeoutSignal(clock, 2000) })).toBe('200 after 250')
+  it("with fallback: 'unpin' if one replica is healthy, and another is still stalled", async () => {
+    const { read, clock } = await start([NOT_YET, OK, OK, NOT_YET, OK], { fallback: 'unpin' })
+    for (const expected of ['200 after 250', '200 after 0', '200 after 250'])
+      expect(await read(CACHED_OBJECT, { signal: timeoutSignal(clock, 2000) })).toBe(expected)
   })
 })
 
@@ -136,12 +123,14 @@ describe('the sessions of freshReadToken()', () => {
   async function startService() {
     const mock = await startMock()
     const { clock, mapsOf } = mock
-    const middleware = freshReadToken({ session: () => new FreshReadSession({ clock, warn() {} }) })
-    const createAndGet = (headers = {}, query = {}) => {
+    const middleware = freshReadToken({ session: () => new FreshReadSession({ clock, fallback: 'unpin' }) })
+    const createAndGet = (headers = {}) => {
       const response = middleware(new Request(BASE, { headers }), async (session) => {
         const maps = mapsOf(session)
         const { metadata } = await maps.create({ metadata: { generateName: 'a-' } })
-        return Response.json(await maps.get(metadata!.name!, { ...query, signal: timeoutSignal(clock, 2000) }))
+        return Response.json(
+          await maps.get(metadata!.name!, { resourceVersion: '0', signal: timeoutSignal(clock, 2000) }),
+        )
       })
       return settle(clock, response).then(
         ({ status }) => status,
@@ -151,22 +140,21 @@ describe('the sessions of freshReadToken()', () => {
     return { ...mock, createAndGet }
   }
 
-  it('time out only on the first read of a stall', async () => {
+  it("never time out during a stall with fallback: 'unpin'", async () => {
     const { kube, createAndGet } = await startService()
     kube.control.freeze()
     const outcomes = []
     for (let i = 0; i < 12; i++) outcomes.push(await createAndGet())
-    expect(outcomes).toEqual(['TimeoutError', ...Array(11).fill(200)])
+    expect(outcomes).toEqual(Array(12).fill(200))
   })
 
   it("each retry until the cache catches up with fallback: 'error'", async () => {
     const { kube, clock, mapsOf } = await startMock()
-    const shared = new FreshReadSession()
     kube.control.lag(4000)
     for (const name of ['a', 'b', 'c', 'd']) {
-      const maps = mapsOf(new FreshReadSession({ clock, fallback: 'error' }).shareCapabilitiesWith(shared))
+      const maps = mapsOf(new FreshReadSession({ clock, fallback: 'error' }))
       await maps.create({ metadata: { name } })
-      expect(await settle(clock, maps.get(name))).toMatchObject({ metadata: { name } })
+      expect(await settle(clock, maps.get(name, { resourceVersion: '0' }))).toMatchObject({ metadata: { name } })
     }
   })
 
@@ -174,59 +162,38 @@ describe('the sessions of freshReadToken()', () => {
     const { createAndGet, sent, clock } = await startService()
     const pins = { servers: { [BASE]: { configmaps: '999999' } }, version: 1 } as const
     const token = new FreshReadSession({ clock }).importPins(pins).toToken()
-    expect(await createAndGet({ 'freshread-token': token }, { resourceVersion: '0' })).toBe(200)
+    expect(await createAndGet({ 'freshread-token': token })).toBe(200)
     await createAndGet()
     expect(sent.at(-1)).toContain('resourceVersion=')
   })
 })
 
 describe('pinning resumes', () => {
-  it.each([
-    [30, POLL],
-    [2000, POLL],
-    [500, LIST],
-  ])('after a stall, if lists take %d ms', async (after, url) => {
+  it.each([30, 2000])('after a stall, if lists take %d ms', async (after) => {
     let version = 7
     const respond = ({ pathname }: URL) =>
       pathname.endsWith('/a') ? configMap('a', String(++version)) : { ...configMapList(String(version)), after }
     const { read, fetch, clock, queries } = await start([NOT_YET, respond])
-    await read(POLL, { signal: timeoutSignal(clock, 2000) })
+    await read(CACHED_LIST, { signal: timeoutSignal(clock, 2000) })
     for (let i = 0; i < 35; i++) {
       await fetch(OBJECT, { ...write, method: 'PATCH' })
       await clock.step(2000)
-      await read(url)
+      await read(CACHED_LIST)
     }
     expect(queries().slice(-6)).not.toContain('')
   })
 
-  it('if a probe responds just after the consistent read', async () => {
-    const newer = configMap('a', '8')
-    const { read, fetch, clock, queries } = await start([
-      NOT_YET,
-      newer,
-      { ...newer, after: 60 },
-      { ...newer, after: 40 },
-      newer,
-    ])
-    await read(OBJECT, { signal: timeoutSignal(clock, 2000) })
-    await clock.step(5000)
-    await fetch(LIST, write)
-    expect(await read(OBJECT)).toBe('200 after 50')
-    await read(OBJECT)
-    expect(queries().at(-1)).toBe('?resourceVersion=8')
-  })
-
   it('a minute after a transient 500', async () => {
-    const { read, clock, queries } = await start([{ status: 500 }, OK], { plainReads: 'pin' })
-    await read(OBJECT)
+    const { read, clock, queries } = await start([{ status: 500 }, OK])
+    await read(CACHED_OBJECT)
     await clock.step(61_000)
-    await read(OBJECT)
+    await read(CACHED_OBJECT)
     expect(queries().slice(1)).toEqual([PINNED_GET, '', PINNED_GET])
   })
 
-  it("after a stalled cache has missed a list's version, without a warning", async () => {
+  it("after a stalled cache has missed a list's version", async () => {
     const { clock, kube, mapsOf, poll, sent } = await startMock()
-    const session = new FreshReadSession({ clock })
+    const session = new FreshReadSession({ clock, warn() {} })
     await mapsOf(session).create({ metadata: { name: 'a' } })
     kube.control.freeze()
     await mapsOf(session).delete('a')
@@ -237,23 +204,23 @@ describe('pinning resumes', () => {
     expect(sent.at(-1)).toContain('NotOlderThan')
   })
 
-  it.each([Infinity, 250])(
-    'or the session warns once that lists scan etcd if the cache is idle, with a pinTimeoutMs of %d',
-    async (pinTimeoutMs) => {
+  it.each([
+    ['wait', 33_000],
+    ['unpin', 300],
+  ] as const)(
+    'and polls of an idle cache before Kubernetes 1.31 succeed with fallback: %s within %d ms',
+    async (fallback, maxMs) => {
       const { clock, kube, mapsOf, poll } = await startMock('1.30')
-      const warn = vi.fn()
-      const session = new FreshReadSession({ clock, warn, pinTimeoutMs })
+      const session = new FreshReadSession({ clock, fallback, random: () => 0, warn() {} })
       await mapsOf(session).create({ metadata: { name: 'a' } })
       await mapsOf(session).delete('a')
       await kube.load({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 'other', namespace: 'default' } })
-      for (let i = 0; i < 2; i++) await poll(session)
       for (let i = 0; i < 5; i++) {
-        await clock.step(40_000)
         const startedAt = clock.now()
-        await poll(session)
-        expect(clock.now() - startedAt).toBeLessThanOrEqual(300)
+        expect(await poll(session)).toMatchObject({ items: [] })
+        expect(clock.now() - startedAt).toBeLessThanOrEqual(maxMs)
+        await clock.step(40_000)
       }
-      expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('scans etcd'))
     },
   )
 
@@ -265,7 +232,7 @@ describe('pinning resumes', () => {
       return new Response(response.body!.pipeThrough(gate), response)
     }, session)
     for (let i = 0; i < 3; i++)
-      await settle(clock, fetch(OBJECT, { signal: timeoutSignal(clock, timeoutMs) })).catch(() => {})
+      await settle(clock, fetch(CACHED_OBJECT, { signal: timeoutSignal(clock, timeoutMs) })).catch(() => {})
     expect(session.stats()).toMatchObject({ pinned: 3, unpin: 0 })
   })
 })
@@ -276,24 +243,14 @@ describe('a Retry-After', () => {
     expect(await read(OBJECT, { timeoutMs: 10_000 })).toBe('200 after 9400')
   })
 
-  it.each([Infinity, 250])('of an initializing cache is waited out with a pinTimeoutMs of %d', async (pinTimeoutMs) => {
-    const { read } = await start([{ ...INITIALIZING, after: 5 }, configMapList('7')], { pinTimeoutMs })
-    expect(await read(`${POLL}&limit=5&labelSelector=a`)).toBe('200 after 30005')
-  })
-
-  it('of an abandoned attempt applies to the next retry', async () => {
-    const { read } = await start([{ ...retryAfter(429, 4), after: 900 }, { status: 503, after: 200 }, OK])
-    expect(await read(OBJECT, { timeoutMs: 7000 })).toBe('200 after 4900')
-  })
-
-  it('of an abandoned attempt extends a delay that has already begun', async () => {
-    const { read } = await start([{ ...retryAfter(429, 4), after: 900 }, { status: 503 }, OK])
-    expect(await read(OBJECT, { timeoutMs: 7000 })).toBe('200 after 4900')
+  it.each(['wait', 'unpin'] as const)('of an initializing cache is waited out with fallback: %s', async (fallback) => {
+    const { read } = await start([{ ...INITIALIZING, after: 5 }, configMapList('7')], { fallback })
+    expect(await read(`${CACHED_LIST}&limit=5&labelSelector=a`)).toBe('200 after 30005')
   })
 
   it('that grows slowly extends a call only during its first two minutes', async () => {
     const { read } = await start(Array.from({ length: 60 }, (_, index) => retryAfter(429, index + 1)))
-    expect(await read(OBJECT)).toBe('429 after 136000')
+    expect(await read(CACHED_OBJECT)).toBe('429 after 136000')
   })
 })
 

@@ -6,10 +6,12 @@ import {
   PINNED_GET,
   PINNED_LIST,
   after,
-  setup,
+  setup as setupSession,
   write,
 } from '../../../test/support/stubs/scripted-session.ts'
 import { systemClock } from '../../lib/clock.ts'
+
+const setup: typeof setupSession = (script, options) => setupSession(script, { plainReads: 'after-write', ...options })
 
 const patch = { method: 'PATCH', body: '{}' }
 
@@ -109,7 +111,7 @@ describe('plainReads: after-write', () => {
 })
 
 it('sends a consistent read without a version, whatever the session options', async () => {
-  const { fetch, queries } = setup([configMap('a', '7')], { plainReads: 'pin', unpinned: 'any', rv0: 'leave' })
+  const { fetch, queries } = setup([configMap('a', '7')], { plainReads: 'pin' })
   await fetch(LIST, write)
   for (const url of [OBJECT, `${LIST}/b`, `${LIST}?resourceVersion=0`])
     await fetch(url, { freshRead: { consistent: true } })

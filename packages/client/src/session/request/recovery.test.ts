@@ -6,14 +6,14 @@ const OK = configMap('a', '7')
 const BAD_GATEWAY = { status: 502, body: '<html>' }
 const ABSENT = { status: 404, body: { kind: 'Status', details: { name: 'freshread-probe' } } }
 
-/** A `resilient` session. `sent` has the last path segment of each request. */
+/** A session. `sent` has the last path segment of each request. */
 function start(script: Scripted[]) {
   const sent: string[] = []
   const recorded = script.map((response) => (url: URL) => {
     sent.push(url.pathname.split('/').at(-1)!)
     return response
   })
-  return { ...setup(recorded, { resilient: true }), sent }
+  return { ...setup(recorded), sent }
 }
 
 it("waits for a probe's Retry-After before the next probe", async () => {

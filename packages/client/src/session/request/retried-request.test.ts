@@ -79,17 +79,19 @@ describe('during an outage', () => {
     const { maps, signal, clock } = start([UNAVAILABLE])
     const errors: unknown[] = []
     new Informer(maps, { signal, watchList: false }).on('error', (error) => errors.push(error)).start()
-    await clock.step(4000)
-    const delays = [250, 500, 1000, 0]
+    await clock.step(6000)
+    const delays = [250, 500, 800, 800, 0]
     expect(errors.map((error) => triesOf(error)?.map(({ waitedMs }) => waitedMs))).toEqual([delays, delays])
   })
 
-  it("the retry budget limits the informers' requests, and a call keeps its retries", async () => {
+  it('informers retry at most twice a second, and leave the retry budget to calls', async () => {
     const { maps, signal, clock, times } = start([UNAVAILABLE], { share: false })
-    for (let index = 0; index < 20; index++) new Informer(maps, { signal }).start()
-    await clock.step(60_000)
-    expect(times().length).toBeLessThanOrEqual(320)
-    const error = maps.get('a').catch((thrown) => thrown)
+    for (let index = 0; index < 5; index++) new Informer(maps, { signal }).start()
+    await clock.step(20_000)
+    // That is more than the budget's 100 retries.
+    expect(times().length).toBeGreaterThan(105)
+    expect(times().length).toBeLessThanOrEqual(5 * 20 * 2)
+    const error = maps.get('a', { waitForServerMs: 0 }).catch((thrown) => thrown)
     await clock.step(2000)
     expect(triesOf(await error)).toHaveLength(4)
   })
@@ -108,13 +110,9 @@ describe('during an outage', () => {
     expect(await attemptTimes(0)).toEqual(await attemptTimes(100))
   })
 
-  it.each([
-    [429, {}],
-    [503, {}],
-    [503, { resilient: true }],
-  ])('an empty budget causes no further errors after a %d with %j', async (status, options) => {
+  it.each([429, 503])('an empty budget causes no further errors after a %d', async (status) => {
     const countErrors = async (capacity: number) => {
-      const { maps, signal, clock } = start([{ status }], { ...options, retryBudget: { capacity } })
+      const { maps, signal, clock } = start([{ status }], { retryBudget: { capacity } })
       let errors = 0
       new Informer(maps, { signal }).on('error', () => errors++).start()
       await clock.step(40_000)
@@ -140,7 +138,7 @@ describe('during an outage', () => {
 })
 
 it.each([
-  [{ status: 500 }, { resilient: true }, 'waiting 250 ms: the 500 may be transient'],
+  [{ status: 500 }, {}, 'waiting 250 ms: the 500 may be transient'],
   [UNAVAILABLE, { waitForServerMs: 5000 }, 'giving up: waitForServerMs has run out'],
   [UNAVAILABLE, { waitForServerMs: 5000, maxWaitMs: 3000 }, 'giving up: maxWaitMs has run out'],
   [THROTTLED, { timeoutMs: 2500 }, 'giving up: timeoutMs has run out'],
@@ -157,6 +155,6 @@ it("triesOf() has each attempt's resourceVersion if a retry listener aborts the 
   const stop = new AbortController()
   await maps.create({ metadata: { name: 'a' } })
   session.on('retry', () => stop.abort())
-  const error = await maps.get('a', { signal: stop.signal }).catch((thrown) => thrown)
+  const error = await maps.get('a', { resourceVersion: '0', signal: stop.signal }).catch((thrown) => thrown)
   expect(triesOf(error)?.map(({ resourceVersion }) => resourceVersion)).toEqual(['7', ''])
 })

@@ -2,15 +2,19 @@ import { describe, expect, it } from 'vitest'
 import { DELETED, configMap, configMapList } from '../../../test/support/stubs/scripted.ts'
 import {
   BASE,
+  CACHED_LIST,
+  CACHED_OBJECT,
   LIST,
   OBJECT,
   PINNED_GET,
   PINNED_LIST,
+  after,
   setup,
   write,
-  after,
 } from '../../../test/support/stubs/scripted-session.ts'
 import type { FreshReadSession } from '../fresh-read-session.ts'
+
+const ANY = '?resourceVersion=0'
 
 describe('pins', () => {
   it.each([
@@ -24,7 +28,7 @@ describe('pins', () => {
     const { fetch, session, queries } = setup([configMap('a', '7'), configMap('a', '8')])
     await fetch(url, { method, body: '{}' })
     expect(session.exportPins().servers).toEqual({ [BASE]: { configmaps: '7' } })
-    await fetch(OBJECT)
+    await fetch(CACHED_OBJECT)
     expect(queries()[1]).toBe(PINNED_GET)
   })
 
@@ -37,12 +41,12 @@ describe('pins', () => {
   it('compare versions above 2^53 exactly', async () => {
     const { fetch, queries } = setup([configMap('a', '9007199254740993'), configMap('a', '9007199254740992')])
     for (let i = 0; i < 2; i++) await fetch(LIST, write)
-    await fetch(OBJECT)
+    await fetch(CACHED_OBJECT)
     expect(queries()[2]).toBe('?resourceVersion=9007199254740993')
   })
 
   it("are sent with resourceVersionMatch on a list's first page, and not with a continue token", async () => {
-    const { fetch, queries } = setup([configMap('a', '7'), configMapList('8')])
+    const { fetch, queries } = setup([configMap('a', '7'), configMapList('8')], { plainReads: 'pin' })
     await fetch(LIST, write)
     await fetch(`${LIST}?limit=5`)
     await fetch(`${LIST}?limit=5&continue=abc`)
@@ -52,16 +56,16 @@ describe('pins', () => {
   it('are shared by a resource’s versions and namespaces, not by resources or servers', async () => {
     const { fetch, queries } = setup([configMap('a', '7'), configMap('a', '7')])
     await fetch(`${BASE}/apis/apps/v1/namespaces/x/deployments`, write)
-    await fetch(`${BASE}/apis/apps/v1beta1/namespaces/y/deployments`)
-    await fetch(`${BASE}/apis/extensions/v1/namespaces/x/deployments`)
-    await fetch(`${BASE}/k8s/clusters/c/apis/apps/v1/namespaces/x/deployments`)
-    expect(queries().slice(1)).toEqual([PINNED_LIST, '', ''])
+    await fetch(`${BASE}/apis/apps/v1beta1/namespaces/y/deployments?resourceVersion=0`)
+    await fetch(`${BASE}/apis/extensions/v1/namespaces/x/deployments?resourceVersion=0`)
+    await fetch(`${BASE}/k8s/clusters/c/apis/apps/v1/namespaces/x/deployments?resourceVersion=0`)
+    expect(queries().slice(1)).toEqual([PINNED_LIST, ANY, ANY])
   })
 
   it('are shared by core Events and those of events.k8s.io', async () => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await fetch(`${BASE}/apis/events.k8s.io/v1/namespaces/x/events`, write)
-    await fetch(`${BASE}/api/v1/namespaces/x/events`)
+    await fetch(`${BASE}/api/v1/namespaces/x/events?resourceVersion=0`)
     expect(queries()[1]).toBe(PINNED_LIST)
   })
 
@@ -70,8 +74,8 @@ describe('pins', () => {
     async (resourceVersion) => {
       const { fetch, queries, session } = setup([{ body: { kind: 'Odd', metadata: { name: 'a', resourceVersion } } }])
       await fetch(LIST, write)
-      await fetch(OBJECT)
-      expect(queries()[1]).toBe('')
+      await fetch(CACHED_OBJECT)
+      expect(queries()[1]).toBe(ANY)
       expect(session.exportPins().servers).toEqual({})
     },
   )
@@ -83,8 +87,8 @@ describe('pins', () => {
   ])('are not set by %s', async (_, method, url, body) => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await fetch(url, { method, body })
-    await fetch(OBJECT)
-    expect(queries()[1]).toBe('')
+    await fetch(CACHED_OBJECT)
+    expect(queries()[1]).toBe(ANY)
   })
 
   it("are set by a list's response with plainReads: 'pin'", async () => {
@@ -98,15 +102,15 @@ describe('pins', () => {
   it('from a write to one object are not sent with a GET of another', async () => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await fetch(LIST, write)
-    await fetch(`${LIST}/b`)
-    expect(queries()[1]).toBe('')
+    await fetch(`${LIST}/b?resourceVersion=0`)
+    expect(queries()[1]).toBe(ANY)
   })
 
   it('still apply after a pinned read has succeeded', async () => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await fetch(LIST, write)
-    await fetch(OBJECT)
-    await fetch(OBJECT)
+    await fetch(CACHED_OBJECT)
+    await fetch(CACHED_OBJECT)
     expect(queries().slice(1)).toEqual([PINNED_GET, PINNED_GET])
   })
 
@@ -114,8 +118,8 @@ describe('pins', () => {
     const { fetch, session, queries } = setup([configMap('a', '7')])
     await fetch(LIST, write)
     session.clear()
-    await fetch(OBJECT)
-    expect(queries()[1]).toBe('')
+    await fetch(CACHED_OBJECT)
+    expect(queries()[1]).toBe(ANY)
   })
 
   it('replace resourceVersion=0, and leave any other resourceVersion unchanged', async () => {
@@ -131,38 +135,18 @@ describe('pins', () => {
     expect(queries().slice(1)).toEqual([PINNED_LIST, ...asked.slice(1).map((query) => `?${query}`)])
   })
 
-  it("do not replace resourceVersion=0 with rv0: 'leave'", async () => {
-    const { fetch, queries } = setup([configMap('a', '7')], { rv0: 'leave' })
-    await fetch(LIST, write)
-    await fetch(`${OBJECT}?resourceVersion=0`)
-    await fetch(OBJECT)
-    expect(queries().slice(1)).toEqual(['?resourceVersion=0', PINNED_GET])
-  })
-
   it('are not sent with pin: false', async () => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await fetch(LIST, write)
-    await fetch(OBJECT, { freshRead: { pin: false } })
-    expect(queries()[1]).toBe('')
-  })
-
-  it("take precedence over unpinned: 'any', which otherwise lists at resourceVersion=0", async () => {
-    const { fetch, queries } = setup(
-      [configMapList('5'), configMapList('5'), configMap('a', '7'), configMapList('7')],
-      { unpinned: 'any' },
-    )
-    await fetch(LIST)
-    await fetch(`${LIST}?watch=1`)
-    await fetch(LIST, write)
-    await fetch(LIST)
-    expect(queries()).toEqual(['?resourceVersion=0', '?watch=1', 'POST ', PINNED_LIST])
+    await fetch(CACHED_OBJECT, { freshRead: { pin: false } })
+    expect(queries()[1]).toBe(ANY)
   })
 
   it.each(['log', 'exec', 'proxy', 'proxy/a/b'])('are not sent to the subresource %s', async (subresource) => {
     const { fetch, queries } = setup([configMap('a', '7')])
     await fetch(`${BASE}/api/v1/namespaces/default/pods`, write)
-    await fetch(`${BASE}/api/v1/namespaces/default/pods/p/${subresource}`)
-    expect(queries()[1]).toBe('')
+    await fetch(`${BASE}/api/v1/namespaces/default/pods/p/${subresource}?resourceVersion=0`)
+    expect(queries()[1]).toBe(ANY)
   })
 
   it('are sent on a watch only with sendInitialEvents and resourceVersion=0', async () => {
@@ -202,7 +186,7 @@ describe('pins', () => {
     ]) {
       const other = setup([configMap('a', '7'), { status: 404, body: { kind: 'Status' } }])
       restore(other.session)
-      await other.fetch(OBJECT)
+      await other.fetch(CACHED_OBJECT)
       await other.fetch(`${BASE}/apis/apps/v1/namespaces/x/deployments/d?resourceVersion=0`)
       expect(other.queries()).toEqual([PINNED_GET, ''])
       expect(other.session.exportPins()).toEqual(exported)
@@ -316,7 +300,7 @@ describe('deletes', () => {
     ])
     await fetch(LIST, write)
     await fetch(OBJECT, { method: 'DELETE' })
-    await fetch(OBJECT)
+    await fetch(CACHED_OBJECT)
     expect(queries()[2]).toBe('')
   })
 
@@ -327,7 +311,7 @@ describe('deletes', () => {
       const { fetch, queries } = setup([configMap('a', '7'), { status: 500, body: 'oops' }, configMap('a', '7')])
       await fetch(pods, write)
       await fetch(`${pods}/a/${subresource}`, write)
-      await fetch(`${pods}/a`)
+      await fetch(`${pods}/a?resourceVersion=0`)
       expect(queries()[2]).toBe(PINNED_GET)
     },
   )
@@ -341,10 +325,10 @@ describe('deletes', () => {
       configMapList('9'),
     ])
     await fetch(OBJECT, { method: 'DELETE' })
-    await fetch(OBJECT)
+    await fetch(CACHED_OBJECT)
     await fetch(OBJECT, { method: 'PATCH', body: '{}' })
-    await fetch(OBJECT)
-    await fetch(LIST)
+    await fetch(CACHED_OBJECT)
+    await fetch(CACHED_LIST)
     expect(queries()).toEqual(['DELETE ', '?resourceVersion=8', 'PATCH ', '', ''])
     expect(session.exportPins().servers[BASE]).toEqual({ configmaps: '9' })
   })
@@ -354,7 +338,7 @@ describe('deletes', () => {
     const { fetch, queries } = setup([configMap('a', '7'), { status: 503, body: '' }, configMap('a', '9')])
     await fetch(pods, write)
     await fetch(`${pods}/a/eviction`, write)
-    await fetch(`${pods}/a`)
+    await fetch(`${pods}/a?resourceVersion=0`)
     expect(queries()[2]).toBe('')
   })
 
@@ -367,7 +351,7 @@ describe('deletes', () => {
     ])
     await fetch(pods, write)
     await fetch(`${BASE}/api/v1/namespaces/default/bindings`, { method: 'POST', body: '{"metadata":{"name":"a"}}' })
-    await fetch(`${pods}/a`)
+    await fetch(`${pods}/a?resourceVersion=0`)
     expect(queries()[2]).toBe('')
   })
 
@@ -380,7 +364,7 @@ describe('deletes', () => {
     ])
     await fetch(pods, write)
     await fetch(`${pods}/a/eviction`, write)
-    await fetch(`${pods}/a`)
+    await fetch(`${pods}/a?resourceVersion=0`)
     expect(queries()[2]).toBe('')
     expect(session.exportPins().servers[BASE]).toEqual({ pods: '9' })
   })

@@ -8,6 +8,9 @@ import { type Scripted, scriptedFetch } from './scripted.ts'
 export const BASE = 'https://h:6443'
 export const LIST: string = `${BASE}/api/v1/namespaces/default/configmaps`
 export const OBJECT: string = `${LIST}/a`
+/** Reads at `resourceVersion=0`, which a session pins. */
+export const CACHED_LIST: string = `${LIST}?resourceVersion=0`
+export const CACHED_OBJECT: string = `${OBJECT}?resourceVersion=0`
 
 /** A session, a server with scripted responses, and the fake clock that they share. */
 export interface Setup {

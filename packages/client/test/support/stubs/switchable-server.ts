@@ -30,7 +30,7 @@ interface Switchable {
 }
 
 /** Three clients of one session, and a server whose requests succeed unless the test sets `always` or fills `next`. */
-export function startSwitchable(options: SessionOptions): Switchable {
+export function startSwitchable(options: SessionOptions = {}): Switchable {
   const clock = new FakeClock(0)
   const { clock: pausable, pause } = pausableClock(clock)
   const session = new FreshReadSession({ clock: pausable, random: () => 0, warn() {}, ...options })

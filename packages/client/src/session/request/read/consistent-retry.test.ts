@@ -22,7 +22,7 @@ function setUpClient(...args: Parameters<typeof setup>) {
 }
 
 describe('a consistent read that gets the 429 of a lagging cache', () => {
-  it.each([{}, { plainReads: 'keep' }, { resilient: true }, { pinTimeoutMs: 0 }, { fallback: 'error' }] as const)(
+  it.each([{}, { fallback: 'unpin' }, { fallback: 'error' }] as const)(
     'is retried at the named version with %j',
     async (options) => {
       const { fetch, clock, queries, times, events } = setup([LIST_NOT_YET, NOT_YET, NOT_YET, LISTED], options)
@@ -116,7 +116,7 @@ describe('a consistent read that gets the 429 of a lagging cache', () => {
     const stop = new AbortController()
     const reads = [fetch(LIST, { signal: stop.signal }), fetch(LIST), fetch(LIST)]
     clock.setTimeout(() => stop.abort(), 5000)
-    await after(clock, 5000, Promise.allSettled(reads))
+    await after(clock, 8000, Promise.allSettled(reads))
     expect(queries()).toEqual(['', `?${NAMED}`, `?${NAMED}`])
   })
 
@@ -146,7 +146,7 @@ describe('a consistent read that gets the 429 of a lagging cache', () => {
 
   it('forgets the version after a rewind', async () => {
     const script = [configMap('a', '6'), LIST_NOT_YET, configMapList('2')]
-    const { fetch, clock, queries } = setup(script, { plainReads: 'keep' })
+    const { fetch, clock, queries } = setup(script)
     await fetch(LIST, write)
     const listed = fetch(LIST)
     await clock.step(3500)
@@ -184,9 +184,9 @@ describe.each([
   },
 )
 
-it('with resilient, the 429 of a probe releases a held write', async () => {
+it('the 429 of a probe releases a held write', async () => {
   const respond = ({ pathname }: URL) => (pathname.endsWith('probe') ? LIST_NOT_YET : configMap('a', '8'))
-  const { fetch, clock, times } = setup([{ status: 502 }, respond], { resilient: true })
+  const { fetch, clock, times } = setup([{ status: 502 }, respond])
   await fetch(LIST, write)
   const created = fetch(LIST, write)
   await clock.step(70_000)

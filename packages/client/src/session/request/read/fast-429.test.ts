@@ -6,8 +6,8 @@ import { Informer, type KubeClient } from '../../../index.ts'
 
 const FAST_GATE = { ...GATE, tuning: { blockTimeout: 20 } }
 
-it.each([{}, { resilient: true }])('a list outlasts a steady lag with a short blockTimeout and %j', async (session) => {
-  const { maps, others, timed, keepWriting } = await startLagging(4000, { server: FAST_GATE, session })
+it('a list outlasts a steady lag with a short blockTimeout', async () => {
+  const { maps, others, timed, keepWriting } = await startLagging(4000, { server: FAST_GATE })
   const created = await keepWriting(others)
   expect((await timed(maps.list().all())).value?.items).toContainEqual(created)
 })

@@ -22,7 +22,7 @@ function setup(script: Scripted[] = [configMapList('7')], options: SessionOption
   simulatePage(BASE)
   const clock = new FakeClock(0)
   const send = vi.fn(scriptedFetch(clock, script).fetch)
-  const newSession = () => wrapFetch(send, new FreshReadSession({ clock, fallback: 'wait', share: false, ...options }))
+  const newSession = () => wrapFetch(send, new FreshReadSession({ clock, share: false, ...options }))
   /** The cache mode of each GET. */
   const modes = () => send.mock.calls.filter(([, init]) => !init?.method).map(([, init]) => init?.cache)
   return { clock, fetch: newSession(), newSession, modes }
@@ -64,7 +64,7 @@ it('does not count a failed attempt as in flight', async () => {
   expect(modes()).toEqual([undefined, undefined])
 })
 
-it.each<[string, string, FreshRequestInit?, SessionOptions?]>([
+it.each<[string, string, FreshRequestInit?]>([
   ['a plain read', LIST],
   ["a read at the caller's version", `${LIST}?resourceVersion=5`],
   ['a watch', `${CACHED}&watch=true`],
@@ -73,9 +73,8 @@ it.each<[string, string, FreshRequestInit?, SessionOptions?]>([
   ["the caller's Cache-Control", CACHED, { headers: { 'Cache-Control': 'max-age=5' } }],
   ["the caller's Pragma", CACHED, { headers: { pragma: 'no-cache' } }],
   ['pin: false', CACHED, { freshRead: { pin: false } }],
-  ["rv0: 'leave'", CACHED, {}, { rv0: 'leave' }],
-])('does not change the cache mode for %s', async (_, url, init, options) => {
-  const { fetch, modes } = setup(undefined, options)
+])('does not change the cache mode for %s', async (_, url, init) => {
+  const { fetch, modes } = setup()
   await Promise.all([fetch(url, init), fetch(url, init)])
   expect(modes()).toEqual([init?.cache, init?.cache])
 })

@@ -3,13 +3,19 @@ import { expect, it } from 'vitest'
 import { LIST } from '../../../../test/support/stubs/scripted-session.ts'
 import { FreshReadSession, wrapFetch } from '../../../fetch.ts'
 
-/** Receives `count` lists, reads the bodies with the given indexes, and returns the query of one more list. */
+/**
+ * Receives `count` lists, reads the bodies with the given indexes, and returns the query of one more list.
+ * Only with `fallback: 'unpin'` does an adapter return a list before its body has been read.
+ */
 async function queryAfter(count: number, read: number[]) {
   let query = ''
-  const fetch = wrapFetch(async (url) => {
-    query = new URL(url as string).search
-    return Response.json({ kind: 'ConfigMapList', apiVersion: 'v1', metadata: { resourceVersion: '7' }, items: [] })
-  }, new FreshReadSession())
+  const fetch = wrapFetch(
+    async (url) => {
+      query = new URL(url as string).search
+      return Response.json({ kind: 'ConfigMapList', apiVersion: 'v1', metadata: { resourceVersion: '7' }, items: [] })
+    },
+    new FreshReadSession({ fallback: 'unpin' }),
+  )
   const list = () => fetch(`${LIST}?resourceVersion=0`)
   const responses = await Promise.all(Array.from({ length: count }, list))
   for (const index of read) await responses[index]!.text()

@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest'
 import { DELETED, NOT_YET, configMap, configMapList } from '../../../../test/support/stubs/scripted.ts'
 import {
   BASE,
+  CACHED_OBJECT,
   LIST,
   OBJECT,
   PINNED_LIST,
@@ -41,9 +42,9 @@ it.each([
   [false, '9'],
   [true, '9!'],
 ])(
-  "requires consistent reads until a list's body is read, and afterwards if a delete intervened: %s",
+  "with fallback: 'unpin', requires consistent reads until a list's body is read, and afterwards if a delete intervened: %s",
   async (deletes, pin) => {
-    const session = new FreshReadSession()
+    const session = new FreshReadSession({ fallback: 'unpin' })
     const fetch = wrapFetch(
       async (_, init) => Response.json((init?.method ? DELETED : configMapList('9')).body),
       session,
@@ -70,7 +71,7 @@ it('emits each new pin, and exports a write time only while the pin is that writ
 })
 
 it('does not renew the pin window when an old export is imported again', async () => {
-  const { fetch, session, clock, queries } = setup([configMap('a', '7')])
+  const { fetch, session, clock, queries } = setup([configMap('a', '7')], { plainReads: 'after-write' })
   for (const _ of [1, 2]) {
     session.importPins({ version: 1, servers: { [BASE]: { configmaps: '7' } } })
     await clock.step(6000)
@@ -110,7 +111,7 @@ describe('a shared read', () => {
   ])(
     'that gives up because of %s sends the expected number of attempts',
     async (_, options, joinsAfterMs, attempts) => {
-      const { fetch, clock, queries } = setup([{ status: 503 }], options)
+      const { fetch, clock, queries } = setup([{ status: 503 }], { waitForServerMs: 0, ...options })
       const leader = fetch(OBJECT)
       if (joinsAfterMs) await clock.step(joinsAfterMs)
       await after(clock, 5000, Promise.all([leader, fetch(OBJECT)]))
@@ -142,7 +143,7 @@ describe('the pin window of lists', () => {
     ['a delete that returns the last state', 'DELETE', configMap('a', '7'), PINNED_LIST],
     ['a delete of a terminating object', 'DELETE', configMap('a', '7', terminating), ''],
   ])("opens only if the write's version is new: %s", async (_, method, response, query) => {
-    const { fetch, queries } = setup([response, configMapList('7')])
+    const { fetch, queries } = setup([response, configMapList('7')], { plainReads: 'after-write' })
     await fetch(OBJECT, { method })
     await fetch(LIST)
     expect(queries().at(-1)).toBe(query)
@@ -153,7 +154,7 @@ it('keeps pinning other objects after a write returns 404', async () => {
   const { fetch, queries } = setup([configMap('a', '7'), { status: 404 }])
   await fetch(LIST, write)
   await fetch(`${LIST}/b`, { method: 'PUT' })
-  await fetch(OBJECT)
+  await fetch(CACHED_OBJECT)
   expect(queries().at(-1)).toBe('?resourceVersion=7')
 })
 
@@ -166,11 +167,11 @@ it.each([
   expect(session.stats().rewind).toBe(0)
 })
 
-it('stops pinning every resource at list versions once the server has rejected one', async () => {
+it('stops pinning only the resource whose pin the server has rejected', async () => {
   const { fetch, queries } = setup([configMapList('7'), configMapList('7'), { status: 400 }, configMapList('7')])
   const secrets = `${BASE}/api/v1/secrets`
-  for (const url of [secrets, LIST, LIST + ANY, secrets + ANY]) await fetch(url)
-  expect(queries().slice(2)).toEqual([PINNED_LIST, '', ''])
+  for (const url of [secrets, LIST, LIST + ANY, LIST + ANY, secrets + ANY]) await fetch(url)
+  expect(queries().slice(2)).toEqual([PINNED_LIST, '', '', PINNED_LIST])
 })
 
 it('does not retry a pinned watch at resourceVersion=0 after a 422', async () => {
@@ -178,13 +179,6 @@ it('does not retry a pinned watch at resourceVersion=0 after a 422', async () =>
   await fetch(LIST, write)
   await fetch(`${LIST}${ANY}&watch=true&sendInitialEvents=true`)
   expect(queries().slice(1)).toEqual([expect.stringContaining('resourceVersion=7')])
-})
-
-it('never pins a plain read with plainReads: keep', async () => {
-  const { fetch, queries } = setup([configMap('a', '7')], { plainReads: 'keep' })
-  await fetch(LIST, write)
-  await fetch(OBJECT)
-  expect(queries().at(-1)).toBe('')
 })
 
 it('passes an unknown method through', async () => {
@@ -211,7 +205,7 @@ it.each([
   [`${LIST}${ANY}&resourceVersionMatch=Exact`, `${ANY}&resourceVersionMatch=Exact`],
   [`${LIST}?resourceVersionMatch=NotOlderThan`, '?resourceVersionMatch=NotOlderThan'],
 ])('sends %s as %s', async (url, query) => {
-  const { fetch, session, queries } = setup([configMapList('7')])
+  const { fetch, session, queries } = setup([configMapList('7')], { plainReads: 'pin' })
   session.importPins({ version: 1, servers: { [BASE]: { configmaps: '7', events: '7' } } })
   await fetch(url)
   expect(queries()).toEqual([query])
@@ -228,17 +222,20 @@ it('pins reads at resourceVersion=0, but not plain reads, after a token with may
 })
 
 it.each([
-  [OBJECT, ''],
-  [`${OBJECT}/`, '?pretty=true'],
-  [`${OBJECT}/status`, ''],
+  [OBJECT, ANY],
+  [`${OBJECT}/`, `${ANY}&pretty=true`],
+  [`${OBJECT}/status`, ANY],
 ])('probes the collection for a rewind after a pinned GET of %s%s timed out', async (path, query) => {
-  const { fetch, session, clock } = setup([
-    configMap('a', '7'),
-    NOT_YET,
-    NOT_YET,
-    { status: 404 },
-    (url) => (url.href === `${LIST}?limit=1` ? configMapList('3') : {}),
-  ])
+  const { fetch, session, clock } = setup(
+    [
+      configMap('a', '7'),
+      NOT_YET,
+      NOT_YET,
+      { status: 404 },
+      (url) => (url.href === `${LIST}?limit=1` ? configMapList('3') : {}),
+    ],
+    { maxWaitMs: 7000 },
+  )
   await fetch(LIST, write)
   await after(clock, 10_000, fetch(path + query))
   expect(session.stats().rewind).toBe(1)

@@ -9,7 +9,7 @@ const stalled = (url: URL) =>
 /** Returns the warnings of two cached lists whose pin comes from `first`, and is never reached. */
 async function warningsOf(first: Scripted, init: RequestInit, options?: SessionOptions) {
   const warn = vi.fn()
-  const { clock, fetch } = setup([first, stalled], { fallback: 'wait', share: false, warn, ...options })
+  const { clock, fetch } = setup([first, stalled], { share: false, warn, ...options })
   await fetch(LIST, init)
   await after(clock, 60_000, Promise.all([1, 2].map(() => fetch(`${LIST}?resourceVersion=0`))))
   return warn.mock.calls.flat()
@@ -25,6 +25,10 @@ it('does not warn if a short limit drops the pin', async () => {
   expect(await warningsOf(configMap('a', '7'), write, { maxWaitMs: 10_000 })).toEqual([])
 })
 
-it("does not warn if the pin is a list's version", async () => {
-  expect(await warningsOf(configMapList('7'), {})).toEqual([])
+it("names the remedy for a cache that never reaches a list's version, as before Kubernetes 1.31", async () => {
+  expect(await warningsOf(configMapList('7'), {})).toEqual([expect.stringContaining('"fallback": "unpin"')])
+})
+
+it.each(['unpin', 'error'] as const)('does not warn with fallback: %s', async (fallback) => {
+  expect(await warningsOf(configMap('a', '7'), write, { fallback })).toEqual([])
 })

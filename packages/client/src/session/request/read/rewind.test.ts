@@ -1,6 +1,14 @@
 import { describe, expect, it } from 'vitest'
 import { type Scripted, configMap, configMapList } from '../../../../test/support/stubs/scripted.ts'
-import { BASE, LIST, OBJECT, setup, write, after } from '../../../../test/support/stubs/scripted-session.ts'
+import {
+  BASE,
+  CACHED_OBJECT,
+  LIST,
+  OBJECT,
+  after,
+  setup,
+  write,
+} from '../../../../test/support/stubs/scripted-session.ts'
 
 describe('rewind', () => {
   it("is detected from a consistent list that is older than the session's pin", async () => {
@@ -11,10 +19,10 @@ describe('rewind', () => {
     ])
     await fetch(LIST, write)
     await fetch(`${BASE}/apis/apps/v1/namespaces/x/deployments`, { method: 'GET' })
-    await fetch(LIST, { freshRead: { pin: false } })
+    await fetch(LIST)
     expect(events).toContain('rewind')
     expect(session.exportPins().servers).toEqual({})
-    await fetch(OBJECT)
+    await fetch(CACHED_OBJECT)
     expect(queries().at(-1)).toBe('')
   })
 
@@ -25,7 +33,7 @@ describe('rewind', () => {
       configMap('a', '9'),
     ])
     await fetch(LIST, write)
-    const list = fetch(LIST, { freshRead: { pin: false } })
+    const list = fetch(LIST)
     await fetch(LIST, write)
     await after(clock, 100, list)
     expect(events).not.toContain('rewind')
@@ -35,7 +43,7 @@ describe('rewind', () => {
   it("is detected from a consistent GET that is older than the object's last write", async () => {
     const { fetch, session, events } = setup([configMap('a', '700'), configMap('a', '500')])
     await fetch(LIST, write)
-    await fetch(OBJECT, { freshRead: { pin: false } })
+    await fetch(OBJECT)
     expect(events).toContain('rewind')
     expect(session.stats().rewind).toBe(1)
   })
@@ -49,10 +57,10 @@ describe('rewind', () => {
       { status: 404, body: { kind: 'Status' } },
     ])
     await fetch(LIST, write)
-    await fetch(`${LIST}/b`, { freshRead: { pin: false } })
-    await fetch(OBJECT)
+    await fetch(`${LIST}/b`)
+    await fetch(CACHED_OBJECT)
     await fetch(`${LIST}?resourceVersion=400&resourceVersionMatch=Exact`)
-    await fetch(OBJECT, { freshRead: { pin: false } })
+    await fetch(OBJECT)
     expect(events).not.toContain('rewind')
   })
 
@@ -63,7 +71,7 @@ describe('rewind', () => {
       configMap('a', '9'),
     ])
     await fetch(LIST, write)
-    const read = fetch(OBJECT, { freshRead: { pin: false } })
+    const read = fetch(OBJECT)
     await fetch(OBJECT, { method: 'PUT', body: '{}' })
     await after(clock, 100, read)
     expect(events).not.toContain('rewind')
@@ -73,7 +81,7 @@ describe('rewind', () => {
     const table = (resourceVersion: string): Scripted => ({ body: { kind: 'Table', metadata: { resourceVersion } } })
     const { fetch, events } = setup([table('9'), table('5')])
     await fetch(LIST, write)
-    await fetch(`${LIST}/b`, { freshRead: { pin: false } })
+    await fetch(`${LIST}/b`)
     expect(events).toEqual(['pin'])
   })
 
@@ -88,7 +96,7 @@ describe('rewind', () => {
     await fetch(LIST, write)
     await fetch(`${BASE}/api/v1/namespaces/default/secrets`, write)
     await fetch(other, write)
-    await fetch(LIST, { freshRead: { pin: false } })
+    await fetch(LIST)
     expect(session.exportPins().servers).toEqual({ 'https://other': { secrets: '700' } })
   })
 
@@ -98,7 +106,7 @@ describe('rewind', () => {
     })
     await fetch(LIST, write)
     await fetch(LIST, write)
-    await fetch(OBJECT, { freshRead: { pin: false } })
+    await fetch(OBJECT)
     expect(events).not.toContain('rewind')
   })
 })

@@ -1,7 +1,15 @@
 import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it } from 'vitest'
 import { DELETED, NOT_YET, configMap, configMapList } from '../../../../test/support/stubs/scripted.ts'
-import { LIST, OBJECT, setup, write, after } from '../../../../test/support/stubs/scripted-session.ts'
+import {
+  CACHED_LIST,
+  CACHED_OBJECT,
+  LIST,
+  OBJECT,
+  after,
+  setup,
+  write,
+} from '../../../../test/support/stubs/scripted-session.ts'
 import { wrapFetch } from '../../../adapters/fetch/fetch.ts'
 import { FreshReadSession } from '../../fresh-read-session.ts'
 
@@ -9,7 +17,7 @@ describe('reads in flight', () => {
   it('share one request if they are identical', async () => {
     const { fetch, clock, queries, session } = setup([configMap('a', '7'), NOT_YET, configMapList('8')])
     await fetch(LIST, write)
-    const reads = Promise.all([fetch(LIST), fetch(LIST), fetch(LIST)])
+    const reads = Promise.all([1, 2, 3].map(() => fetch(CACHED_LIST)))
     const bodies = await Promise.all((await after(clock, 4000, reads)).map((response) => response.json()))
     expect(bodies).toEqual(Array(3).fill(configMapList('8').body))
     expect(queries()).toHaveLength(3)
@@ -54,9 +62,9 @@ describe('reads in flight', () => {
   it('are shared with a later read that has the same pin', async () => {
     const { fetch, clock, queries } = setup([configMap('a', '7'), { ...configMap('a', '7'), after: 100 }])
     await fetch(LIST, write)
-    const early = fetch(OBJECT)
+    const early = fetch(CACHED_OBJECT)
     await clock.step(50)
-    const late = fetch(OBJECT)
+    const late = fetch(CACHED_OBJECT)
     await after(clock, 50, Promise.all([early, late]))
     expect(queries()).toHaveLength(2)
   })
@@ -78,9 +86,9 @@ describe('reads in flight', () => {
         method === 'POST' ? configMap('a', '8') : DELETED,
         configMapList('9'),
       ])
-      const early = fetch(LIST)
+      const early = fetch(CACHED_LIST)
       await fetch(method === 'POST' ? LIST : OBJECT, { method })
-      await fetch(LIST)
+      await fetch(CACHED_LIST)
       await after(clock, 100, early)
       expect(queries()).toHaveLength(3)
     }
@@ -95,13 +103,16 @@ describe('reads in flight', () => {
   it('give the other callers a complete body if the first caller aborts during the download', async () => {
     const session = new FreshReadSession({ clock: new FakeClock(0), share: true })
     const leader = new AbortController()
-    let sent = 0
+    const text = JSON.stringify(configMapList('7').body)
+    const resumed = Promise.withResolvers<void>()
     const fetch = wrapFetch(async (_, init) => {
-      if (sent++) return Response.json(configMapList('7').body)
       const body = new ReadableStream<Uint8Array>({
-        start: (stream) => {
-          stream.enqueue(new TextEncoder().encode('{"kind":'))
+        start: async (stream) => {
+          stream.enqueue(new TextEncoder().encode(text.slice(0, 9)))
           init?.signal?.addEventListener('abort', () => stream.error(init.signal!.reason))
+          await resumed.promise
+          stream.enqueue(new TextEncoder().encode(text.slice(9)))
+          stream.close()
         },
       })
       return new Response(body, { headers: { 'content-type': 'application/json' } })
@@ -112,6 +123,7 @@ describe('reads in flight', () => {
     await new Promise((resolve) => setImmediate(resolve))
     leader.abort(new Error('enough'))
     await expect(first).rejects.toThrow('enough')
+    resumed.resolve()
     expect(await second).toEqual(configMapList('7').body)
   })
 
@@ -120,9 +132,9 @@ describe('reads in flight', () => {
     await fetch(LIST, write)
     const leader = new AbortController()
     const follower = new AbortController()
-    const first = fetch(LIST, { signal: leader.signal }).catch((error: unknown) => error)
-    const second = fetch(LIST, { signal: follower.signal }).catch((error: unknown) => error)
-    const third = fetch(LIST)
+    const first = fetch(CACHED_LIST, { signal: leader.signal }).catch((error: unknown) => error)
+    const second = fetch(CACHED_LIST, { signal: follower.signal }).catch((error: unknown) => error)
+    const third = fetch(CACHED_LIST)
     await clock.step(3500)
     follower.abort(new Error('second'))
     expect(await second).toEqual(new Error('second'))
@@ -134,10 +146,10 @@ describe('reads in flight', () => {
   })
 
   it('share their retries, and all reject on a network error', async () => {
-    const { fetch, clock, queries } = setup([{ broken: true }])
+    const { fetch, clock, queries } = setup([{ broken: true }], { waitForServerMs: 2000 })
     const reads = Promise.allSettled([fetch(OBJECT), fetch(OBJECT)])
     expect((await after(clock, 2000, reads)).map(({ status }) => status)).toEqual(['rejected', 'rejected'])
-    expect(queries()).toHaveLength(4)
+    expect(queries()).toHaveLength(5)
   })
 })
 

@@ -29,6 +29,7 @@ async function start(options: SessionOptions = {}) {
     session,
     fetch,
     create,
+    probes: () => cluster.sent.filter((url) => url.includes('freshread=probe')),
     watch: (query?: string) => settle(clock, firstEvent(query)),
   }
 }
@@ -54,6 +55,32 @@ it('falls back to resourceVersion=0 after a 504 event, even after a delete', asy
   expect([await watch(), await watch()]).toEqual(['ERROR', 'BOOKMARK'])
 })
 
+it('receives no 504 event if the stall has lasted for minutes without a read', async () => {
+  const { watch, clock } = await start()
+  await watch()
+  await clock.step(300_000)
+  expect(await watch()).toBe('BOOKMARK')
+})
+
+it('does not test a version that the cache has served since its miss', async () => {
+  const { watch, control, probes } = await start()
+  await watch()
+  control.thaw()
+  for (const _ of [1, 2, 3]) await watch()
+  expect(probes()).toHaveLength(1)
+})
+
+it('tests no pin a minute after the cache has recovered', async () => {
+  const { watch, control, clock, create, probes } = await start()
+  await watch()
+  control.thaw()
+  await watch()
+  await clock.step(61_000)
+  await create('b')
+  await watch()
+  expect(probes()).toHaveLength(1)
+})
+
 it('sends a valid watch without the pin if the caller omitted resourceVersionMatch', async () => {
   const { watch, fetch, clock } = await start()
   await watch()
@@ -72,8 +99,8 @@ it('includes a new write once the cache has recovered', async () => {
 })
 
 it('receives no 504 event after a get has found the stall', async () => {
-  const { watch, fetch, clock } = await start()
-  await settle(clock, fetch(`${BASE}${CONFIG_MAPS}/a`))
+  const { watch, fetch, clock } = await start({ warn() {} })
+  await settle(clock, fetch(`${BASE}${CONFIG_MAPS}/a?resourceVersion=0`))
   expect(await watch()).toBe('BOOKMARK')
 })
 

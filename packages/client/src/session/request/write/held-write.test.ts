@@ -9,7 +9,7 @@ const FORBIDDEN = 'configmaps "a" is forbidden: User "jane" cannot get resource 
 
 /** Returns clients whose session has noticed an outage. */
 async function duringOutage() {
-  const setup = startSwitchable({ resilient: true })
+  const setup = startSwitchable()
   setup.server.always = BAD_GATEWAY
   await setup.fetch(OBJECT, { method: 'PUT' })
   setup.server.writes.length = 0

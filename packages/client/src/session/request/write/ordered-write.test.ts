@@ -9,6 +9,7 @@ import {
   type SessionOptions,
   attachDebugLog,
   mayHaveBeenApplied,
+  wrapFetch,
 } from '../../../index.ts'
 import { delay } from '../../../lib/clock.ts'
 import { sharedState } from '../../../lib/shared-state.ts'
@@ -19,11 +20,9 @@ const LEASE = `${BASE}/apis/coordination.k8s.io/v1/namespaces/default/leases/a`
 const PUT = { method: 'PUT' }
 const DELETE = { method: 'DELETE' }
 
-const start = (options?: SessionOptions) => startSwitchable({ orderWrites: true, ...options })
-
 /** Starts a PATCH of the object, whose response takes `ms`. */
 async function behindSlowWrite(ms: number, options?: SessionOptions) {
-  const setup = start(options)
+  const setup = startSwitchable(options)
   setup.server.next.push({ after: ms })
   void setup.fetch(OBJECT, { method: 'PATCH' })
   await setup.clock.step(0)
@@ -33,8 +32,8 @@ async function behindSlowWrite(ms: number, options?: SessionOptions) {
 type Call = readonly [url: string | Request, init?: object]
 
 /** Whether the second call waits for the retry of the first. */
-async function waits(first: Call, second: Call, options?: SessionOptions) {
-  const { clock, server, fetch } = start(options)
+async function waits(first: Call, second: Call) {
+  const { clock, server, fetch } = startSwitchable()
   server.next.push(THROTTLED)
   const calls = [fetch(...first), fetch(...second)]
   await clock.step(999)
@@ -49,13 +48,13 @@ it.each<[string, Call, Call]>([
   ['an update and a delete', [OBJECT, PUT], [OBJECT, DELETE]],
   ['a create and a delete', [LIST, { method: 'POST', body: NAMED }], [OBJECT, DELETE]],
   ['a subresource and its object', [`${WEB}/scale`, PUT], [WEB, PUT]],
+  ['the writes of a Lease', [LEASE, PUT], [LEASE, PUT]],
   ['two API versions', [WEB, PUT], [WEB.replace('v1', 'v2'), PUT]],
   ['two users', [OBJECT, PUT], [OBJECT, { ...PUT, headers: { authorization: 'Bearer b' } }]],
   ['keepalive writes outside a page', [OBJECT, PUT], [OBJECT, { ...PUT, keepalive: true }]],
 ])('orders %s', async (_, one, other) => {
   expect(await waits(one, other)).toBe(true)
   expect(await waits(other, one)).toBe(true)
-  expect(await waits(one, other, { orderWrites: false })).toBe(false)
 })
 
 it.each<[string, Call, Call?]>([
@@ -65,8 +64,6 @@ it.each<[string, Call, Call?]>([
   ['another cluster', [OBJECT, { ...PUT, headers: { 'x-kubernetes-cluster': 'b' } }]],
   ['a dry run', [`${OBJECT}?dryRun=All`, PUT]],
   ['a collection delete', [LIST, DELETE]],
-  ['orderWrites: false', [OBJECT, { ...PUT, freshRead: { orderWrites: false } }]],
-  ['a Lease', [LEASE, PUT], [LEASE, PUT]],
   ['creates without a name', [LIST, { method: 'POST', body: '{}' }], [LIST, { method: 'POST', body: '{}' }]],
   ["an application's route", [`${BASE}/api/v1/users/a`, PUT], [`${BASE}/api/v1/users/a`, PUT]],
 ])('does not order %s', async (_, one, other = [OBJECT, PUT]) => {
@@ -81,12 +78,46 @@ it("does not order a page's keepalive write", async () => {
   expect(await waits([new Request(OBJECT, { ...PUT, keepalive: true })], [OBJECT, PUT])).toBe(false)
 })
 
+describe('a Lease', () => {
+  it('stays released although an earlier renewal is retried', async () => {
+    const { clock, session } = startSwitchable()
+    const stored: string[] = []
+    let isThrottled = true
+    const fetch = wrapFetch(async (_, init) => {
+      if (isThrottled) {
+        isThrottled = false
+        return new Response('', { status: 429, headers: { 'retry-after': '1' } })
+      }
+      stored.push(JSON.parse(init!.body as string).spec.holderIdentity)
+      return Response.json({})
+    }, session)
+    const hold = (holderIdentity: string) =>
+      fetch(LEASE, { method: 'PATCH', body: JSON.stringify({ spec: { holderIdentity } }) })
+    const renewal = hold('me')
+    await clock.step(100)
+    const release = hold('')
+    await clock.step(1000)
+    await Promise.all([renewal, release])
+    expect(stored).toEqual(['me', ''])
+  })
+
+  it('does not wait for maxConcurrentWrites', async () => {
+    const { clock, server, fetch } = await behindSlowWrite(500, { maxConcurrentWrites: 1 })
+    void fetch(`${LIST}/b`, DELETE)
+    void fetch(LEASE, PUT)
+    await clock.step(0)
+    expect(server.writes).toEqual(['PATCH', 'PUT'])
+    await clock.step(500)
+    expect(server.writes).toEqual(['PATCH', 'PUT', 'DELETE'])
+  })
+})
+
 describe('a create whose body must be read first', () => {
   it.each<[string, () => Call]>([
     ['Request', () => [new Request(LIST, { method: 'POST', body: NAMED })]],
     ['Blob', () => [LIST, { method: 'POST', body: new Blob([NAMED]) }]],
   ])('keeps its position in the queue with a %s', async (_, create) => {
-    const { clock, server, fetch } = start()
+    const { clock, server, fetch } = startSwitchable()
     server.next.push(THROTTLED)
     const calls = [fetch(...create()), fetch(OBJECT, DELETE), fetch(`${LIST}/b`, PUT), fetch(...create())]
     await calls[2]
@@ -96,7 +127,7 @@ describe('a create whose body must be read first', () => {
   })
 
   it('delays other writes to its collection by at most a second', async () => {
-    const { clock, server, fetch } = start()
+    const { clock, server, fetch } = startSwitchable()
     void fetch(new Request(LIST, { method: 'POST', body: new ReadableStream(), duplex: 'half' } as RequestInit))
     void fetch(OBJECT, PUT)
     await clock.step(1000)
@@ -140,9 +171,9 @@ it('keeps later writes queued behind the first when a queued write is aborted', 
 })
 
 it.each([
-  [{}, 30_000],
-  [{ resilient: true }, 60_000],
-  [{ resilient: true, maxWaitMs: 2000 }, 2000],
+  [{}, 60_000],
+  [{ waitForServerMs: 0 }, 30_000],
+  [{ maxWaitMs: 2000 }, 2000],
 ])("with %o, a queued write fails unsent after %d ms, with each client's error type", async (options, limitMs) => {
   const { clock, server, session, fetch, http, configMaps } = await behindSlowWrite(100_000, options)
   const calls = [fetch(OBJECT, PUT), http.put(OBJECT), configMaps.delete('a', { idempotent: true })].map(outcomeOf)
@@ -151,7 +182,7 @@ it.each([
   await clock.step(1)
   const errors = await Promise.all(calls)
   for (const error of errors) {
-    expect(error).toMatchObject({ code: 'ETIMEDOUT', message: expect.stringContaining('"orderWrites"') })
+    expect(error).toMatchObject({ code: 'ETIMEDOUT', message: expect.stringContaining('waiting for an earlier write') })
     expect(mayHaveBeenApplied(error)).toBe(false)
   }
   expect(errors[0]).toBeInstanceOf(TypeError)
@@ -164,7 +195,7 @@ it.each([
 })
 
 it.each(PAUSES)('does not send a write after a %s beyond its limit', async (kind) => {
-  const { clock, pause, server, fetch, configMaps } = await behindSlowWrite(500, { resilient: true })
+  const { clock, pause, server, fetch, configMaps } = await behindSlowWrite(500)
   const calls = [fetch(OBJECT, PUT), configMaps.delete('a', { timeoutMs: 10_000 })].map(outcomeOf)
   await clock.step(100)
   pause(kind, 90_000)
@@ -174,7 +205,7 @@ it.each(PAUSES)('does not send a write after a %s beyond its limit', async (kind
 })
 
 it('sends none of a burst whose signals time out together', async () => {
-  const { clock, server, fetch } = start()
+  const { clock, server, fetch } = startSwitchable()
   server.always = THROTTLED
   for (const ms of [500, 505, 510]) {
     const controller = new AbortController()
@@ -189,7 +220,7 @@ describe('a KubeClient', () => {
   it.each([200, 401])(
     'keeps later writes queued while it resends a write after a 401, and sends them after a %d',
     async (status) => {
-      const { clock, server, session, fetch } = start()
+      const { clock, server, session, fetch } = startSwitchable()
       const kube = new KubeClient({ baseURL: BASE, session, fetch, headers: () => ({}) })
       server.next.push({ status: 401 }, { status, body: {}, after: 100 })
       for (const method of ['PUT', 'DELETE']) void outcomeOf(kube.request({ method, path: new URL(OBJECT).pathname }))
@@ -199,7 +230,7 @@ describe('a KubeClient', () => {
   )
 
   it('does not deadlock if the credential refresh after a 401 writes to the same object', async () => {
-    const { clock, server, session } = start()
+    const { clock, server, session } = startSwitchable()
     // A custom transport would already have started the tracking of nested requests.
     const tracking = sharedState<{ storage?: unknown }>('nestedRequests', () => ({}))
     const { storage } = tracking
@@ -219,7 +250,7 @@ describe('a KubeClient', () => {
   })
 
   it('keeps the order of writes if its fetch throws a 401, as a login through another client does', async () => {
-    const { clock, server, session, configMaps, fetch } = start()
+    const { clock, server, session, configMaps, fetch } = startSwitchable()
     server.next.push({ status: 401 })
     const errors = [await outcomeOf(configMaps.get('token'))]
     const kube = new KubeClient({
@@ -234,7 +265,7 @@ describe('a KubeClient', () => {
   })
 
   it('sends the next queued write after a timeout, even if its fetch ignores the signal', async () => {
-    const { clock, server, session, fetch } = start()
+    const { clock, server, session, fetch } = startSwitchable()
     const kube = new KubeClient({ baseURL: BASE, session, fetch: () => new Promise(() => {}) })
     void outcomeOf(kube.request({ ...PUT, path: new URL(OBJECT).pathname }, { timeoutMs: 1000 }))
     await clock.step(500)
@@ -243,12 +274,15 @@ describe('a KubeClient', () => {
     expect(server.writes).toEqual(['DELETE'])
   })
 
-  it('names orderWrites in a timeout, and sends none of the queued writes that time out together', async () => {
-    const { clock, server, configMaps } = start()
+  it('names the queue in a timeout, and sends none of the queued writes that time out together', async () => {
+    const { clock, server, configMaps } = startSwitchable()
     server.always = { after: 5000 }
     const calls = [1000, 1001, 1002].map((timeoutMs) => outcomeOf(configMaps.delete('a', { timeoutMs })))
     await clock.step(2000)
-    expect(await calls[2]).toMatchObject({ name: 'TimeoutError', message: expect.stringContaining('"orderWrites"') })
+    expect(await calls[2]).toMatchObject({
+      name: 'TimeoutError',
+      message: expect.stringContaining('waiting for an earlier write'),
+    })
     expect(mayHaveBeenApplied(await calls[2])).toBe(false)
     expect(server.writes).toEqual(['DELETE'])
   })
@@ -264,7 +298,7 @@ describe('a KubeClient', () => {
   })
 
   it('keeps the order of calls in one tick, with and without a body', async () => {
-    const { server, kube, configMaps } = start()
+    const { server, kube, configMaps } = startSwitchable()
     await Promise.all([
       configMaps.create({ metadata: { name: 'a' } }),
       configMaps.apply({ kind: 'ConfigMap', metadata: { name: 'a' } }),
@@ -274,7 +308,7 @@ describe('a KubeClient', () => {
     expect(server.writes).toEqual(['POST', 'PATCH', 'DELETE', 'PUT'])
   })
 
-  it("passes the option to a derived client's session, which has its own queues", async () => {
+  it("gives a derived client's session its own queues", async () => {
     const { clock, server, kube } = await behindSlowWrite(5000)
     const derived = kube.with({ session: new FreshReadSession({ clock }) })
     server.next.push(THROTTLED)

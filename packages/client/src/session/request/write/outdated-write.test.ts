@@ -18,7 +18,7 @@ const OUTDATED = { uid: 'uid-a', resourceVersion: '9' }
 
 /** Queues `init` and a delete behind a write that returns version 10. Returns the writes that are sent at its end. */
 async function sentAfterFirst(init: RequestInit, asRequest = false) {
-  const { clock, server, fetch } = startSwitchable({ orderWrites: true })
+  const { clock, server, fetch } = startSwitchable()
   server.next.push({ ...configMap('a', '10'), after: 100 }, CONFLICT, CONFLICT)
   const calls = [
     fetch(OBJECT, { method: 'PUT' }),
@@ -70,7 +70,7 @@ it.each<[string, RequestInit]>([
 })
 
 it("an update blocks the next write if only a bookmark of the object's watch is newer", async () => {
-  const { clock, server, fetch } = startSwitchable({ orderWrites: true })
+  const { clock, server, fetch } = startSwitchable()
   const bookmark = { type: 'BOOKMARK', object: { kind: 'ConfigMap', metadata: { resourceVersion: '20' } } }
   server.next.push({ body: `${JSON.stringify(bookmark)}\n` }, { after: 100 })
   await (await fetch(`${LIST.replace('/v1/', '/v1/watch/')}/a`)).text()
@@ -81,7 +81,7 @@ it("an update blocks the next write if only a bookmark of the object's watch is 
 })
 
 it("an outdated update does not block the next write if a custom resource's watch reported the newer version first", async () => {
-  const { clock, server, fetch } = startSwitchable({ orderWrites: true })
+  const { clock, server, fetch } = startSwitchable()
   // A custom resource has sorted keys, and the session parses an event only up to its version.
   const object = { metadata: { name: 'a', namespace: 'default', resourceVersion: '10', uid: 'uid-a' } }
   server.next.push({ body: `${JSON.stringify({ type: 'MODIFIED', object })}\n` }, { body: object }, CONFLICT)

@@ -17,7 +17,7 @@ async function holdWrite(response: Scripted, url = LIST, init: RequestInit = wri
   }
   const context = setup(
     Array.from({ length: 200 }, () => respond),
-    { resilient: true, warn() {} },
+    { warn() {} },
   )
   const { fetch, clock, queries, times } = context
   void fetch(OBJECT)
@@ -95,7 +95,7 @@ describe('the list that follows a silent probe', () => {
 
 it('sends no list if the probe gets a response in time', async () => {
   const absent = { status: 404, body: { kind: 'Status', details: { name: 'freshread-probe' } }, after: 249 }
-  const { fetch, clock, queries } = setup([HANGS, absent, configMap('new', '7')], { resilient: true })
+  const { fetch, clock, queries } = setup([HANGS, absent, configMap('new', '7')])
   void fetch(OBJECT)
   await clock.step(1500)
   await Promise.all([fetch(LIST, write), clock.step(1000)])
@@ -103,7 +103,7 @@ it('sends no list if the probe gets a response in time', async () => {
 })
 
 it("does not accept another request's 410 as proof that storage is up", async () => {
-  const { fetch, clock, queries } = setup([{ status: 502 }, EXPIRED, HANGS], { resilient: true })
+  const { fetch, clock, queries } = setup([{ status: 502 }, EXPIRED, HANGS])
   await fetch(LIST, write)
   await fetch(OBJECT)
   void fetch(LIST, write)
@@ -117,7 +117,6 @@ it.each([
 ])('a frozen cache of Kubernetes 1.38 %s the gate holds a create for 250 ms', async (_, gate) => {
   const { server, clock, maps, others, timed, warnings } = await startLagging(0, {
     server: { emulatedVersion: '1.38', ...gate },
-    session: { resilient: true },
   })
   server.control.freeze()
   await timed(others.create({ metadata: { name: 'polled' } }))

@@ -1,20 +1,19 @@
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it, onTestFinished } from 'vitest'
 import { GENERATED, startLagging } from '../../../../test/support/clusters/lagging-cluster.ts'
 import { listAll } from '../../../cache/watch/list-watch.ts'
 import { FreshReadSession, Informer, KubeClient, triesOf } from '../../../index.ts'
 import { delay } from '../../../lib/clock.ts'
 import { withDeadline } from '../../../lib/deadline.ts'
 
-const WAIT = { waitForVersion: true }
-const WAITING = { session: WAIT }
-const RESILIENT = { session: { resilient: true } }
 const IMPOSSIBLE = { resourceVersion: '999999' }
+const UNPIN = { fallback: 'unpin' } as const
+/** Options of a session and of a call with which a read waits. */
 const CHOSEN = [
-  [WAITING, {}],
-  [RESILIENT, WAIT],
-  [{}, WAIT],
-  [{}, { ...WAIT, timeoutMs: 60_000 }],
-  [{}, { ...WAIT, signal: new AbortController().signal }],
+  [{}, {}],
+  [{ session: UNPIN }, { fallback: 'wait' }],
+  [{}, { fallback: 'error' }],
+  [{}, { timeoutMs: 60_000 }],
+  [{}, { signal: new AbortController().signal }],
 ] as const
 
 it.each(CHOSEN)("a get at the caller's version outlasts a lag with %j and %j", async (options, call) => {
@@ -36,18 +35,18 @@ it.each([
   [{ maxWaitMs: 10_000 }, 11_000],
   [{ maxWaitMs: 60_000 }, 63_000],
 ])('returns the 504 once maxWaitMs has passed, with %j', async (call, ms) => {
-  const { maps, timed } = await startLagging(0, WAITING)
+  const { maps, timed } = await startLagging(0)
   expect(await timed(maps.get('a', { ...IMPOSSIBLE, ...call }))).toMatchObject({ error: { code: 504 }, ms })
 })
 
 it('a timeout has the last 504 as its cause', async () => {
-  const { maps, timed } = await startLagging(0, WAITING)
+  const { maps, timed } = await startLagging(0)
   const result = await timed(maps.get('a', { ...IMPOSSIBLE, timeoutMs: 42_000 }))
   expect(result).toMatchObject({ error: { name: 'TimeoutError', cause: { code: 504 } }, ms: 42_000 })
 })
 
 it('an abort ends the wait', async () => {
-  const { clock, maps, session, timed } = await startLagging(0, WAITING)
+  const { clock, maps, session, timed } = await startLagging(0)
   const controller = new AbortController()
   clock.setTimeout(() => controller.abort(), 13_000)
   const result = await timed(maps.get('a', { ...IMPOSSIBLE, signal: controller.signal }))
@@ -58,16 +57,11 @@ it('an abort ends the wait', async () => {
 
 // A longer wait would hold a connection that other calls need, and could replace the 504 with a TimeoutError.
 it.each([
-  [{}, {}],
-  [RESILIENT, {}],
-  [{ session: { maxWaitMs: 40_000 } }, {}],
-  [{ client: { timeoutMs: 60_000 } }, {}],
-  [{}, { timeoutMs: 20_000 }],
-  [{}, { maxWaitMs: 60_000 }],
-  [{}, { timeoutMs: Infinity }],
-  [RESILIENT, { maxWaitMs: Infinity }],
-  [RESILIENT, { signal: new AbortController().signal, timeoutMs: 60_000 }],
-  [WAITING, { waitForVersion: false }],
+  [{ session: UNPIN }, {}],
+  [{}, UNPIN],
+  [{ session: UNPIN }, { maxWaitMs: 60_000 }],
+  [{ session: UNPIN }, { timeoutMs: Infinity }],
+  [{}, { timeoutMs: 7500 }],
 ])('a get fails after two attempts with %j and %j', async (options, call) => {
   const { maps, timed } = await startLagging(0, options)
   const result = await timed(maps.get('a', { ...IMPOSSIBLE, ...call }))
@@ -75,25 +69,25 @@ it.each([
   expect(triesOf(result.error)).toHaveLength(2)
 })
 
-it.each([{}, { resourceVersion: '0' }])('a get with %j still drops its pin', async (call) => {
-  const { maps, session, timed } = await startLagging(600_000, WAITING)
+it('a get at version 0 drops its pin in the end', async () => {
+  const { maps, session, timed } = await startLagging(600_000)
   const created = await maps.create({ metadata: { name: 'a' } })
-  expect((await timed(maps.get('a', call))).value).toEqual(created)
-  expect(session.stats()).toMatchObject({ unpin: 1, sent: 4 })
+  expect(await timed(maps.get('a', { resourceVersion: '0' }))).toEqual({ value: created, ms: 31_000 })
+  expect(session.stats().unpin).toBe(1)
 })
 
 it('a 504 with Retry-After: 0 causes no busy loop', async () => {
   const { clock, timed } = await startLagging(0)
   const status = { kind: 'Status', status: 'Failure', details: { causes: [{ reason: 'ResourceVersionTooLarge' }] } }
   const fetch = async () => Response.json(status, { status: 504, headers: { 'Retry-After': '0' } })
-  const session = new FreshReadSession({ ...WAIT, clock, random: () => 0 })
+  const session = new FreshReadSession({ clock, random: () => 0 })
   const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch, session })
   const { error } = await timed(kube.resource('v1', 'namespaces').get('a', IMPOSSIBLE))
   expect(triesOf(error)).toHaveLength(32)
 })
 
 it('reads that start together share their attempts', async () => {
-  const { maps, session, timed } = await startLagging(0, WAITING)
+  const { maps, session, timed } = await startLagging(0)
   await timed(Promise.allSettled([1, 2, 3].map(() => maps.get('a', IMPOSSIBLE))))
   expect(session.stats()).toMatchObject({ shared: 2, sent: 8 })
 })
@@ -107,15 +101,15 @@ it.each(CHOSEN)('reads that start a moment apart share a request with %j and %j'
   expect(session.stats()).toMatchObject({ shared: 3, sent: 1 })
 })
 
-it('simultaneous reads are shared only if they agree on waitForVersion', async () => {
+it('simultaneous reads are shared only if they agree on fallback', async () => {
   const { maps, session, timed } = await startLagging(0)
-  const reads = [WAIT, {}, WAIT, {}].map((call) => maps.get('a', { ...IMPOSSIBLE, ...call }))
+  const reads = [{}, UNPIN, {}, UNPIN].map((call) => maps.get('a', { ...IMPOSSIBLE, ...call }))
   await timed(Promise.allSettled(reads))
   expect(session.stats()).toMatchObject({ shared: 2, sent: 8 + 2 })
 })
 
 it("a read that has joined another outlasts that read's timeout", async () => {
-  const { clock, maps, others, timed } = await startLagging(13_000, WAITING)
+  const { clock, maps, others, timed } = await startLagging(13_000)
   const { metadata } = await others.create({ metadata: { name: 'a' } })
   const read = () => maps.get('a', { resourceVersion: metadata.resourceVersion!, timeoutMs: 11_500 })
   const { value } = await timed(Promise.allSettled([read(), delay(clock, 4100).then(read)]))
@@ -123,13 +117,13 @@ it("a read that has joined another outlasts that read's timeout", async () => {
 })
 
 it("a cache's list stops paging after five attempts", async () => {
-  const { maps, others, timed } = await startLagging(600_000, WAITING)
+  const { maps, others, timed } = await startLagging(600_000)
   await Promise.all([others.create(GENERATED), others.create(GENERATED)])
   expect(await timed(listAll(maps, {}, 1))).toMatchObject({ value: {}, ms: 25_000 })
 })
 
 it('an informer with two pages syncs under a frozen cache', async () => {
-  const { clock, maps, server } = await startLagging(0, WAITING)
+  const { clock, maps, server } = await startLagging(0)
   server.control.freeze()
   await server.load(
     Array.from({ length: 501 }, (_, index) => ({
@@ -150,24 +144,17 @@ it("the deletion of a shard's later page outlasts a lag", async () => {
   const shard = { shardSelector: "shardRange(object.metadata.uid, '0x0000000000000000', '0x10000000000000000')" }
   const first = await timed(maps.list({ limit: 1 })[Symbol.asyncIterator]().next())
   const page = { ...shard, limit: 1, continue: first.value!.value.metadata.continue }
-  const { value } = await timed(maps.deleteCollection({ ...page, ...WAIT }))
+  const { value } = await timed(maps.deleteCollection(page))
   expect(value?.items).toHaveLength(1)
 })
 
 it('the error for a misplaced option says where it applies', async () => {
   const { maps } = await startLagging(0)
-  expect(() => new Informer(maps, WAIT as never)).toThrow(/new FreshReadSession\(\).*informers and views ignore it/)
+  expect(() => new Informer(maps, UNPIN as never)).toThrow(/new FreshReadSession\(\).*informers and views ignore it/)
 })
 
-it("a cache's list omits the option by default, because an older release's client rejects it", async () => {
-  const { maps, timed } = await startLagging(0, RESILIENT)
-  const list = vi.spyOn(maps, 'list')
-  await timed(listAll(maps, {}, 1))
-  expect(list.mock.calls[0]![0]).not.toHaveProperty('waitForVersion')
-})
-
-it('each of two overlapping reads gets the 504 before its timeout', async () => {
-  const { clock, maps, timed } = await startLagging(0)
+it("with fallback: 'unpin', each of two overlapping reads gets the 504 before its timeout", async () => {
+  const { clock, maps, timed } = await startLagging(0, { session: UNPIN })
   const read = () => maps.get('a', { ...IMPOSSIBLE, timeoutMs: 20_000 }).catch(({ code }) => code)
   const first = read()
   await clock.step(100)
@@ -175,15 +162,15 @@ it('each of two overlapping reads gets the 504 before its timeout', async () => 
 })
 
 it('a read with a signal outlasts a lag after it has joined another', async () => {
-  const { clock, maps, others, timed } = await startLagging(10_000, WAITING)
+  const { clock, maps, others, timed } = await startLagging(10_000)
   const created = await others.create({ metadata: { name: 'a' } })
   const read = (call = {}) => maps.get('a', { resourceVersion: created.metadata.resourceVersion!, ...call })
   const later = delay(clock, 50).then(() => read({ signal: new AbortController().signal }))
   expect((await timed(Promise.all([read(), later]))).value).toEqual([created, created])
 })
 
-it.each([{}, RESILIENT])("a get does not use up a reconcile's time with %j", async (options) => {
-  const { clock, maps, timed } = await startLagging(0, options)
+it("a get with fallback: 'unpin' does not use up a reconcile's time", async () => {
+  const { clock, maps, timed } = await startLagging(0, { session: UNPIN })
   const read = withDeadline(clock, { timeoutMs: 30_000 }, (signal) => maps.get('a', { ...IMPOSSIBLE, signal }))
   expect((await timed(read)).ms).toBe(7000)
 })

@@ -16,7 +16,8 @@ import { mayHaveBeenApplied } from '../write-outcome.ts'
 
 const OK = configMap('a', '7')
 const READY = { ...OK, headers: { 'audit-id': '1' } }
-const NEW = { metadata: { name: 'a' } }
+/** Without a name, creates do not wait for each other. */
+const NEW = { metadata: { generateName: 'a-' } }
 const GATEWAY = { status: 502, body: '<html>' }
 const HANGS = { after: 3_600_000 }
 const failure = (status: number, message: string, more: object = {}) => ({
@@ -38,11 +39,7 @@ interface Seen {
 
 const healthy = ({ isProbe }: Seen): Scripted => ({ ...(isProbe ? ABSENT : OK), after: 10 })
 
-function start(
-  respond: (request: Seen) => Scripted,
-  client: KubeClientOptions = { resilient: true },
-  options: SessionOptions = {},
-) {
+function start(respond: (request: Seen) => Scripted, client: KubeClientOptions = {}, options: SessionOptions = {}) {
   const clock = new FakeClock(0)
   const warn = vi.fn()
   const session = new FreshReadSession({ clock, warn, random: () => 0.5, ...options })
@@ -78,21 +75,14 @@ function start(
   return { clock, warn, session, fetch, kube, maps, at, seen, writes, probes }
 }
 
-describe('the option resilient', () => {
-  it('sets the defaults of a session', () => {
-    const expected = { waitForServerMs: 60_000, pinTimeoutMs: 5, plainReads: 'keep' }
-    expect(new FreshReadSession({ resilient: true, pinTimeoutMs: 5 }).options).toMatchObject(expected)
-    expect(new KubeClient({ baseURL: BASE, resilient: true }).session.options.plainReads).toBe('keep')
-  })
-
+describe('a call', () => {
   it.each<[string, KubeClientOptions, SessionOptions, object, number]>([
-    ['of a client', { resilient: true }, {}, {}, 60_000],
-    ['of its session', {}, { resilient: true }, {}, 60_000],
-    ["yields to the session's option", { resilient: true }, { waitForServerMs: 7000 }, {}, 7000],
-    ["yields to the client's option", { waitForServerMs: 7000 }, { resilient: true }, {}, 7000],
-    ["yields to the client's timeout", { timeoutMs: 7000, resilient: true }, {}, {}, 7000],
-    ["yields to a call's longer wait", { resilient: true }, {}, { waitForServerMs: 300_000 }, 300_000],
-    ["yields to the client's false", { resilient: false }, { resilient: true }, {}, 2188],
+    ['waits a minute for the server', {}, {}, {}, 60_000],
+    ["waits for the session's waitForServerMs", {}, { waitForServerMs: 7000 }, {}, 7000],
+    ["waits for the client's waitForServerMs", { waitForServerMs: 7000 }, {}, {}, 7000],
+    ["waits until the client's timeoutMs", { timeoutMs: 7000 }, {}, {}, 7000],
+    ['waits for its own, longer waitForServerMs', {}, {}, { waitForServerMs: 300_000 }, 300_000],
+    ['is retried three times with waitForServerMs: 0', { waitForServerMs: 0 }, {}, {}, 2188],
   ])('%s', async (_, client, session, options, ms) => {
     const { maps, at, clock } = start(() => GATEWAY, client, session)
     const end = at(0, () => maps.get('a', options))
@@ -100,33 +90,24 @@ describe('the option resilient', () => {
     expect(end.ms).toBe(ms)
   })
 
-  it.each([
-    [{ resilient: true }, {}],
-    [{}, { resilient: true }],
-  ])(
-    'set on the client (%j) or the session (%j) is inherited by a derived client with another session',
-    async (client, session) => {
-      const { kube, at, clock, seen } = start(({ now }) => (now < 1000 ? OK : HANGS), client, session)
-      const maps = kube
-        .with({ session: new FreshReadSession({ clock }) })
-        .resource('v1', 'configmaps', { namespace: 'a' })
-      at(0, () => maps.create(NEW))
-      const end = at(1000, () => maps.get('a'))
-      await clock.step(200_000)
-      expect(end).toMatchObject({ ms: 121_000, error: { name: 'TimeoutError' } })
-      expect(seen[1]!.path).not.toContain('resourceVersion')
-    },
-  )
+  it('of a derived client with another session times out after two minutes', async () => {
+    const { kube, at, clock } = start(() => HANGS)
+    const maps = kube
+      .with({ session: new FreshReadSession({ clock }) })
+      .resource('v1', 'configmaps', { namespace: 'a' })
+    const end = at(1000, () => maps.get('a'))
+    await clock.step(200_000)
+    expect(end).toMatchObject({ ms: 121_000, error: { name: 'TimeoutError' } })
+  })
 
   it.each([
-    [500, 'get', true, 4],
-    [408, 'get', true, 4],
-    [500, 'idempotent', true, 4],
-    [501, 'get', true, 1],
-    [500, 'create', true, 1],
-    [500, 'get', false, 1],
-  ])('after a %d, a %s with resilient: %s has %d attempts', async (status, verb, resilient, attempts) => {
-    const { maps, at, clock, seen } = start(() => failure(status, 'boom'), { resilient })
+    [500, 'get', 4],
+    [408, 'get', 4],
+    [500, 'idempotent', 4],
+    [501, 'get', 1],
+    [500, 'create', 1],
+  ])('after a %d, a %s has %d attempts', async (status, verb, attempts) => {
+    const { maps, at, clock, seen } = start(() => failure(status, 'boom'))
     at(0, () => (verb === 'get' ? maps.get('a') : maps.create(NEW, { idempotent: verb === 'idempotent' })))
     await clock.step(100_000)
     expect(seen).toHaveLength(attempts)
@@ -154,7 +135,7 @@ describe('a failure of admission', () => {
     ['a conversion', conversion, false],
   ])('in %s is waited out only if it shows that nothing was stored', async (_, response, expected) => {
     const respond = ({ now }: Seen) => (now < 8000 ? response : OK)
-    const [waiting, plain] = [start(respond), start(respond, {})]
+    const [waiting, plain] = [start(respond), start(respond, { waitForServerMs: 0 })]
     const ends = [waiting, plain].map(({ at, maps }) => at(0, () => maps.create(NEW)))
     for (const { clock } of [waiting, plain]) await clock.step(20_000)
     expect(ends[0]!.error === undefined).toBe(expected)
@@ -353,7 +334,7 @@ describe('new writes', () => {
   })
 
   it('through an adapter get the response of their own probe', async () => {
-    const { fetch, session, at, clock, writes } = start(() => GATEWAY, {}, { resilient: true })
+    const { fetch, session, at, clock, writes } = start(() => GATEWAY)
     const post = (body: string) => wrapFetch(fetch, session)(LIST, { method: 'POST', body })
     at(0, () => post('{"a":1}'))
     const end = at(10, () => post('{"a":2}'))
@@ -415,21 +396,15 @@ describe('new writes', () => {
   })
 })
 
-it.each([
-  [true, (gapMs: number) => gapMs <= 3000],
-  [false, (gapMs: number) => gapMs > 10_000],
-])(
-  'an informer retries within three seconds during a long outage only with resilient (resilient: %s)',
-  async (resilient, isExpected) => {
-    const { maps, clock, seen } = start(({ now }) => (now < 120_000 ? GATEWAY : failure(403, 'denied')), { resilient })
-    const informer = new Informer(maps).on('error', () => {})
-    informer.start()
-    await clock.step(126_000)
-    informer.stop()
-    const times = [...seen.map(({ now }) => now), clock.now()]
-    expect(Math.max(...times.slice(1).map((now, index) => now - times[index]!))).toSatisfy(isExpected)
-  },
-)
+it('an informer retries within three seconds during a long outage', async () => {
+  const { maps, clock, seen } = start(({ now }) => (now < 120_000 ? GATEWAY : failure(403, 'denied')))
+  const informer = new Informer(maps).on('error', () => {})
+  informer.start()
+  await clock.step(126_000)
+  informer.stop()
+  const times = [...seen.map(({ now }) => now), clock.now()]
+  expect(Math.max(...times.slice(1).map((now, index) => now - times[index]!))).toBeLessThanOrEqual(3000)
+})
 
 it.each([2000, 7000, 14_600, 15_400])(
   'an informer reloads within three seconds of a restart of %d ms',
@@ -440,7 +415,7 @@ it.each([2000, 7000, 14_600, 15_400])(
       if (!path.includes('watch=')) return now === 0 || now >= recoveryMs ? list : GATEWAY
       return now < recoveryMs ? GATEWAY : failure(410, 'too old resource version', { code: 410, reason: 'Expired' })
     }
-    const { maps, clock, seen } = start(respond, { resilient: true }, { random: () => 0.999 })
+    const { maps, clock, seen } = start(respond, {}, { random: () => 0.999 })
     const informer = new Informer(maps).on('error', () => {})
     informer.start()
     await clock.step(recoveryMs + 3000)
@@ -481,9 +456,9 @@ describe('on a working cluster', () => {
         return verb === 'get' ? maps.get(name, { signal }) : maps.patch(name, {}, 'merge', { signal })
       }
       for (let ms = 0; ms < 9000; ms += beatMs) at(ms, () => send(beat, 'a', 'beat'))
-      for (const { verb, atMs, slowMs, abortMs, user } of calls) {
+      for (const [index, { verb, atMs, slowMs, abortMs, user }] of calls.entries()) {
         const stop = new AbortController()
-        at(linkMs + 1 + atMs, () => send(verb, user, `slow-${slowMs}`, stop.signal))
+        at(linkMs + 1 + atMs, () => send(verb, user, `slow-${slowMs}-${index}`, stop.signal))
         if (abortMs) at(linkMs + 1 + atMs + abortMs, async () => stop.abort())
       }
       await clock.step(30_000)
@@ -496,7 +471,7 @@ describe('on a working cluster', () => {
   it('a slow list holds no write', async () => {
     const { maps, at, clock, writes } = start(({ method }) => (method === 'GET' ? HANGS : { ...OK, after: 100 }))
     at(0, () => maps.list().all())
-    for (const ms of [2000, 2040, 2080]) at(ms, () => maps.patch('a', {}, 'merge'))
+    for (const ms of [2000, 2040, 2080]) at(ms, () => maps.patch(`a-${ms}`, {}, 'merge'))
     await clock.step(3000)
     expect(writes().map(({ now }) => now)).toEqual([2000, 2040, 2080])
   })
@@ -594,7 +569,7 @@ describe('if a gateway hides every error response', () => {
   ])('with waitForServerMs: %d, the oldest held write is sent alone after %d ms', async (waitForServerMs, ms) => {
     const { kube, maps, at, clock, writes } = start(
       (request) => ({ ...respond(request), after: request.user && !request.isProbe ? 100 : 0 }),
-      { resilient: true, waitForServerMs },
+      { waitForServerMs },
     )
     at(0, () => maps.create(NEW))
     for (const user of ['a', 'b', 'c']) at(57_500, () => mapsOf(kube, user).create(NEW))
@@ -676,7 +651,7 @@ describe('held writes', () => {
     ])('are never sent into a 90 s outage in which /readyz gets %j', async (readiness) => {
       const { maps, at, clock, writes } = start(
         (request) => (request.now >= 90_000 ? healthy(request) : request.path === '/readyz' ? readiness : fault),
-        { resilient: true, timeoutMs: 10_000 },
+        { timeoutMs: 10_000 },
       )
       const create = (): Promise<unknown> =>
         maps.create(NEW).catch((error) => (mayHaveBeenApplied(error) ? Promise.reject(error) : create()))
@@ -735,11 +710,8 @@ describe('held writes', () => {
   })
 
   it.each(['/api/v1/nodes', METRICS])("to %s keep a gateway's prefix and query for /readyz", async (path) => {
-    const { session, fetch, at, clock } = start(
-      (request) =>
-        request.path === '/k8s/a/readyz?route=b' || (request.now > 0 && request.method === 'POST') ? READY : GATEWAY,
-      {},
-      { resilient: true },
+    const { session, fetch, at, clock } = start((request) =>
+      request.path === '/k8s/a/readyz?route=b' || (request.now > 0 && request.method === 'POST') ? READY : GATEWAY,
     )
     const send = () => wrapFetch(fetch, session)(`${BASE}/k8s/a${path}?route=b`, { method: 'POST', body: '{}' })
     at(0, send)
@@ -866,7 +838,6 @@ describe('held writes', () => {
       const kube = new KubeClient({
         axios: axios.create({ baseURL: BASE, timeout, adapter }),
         session,
-        resilient: true,
       })
       const end = at(0, () =>
         kube.apply([...'abcd'].map((name) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }))),
@@ -890,7 +861,7 @@ it.each([
 })
 
 it('mayHaveBeenApplied() is false for a create that times out during discovery', async () => {
-  const { kube, clock } = start(() => GATEWAY, { resilient: true, timeoutMs: 10_000 })
+  const { kube, clock } = start(() => GATEWAY, { timeoutMs: 10_000 })
   const leases = kube.resource('coordination.k8s.io/v1', 'leases', { namespace: 'default' })
   const isInDoubt = leases.create(NEW).catch(mayHaveBeenApplied)
   await clock.step(10_000)

@@ -1,0 +1,110 @@
+import { KubeConfig } from '@kubernetes/client-node'
+import { describe, expect, it } from 'vitest'
+import {
+  CACHED_OBJECT,
+  LIST,
+  OBJECT,
+  PINNED_GET,
+  after,
+  setup,
+  write,
+} from '../../test/support/stubs/scripted-session.ts'
+import { configMap } from '../../test/support/stubs/scripted.ts'
+import { THROTTLED } from '../../test/support/stubs/switchable-server.ts'
+import { KubeClient } from '../api/kube-client.ts'
+import { settingsOf } from '../api/transport/transport.ts'
+import { makeKubeClient } from '../integrations/client-node/connect.ts'
+import { freshReadToken } from '../integrations/middleware/token-middleware.ts'
+import { connect } from '../node/connect.ts'
+import { FreshReadSession } from './fresh-read-session.ts'
+import type { SessionOptions } from './options.ts'
+
+const defaults = '2027-01'
+const baseURL = 'https://cluster.test'
+
+function kubeConfig() {
+  const config = new KubeConfig()
+  config.loadFromClusterAndUser({ name: 'test', server: baseURL, skipTLSVerify: false }, { name: 'jane' })
+  return config
+}
+
+const CLIENTS = {
+  KubeClient: (options) => new KubeClient({ baseURL, ...options }),
+  connect: (options) => connect({ server: baseURL, ...options }),
+  makeKubeClient: (options) => makeKubeClient(kubeConfig(), options),
+} satisfies Record<string, (options: object) => KubeClient>
+
+describe('a session without options', () => {
+  it('does not let a retry undo a later write', async () => {
+    const { fetch, clock, queries, times } = setup([THROTTLED, configMap('a', '7')])
+    const calls = ['red', 'blue'].map((color) => fetch(`${OBJECT}?fieldManager=${color}`, { method: 'PATCH' }))
+    await after(clock, 1000, Promise.all(calls))
+    expect(queries()).toEqual(['red', 'red', 'blue'].map((color) => `PATCH ?fieldManager=${color}`))
+    expect(times()).toEqual([0, 1000, 1000])
+  })
+
+  it('leaves plain reads consistent after a write, and pins cached ones', async () => {
+    const { fetch, queries } = setup([configMap('a', '7')])
+    await fetch(LIST, write)
+    for (const url of [OBJECT, CACHED_OBJECT, LIST]) await fetch(url)
+    expect(queries().slice(1)).toEqual(['', PINNED_GET, ''])
+  })
+
+  it('waits for the server and for a lagging cache', () => {
+    expect(new FreshReadSession().options).toMatchObject({
+      waitForServerMs: 60_000,
+      maxWaitMs: 30_000,
+      fallback: 'wait',
+    })
+  })
+})
+
+describe('the option defaults', () => {
+  it('has no effect on a session', () => {
+    expect(new FreshReadSession({ defaults }).options).toEqual(new FreshReadSession().options)
+  })
+
+  it.each(Object.entries(CLIENTS))('has no effect on %s', (_, create) => {
+    const session = new FreshReadSession({ fallback: 'unpin' })
+    expect(settingsOf(create({ defaults }))).toEqual(settingsOf(create({})))
+    expect(settingsOf(create({ defaults, session }))).toEqual(settingsOf(create({ session })))
+  })
+
+  it.each(['2028-01', '2027-1', 'constructor', '', true])('throws for %j', (date) => {
+    const options = { defaults: date as never }
+    const message = 'option "defaults" must be "2027-01"'
+    expect(() => new FreshReadSession(options)).toThrow(message)
+    expect(() => freshReadToken(options)).toThrow(message)
+    for (const create of Object.values(CLIENTS)) expect(() => create(options)).toThrow(message)
+  })
+
+  it.each([{}, { defaults }] as const)(
+    'has no effect on freshReadToken(%j), whose sessions share a retry budget',
+    async (options) => {
+      const withSession = freshReadToken(options)
+      const sessions: FreshReadSession[] = []
+      const handle = () => withSession(new Request('https://app.test'), (each) => (sessions.push(each), new Response()))
+      await handle()
+      await handle()
+      expect(sessions[0]!.options).toEqual(new FreshReadSession().options)
+      expect(sessions[1]!.options.retryBudget).toBe(sessions[0]!.options.retryBudget)
+    },
+  )
+})
+
+describe("a derived client's new session", () => {
+  const derive = (parent: SessionOptions, own: SessionOptions = {}) =>
+    settingsOf(
+      new KubeClient({ baseURL, session: new FreshReadSession(parent) }).with({ session: new FreshReadSession(own) }),
+    )
+
+  it("inherits the parent's fallback and waitForServerMs", () => {
+    const options = { fallback: 'unpin', waitForServerMs: 0 } as const
+    expect(derive(options)).toMatchObject(options)
+  })
+
+  it('keeps the options that it sets, even to their defaults', () => {
+    const own = { fallback: 'wait', waitForServerMs: 60_000 } as const
+    expect(derive({ fallback: 'unpin', waitForServerMs: 0 }, own)).toMatchObject(own)
+  })
+})
