@@ -6,10 +6,6 @@ export interface ConnectionProfile {
   readonly useProxyVariables: boolean
   /** The traffic that uses undici's global dispatcher when the kubeconfig has no TLS or proxy settings. */
   readonly globalDispatcher: 'all' | 'requests' | 'none'
-  /** When to use the pod's service account: if the kubeconfig selects no cluster, or only if no kubeconfig exists. */
-  readonly serviceAccountFallback: 'no-cluster' | 'no-files'
-  /** Whether `POD_NAMESPACE` takes precedence over the service account's namespace. */
-  readonly usePodNamespaceVariable: boolean
 }
 
 /** The profile that behaves like kubectl. */
@@ -17,13 +13,11 @@ export const KUBECTL_PROFILE: ConnectionProfile = {
   userAgent: 'freshread',
   useProxyVariables: true,
   globalDispatcher: 'all',
-  serviceAccountFallback: 'no-cluster',
-  usePodNamespaceVariable: true,
 }
 
 /**
- * Returns the profile for the `config` and `server` options of `connect()`. It bypasses undici's global
- * dispatcher, which could add the application's own client certificate.
+ * Returns the profile for the `config` and `server` options of `connect()`. It bypasses undici's global dispatcher,
+ * which could add the application's own client certificate.
  */
 export function isolatedProfile({ isTrusted }: { readonly isTrusted: boolean }): ConnectionProfile {
   return { ...KUBECTL_PROFILE, globalDispatcher: 'none', useProxyVariables: isTrusted }

@@ -3,7 +3,6 @@ import { delimiter, join, resolve } from 'node:path'
 import { explaining } from '../../api/explain/remedy.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { parseAddress } from '../http/address.ts'
-import type { ConnectionProfile } from '../profile.ts'
 import { inClusterKubeconfig } from './in-cluster.ts'
 import { describePath, readKubeconfig } from './read.ts'
 import { tildeRemedy } from './tilde.ts'
@@ -42,21 +41,16 @@ function homeKubeconfig(): string[] {
   return path ? [path] : []
 }
 
-/** Merges the kubeconfig files and resolves a context. May fall back to the pod's service account (see `profile`). */
-export function loadContext(
-  files: readonly string[],
-  contextName: string | undefined,
-  profile: ConnectionProfile,
-): ResolvedContext {
+/** Merges the kubeconfig files and resolves a context. If that selects no cluster, a pod uses its service account. */
+export function loadContext(files: readonly string[], contextName: string | undefined): ResolvedContext {
   const config = readKubeconfigs(files)
   const name = contextName || config.currentContext
   const context = findEntry(config.contexts, name)?.value
   const selectsNothing = context ? !context.cluster : !name || files.length === 0
-  const mayFallBack = profile.serviceAccountFallback === 'no-cluster' || files.length === 0
-  const pod = selectsNothing && mayFallBack ? inClusterKubeconfig() : undefined
+  const pod = selectsNothing ? inClusterKubeconfig() : undefined
   if (!pod) return resolveContext(config, name, files.join(', '))
   const inCluster = resolveContext(pod, (!context && name) || pod.currentContext, 'the in-cluster configuration')
-  const variable = profile.usePodNamespaceVariable ? process.env['POD_NAMESPACE']?.trim() : undefined
+  const variable = process.env['POD_NAMESPACE']?.trim()
   return { ...inCluster, name: name ?? '', namespace: context?.namespace || variable || inCluster.namespace }
 }
 
