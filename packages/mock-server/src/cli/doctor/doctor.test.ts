@@ -143,16 +143,15 @@ describe.each([{}, GATE])('on %j', (options) => {
     const { cache, throttling } = await diagnose()
     expect(cache.status).toBe(status)
     expect(Math.abs(cache.lagMs! - ms)).toBeLessThanOrEqual(200)
-    expect(cache.advice.join()).toContain("fallback: 'wait'")
+    expect(cache.advice.join()).toContain("Ask the cluster's operator")
     expect(throttling?.status).toBe('info')
   })
 
-  it('waiting is not recommended for a stuck cache', async () => {
+  it('a frozen cache is reported as stuck', async () => {
     const { control, diagnose } = await setup(options)
     control.freeze()
     const { cache } = await diagnose()
     expect(cache.message).toContain('stuck')
-    expect(cache.advice.join()).not.toContain('fallback')
   })
 
   it('one frozen replica of two fails', async () => {
@@ -173,7 +172,6 @@ describe.each([{}, GATE])('on %j', (options) => {
     }
     const { cache } = await diagnose()
     expect(cache.message).toContain('stuck')
-    expect(cache.advice.join()).not.toContain("fallback: 'wait'")
   })
 })
 
@@ -253,13 +251,12 @@ it('a healthy cache passes although every first plain list is retried after a 42
   expect((await diagnose({ busy: '', proxy })).cache.status).toBe('ok')
 })
 
-it('waiting is not recommended for a cache that lags and then gets stuck', async () => {
+it('a cache that lags and then freezes is reported as stuck', async () => {
   const { clock, control, diagnose } = await setup()
   control.lag(1200)
   clock.setTimeout(() => control.freeze(), 1500)
   const { cache } = await diagnose()
   expect(cache.message).toContain('stuck')
-  expect(cache.advice.join()).not.toContain('fallback')
 })
 
 it('checks the other resources if one is forbidden', async () => {
@@ -357,10 +354,12 @@ it('ends if the server never responds', async () => {
   await expect(diagnose({ proxy: () => new Promise(() => {}) })).rejects.toThrow(/cluster.test: timed out.*queue/)
 })
 
-it('the error for an unreachable server suggests no option of the client', async () => {
-  const { control, diagnose } = await setup()
+it('gives up on an unreachable server within a few seconds', async () => {
+  const { clock, control, diagnose } = await setup()
   control.outage()
-  await expect(diagnose({ busy: '' })).rejects.not.toThrow('resilient')
+  const start = clock.now()
+  await expect(diagnose({ busy: '' })).rejects.toThrow('fetch failed')
+  expect(clock.now() - start).toBeLessThan(5000)
 })
 
 it('warns if the server stops responding during the check', async () => {

@@ -4,7 +4,6 @@ import type { CacheMeasurement } from './measure.ts'
 
 const USE_METRICS = 'Use the metric apiserver_watch_cache_read_wait_seconds instead.'
 const ASK_OPERATOR = "Ask the cluster's operator to check the API server and etcd."
-const WAIT = "To outlast the lag, give your session fallback: 'wait'."
 /** From this minor version, more than lists wait for the cache. */
 const FIRST_MINOR_WITH_WAITING_GETS = 38
 
@@ -72,12 +71,9 @@ function judgeLag(behind: readonly Lag[], total: number, minor: number): Verdict
     : 'Pinned reads and plain lists wait that long. Other cached reads are stale.'
   const others =
     minor >= FIRST_MINOR_WITH_WAITING_GETS ? ['Plain gets, deletes and some updates wait like plain lists.'] : []
-  // Waiting for a cache that is stuck only makes each read slower.
-  const advances = !hasFailed || (!isStuck && behind.some((lag) => lag.hasMoved))
-  const remedies = advances ? [ASK_OPERATOR, WAIT] : [ASK_OPERATOR]
   const message = `behind in ${behind.length} of ${total} probes, ${extent}${versions}`
   return {
-    ...verdict(hasFailed ? 'fail' : 'warn', message, ...cause, effect, ...others, ...remedies),
+    ...verdict(hasFailed ? 'fail' : 'warn', message, ...cause, effect, ...others, ASK_OPERATOR),
     lagMs: Math.round(ms),
   }
 }

@@ -8,8 +8,9 @@ import type { Connection } from './connection.ts'
  * The clients share one `FreshReadSession`, whose only purpose is to notify its `write` listeners of each write.
  * Controllers can then wait until their informers reflect those writes.
  *
- * The session adds no resourceVersion to reads, because components read from informers. It does not retry requests,
- * because the work queues retry failed reconciles.
+ * The session adds no resourceVersion to reads, because components read from informers. It neither retries requests
+ * nor waits for the server or for a late event, because the work queues retry failed reconciles. Requests have no
+ * timeout, because a test may step the clock by hours while one is in flight.
  *
  * @param signal after this signal aborts, all new requests fail
  */
@@ -18,7 +19,14 @@ export function clientFactory(
   clock: Clock,
   signal: AbortSignal,
 ): (userAgent: string) => KubeClient {
-  const session = new FreshReadSession({ clock, servers: [], warn: () => {}, ...(jitter && { random: jitter }) })
+  const session = new FreshReadSession({
+    clock,
+    servers: [],
+    waitForServerMs: 0,
+    fallback: 'unpin',
+    warn: () => {},
+    ...(jitter && { random: jitter }),
+  })
 
   async function send(url: string, init: RequestInit): Promise<Response> {
     signal.throwIfAborted()
@@ -34,6 +42,7 @@ export function clientFactory(
     new KubeClient({
       baseURL,
       session,
+      timeoutMs: Infinity,
       fetch: (url, init) => send(url, { ...init, headers: { ...(init.headers as object), 'user-agent': userAgent } }),
     })
 }
