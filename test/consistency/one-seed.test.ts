@@ -27,8 +27,8 @@ it(`sessions keep their guarantees with seed ${SEED}`, async () => {
   expect(counts.reads).toBeGreaterThan(50)
 })
 
-it(`a stall costs a session at most one read with seed ${SEED}`, async () => {
-  const pairs = await playOnMock(programOf(SEED))
+it(`reads outlast a stall with seed ${SEED}`, async () => {
+  const pairs = await playOnMock(programOf(SEED, {}))
   expect(violationsOf(pairs)).toEqual([])
   expect(pairs.length).toBeGreaterThan(50)
 })

@@ -3,7 +3,6 @@ import { FreshReadSession, mayHaveBeenApplied } from '@freshread/client'
 import { FakeClock, createKubeServer } from '@freshread/mock-server'
 import fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
-import { RECOMMENDED } from './wiring/recommended.ts'
 import { CLIENTS, SENDERS } from './wiring/senders.ts'
 
 const LIST = '/api/v1/namespaces/default/configmaps'
@@ -36,7 +35,7 @@ it.each(CLIENTS)('through %s, calls end within timeoutMs, and say whether they w
     onTestFinished(() => server.close())
     const [shared] = await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'shared' } })
     const start = shared!.metadata!.resourceVersion
-    const session = new FreshReadSession({ ...RECOMMENDED, timeoutMs, clock, random: () => 0.5, warn() {} })
+    const session = new FreshReadSession({ timeoutMs, clock, random: () => 0.5, warn() {} })
     const send = SENDERS[client]({ baseURL: 'https://cluster.test', fetch: server.fetch, clock, session })
     const requestOf = (verb: string, mark: string) =>
       ({

@@ -9,7 +9,7 @@ const scripts = Array.from({ length: serverVersions.length }, (_, seed) => cache
 
 // `pnpm suite cached-reads --steps 200 --seed N` prints the history of a seed.
 it.each(scripts)(
-  'reads from views keep their guarantees and cost rules with seed $seed: $profile, on $emulatedVersion, resilient: $resilient',
+  'reads from views keep their guarantees and cost rules with seed $seed: $profile, on $emulatedVersion, options: $options',
   async (script) => {
     const { log } = await playCache(script)
     expect(describeViolations(script.seed, log).join('\n\n')).toBe('')
@@ -17,17 +17,17 @@ it.each(scripts)(
   },
 )
 
-describe.each([false, true])('with resilient: %s', (resilient) => {
+describe.each([{}, { fallback: 'unpin' }] as const)('with the options %j', (options) => {
   // These seeds once found bugs. In one, a read waited for a write that began after the read. In the other, a conflict
   // recorded in a token caused both a GET and a list.
   it.each([700_496, 700_722])('the fault that seed %i found stays fixed', async (seed) => {
-    const { log } = await playCache({ ...cacheScriptOf(seed, 300), resilient })
+    const { log } = await playCache({ ...cacheScriptOf(seed, 300), options })
     expect(describeViolations(seed, log).join('\n\n')).toBe('')
   })
 
-  // These use Kubernetes 1.37 and 1.38, and a resilient seed 3 has the date. Replay a seed with `--steady-lag --steps 200`.
+  // These use Kubernetes 1.37 and 1.38. Replay a seed with `--steady-lag --steps 200`.
   it.each([0, 3])('reads from views outlast a steady lag with seed %i', async (seed) => {
-    const { log } = await playCache({ ...steadyLagScriptOf(seed, 200), resilient })
+    const { log } = await playCache({ ...steadyLagScriptOf(seed, 200), options })
     expect(describeViolations(seed, log).join('\n\n')).toBe('')
     expect(log.lines).toContainEqual(expect.stringMatching(/GET .* → 429$/))
   })

@@ -7,6 +7,7 @@
 //   pnpm suite cached-reads --real 2      uses that many kube-apiservers on one etcd; --apiserver PATH names the binary
 import { readOptions } from '../../../scripts/options.ts'
 import { GATE_429 } from '../stalls/gate.ts'
+import { fallbackFlag } from '../wiring/fallback-flag.ts'
 import { crowdScriptOf } from './crowds.ts'
 import { costOf } from './meter.ts'
 import { playCache } from './play.ts'
@@ -24,7 +25,7 @@ const { values } = readOptions({
     steps: { type: 'string', default: '300' },
     profile: { type: 'string' },
     without: { type: 'string' },
-    resilient: { type: 'string' },
+    fallback: { type: 'string' },
     'steady-lag': { type: 'boolean', default: false },
     crowds: { type: 'boolean', default: false },
     real: { type: 'string' },
@@ -40,10 +41,7 @@ if ([values.profile, values['steady-lag'], values.crowds].filter(Boolean).length
 if (values.real !== undefined && !['1', '2'].includes(values.real)) {
   throw new TypeError(`--real must be 1 or 2; got ${values.real}`)
 }
-if (values.resilient !== undefined && !['true', 'false'].includes(values.resilient)) {
-  throw new TypeError(`--resilient must be true or false; got ${values.resilient}`)
-}
-const overrides = values.resilient === undefined ? {} : { resilient: values.resilient === 'true' }
+const options = fallbackFlag(values.fallback)
 if (values.without !== undefined) {
   const names = Object.keys(PLANTED_BUGS)
   if (!names.includes(values.without)) {
@@ -67,7 +65,7 @@ const byProfile: Table = {}
 const byRule: Table = {}
 const end = Date.now() + Number(values.seconds) * 1000
 for (let seed = Number(values.seed ?? values.from); ; seed++) {
-  const script = { ...scriptOf(seed, Number(values.steps)), ...overrides }
+  const script = { ...scriptOf(seed, Number(values.steps)), ...(options && { options }) }
   if (values.seed === undefined && script.profile !== (values.profile ?? script.profile)) continue
   const { log, requests, breaches } = await playCache(script, real && (() => real.cluster(script.resource)))
   const { reads, writes, faults } = log.counts

@@ -140,6 +140,6 @@ export function crowdScriptOf(seed: number, length: number): CacheScript {
     ...recovery,
     wait(30_000),
   ])
-  const crowded = { ...script, profile: 'faults', resilient: true, hasCrowds: true, maxObjects, steps } as const
+  const crowded = { ...script, profile: 'faults', options: {}, hasCrowds: true, maxObjects, steps } as const
   return seed % 4 === 3 ? { ...crowded, ...IN_ONE_NAMESPACE, steps: [...opening, ...steps] } : crowded
 }

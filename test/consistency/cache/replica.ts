@@ -10,7 +10,6 @@ import {
   freshReadToken,
 } from '@freshread/client'
 import { BASE } from '../sessions/network.ts'
-import { sessionOptionsOf } from './session-options.ts'
 import { Caller, type Context, type Ticket, describeItems } from './caller.ts'
 import type { Operation } from './journal.ts'
 import type { Fetch, Meter } from './meter.ts'
@@ -145,16 +144,20 @@ export class Replica {
       await write()
       written = this.caller.written
     }
-    return new Controller({ informer, reconcile, independentKeys: false }).run({ signal })
+    return new Controller({ for: informer, reconcile, reconcileMissing: reconcile }).run({ signal })
   }
 
   /** Runs a controller on a view, and records each reconcile in the journal. */
   runWatchingController(subset: Subset, signal: AbortSignal): Promise<void> {
     const { journal, cluster } = this.#context
-    const reconcile = async (key: string): Promise<void> => {
+    const record = async (key: string): Promise<void> => {
       journal.wakeUps.push({ key, revision: await cluster.currentRevision() })
     }
-    return new Controller({ informer: this.view(subset), reconcile }).run({ signal })
+    return new Controller({
+      for: this.view(subset),
+      reconcile: ({ metadata }) => record(keyOf(metadata)),
+      reconcileMissing: record,
+    }).run({ signal })
   }
 
   #recordStore(
@@ -177,7 +180,7 @@ export class Replica {
     return new FreshReadSession({
       clock: cluster.clock,
       maxObjects: script.maxObjects,
-      ...sessionOptionsOf(script),
+      ...script.options,
       random: () => 0.5,
       warn: () => {},
     })

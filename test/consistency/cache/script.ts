@@ -1,7 +1,7 @@
+import type { SessionOptions } from '@freshread/client'
 import {
   type Arbitrary,
   array,
-  boolean,
   constant,
   constantFrom,
   integer,
@@ -53,8 +53,8 @@ export interface CacheScript extends ServerVersion {
   /** Deleting a pod returns the object, and deleting a ConfigMap returns a Status. */
   readonly resource: 'pods' | 'configmaps'
   readonly maxObjects: number
-  /** Whether every session is resilient. The seed then chooses among the options that imply that. */
-  readonly resilient: boolean
+  /** The options of every session. */
+  readonly options: SessionOptions
   /** The indexes in `SELECTIONS` of the views that each replica has. */
   readonly selections: readonly number[]
   /** The indexes in `MULTI_NAMESPACE_SELECTIONS` of each replica's multi-namespace views. They precede the other views. */
@@ -63,10 +63,18 @@ export interface CacheScript extends ServerVersion {
   readonly namespaceLagMs: number
   /** Both servers have this lag throughout, and no other fault. Every read must then succeed. */
   readonly steadyLagMs?: number
-  /** Crowds of callers wait under long faults. A resilient script then always has the date. */
+  /** Crowds of callers wait under long faults. */
   readonly hasCrowds?: boolean
   readonly steps: readonly Step[]
 }
+
+/** A third of the scripts have one of these. With both values of `fallback`, a view waits only briefly for a late event. */
+const OTHER_OPTIONS: readonly SessionOptions[] = [
+  { fallback: 'unpin' },
+  { fallback: 'unpin', plainReads: 'after-write', waitForServerMs: 0 },
+  { fallback: 'error' },
+  { plainReads: 'after-write' },
+]
 
 const zeroOrOne = constantFrom(0, 1)
 const target = record({ namespace: constantFrom(NAMESPACES[0]!, ...NAMESPACES), name: constantFrom(...NAMES) })
@@ -218,7 +226,7 @@ export function cacheScriptOf(seed: number, length: number): CacheScript {
     steps: array(step, { minLength: length, maxLength: length, size: 'max' }),
     ending: profile === 'faults' ? sequence([shortLivedObject]) : constant([]),
     multiNamespaceSelections: isMultiNamespace ? indexesIn(MULTI_NAMESPACE_SELECTIONS, 2, 2) : constant([]),
-    resilient: boolean(),
+    options: oneof({ weight: 2, arbitrary: constant({}) }, constantFrom(...OTHER_OPTIONS)),
   })
   const { ending, ...drawn } = sample(scripts, { seed, numRuns: 1, unbiased: true })[0]!
   const script = { ...drawn, steps: [...drawn.steps.flat().slice(0, length), ...ending] }

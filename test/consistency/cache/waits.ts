@@ -6,11 +6,10 @@ import { type CachedRead, type Journal, type Operation, isCachedRead, knownTo, m
 import type { MeteredRequest } from './meter.ts'
 import { covers, isNamespaceKey } from './objects.ts'
 import { type CacheScript, SHORT_LAG_MS } from './script.ts'
-import { sessionOptionsOf } from './session-options.ts'
 
 /** The default of `waitMs`. */
 const WAIT_MS = 1000
-/** With `defaults: '2027-01'`, a list waits this long for a late event. */
+/** With `fallback: 'wait'`, a list waits this long for a late event. */
 const LATE_EVENT_MS = 25_000
 /**
  * Before it queries the server, a read may wait this long for a watch event that would make the request unnecessary.
@@ -87,9 +86,10 @@ export function checkWaitLimit(
   requests: readonly MeteredRequest[],
   log: RunLog,
 ): void {
+  const { fallback = 'wait' } = script.options
   for (const read of operations.filter(isCachedRead)) {
     const steps = read.subset.members ? 2 : 1
-    const limitMs = sessionOptionsOf(script).defaults && !read.cache.isGet ? LATE_EVENT_MS : WAIT_MS
+    const limitMs = fallback === 'wait' && !read.cache.isGet ? LATE_EVENT_MS : WAIT_MS
     const deadline = read.began.ms + steps * (limitMs + GRACE_MS)
     if (read.ended.ms <= deadline) continue
     const sent = requests.filter(

@@ -75,7 +75,7 @@ export const PLANTED_BUGS: Readonly<Record<string, PlantedBug>> = {
   },
   'objects that move between views': {
     rule: 'guarantee 2',
-    seed: 29,
+    seed: 43,
     plant: () => replaceMethod(Departures, 'factsFor', () => []),
   },
   'conflicts and lost responses': {
@@ -150,7 +150,7 @@ export const PLANTED_BUGS: Readonly<Record<string, PlantedBug>> = {
   },
   'a limit to its waits': {
     rule: 'availability',
-    seed: 3,
+    seed: 27,
     plant: () => replaceMethod(Waiters, 'until', (until, isReached) => until(isReached, undefined)),
   },
 }

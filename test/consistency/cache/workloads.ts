@@ -22,7 +22,6 @@ export interface WorkloadOptions {
   /** Multiplies the numbers of objects and calls. */
   readonly scale: number
   readonly isCached: boolean
-  readonly defaults?: '2027-01'
 }
 
 export interface WorkloadCost {
@@ -79,8 +78,7 @@ class Service {
   }
 
   session(): FreshReadSession {
-    const { clock, defaults } = this.#options
-    return new FreshReadSession({ clock, defaults })
+    return new FreshReadSession({ clock: this.#options.clock })
   }
 
   client(session: FreshReadSession = this.session()): KubeClient {

@@ -3,10 +3,10 @@
 //   pnpm suite correct-programs NAME --from 2 --seeds 1 --only '3 crash'     replays one schedule
 //   pnpm suite correct-programs [NAME...] --real     runs the programs and their checks on a real kube-apiserver
 import { format } from 'node:util'
+import type { SessionOptions } from '@freshread/client'
 import { explore } from '@freshread/mock-server/explore'
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer } from '../../support/real-server/real-server.ts'
-import { RECOMMENDED, THREE_FLAGS } from '../wiring/recommended.ts'
 import type { Program } from './program.ts'
 import { clientNode } from './programs/client-node.ts'
 import { controllers } from './programs/controllers.ts'
@@ -79,7 +79,7 @@ async function check(title: string, allowedWarning: RegExp | undefined, work: ()
 }
 
 /** Each program gets the next of these with each seed. Programs start at different ones, so one seed covers them all. */
-const SESSIONS = [RECOMMENDED, {}, THREE_FLAGS]
+const SESSIONS: readonly SessionOptions[] = [{}, { fallback: 'unpin', plainReads: 'after-write' }, {}]
 
 async function checkWithExplore({ name, allowedWarning, faults, run, ...program }: Program): Promise<void> {
   for (const seed of seeds) {

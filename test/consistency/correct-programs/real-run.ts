@@ -1,7 +1,6 @@
 // Runs a program and its checks against a real kube-apiserver, in real time and without faults.
 import { setTimeout as sleep } from 'node:timers/promises'
 import { KubeClient, isNotFound } from '@freshread/client'
-import { RECOMMENDED } from '../wiring/recommended.ts'
 import type { Cluster, Context, Program, Resource } from './program.ts'
 
 const API_VERSIONS: Readonly<Record<Resource, string>> = {
@@ -74,7 +73,7 @@ export async function runOnRealServer(program: Program, base: string): Promise<n
 
   async function converge(): Promise<void> {
     running ??= program
-      .run({ fetch: checkedFetch, signal: stop.signal, options: RECOMMENDED })
+      .run({ fetch: checkedFetch, signal: stop.signal, options: {} })
       .catch((error: unknown) => stop.signal.aborted || errors.push(error))
       .finally(() => (running = undefined))
     for (const deadline = Date.now() + CONVERGENCE_MS; errors.length === 0; await sleep(100)) {

@@ -1,5 +1,4 @@
 import { FreshReadSession, KubeCache, KubeClient } from '@freshread/client'
-import { RECOMMENDED } from '../wiring/recommended.ts'
 import { peakPerSecond, sleep, startEvenly } from './cluster.ts'
 import type { MockCluster } from './mock-cluster.ts'
 import { type Caller, type Place, mapsOf } from './place.ts'
@@ -24,7 +23,7 @@ export interface Cost {
 export function measure(cluster: MockCluster, place: Place, count: number): Promise<Cost> {
   return cluster.run(async () => {
     // Warnings about the outage or the lag are intended.
-    const session = new FreshReadSession({ ...RECOMMENDED, ...place.session, clock: cluster.clock, warn() {} })
+    const session = new FreshReadSession({ ...place.session, clock: cluster.clock, warn() {} })
     const kube = new KubeClient({ ...cluster.connection, session })
     const cache = new KubeCache()
     const ended = new AbortController()

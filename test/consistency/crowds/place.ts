@@ -3,7 +3,7 @@ import type { MockCluster } from './mock-cluster.ts'
 
 export type ConfigMap = KubeObject & { data?: Record<string, string> }
 
-/** What a place can use. The server is empty, and the client has the recommended defaults. */
+/** What a place can use. The server is empty, and the client has the default options. */
 export interface Scene {
   readonly cluster: MockCluster
   readonly kube: KubeClient

@@ -2,7 +2,6 @@
 import assert from 'node:assert/strict'
 import { FreshReadSession } from '@freshread/client'
 import { connect } from '@freshread/client/node'
-import { RECOMMENDED } from '../wiring/recommended.ts'
 import { sleep } from './cluster.ts'
 import {
   type Caller,
@@ -110,7 +109,7 @@ export const SESSION_PLACES: Readonly<Record<string, Place>> = {
     },
   },
   'pinned lists with tokens': lagging(({ kube, cluster }) => async (index) => {
-    const options = { ...RECOMMENDED, clock: cluster.clock }
+    const options = { clock: cluster.clock }
     const writer = new FreshReadSession(options)
     const written = await change(mapsOf(kube.with({ session: writer })), index)
     const session = new FreshReadSession(options).fromToken(writer.toToken())
@@ -155,7 +154,7 @@ export const SESSION_PLACES: Readonly<Record<string, Place>> = {
     usesSockets: true,
     async prepare({ cluster, count, signal }) {
       await cluster.call('load', configMaps(count))
-      const kube = connect({ ...RECOMMENDED, config: await cluster.call('listen') })
+      const kube = connect({ config: await cluster.call('listen') })
       signal.addEventListener('abort', () => void kube.close())
       return async (index) => assert.equal((await mapsOf(kube).get(nameOf(index))).metadata?.name, nameOf(index))
     },

@@ -8,7 +8,6 @@ import {
   waitFor,
   waitForManifests,
 } from '@freshread/client'
-import { RECOMMENDED } from '../wiring/recommended.ts'
 import {
   type Caller,
   type ConfigMap,
@@ -80,7 +79,7 @@ function afterOwnCreate(read: (view: View, name: string) => Promise<readonly (Co
 const listWithToken: CallerOf =
   (view, { kube, cluster }) =>
   async (index) => {
-    const options = { ...RECOMMENDED, clock: cluster.clock }
+    const options = { clock: cluster.clock }
     const writer = new FreshReadSession(options)
     const written = await change(mapsOf(kube.with({ session: writer })), index)
     checkIncludes(await view.list({ session: new FreshReadSession(options).fromToken(writer.toToken()) }), written)

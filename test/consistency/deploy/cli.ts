@@ -21,7 +21,6 @@ import {
 } from '@freshread/client'
 import { readOptions, usage } from '../../../scripts/options.ts'
 import { RealServer, defaultPort } from '../../support/real-server/real-server.ts'
-import { RECOMMENDED } from '../wiring/recommended.ts'
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 /**
@@ -120,7 +119,7 @@ async function compare(step: string, before: Snapshot, diffs: readonly ManifestD
 
 async function deploy(folder: string): Promise<void> {
   const applySet = basename(folder)
-  const kube = new KubeClient({ ...RECOMMENDED, baseURL: ours.base, namespace })
+  const kube = new KubeClient({ baseURL: ours.base, namespace })
   const path = (version: string): string => join(folder, `${version}.yaml`)
   const text = (version: string): Uint8Array => readFileSync(path(version))
   const run = (...args: string[]): Promise<string> => kubectl(theirs, ...args)

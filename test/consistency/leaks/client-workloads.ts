@@ -17,7 +17,6 @@ import {
 import { connect, portForward, runOperator } from '@freshread/client/node'
 import { attachFreshRead } from '@freshread/client/axios'
 import { create } from 'axios'
-import { RECOMMENDED } from '../wiring/recommended.ts'
 import { changingMap, mapsOf, pod, podsOf, startPod } from './fixtures.ts'
 import { type Context, MB, type Workload } from './workload.ts'
 
@@ -28,7 +27,7 @@ const LONG_LEASE = { leaseDurationMs: 600_000, renewDeadlineMs: 300_000 }
 
 const logger: Logger = { debug() {}, info() {}, warn: console.error, error: console.error, child: () => logger }
 
-const clientOf = ({ kubeconfig }: Context): KubeClient => connect({ ...RECOMMENDED, config: kubeconfig })
+const clientOf = ({ kubeconfig }: Context): KubeClient => connect({ config: kubeconfig })
 
 /** Replaces 1% of the pods between lists, which moves the boundaries of the pages. */
 function pagedLists(count: number, limit: number, hasInformer: boolean): Workload {
@@ -59,8 +58,7 @@ function requests(tls: boolean): Workload {
     operations: 2000,
     server: { tls },
     async start(context) {
-      // One protocol checks the date, and the other a client without options.
-      const kube = connect({ ...(tls && RECOMMENDED), config: context.kubeconfig })
+      const kube = clientOf(context)
       const change = await changingMap(kube)
       return async (index) => {
         await change(index)
@@ -81,11 +79,11 @@ const throughAxios: Adapter = (session, signal) => {
   return (url) => axios.get(url, { signal })
 }
 
-/** The session then creates an AbortSignal for each attempt, which could leak. It does not with `fallback: 'wait'`. */
-const TIMED_PINS: SessionOptions = { pinTimeoutMs: 5000 }
+/** The session then creates an AbortSignal for each attempt, which could leak. It does not by default. */
+const UNPIN: SessionOptions = { fallback: 'unpin' }
 
 /** Reads recent writes through an adapter. Every read passes the same long-lived AbortSignal to the session. */
-function pinnedReads(adapt: Adapter, options: SessionOptions): Workload {
+function pinnedReads(adapt: Adapter, options: SessionOptions = {}): Workload {
   return {
     operations: 3000,
     async start(context) {
@@ -94,18 +92,18 @@ function pinnedReads(adapt: Adapter, options: SessionOptions): Workload {
       const read = adapt(kube.session, context.signal)
       return async (index) => {
         if (index % 10 === 0) await change(index)
-        await read(context.url + MAPS + (index % 2 ? '/a' : ''))
+        await read(context.url + MAPS + (index % 2 ? '/a' : '') + '?resourceVersion=0')
       }
     },
   }
 }
 
-/** A view waits for its watch in different code with and without the date. */
-function cachedReads(options: Partial<typeof RECOMMENDED>): Workload {
+/** A view waits for its watch in different code with `fallback: 'unpin'`. */
+function cachedReads(options: SessionOptions = {}): Workload {
   return {
     operations: 2000,
     async start(context) {
-      const kube = connect({ ...options, config: context.kubeconfig })
+      const kube = connect({ session: new FreshReadSession(options), config: context.kubeconfig })
       const cache = new KubeCache()
       const change = await changingMap(kube)
       const limits = { signal: context.signal, timeoutMs: 60_000 }
@@ -127,10 +125,10 @@ export const clientWorkloads: Readonly<Record<string, Workload>> = {
   'paged lists beside an informer': pagedLists(5000, 500, true),
   'requests over HTTP/1.1': requests(false),
   'requests over HTTP/2': requests(true),
-  'fetch adapter': pinnedReads(throughFetch, RECOMMENDED),
-  'fetch adapter with pinTimeoutMs': pinnedReads(throughFetch, TIMED_PINS),
-  'axios adapter': pinnedReads(throughAxios, RECOMMENDED),
-  'axios adapter with pinTimeoutMs': pinnedReads(throughAxios, TIMED_PINS),
+  'fetch adapter': pinnedReads(throughFetch),
+  'fetch adapter with fallback: unpin': pinnedReads(throughFetch, UNPIN),
+  'axios adapter': pinnedReads(throughAxios),
+  'axios adapter with fallback: unpin': pinnedReads(throughAxios, UNPIN),
   proxy: {
     operations: 1500,
     start(context) {
@@ -151,8 +149,8 @@ export const clientWorkloads: Readonly<Record<string, Workload>> = {
           .catch((error: Error) => messages.push(error.message))
     },
   },
-  'cached reads': cachedReads(RECOMMENDED),
-  'cached reads without the date': cachedReads({}),
+  'cached reads': cachedReads(),
+  'cached reads with fallback: unpin': cachedReads(UNPIN),
   'short watches and waits': {
     operations: 700,
     async start(context) {

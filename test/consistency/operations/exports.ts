@@ -9,10 +9,10 @@ const members = (owner: string, list: string): string[] => words(list).map((name
 export const SENDS_NO_REQUEST: readonly string[] = [
   ...words(`
     ApplyError Controller EventRecorder FreshReadSession Informer JobFailedError KubeCache KubeClient KubeError
-    LeaderElector ResourceClient RetryBudget Session
+    LeaderElector ResourceClient RetryBudget
     EditConflictError mergeEdit
     admissionWebhook annotationsChanged attachCacheMetrics attachControllerMetrics attachDebugLog attachOpenTelemetry
-    builtIn checkConversions classify compareResourceVersions connect controllerOf controllerReference decide
+    builtIn checkConversions compareResourceVersions connect controllerOf controllerReference
     defineResource findCondition formatManifests formatQuantity freshReadToken generationChanged hasFinalizer
     isAlreadyExists isForbidden
     isApplyError isComparable isConditionTrue isConflict isGone isJobFailedError isKubeError isNotFound labelsChanged
@@ -21,10 +21,7 @@ export const SENDS_NO_REQUEST: readonly string[] = [
     setControllerReference setOwnerReference systemClock triesOf`),
   ...members('CacheView', 'followInformers getSnapshot'),
   ...members('Controller', 'enqueue inspect isReady owns pauseUntil pendingKeys watches whenIdle'),
-  ...members(
-    'FreshReadSession',
-    'checkTimeout clear close emit exportPins fromToken importPins plan shareCapabilitiesWith stats toToken',
-  ),
+  ...members('FreshReadSession', 'checkTimeout clear close emit exportPins fromToken importPins stats toToken'),
   ...members('Informer', 'hasReached on stop'),
   ...members('KubeCache', 'close of stats'),
   ...members('KubeClient', 'close resource with'),
@@ -34,11 +31,9 @@ export const SENDS_NO_REQUEST: readonly string[] = [
 
 /** Exports that send requests only through the caller's callback, or through an operation that operations.ts covers. */
 export const DELEGATES: readonly string[] = [
-  ...words('followInformer freshMutation retryOnConflict Informer.retryNow'),
+  ...words('freshMutation retryOnConflict Informer.retryNow'),
   // Optional lists through `KubeClient.request`, which are never retried.
   'explainReadiness',
-  // A protected and deprecated form of `request`.
-  'FreshReadSession.run',
   // An `Informer` whose transport cannot be replaced.
   'makeInformer',
 ]
@@ -61,8 +56,7 @@ export async function publicNames(): Promise<Set<string>> {
   for (const entry of entries.filter((name) => !name.endsWith('.json'))) {
     for (const [name, value] of Object.entries((await import(`@freshread/client${entry.slice(1)}`)) as object)) {
       const { prototype } = Object(value) as { prototype?: object }
-      // `Session` is the old name of `FreshReadSession`.
-      names.push(name, ...(prototype && name !== 'Session' ? methodsOf(name, prototype) : []))
+      names.push(name, ...(prototype ? methodsOf(name, prototype) : []))
     }
   }
   const resource = new KubeClient({ baseURL: BASE }).resource('apps/v1', 'deployments')

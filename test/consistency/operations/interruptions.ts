@@ -3,24 +3,15 @@ import throttled from '../../conformance/recorded-throttling.json' with { type: 
 
 export type Fault = 'refused' | 429 | 403 | 502 | 503
 
-/** A failure that {@link Fault} cannot express. */
-export interface CustomFault {
-  /** Returns the response, or the value that the transport throws. */
-  create(): unknown
-  /** Whether the server applies the request before the failure occurs. */
-  readonly isApplied?: boolean
-  readonly delayMs?: number
-}
-
 export interface Interruption {
   readonly name: string
   /**
    * How long each kind of failure lasts, in milliseconds from the interruption's start. An operation must retry for
-   * that long to succeed. The keys are the columns of the table in docs/reference/original-defaults.md.
+   * that long to succeed. The keys are the columns of the table in docs/reference/retry-rules.md.
    */
   readonly needs: { readonly outage?: number; readonly throttling?: number; readonly startUp?: number }
   /** @param count the number of requests that have failed so far */
-  faultAt(elapsedMs: number, count: number, path: string): Fault | CustomFault | undefined
+  faultAt(elapsedMs: number, count: number, path: string): Fault | undefined
   readonly retryAfterSeconds?: number
   /** A gateway responds, so a failed write may have been applied. */
   readonly hasGateway?: boolean
@@ -80,38 +71,27 @@ export const DENIAL: Interruption = {
 }
 
 export interface Settings {
-  readonly defaults?: '2027-01'
   readonly waitForServerMs?: number
   /** The client's default timeout for its calls. */
   readonly timeoutMs?: number
   readonly share?: boolean
-  readonly resilient?: boolean
-  readonly fallback?: 'wait'
-  readonly orderWrites?: boolean
+  readonly fallback?: 'unpin' | 'error'
 }
 
-// These repeat wiring/recommended.ts, because the comparison with a release copies only this folder.
-export const RECOMMENDED: Settings = { defaults: '2027-01' }
-export const THREE_FLAGS: Settings = { resilient: true, fallback: 'wait', orderWrites: true }
-
-/**
- * The settings to test. Their order matters, because a run with `waitForServerMs` is compared with an earlier run
- * without it.
- */
+/** The settings to test. A run that waits for the server is compared with its twin that has `waitForServerMs: 0`. */
 export const SETTINGS: readonly Settings[] = [
   {},
-  { waitForServerMs: 60_000 },
+  { waitForServerMs: 0 },
   { waitForServerMs: 60 },
   { timeoutMs: 10_000 },
-  { timeoutMs: 10_000, waitForServerMs: 60_000 },
-  { resilient: true },
-  RECOMMENDED,
+  { timeoutMs: 10_000, waitForServerMs: 0 },
+  { fallback: 'unpin' },
+  { fallback: 'error' },
 ]
 
-/** Expands `defaults` and `resilient: true` into the option values that the manual documents. */
-export function resolved(given: Settings): Settings {
-  const settings = given.defaults ? { ...THREE_FLAGS, ...given } : given
-  return settings.resilient ? { waitForServerMs: 60_000, timeoutMs: 120_000, ...settings } : settings
+/** Fills in the defaults that the manual documents. */
+export function resolved(given: Settings): Settings & { readonly waitForServerMs: number; readonly timeoutMs: number } {
+  return { waitForServerMs: 60_000, timeoutMs: 120_000, ...given }
 }
 
 export function refusedConnection(): Error {
@@ -123,13 +103,7 @@ export function resetConnection(): Error {
   return Object.assign(new Error('read ECONNRESET'), { code: 'ECONNRESET' })
 }
 
-export function statusResponse(
-  code: number,
-  reason: string,
-  message: string,
-  headers = {},
-  details?: object,
-): Response {
+function statusResponse(code: number, reason: string, message: string, headers = {}, details?: object): Response {
   const status = { kind: 'Status', apiVersion: 'v1', status: 'Failure', code, reason, message, details }
   return Response.json(status, { status: code, headers })
 }

@@ -4,14 +4,7 @@ import { Readable } from 'node:stream'
 import type { FakeClock } from '@freshread/core/testing'
 import type { KubeServer } from '@freshread/mock-server'
 import { FakeWebSocket } from '../../../packages/client/test/support/stubs/fake-websocket.ts'
-import {
-  type CustomFault,
-  type Fault,
-  type Interruption,
-  refusedConnection,
-  resetConnection,
-  responseOf,
-} from './interruptions.ts'
+import { type Fault, type Interruption, refusedConnection, resetConnection, responseOf } from './interruptions.ts'
 
 export interface Attempt {
   /**
@@ -20,15 +13,7 @@ export interface Attempt {
    */
   readonly request: string
   readonly at: number
-  readonly fault: Fault | 'custom' | undefined
-  /** The content of a write or a handshake. */
-  readonly content: Content | undefined
-}
-
-export interface Content {
-  readonly query: string
-  readonly type?: string | undefined
-  readonly body?: string
+  readonly fault: Fault | undefined
 }
 
 /** An interruption begins at a time, or at the `nth` occurrence of a request, counted from 0. */
@@ -63,14 +48,9 @@ export class Network extends EventEmitter {
     const { url: href, method = 'GET', signal } = input instanceof Request ? input : { url: String(input), ...init }
     signal?.throwIfAborted()
     const url = new URL(href)
-    const fault = this.#attempt(method, url, method === 'GET' ? undefined : await contentOf(url, input, init))
-    if (fault) {
-      if (fault.isApplied && method !== 'GET') await this.#server.fetch(input, init)
-      if (fault.delayMs) await this.#delay(fault.delayMs, signal)
-      const failure = fault.create()
-      if (failure instanceof Response) return failure
-      throw failure
-    }
+    const failure = this.#attempt(method, url)
+    if (failure instanceof Response) return failure
+    if (failure) throw failure
     const response = kubeletResponse(url) ?? (await this.#server.fetch(input, init))
     if (!response.ok || !/\b(watch|follow)=true/.test(url.search)) return response
     const breakable = new TransformStream({ start: (stream) => void this.#openStreams.add(stream) })
@@ -82,13 +62,13 @@ export class Network extends EventEmitter {
     const url = new URL(href)
     const events = new EventEmitter()
     const socket = Object.assign(new FakeWebSocket(), { on: events.on.bind(events) })
-    const failure = this.#attempt('WS', url, { query: url.search })?.create()
+    const failure = this.#attempt('WS', url)
     setImmediate(() => {
       if (failure instanceof Response) {
         const fields = { statusCode: failure.status, headers: Object.fromEntries(failure.headers), socket: {} }
         events.emit('unexpected-response', {}, Object.assign(Readable.from(failure.body!), fields))
       } else if (failure) {
-        const error = ((failure as Error).cause ?? failure) as Error
+        const error = failure.cause as Error
         socket.dispatchEvent(Object.assign(new Event('error'), { error, message: error.message }))
         socket.close()
       } else {
@@ -107,7 +87,8 @@ export class Network extends EventEmitter {
     for (const stream of this.#openStreams) stream.error(new TypeError('terminated', { cause }))
   }
 
-  #attempt(method: string, url: URL, content: Content | undefined): CustomFault | undefined {
+  /** Records an attempt. If it fails, returns its response, or the error that the transport throws. */
+  #attempt(method: string, url: URL): Response | Error | undefined {
     const { pathname } = url
     const request = `${method} ${identify(url)}`
     const [start, at] = [this.#start, this.#clock.now()]
@@ -116,30 +97,11 @@ export class Network extends EventEmitter {
     }
     const fault =
       this.beganAt === undefined ? undefined : this.#interruption?.faultAt(at - this.beganAt, this.#failures, pathname)
-    this.attempts.push({ request, at, content, fault: typeof fault === 'object' ? 'custom' : fault })
+    this.attempts.push({ request, at, fault })
     if (!fault) return undefined
     this.#failures++
-    if (typeof fault === 'object') return fault
-    if (fault === 'refused') return { create: () => new TypeError('fetch failed', { cause: refusedConnection() }) }
-    return { create: () => responseOf(fault, pathname, this.#interruption?.retryAfterSeconds) }
-  }
-
-  async #delay(ms: number, signal: AbortSignal | null | undefined): Promise<void> {
-    const { promise, resolve } = Promise.withResolvers<unknown>()
-    this.#clock.setTimeout(() => resolve(undefined), ms)
-    signal?.addEventListener('abort', resolve)
-    await promise
-    signal?.removeEventListener('abort', resolve)
-    signal?.throwIfAborted()
-  }
-}
-
-async function contentOf(url: URL, input: string | URL | Request, init: RequestInit = {}): Promise<Content> {
-  const { headers, body } = input instanceof Request ? input.clone() : init
-  return {
-    query: url.search,
-    type: new Headers(headers).get('content-type') ?? undefined,
-    body: typeof body === 'string' ? body : await new Response(body).text(),
+    if (fault === 'refused') return new TypeError('fetch failed', { cause: refusedConnection() })
+    return responseOf(fault, pathname, this.#interruption?.retryAfterSeconds)
   }
 }
 

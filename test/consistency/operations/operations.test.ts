@@ -6,10 +6,8 @@ import {
   type Interruption,
   LONG_OUTAGE,
   LONG_THROTTLING,
-  RECOMMENDED,
   type Settings,
   SETTINGS,
-  THREE_FLAGS,
   outage,
   resolved,
 } from './interruptions.ts'
@@ -40,9 +38,7 @@ function settingsFor({ kind, timeoutMs }: Operation, interruption: Interruption)
   const hasMoreTime = timeoutMs !== undefined || kind === 'Wait' || kind === 'Stream'
   if (interruption === LONG_THROTTLING) return hasMoreTime ? SETTINGS : [{}]
   if (interruption === LONG_OUTAGE) return hasMoreTime && kind !== 'Stream' ? [{}] : []
-  // The date and the three flags share the other interruptions.
-  const recommended = INTERRUPTIONS.indexOf(interruption) % 2 === 0 ? RECOMMENDED : THREE_FLAGS
-  return SETTINGS.map((settings) => (settings === RECOMMENDED ? recommended : settings))
+  return SETTINGS
 }
 
 function describeRun({ interruption, start, settings, attempts }: Run): string {
@@ -63,7 +59,8 @@ it("has operations for each row of the manual's table", () => {
 describe('follows the rules', () => {
   it.for(OPERATIONS.map((each) => [each.name, each] as const))('%s', { timeout: 120_000 }, async ([, operation]) => {
     const play = await playerOf(operation)
-    const healthy = await play({ settings: {} })
+    // This omits an exec's check of /version, which is no place to start, because not all settings send it.
+    const healthy = await play({ settings: { waitForServerMs: 0 } })
     expect(healthy.error ?? healthy.result).toBe('succeeded')
     const starts = startsOf(operation, healthy)
     expect(starts).not.toEqual([])
@@ -84,7 +81,7 @@ describe('follows the rules', () => {
       }
       // Abort the operation and close its client in the middle of an interruption.
       for (const interruption of operation.realIo ? [] : [LONG_THROTTLING, LONG_OUTAGE]) {
-        for (const settings of [{ resilient: true }, RECOMMENDED]) {
+        for (const settings of [{}, { fallback: 'unpin' }] as const) {
           const run = await play({ settings, interruption, start, horizonMs: 1000, drainMs: 120_000 })
           report(ENDS_ONCE, run, run.wrongEnds?.[0])
         }
@@ -114,7 +111,7 @@ it.for(SETTINGS)('A, a shared read loses no result with %j', async (settings) =>
   expect(lost, 'the gets that only succeed with share: false').toEqual([])
 })
 
-describe('with resilient, an operation outlasts 502s that its client has already met', () => {
+describe('an operation outlasts 502s that its client has already met', () => {
   const writes = OPERATIONS.filter(({ kind, realIo }) => kind === 'Write' && !realIo)
   it.for(writes.map((each) => [each.name, each] as const))('%s', async ([, operation]) => {
     const read = { method: 'GET', path: '/api/v1/namespaces/default' }
@@ -126,7 +123,7 @@ describe('with resilient, an operation outlasts 502s that its client has already
       },
     })
     const start = { request: '', atMs: 0 }
-    const run = await play({ settings: { resilient: true }, interruption: outage(20, 502), start })
+    const run = await play({ settings: {}, interruption: outage(20, 502), start })
     const sentIntoOutage = run.attempts.filter(({ request, fault }) => fault && !/^GET |reviews|dryRun/.test(request))
     expect([run.error ?? run.result, sentIntoOutage]).toEqual(['succeeded', []])
   })

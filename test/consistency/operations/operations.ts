@@ -32,8 +32,8 @@ const KEPT = configMap('a', { finalizers: [FINALIZER] })
 const CHANGE = { data: { color: 'red' } }
 
 const own = ({ kube }: HasClient) => ({ namespace: kube.namespace! })
-export const path = ({ kube }: HasClient) => `/api/v1/namespaces/${kube.namespace}/configmaps`
-export const maps = (w: HasClient) => w.kube.resource('v1', 'configmaps', own(w))
+const path = ({ kube }: HasClient) => `/api/v1/namespaces/${kube.namespace}/configmaps`
+const maps = (w: HasClient) => w.kube.resource('v1', 'configmaps', own(w))
 const pods = (w: HasClient) => w.kube.resource('v1', 'pods', own(w))
 const jobs = (w: HasClient) => w.kube.resource('batch/v1', 'jobs', own(w))
 const apps = (w: HasClient) => w.kube.resource('apps/v1', 'deployments', own(w))
@@ -59,7 +59,7 @@ async function first<T>(values: AsyncIterable<T>): Promise<T> {
 }
 
 /** Resolves when `start` calls `done`. Rejects if the promise that `start` returns is rejected. */
-export function until(start: (done: () => void) => unknown): Promise<void> {
+function until(start: (done: () => void) => unknown): Promise<void> {
   return new Promise((resolve, reject) => void Promise.resolve(start(resolve)).catch(reject))
 }
 

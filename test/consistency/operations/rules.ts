@@ -1,9 +1,10 @@
 // The retry rules that each run must follow. A rule returns a description of its violation, or `undefined`.
 import { isDeepStrictEqual } from 'node:util'
-import { MENTIONS, resolved } from './interruptions.ts'
+import { type Interruption, MENTIONS, resolved } from './interruptions.ts'
 import type { Kind, Operation, Run } from './run.ts'
 import { type Cell, TABLE } from './table.ts'
 
+type Column = keyof Interruption['needs']
 type Rule = (run: Run, operation: Operation, others: readonly Run[]) => string | undefined
 
 /**
@@ -11,6 +12,17 @@ type Rule = (run: Run, operation: Operation, others: readonly Run[]) => string |
  * grace period for a starting server.
  */
 const GRACE_MS = 10_000
+
+/** The time of the three retries of a request that stores nothing. */
+const READ_RETRIES_MS = 1750
+
+/** How long an operation retries even with `waitForServerMs: 0`. */
+const LEAST_MS: Partial<Record<Kind, Partial<Record<Column, number>>>> = {
+  Read: { outage: READ_RETRIES_MS },
+  Review: { outage: READ_RETRIES_MS, throttling: 10_000 },
+  'Exit code': { outage: 30_000, throttling: 30_000 },
+  Event: { outage: 30_000 },
+}
 
 /** Returns the row of the manual's retry table that applies to the first interrupted request. */
 function kindAt({ kind, except }: Operation, { start, attempts }: Run): Kind {
@@ -29,23 +41,23 @@ function shouldSucceed(run: Run, operation: Operation): boolean | undefined {
   const { interruption, start, attempts } = run
   const settings = resolved(run.settings)
   const kind = kindAt(operation, run)
-  const { waitForServerMs = 0 } = settings
+  const { waitForServerMs } = settings
   const limited = operation.hasClientTimeout ?? (kind === 'Read' || kind === 'Write')
   const isLimitedByClient = limited instanceof RegExp ? limited.test(start!.request) : limited
   const deadlineMs = operation.timeoutMs ?? ((isLimitedByClient && settings.timeoutMs) || Infinity)
   const hasRead = operation.kind === 'Wait' && attempts[0]?.fault === undefined
-  const limitOf = ({ defaultMs, option }: Cell): number => {
-    if (option === 'waitForServerMs') return Math.max(defaultMs, waitForServerMs)
-    if (option === 'resilient') return settings.resilient ? waitForServerMs : defaultMs
+  const least = LEAST_MS[kind === 'Write' && start!.request.includes('dryRun') ? 'Read' : kind]
+  const limitOf = ({ defaultMs, option }: Cell, column: Column): number => {
+    if (option === 'waitForServerMs') return Math.max(least?.[column] ?? 0, waitForServerMs)
     if (option !== 'timeoutMs') return defaultMs
     // A wait without a timeout gives up only if its first read fails. After that read, it retries for ever.
     if (kind !== 'Wait') return operation.timeoutMs ?? defaultMs
     return hasRead || deadlineMs < Infinity ? deadlineMs : defaultMs
   }
   const verdicts = Object.entries(interruption!.needs).map(([column, neededMs]) => {
-    const cell = TABLE.get(kind)![column as keyof NonNullable<Run['interruption']>['needs']]
+    const cell = TABLE.get(kind)![column as Column]
     if (neededMs > deadlineMs) return false
-    if (neededMs <= limitOf(cell)) return true
+    if (neededMs <= limitOf(cell, column as Column)) return true
     return cell.option === 'waitForServerMs' && waitForServerMs > 0 && neededMs < GRACE_MS ? undefined : false
   })
   if (verdicts.includes(false)) return false
@@ -67,10 +79,13 @@ function errorsIn(error: unknown): Error[] {
 }
 
 const losesNoResult: Rule = (run, _, others) => {
-  const { defaults, waitForServerMs, resilient, fallback, orderWrites, ...settings } = run.settings
-  const without = others.find((other) => isDeepStrictEqual(other.settings, settings))
-  const waits = defaults || waitForServerMs || resilient || fallback || orderWrites
-  if (!waits || without?.result !== 'succeeded' || run.result === 'succeeded') return undefined
+  const withoutWaits = [
+    { ...run.settings, waitForServerMs: 0 },
+    { ...run.settings, fallback: 'unpin' },
+  ]
+  const isWithoutWait = ({ settings }: Run): boolean => withoutWaits.some((each) => isDeepStrictEqual(each, settings))
+  if (run.result === 'succeeded' || !others.some((other) => isWithoutWait(other) && other.result === 'succeeded'))
+    return undefined
   return `succeeds without the wait, but ${describeResult(run)}`
 }
 
@@ -111,7 +126,7 @@ const givesUp: Rule = (run, operation) => {
 const explainsTimeout: Rule = ({ error, attempts }) => {
   const timeout = errorsIn(error).find(({ name }) => name === 'TimeoutError')
   const fault = attempts.at(-1)?.fault
-  if (!timeout || !fault || fault === 'custom') return undefined
+  if (!timeout || !fault) return undefined
   const isInCause = errorsIn(timeout.cause).some(({ message }) => MENTIONS[fault].test(message))
   const lacking = [!MENTIONS[fault].test(timeout.message) && 'message', !isInCause && 'cause'].filter(Boolean)
   return lacking.length > 0 ? `"${fault}" is not in the ${lacking.join(' or ')} of "${timeout.message}"` : undefined

@@ -1,10 +1,9 @@
 // Runs one operation through one interruption, with a new client and clock.
-// test/compatibility/behaviour runs this harness on tarballs and without vitest, so it must use only public names.
 import { setImmediate as nextTask, setTimeout as sleep } from 'node:timers/promises'
 import { FreshReadSession, KubeCache, KubeClient, type KubeObject } from '@freshread/client'
 import { FakeClock } from '@freshread/core/testing'
 import type { KubeServer } from '@freshread/mock-server'
-import { type Lag, NAMESPACE, startCluster } from './cluster.ts'
+import { NAMESPACE, startCluster } from './cluster.ts'
 import type { Interruption, Settings } from './interruptions.ts'
 import { type Attempt, Network, type Start } from './network.ts'
 import { checkEnds } from './request-ends.ts'
@@ -15,7 +14,7 @@ export const MEANWHILE_MS = 500
 const HORIZON_MS = 300_000
 const MAX_REAL_WAIT_MS = 15_000
 /** With `realIo: 'each'`, the fake clock advances in steps of this length, and waits for real I/O between them. */
-export const IO_STEP_MS = 500
+const IO_STEP_MS = 500
 
 export type Kind = 'Read' | 'Write' | 'Review' | 'Wait' | 'Exit code' | 'Event' | 'Stream'
 
@@ -68,7 +67,6 @@ export interface Case {
   readonly settings: Settings
   readonly interruption?: Interruption
   readonly start?: Start
-  readonly lag?: Lag
   /** The time limit of the run. An operation that has not ended by then has the result 'kept running'. */
   readonly horizonMs?: number
   /** The time that calls get to end after the client has closed. Neither `close()` nor the signal reaches every call. */
@@ -89,8 +87,8 @@ export interface Run extends Case {
 }
 
 export interface Player {
-  /** Runs one case at a time. `stored` has the last value of each key that the run changed, or `null` after a delete. */
-  readonly play: (testCase: Case) => Promise<Run & { readonly stored: Record<string, unknown> }>
+  /** Runs one case at a time. */
+  readonly play: (testCase: Case) => Promise<Run>
   readonly close: () => Promise<void>
 }
 
@@ -116,14 +114,8 @@ export async function prepare(operation: Operation): Promise<Player> {
   const { given = [] } = operation
   const shared = await startCluster(given, new FakeClock())
   const play: Player['play'] = async (testCase) => {
-    const clock = new FakeClock(0)
-    // The shared server's clock stands still, so a lag needs a server on the client's clock.
-    const cluster = testCase.lag ? await startCluster(given, clock, testCase.lag) : shared
-    await cluster.reset()
-    const run = await runOnce(operation, cluster.server, clock, testCase)
-    const stored = cluster.changes()
-    if (cluster !== shared) await cluster.close()
-    return { ...run, stored }
+    await shared.reset()
+    return runOnce(operation, shared.server, new FakeClock(0), testCase)
   }
   return { play, close: shared.close }
 }

@@ -2,7 +2,6 @@
 import { FreshReadSession, type SessionOptions } from '@freshread/client'
 import type { AxiosError } from 'axios'
 import axiosRetry, { type IAxiosRetryConfig, exponentialDelay, isNetworkOrIdempotentRequestError } from 'axios-retry'
-import { RECOMMENDED } from '../wiring/recommended.ts'
 import { type Client, type Target, axiosFor, connectTo, overAxios, overClientNode, overKubeClient } from './clients.ts'
 import { createOnceWithKubeClient } from './create-once.ts'
 
@@ -18,19 +17,12 @@ export interface Contender {
   close?(): unknown
 }
 
-export const RESILIENT = 'FreshRead, recommended'
+export const FRESHREAD = 'FreshRead'
 /** The same session, whose creates follow the recipe in docs/client/restarts.md. */
 export const WITH_RECIPE = 'FreshRead, createOnce'
 
-export const SESSIONS: Readonly<Record<string, SessionOptions>> = {
-  [RESILIENT]: RECOMMENDED,
-  'FreshRead, no options': {},
-}
-
 export const CONTENDERS: Readonly<Record<string, (target: Target) => Contender>> = {
-  ...Object.fromEntries(
-    Object.entries(SESSIONS).map(([name, options]) => [name, (target) => freshRead(target, options)]),
-  ),
+  [FRESHREAD]: (target) => freshRead(target),
   [WITH_RECIPE]: withRecipe,
   'axios-retry': (target) => withAxiosRetry(target),
   'axios-retry, 403 and 429': (target) => withAxiosRetry(target, { retryCondition: isRefusal }),
@@ -39,7 +31,7 @@ export const CONTENDERS: Readonly<Record<string, (target: Target) => Contender>>
   'client-node': (target) => counting(overClientNode(target)),
 }
 
-export function freshRead(target: Target, options: SessionOptions, clientOf = overKubeClient): Contender {
+export function freshRead(target: Target, options: SessionOptions = {}, clientOf = overKubeClient): Contender {
   const session = new FreshReadSession(options)
   const kube = connectTo(target, session)
   return {
@@ -51,7 +43,7 @@ export function freshRead(target: Target, options: SessionOptions, clientOf = ov
 }
 
 function withRecipe(target: Target): Contender {
-  return freshRead(target, RECOMMENDED, (kube) => {
+  return freshRead(target, {}, (kube) => {
     const send = overKubeClient(kube)
     const configMaps = kube.resource('v1', 'configmaps', { namespace: 'default' })
     return (message) => {

@@ -5,10 +5,10 @@
 // `real.ts` runs this script in a network namespace.
 import { execFileSync } from 'node:child_process'
 import { setTimeout as sleep } from 'node:timers/promises'
-import { FreshReadSession, type SessionOptions } from '@freshread/client'
+import { FreshReadSession } from '@freshread/client'
 import { type ConfigMap, connectTo } from './clients.ts'
 import { Cluster, PORTS, USER } from './cluster.ts'
-import { SESSIONS } from './contenders.ts'
+import { FRESHREAD } from './contenders.ts'
 import { GATEWAY_URL } from './gateways.ts'
 import { setUpNamespace } from './network-namespace.ts'
 import type { Report } from './traffic.ts'
@@ -42,21 +42,21 @@ try {
 }
 
 async function play(): Promise<Report[]> {
-  const programs = Object.entries(SESSIONS).map(([name, options], index) => createProgram(name, options, index))
-  await Promise.all(programs.map((program) => program.prepare()))
+  const program = createProgram(FRESHREAD)
+  await program.prepare()
   nft(
     `add rule ip cluster partition meta l4proto tcp ct original proto-dst ${PORTS.gateway} ct reply proto-src ${primaryPort} drop`,
   )
   routeTo(standbyPort)
-  await Promise.all([...programs.map((program) => program.write()), sleep(PARTITION_MS)])
+  await Promise.all([program.write(), sleep(PARTITION_MS)])
   // Check the sockets too. The server may cancel a late write, so the stored objects do not always reveal the bug.
   const violations = isRetransmitting() ? ['a dead connection was closed without a reset'] : []
   nft('flush chain ip cluster partition')
   await until('the last retransmission', () => !isRetransmitting())
   await sleep(SETTLE_MS)
   const stored = await cluster.stored()
-  await Promise.all(programs.map((program) => program.close()))
-  return [{ rows: [], violations }, ...programs.map((program) => program.report(stored))]
+  await program.close()
+  return [{ rows: [], violations }, program.report(stored)]
 }
 
 /** Routes new connections to this port. Open connections stay with their current replica. */
@@ -70,13 +70,13 @@ function isRetransmitting(): boolean {
   return execFileSync('ss', ['-Htn', 'state', 'fin-wait-1', `dport = :${PORTS.gateway}`]).length > 0
 }
 
-function createProgram(name: string, options: SessionOptions, id: number) {
+function createProgram(name: string) {
   const clients = Array.from({ length: CLIENTS }, () =>
-    connectTo({ url: GATEWAY_URL, token: USER }, new FreshReadSession(options)),
+    connectTo({ url: GATEWAY_URL, token: USER }, new FreshReadSession()),
   )
   const objects = Array.from({ length: CLIENTS * OBJECTS_PER_CLIENT }, (_, index) => {
     const maps = clients[index % CLIENTS]!.resource('v1', 'configmaps', { namespace: 'default' })
-    const metadata = { name: `object-${id}-${index}` }
+    const metadata = { name: `object-${index}` }
     const apply = (value: string) =>
       maps.apply(
         { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { value } },

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { type ConfigMap, STACKS, pathOf } from './clients.ts'
 import { FailingServer, GATEWAY_PHASES, PHASES, type Phase, isGateway } from './failing-server.ts'
-import { TIMED_STACKS, playTimed, resilientOptionsOf } from './timed.ts'
+import { TIMED_STACKS, playTimed } from './timed.ts'
 import { type CallResult, OPERATIONS, type Operation, call, counterFor, violationsOf } from './workload.ts'
 
 const SPEED = 100
@@ -27,28 +27,24 @@ const outages = fc.record({
   isAborted: fc.constantFrom(false, false, true),
 })
 
-/** Returns the violations of one program. Every second pair of seeds (2 and 3, 6 and 7, and so on) has `resilient: true`. */
+/** Returns the violations of one program. */
 export async function play(name: string, seed: number): Promise<string[]> {
-  const resilient = seed % 4 >= 2
-  const violations = await playOverSockets(name, seed, { resilient })
-  return resilient && name in TIMED_STACKS ? [...violations, ...(await playTimed(name, seed))] : violations
-}
-
-interface Mode {
-  readonly resilient?: boolean
-  readonly phases?: readonly Phase[]
+  const violations = await playOverSockets(name, seed)
+  return name in TIMED_STACKS ? [...violations, ...(await playTimed(name, seed))] : violations
 }
 
 /** Interrupts each operation at each phase. */
-export async function playOverSockets(name: string, seed: number, mode: Mode = {}): Promise<string[]> {
-  const { resilient = false, phases = [...PHASES, ...GATEWAY_PHASES] } = mode
+export async function playOverSockets(
+  name: string,
+  seed: number,
+  phases: readonly Phase[] = [...PHASES, ...GATEWAY_PHASES],
+): Promise<string[]> {
   const stack = STACKS[name]!
   // On odd seeds, turn `waitForServerMs` off for a library that has its own retries, to test those retries alone.
   const waits = !stack.hasOwnRetries || seed % 2 === 0
   await using server = new FailingServer()
   await server.listen()
-  const options = resilient ? resilientOptionsOf(seed) : { resilient }
-  const session = new FreshReadSession({ ...options, clock, waitForServerMs: waits ? Infinity : 0, warn() {} })
+  const session = new FreshReadSession({ clock, waitForServerMs: waits ? Infinity : 0, warn() {} })
   const client = stack.create({ url: server.url, token: 'admin' }, session)
   const cases = phases.flatMap((phase) => OPERATIONS.map((first) => ({ phase, first })))
   const results: [CallResult, mayFail: boolean, isUnsent: boolean][] = []
@@ -57,7 +53,7 @@ export async function playOverSockets(name: string, seed: number, mode: Mode = {
   for (const [index, outage] of fc.sample(outages, { seed, numRuns: cases.length }).entries()) {
     const { phase, first } = cases[index]!
     const early = [first, ...outage.alongside]
-    const mustHold = resilient && waits && isGateway(phase)
+    const mustHold = waits && isGateway(phase)
     const extra: Operation[] = mustHold ? ['read', 'create'] : []
     const ids = [...early, ...extra, ...outage.during].map(
       (_, each) => `${phase.replaceAll(' ', '-')}-${index}-${each}`,

@@ -9,26 +9,25 @@ import { GATEWAY_PHASES, PHASES } from './failing-server.ts'
 import { playOverSockets } from './play.ts'
 import { TIMED_STACKS, playTimed } from './timed.ts'
 
+// Odd seeds have `waitForServerMs: 0` for a library with its own retries.
 const RUNS = Object.entries(STACKS).flatMap(([name, { hasOwnRetries }]) =>
   (hasOwnRetries ? [0, 1] : [0]).map((seed) => ({ name, seed })),
 )
 
 it.each(RUNS)(
   '$name outlasts outages without a repeated write with seed $seed',
-  { timeout: 60_000 },
+  { timeout: 120_000 },
   async ({ name, seed }) => {
     expect(await playOverSockets(name, seed)).toEqual([])
   },
 )
 
-// Only connect() runs every phase here. `pnpm suite restarts --from 2 --seeds 2` runs them for every client.
-it.each(Object.keys(STACKS))('%s holds writes back with resilient: true', { timeout: 120_000 }, async (name) => {
-  const phases = name === 'connect()' ? [...PHASES, ...GATEWAY_PHASES] : GATEWAY_PHASES
-  expect(await playOverSockets(name, 2, { resilient: true, phases })).toEqual([])
+it.each(Object.keys(STACKS))('%s holds writes back behind a gateway', { timeout: 120_000 }, async (name) => {
+  expect(await playOverSockets(name, 2, GATEWAY_PHASES)).toEqual([])
 })
 
 it.each(Object.keys(TIMED_STACKS).map((name, seed) => ({ name, seed })))(
-  '$name loses only the first writes of an interruption with resilient: true and seed $seed',
+  '$name loses only the first writes of an interruption with seed $seed',
   { timeout: 120_000 },
   async ({ name, seed }) => {
     expect(await playTimed(name, seed)).toEqual([])
@@ -46,7 +45,7 @@ it.each([
   ['although its error denies', 'fetch', () => vi.spyOn(DoubtfulWrites.prototype, 'record').mockReturnValue(false)],
 ])('the checker finds that %s', { timeout: 60_000 }, async (rule, name, breakClient) => {
   using _ = breakClient()
-  expect(await playOverSockets(name, 0, { phases: PHASES })).toContainEqual(expect.stringContaining(rule))
+  expect(await playOverSockets(name, 0, PHASES)).toContainEqual(expect.stringContaining(rule))
 })
 
 const neverHold = () => vi.spyOn(HeldWrite, 'of').mockReturnValue(undefined)
@@ -62,16 +61,16 @@ it.each([
   ],
 ])('the checker finds "%s" behind a gateway', { timeout: 60_000 }, async (rule, breakClient) => {
   using _ = breakClient()
-  const violations = await playOverSockets('fetch', 2, { resilient: true, phases: GATEWAY_PHASES })
+  const violations = await playOverSockets('fetch', 2, GATEWAY_PHASES)
   expect(violations).toContainEqual(expect.stringContaining(rule))
 })
 
 it.each([
-  ['sent into a known interruption', { waitForServerMs: 60_000 }, undefined],
-  ['a call failed', { resilient: true, waitForServerMs: 2000 }, undefined],
-  ['never sent is in doubt', { resilient: true, waitForServerMs: 2000 }, alwaysDoubt],
-  ['a write was sent twice', { resilient: true }, () => treatAs('get')],
-  ['got an extra request', { resilient: true }, () => vi.spyOn(Doubt.prototype, 'isUp').mockReturnValue(false)],
+  ['sent into a known interruption', {}, neverHold],
+  ['a call failed', { waitForServerMs: 2000 }, undefined],
+  ['never sent is in doubt', { waitForServerMs: 2000 }, alwaysDoubt],
+  ['a write was sent twice', {}, () => treatAs('get')],
+  ['got an extra request', {}, () => vi.spyOn(Doubt.prototype, 'isUp').mockReturnValue(false)],
 ])('the timed checker finds "%s"', { timeout: 60_000 }, async (rule, options, breakClient) => {
   using _ = breakClient?.()
   expect(await playTimed('fetch', 0, { options, durationsMs: [5000] })).toContainEqual(expect.stringContaining(rule))

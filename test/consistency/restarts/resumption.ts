@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises'
 import { FreshReadSession, Informer, waitFor } from '@freshread/client'
 import { type ConfigMap, type Target, axiosFor, connectTo, pathOf } from './clients.ts'
 import type { Cluster } from './cluster.ts'
-import { RESILIENT, SESSIONS } from './contenders.ts'
+import { FRESHREAD } from './contenders.ts'
 import type { Report } from './traffic.ts'
 import { until } from './until.ts'
 
@@ -15,7 +15,7 @@ const GIVE_UP_MS = 30_000
 /** Starts the watches. Call the returned function while the server is down. */
 export async function watchResumption(cluster: Cluster, target: Target): Promise<() => Promise<Report>> {
   await cluster.create([{ metadata: { name: NAME } }])
-  const watchers = await Promise.all(Object.keys(SESSIONS).map((name) => startWatcher(name, target)))
+  const { resumptions, close } = await startWatcher(target)
   return async () => {
     try {
       const body = { metadata: { name: NAME }, data: { changed: 'true' } }
@@ -26,30 +26,26 @@ export async function watchResumption(cluster: Cluster, target: Target): Promise
       const givenUp = sleep(GIVE_UP_MS, Infinity, { ref: false })
       const rows = []
       const violations = []
-      for (const { name, resumptions } of watchers) {
-        for (const [kind, resumed] of Object.entries(resumptions)) {
-          const ms = (await Promise.race([resumed, givenUp])) - readAt
-          rows.push({ name, [`${kind} after reads, s`]: Math.round(ms / 100) / 10 })
-          if (name === RESILIENT && ms > LIMIT_MS)
-            violations.push(`${name}: the ${kind} resumed ${Math.round(ms)} ms after reads`)
-        }
+      for (const [kind, resumed] of Object.entries(resumptions)) {
+        const ms = (await Promise.race([resumed, givenUp])) - readAt
+        rows.push({ name: FRESHREAD, [`${kind} after reads, s`]: Math.round(ms / 100) / 10 })
+        if (ms > LIMIT_MS) violations.push(`${FRESHREAD}: the ${kind} resumed ${Math.round(ms)} ms after reads`)
       }
       return { rows, violations }
     } finally {
-      for (const { close } of watchers) await close()
+      await close()
     }
   }
 }
 
 interface Watcher {
-  readonly name: string
   /** When the informer and `waitFor()` saw the change, or `Infinity` after a failure. */
   readonly resumptions: Readonly<Record<'informer' | 'wait', Promise<number>>>
   readonly close: () => unknown
 }
 
-async function startWatcher(name: string, target: Target): Promise<Watcher> {
-  const kube = connectTo(target, new FreshReadSession(SESSIONS[name]))
+async function startWatcher(target: Target): Promise<Watcher> {
+  const kube = connectTo(target, new FreshReadSession())
   const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
   const informer = new Informer(maps, { fieldSelector: `metadata.name=${NAME}` })
   const updated = new Promise<number>((resolve) => {
@@ -64,7 +60,7 @@ async function startWatcher(name: string, target: Target): Promise<Watcher> {
     informer.stop()
     return kube.close()
   }
-  return { name, resumptions: { informer: updated, wait }, close }
+  return { resumptions: { informer: updated, wait }, close }
 }
 
 function isChanged(object: ConfigMap | undefined): boolean {

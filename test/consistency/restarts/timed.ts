@@ -1,4 +1,4 @@
-// Checks the guarantees of `resilient: true` that depend on time. It uses a fake clock, and therefore no sockets.
+// Checks the guarantees during an outage that depend on time. It uses a fake clock, and therefore no sockets.
 import { type Clock, FreshReadSession, KubeClient, type SessionOptions } from '@freshread/client'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
@@ -6,14 +6,13 @@ import { CoreV1Api, ServerConfiguration, createConfiguration } from '@kubernetes
 import fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { runUntilSettled } from '../stalls/servers.ts'
-import { RECOMMENDED, THREE_FLAGS } from '../wiring/recommended.ts'
 import { SENDERS, type Wiring, axiosOf, httpLibraryOf } from '../wiring/senders.ts'
 import { type Client, type ConfigMap, STACKS, over, overCoreApi, overKubeClient, pathOf } from './clients.ts'
 import { Gateway, type Interruption, SYMPTOMS, type SentRequest } from './gateway.ts'
 import { type CallResult, OPERATIONS, type Operation, call, counterFor, violationsOf } from './workload.ts'
 
 const BASE_URL = 'http://kube.test'
-/** The `waitForServerMs` that `resilient: true` sets. */
+/** The default of `waitForServerMs`. */
 const WAIT_MS = 60_000
 /** A request without a response for this long is a sign of an interruption. */
 const SILENCE_MS = 1000
@@ -64,15 +63,9 @@ interface TimedResult extends CallResult {
   readonly startedAt: number
 }
 
-/** Even seeds get only `resilient`. Odd ones share the date and the three flags. */
-export function resilientOptionsOf(seed: number): SessionOptions {
-  if (seed % 2 === 0) return { resilient: true }
-  return seed % 8 < 4 ? RECOMMENDED : THREE_FLAGS
-}
-
 /** Runs a program through each kind and length of interruption, and returns the violations. */
 export async function playTimed(name: string, seed: number, mode: Mode = {}): Promise<string[]> {
-  const { options = resilientOptionsOf(seed), durationsMs } = mode
+  const { options, durationsMs } = mode
   const cases = SYMPTOMS.flatMap((symptom) =>
     [false, true].flatMap((isForwarded, index) =>
       (durationsMs ?? [...SHORT_MS, LONG_MS[(seed + index) % 2]!]).map((downMs) => ({ symptom, isForwarded, downMs })),

@@ -1,7 +1,7 @@
 // Sends every compared client's calls during one scenario, and checks their guarantees.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Client, ConfigMap, Target } from './clients.ts'
-import { CONTENDERS, type Contender, RESILIENT, WITH_RECIPE } from './contenders.ts'
+import { CONTENDERS, type Contender, FRESHREAD, WITH_RECIPE } from './contenders.ts'
 import { type CallResult, type Operation, call, counterFor, timesApplied, violationsOf } from './workload.ts'
 
 const CALLS = 100
@@ -109,11 +109,11 @@ export class Traffic {
   }
 
   /**
-   * With the recommended options, only a write that is not idempotent may fail, and only if it was in flight as an
+   * With FreshRead alone, only a write that is not idempotent may fail, and only if it was in flight as an
    * interruption started. The recipe's creates never may.
    */
   #mayFail(contender: string, { operation, isUnsafe, requestedAt, endedAt }: Call): boolean {
-    if (contender !== RESILIENT && contender !== WITH_RECIPE) return true
+    if (contender !== FRESHREAD && contender !== WITH_RECIPE) return true
     if (!isUnsafe || (contender === WITH_RECIPE && operation === 'create')) return false
     return this.#interruptions.some((start) => requestedAt! <= start + this.#noticeMs && endedAt! >= start)
   }

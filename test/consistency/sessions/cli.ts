@@ -1,5 +1,6 @@
 // Checks random histories of live reads against the storage's history: `pnpm suite sessions --seconds 600`.
 // A violation is printed with its seed, and `--seed N` prints that whole history.
+import { fallbackFlag } from '../wiring/fallback-flag.ts'
 import { play } from './play.ts'
 import { GUARANTEES, type Guarantee } from './guarantees.ts'
 import { scriptOf, steadyLagScriptOf, withFewObjects } from './script.ts'
@@ -10,7 +11,7 @@ const { values } = readOptions({
     seconds: { type: 'string', default: '60' },
     seed: { type: 'string' },
     steps: { type: 'string', default: '500' },
-    resilient: { type: 'string' },
+    fallback: { type: 'string' },
     'steady-lag': { type: 'boolean', default: false },
     lacking: { type: 'string' },
   },
@@ -19,17 +20,14 @@ const lacking = values.lacking as Guarantee | undefined
 if (lacking !== undefined && !GUARANTEES.includes(lacking)) {
   throw new TypeError(`--lacking must be one of: ${GUARANTEES.join(', ')}; got ${lacking}`)
 }
-if (values.resilient !== undefined && !['true', 'false'].includes(values.resilient)) {
-  throw new TypeError(`--resilient must be true or false; got ${values.resilient}`)
-}
-const overrides = values.resilient === undefined ? {} : { resilient: values.resilient === 'true' }
+const options = fallbackFlag(values.fallback)
 
 const generate = values['steady-lag'] ? steadyLagScriptOf : scriptOf
 const steps = Number(values.steps)
 const total = { histories: 0, reads: 0, writes: 0, events: 0, faults: 0, violations: 0 }
 const end = Date.now() + Number(values.seconds) * 1000
 for (let seed = Number(values.seed ?? Date.now() % 1e9); ; seed++) {
-  const usual = { ...generate(seed, steps), ...overrides }
+  const usual = { ...generate(seed, steps), ...(options && { options }) }
   for (const script of seed % 3 === 0 ? [usual, withFewObjects(usual, seed)] : [usual]) {
     const { counts, violations, lines } = await play(script, lacking)
     total.histories++

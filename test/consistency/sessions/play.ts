@@ -3,7 +3,6 @@ import { defaultEmulatedVersion, FeatureGates, MemoryKV } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer, type KubeServer } from '@freshread/mock-server'
 import { StorageHistory } from '../history/storage-history.ts'
-import { RECOMMENDED, THREE_FLAGS } from '../wiring/recommended.ts'
 import { withFixedRandom } from './fixed-random.ts'
 import { clientOf } from './clients.ts'
 import { connect } from './connection.ts'
@@ -52,9 +51,9 @@ class Stage implements AsyncDisposable {
   constructor(script: Script, lacking: Guarantee | undefined) {
     this.#script = script
     this.log = new RunLog(this.#clock)
-    const { emulatedVersion = defaultEmulatedVersion, skipFallback, resilient, fallback } = script
+    const { emulatedVersion = defaultEmulatedVersion, skipFallback, options } = script
     this.log.append(
-      `Kubernetes ${emulatedVersion}, 429 gate ${skipFallback ? 'on' : 'off'}, resilient: ${resilient}, fallback: ${fallback}`,
+      `Kubernetes ${emulatedVersion}, 429 gate ${skipFallback ? 'on' : 'off'}, options: ${JSON.stringify(options)}`,
     )
     if (script.maxObjects !== undefined) this.log.append(`maxObjects: ${script.maxObjects}`)
     this.#hasWatchList = new FeatureGates({ emulatedVersion }).enabled('WatchList')
@@ -78,14 +77,16 @@ class Stage implements AsyncDisposable {
     const endpoint = { baseURL: BASE, clock: this.#clock, fetch: this.#network.fetch }
     if (plainReads === undefined)
       return new User('someone', undefined, clientOf(name, endpoint), this.#network, this.log)
-    const { resilient, fallback, maxObjects, isDated } = this.#script
-    const recommended = isDated ? RECOMMENDED : THREE_FLAGS
+    const { options, maxObjects } = this.#script
     const session = new FreshReadSession({
-      ...(resilient && fallback === 'wait' ? recommended : { resilient, fallback }),
-      ...(maxObjects !== undefined && { maxObjects }),
-      plainReads,
-      pinWindowMs: lacking === 'bounded staleness' ? Infinity : PIN_WINDOW_MS,
+      // Reads through a custom transport are not shared by default, unlike those through the usual one.
       share: true,
+      ...options,
+      ...(maxObjects !== undefined && { maxObjects }),
+      ...(plainReads !== 'keep' && {
+        plainReads,
+        pinWindowMs: lacking === 'bounded staleness' ? Infinity : PIN_WINDOW_MS,
+      }),
       clock: this.#clock,
       random: () => 0.5,
       warn: () => {},

@@ -1,3 +1,4 @@
+import type { SessionOptions } from '@freshread/client'
 import { array, boolean, constantFrom, nat, oneof, record, sample, type Arbitrary } from 'fast-check'
 import { serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
 import { gatedVersionOf } from '../stalls/gate.ts'
@@ -111,12 +112,8 @@ export interface Script {
   readonly skipFallback: boolean
   /** The Kubernetes version that the servers emulate. Default: the server's default. */
   readonly emulatedVersion?: string | undefined
-  /** The `resilient` option of every session. */
-  readonly resilient: boolean
-  /** The `fallback` option of every session. */
-  readonly fallback: 'unpin' | 'wait'
-  /** If true, sessions with both `resilient` and `fallback: 'wait'` get the date instead of the three flags. */
-  readonly isDated?: boolean
+  /** The options of every session. */
+  readonly options: Pick<SessionOptions, 'fallback' | 'waitForServerMs' | 'share'>
   /** The `maxObjects` option of every session. Default: the session's default. */
   readonly maxObjects?: number
   readonly actors: readonly Actor[]
@@ -253,17 +250,25 @@ const script = (length: number): Arbitrary<Omit<Script, 'skipFallback'>> =>
     steps: array(episodes, { minLength: length, maxLength: length, size: 'max' }).map((all) =>
       all.flat().slice(0, length),
     ),
-    resilient: boolean(),
-    fallback: constantFrom('unpin', 'unpin', 'wait'),
+    options: record({
+      fallback: constantFrom('wait', 'unpin', 'unpin', 'error'),
+      waitForServerMs: constantFrom(60_000, 0),
+      share: constantFrom(true, true, false),
+    }),
   })
+
+/** Two of five consecutive seeds choose options at random. The count is coprime to that of the server versions. */
+const hasOptions = (seed: number): boolean => seed % 5 >= 3
 
 /** Generates the script for a seed. Consecutive seeds cycle through the server versions. */
 export function scriptOf(seed: number, length: number): Script {
-  return {
+  const drawn = {
     ...sample(script(length), { seed, numRuns: 1 })[0]!,
     ...serverVersions.at(seed % serverVersions.length)!,
-    isDated: Math.floor(seed / serverVersions.length) % 2 === 0,
   }
+  if (hasOptions(seed)) return drawn
+  const actors = drawn.actors.map((actor): Actor => ({ ...actor, plainReads: actor.plainReads && 'keep' }))
+  return { ...drawn, actors, options: {} }
 }
 
 /** Gives the sessions so small a `maxObjects` that they keep forgetting objects and namespaces. */

@@ -19,13 +19,13 @@ it.each([...serverVersions, ...serverVersions].map((version, from) => ({ ...vers
   },
 )
 
-describe.each([false, true])('with resilient: %s', (resilient) => {
+describe.each([{}, { fallback: 'unpin' }, { fallback: 'error' }] as const)('with the options %j', (options) => {
   it.each([0, 3, 6, 9, 12, 15])('sessions keep their guarantees with a small maxObjects and seed %i', async (seed) => {
-    expect((await play({ ...withFewObjects(scriptOf(seed, 500), seed), resilient })).violations).toEqual([])
+    expect((await play({ ...withFewObjects(scriptOf(seed, 500), seed), options })).violations).toEqual([])
   })
 
   // The second seed opens a watch with resourceVersion=0 on a stalled cache. Replay a seed with `--steady-lag`.
   it.each([0, 673_560_909])('sessions keep their guarantees under a steady lag with seed %i', async (seed) => {
-    expect((await play({ ...steadyLagScriptOf(seed, 500), resilient })).violations).toEqual([])
+    expect((await play({ ...steadyLagScriptOf(seed, 500), options })).violations).toEqual([])
   })
 })

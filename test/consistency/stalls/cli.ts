@@ -1,14 +1,15 @@
 // Compares reads with and without a session under lag: `pnpm suite stalls --seeds 100`.
 // `--seeds 1 --from N` prints every read of one program, and `--real` uses a real kube-apiserver.
-// `--resilient` gives the sessions `resilient: true`. `--steady-lag` adds long lags and another writer, to cause 429s.
+// `--fallback unpin` replaces the seeds' options. `--steady-lag` adds long lags and another writer, to cause 429s.
 import { readOptions } from '../../../scripts/options.ts'
 import { RealServer, defaultPort } from '../../support/real-server/real-server.ts'
+import { fallbackFlag } from '../wiring/fallback-flag.ts'
 import { BALANCING } from './balancer.ts'
 import { playCrowd, playLateCrowd } from './crowd.ts'
 import { GATE_429 } from './gate.ts'
 import { describe, isLost, isSlow, violationsOf } from './judge.ts'
 import { type Pair, play } from './play.ts'
-import { type Program, programOf, resilientProgramOf, withSteadyLag } from './program.ts'
+import { type Program, programOf, withSteadyLag } from './program.ts'
 import { mockServer, realServer } from './servers.ts'
 import { playStalledReplica } from './stalled-replica.ts'
 
@@ -18,15 +19,15 @@ const { values } = readOptions({
   options: {
     seeds: { type: 'string', default: '100' },
     from: { type: 'string', default: '0' },
-    resilient: { type: 'boolean', default: false },
+    fallback: { type: 'string' },
     'steady-lag': { type: 'boolean', default: false },
-    wait: { type: 'boolean', default: false },
     real: { type: 'boolean', default: false },
   },
 })
 const [seeds, from] = [Number(values.seeds), Number(values.from)]
 if (!Number.isInteger(seeds) || !Number.isInteger(from))
   throw new TypeError(`--seeds and --from must be integers, got ${values.seeds} and ${values.from}`)
+const overrides = fallbackFlag(values.fallback)
 
 const isSteady = values['steady-lag']
 const gates = isSteady ? GATE_429 : {}
@@ -47,8 +48,8 @@ try {
   for (let seed = from; seed < from + seeds; seed++) {
     const { pairs, ofCrowd } = await playSeed(seed)
     const violations = [...ofCrowd, ...violationsOf(pairs, noiseMs)]
-    if (!real && generate(seed).fallback === 'wait')
-      for (const by of BALANCING) violations.push(...(await playStalledReplica(by, seed)))
+    // These runs are slow, and have sessions without options.
+    if (!real && seed % 5 === 4) for (const by of BALANCING) violations.push(...(await playStalledReplica(by, seed)))
     if (seeds === 1) console.log({ ...generate(seed), episodes: undefined })
     if (seeds === 1) for (const pair of pairs) console.log(describe(pair))
     for (const violation of violations) console.log(`seed ${seed}: ${violation}`)
@@ -69,8 +70,7 @@ console.log(total)
 process.exitCode = total.violations > 0 ? 1 : 0
 
 function generate(seed: number): Program {
-  const seeded = values.resilient ? resilientProgramOf(seed) : programOf(seed)
-  const program: Program = values.wait ? { ...seeded, fallback: 'wait' } : seeded
+  const program = programOf(seed, overrides)
   return isSteady ? withSteadyLag(program, seed) : program
 }
 

@@ -29,17 +29,13 @@ const LONG_SIGNAL: Limit = { kind: 'AbortSignal.timeout', ms: 30_000 }
 /** Returns the violations. */
 export async function playCrowd(program: Program, server: Server, seed: number): Promise<string[]> {
   const { clock, network } = server
-  const waits = program.fallback === 'wait'
   const session = new FreshReadSession({ ...sessionOptionsOf(program), clock, warn() {} })
-  // By default, a read waits only if it has no signal, and starts before the first 504 opens the breaker.
   const user = fc.record({
     client: fc.constantFrom(...CLIENTS),
-    startMs: fc.nat(waits ? STALL_MS + 3000 : 2000),
-    limit: waits ? fc.constantFrom(undefined, undefined, ABORT, LONG_SIGNAL) : fc.constant(undefined),
+    startMs: fc.nat(STALL_MS + 3000),
+    limit: fc.constantFrom(undefined, undefined, ABORT, LONG_SIGNAL),
   })
-  // By default, a list is consistent while another list's body downloads, which happens only after the stall.
-  const defaultMs = program.pinTimeoutMs === Infinity ? STALL_MS : 0
-  const pinnedUntilMs = waits ? Infinity : defaultMs
+  const mayUnpin = program.options.fallback === 'unpin'
 
   network.begin(CACHED_LIST)
   await server.control('freeze')
@@ -47,7 +43,7 @@ export async function playCrowd(program: Program, server: Server, seed: number):
   const users = fc.sample(user, { seed, numRuns: USERS, unbiased: true })
   const violations = users.map(async ({ client, startMs, limit }, index) => {
     await delay(clock, startMs)
-    const broken = await listOwnWrite({ client, limit, pinnedUntilMs }, `crowd-${seed}-${index}`, server, session)
+    const broken = await listOwnWrite({ client, limit, mayUnpin }, `crowd-${seed}-${index}`, server, session)
     return broken.map((rule) => `${rule}: ${client} at ${startMs} ms`)
   })
   const [found] = await Promise.all([Promise.all(violations), thawed])
@@ -55,11 +51,11 @@ export async function playCrowd(program: Program, server: Server, seed: number):
 }
 
 /**
- * With `fallback: 'wait'`, lists start through every client after the crowd's first 504. They must wait in the client,
+ * Lists start through every client after the crowd's first 504. They must wait in the client,
  * because each would hold up to ten seats at the server. Returns the violations.
  */
 export async function playLateCrowd(program: Program, server: Server, seed: number): Promise<string[]> {
-  if (program.fallback !== 'wait') return []
+  if (program.options.fallback === 'unpin') return []
   const { clock, network } = server
   const session = new FreshReadSession({ ...sessionOptionsOf(program), clock, warn() {} })
   const stallMs = fc.sample(fc.integer({ min: STALL_MS, max: MAX_STALL_MS }), { seed, numRuns: 1, unbiased: true })[0]!
@@ -91,7 +87,7 @@ export async function playLateCrowd(program: Program, server: Server, seed: numb
 
 /** Creates an object and lists it. Returns the rules that the list broke. */
 async function listOwnWrite(
-  { client, limit, pinnedUntilMs = Infinity }: { client: ClientName; limit: Limit | undefined; pinnedUntilMs?: number },
+  { client, limit, mayUnpin = false }: { client: ClientName; limit: Limit | undefined; mayUnpin?: boolean },
   name: string,
   server: Server,
   session: FreshReadSession,
@@ -103,9 +99,8 @@ async function listOwnWrite(
   const broken = {
     'an overlapping read failed': !list && limit !== ABORT,
     'an overlapping read was stale': list?.items.every(({ metadata }) => metadata?.name !== name),
-    'an overlapping read left the cache': server.network
-      .exchangesOf(name)
-      .some(({ version, sentMs }) => version !== 'pin' && sentMs < pinnedUntilMs),
+    'an overlapping read left the cache':
+      !mayUnpin && server.network.exchangesOf(name).some(({ version }) => version !== 'pin'),
   }
   return Object.entries(broken).flatMap(([rule, isBroken]) => (isBroken ? rule : []))
 }

@@ -1,6 +1,7 @@
-// The rules of `fallback: 'wait'`. That mode promises to spare etcd, instead of the time margins of the default mode.
+// The rules for a read that waits for its pin. Such a read promises to spare etcd, instead of keeping a time margin.
+// With `fallback: 'error'`, it fails where it would otherwise fall back to a consistent read.
 import { MAX_WAIT_MS } from './clients.ts'
-import { BLOCK_TIMEOUT_MS } from './network.ts'
+import { BLOCK_TIMEOUT_MS, type Exchange } from './network.ts'
 import type { Pair } from './play.ts'
 
 /** The time for one more pinned attempt, and for the consistent read after it. */
@@ -21,6 +22,7 @@ export function failedToWait(pinned: readonly Pair[], noiseMs: number): Record<s
     'a waiting read failed although it could fall back': pinned.filter(
       (pair) => pair.session.outcome !== 'fresh' && canFallBack(pair),
     ),
+    'a waiting read gave up early': pinned.filter((pair) => givesUpEarly(pair, noiseMs)),
     'a lasting stall was silent': pinned.filter((pair) => mustWarn(pair, noiseMs) && pair.stallWarnings.after === 0),
     'a stall was reported early or twice': pinned.filter(
       ({ stallWarnings: { before, after }, session }) => after > before && (after > 1 || session.ms < LASTING_STALL_MS),
@@ -40,20 +42,46 @@ function timeoutOf({ client, step: { limit } }: Pair): number {
 }
 
 function dropsPinEarly(pair: Pair, noiseMs: number): boolean {
-  const { exchanges, step, sinceWriteMs } = pair
+  const { exchanges, step, program } = pair
   const index = exchanges.findIndex(({ version }) => version !== 'pin')
   if (index < 0) return false
   const { response } = exchanges[index - 1]!
   if (!response) return true
+  const isRefused = response.status === 500 || step.fault?.kind === 'initializing'
+  if (program.options.fallback === 'error') return !isRefused
+  return !isRefused && canWait(pair, response, exchanges[index]!.sentMs, LAST_READS_MS, noiseMs)
+}
+
+/** Whether the read has failed with a 504 for its pin, although it had time for another attempt. */
+function givesUpEarly(pair: Pair, noiseMs: number): boolean {
+  const { exchanges, session, step } = pair
+  const { version, response } = exchanges.at(-1)!
+  const hasGivenUp = session.outcome !== 'fresh' && session.ms + noiseMs < (step.limit?.ms ?? Infinity)
+  if (!hasGivenUp || version !== 'pin' || response?.status !== 504) return false
+  return timeoutOf(pair) >= LAST_READS_MS && canWait(pair, response, session.ms, LAST_READS_MS / 2, noiseMs)
+}
+
+/**
+ * Whether a read could have retried its pin after `response`.
+ *
+ * @param endedMs when the read stopped waiting
+ * @param reserveMs the part of its timeout that the read needs after the delay
+ */
+function canWait(
+  pair: Pair,
+  response: NonNullable<Exchange['response']>,
+  endedMs: number,
+  reserveMs: number,
+  noiseMs: number,
+): boolean {
   const { status, retryAfterMs } = response
   const ms = response.ms + noiseMs
   const isOutOfTime =
     ms + retryAfterMs > MAX_WAIT_MS ||
-    Math.max(exchanges[index]!.sentMs + noiseMs, ms + 1.5 * retryAfterMs) + LAST_READS_MS > timeoutOf(pair)
+    Math.max(endedMs + noiseMs, ms + 1.5 * retryAfterMs) + reserveMs > timeoutOf(pair)
   // Each write raises the pin, so the current pin cannot have been missed for longer than this.
-  const mayBeOverdue = sinceWriteMs + ms > MAX_WAIT_MS
-  const cannotWait = status === 500 || (status === 504 && !retryAfterMs) || step.fault?.kind === 'initializing'
-  return !isOutOfTime && !mayBeOverdue && !cannotWait
+  const mayBeOverdue = pair.sinceWriteMs + ms > MAX_WAIT_MS
+  return !isOutOfTime && !mayBeOverdue && !(status === 504 && !retryAfterMs)
 }
 
 function isLate({ condition, step, program, session, exchanges, hasIdleCaches }: Pair, noiseMs: number): boolean {
@@ -68,6 +96,7 @@ function isLate({ condition, step, program, session, exchanges, hasIdleCaches }:
 /** Whether etcd serves a consistent read in the second that the session allows for it, and no signal aborts it. */
 function canFallBack(pair: Pair): boolean {
   const { step, program } = pair
+  if (program.options.fallback === 'error') return false
   const fits = BLOCK_TIMEOUT_MS + program.latencyMs + program.bodyMs < LAST_READS_MS / 2
   return !step.fault && !program.server.skipFallback && (!step.limit || (fits && timeoutOf(pair) < Infinity))
 }

@@ -1,4 +1,4 @@
-// The rules for the writes of a `resilient` session, which may wait for a probe after a failed or slow request.
+// The rules for the writes of a session, which may wait for a probe after a failed or slow request.
 import { FeatureGates } from '@freshread/core'
 import type { Pair } from './play.ts'
 import type { WritePair } from './user.ts'

@@ -1,4 +1,4 @@
-// Checks reads against the guarantees and time margins in docs/internals/pin-states.md. A read is "pinned" if the
+// Checks reads against the guarantees and time margins in docs/internals/pinned-read.md. A read is "pinned" if the
 // session adds a resourceVersion to it, which makes the server wait until its watch cache has reached that version.
 import { MAX_WAIT_MS } from './clients.ts'
 import { failedToWait } from './judge-waiting.ts'
@@ -7,19 +7,10 @@ import { BLOCK_TIMEOUT_MS, type Exchange } from './network.ts'
 import type { Pair } from './play.ts'
 import type { ReadResult } from './user.ts'
 
-/**
- * The longest that one pinned attempt takes: the server's 3 s wait for its cache, plus Retry-After with maximum jitter.
- */
-const PINNED_ATTEMPT_MS = 4500
-/**
- * How long the session waits for the server's watch cache before it falls back to a consistent read. This short limit
- * applies if the session knows that the read times out in less than eight seconds.
- */
-const BRIEF_WAIT_MS = 800
-/** How long a read waits for a probe that checks whether the watch cache has recovered. */
-const PROBE_MS = 10
-/** How long a pinned read waits before the session sends a consistent read in parallel. */
-const HEDGE_MS = 250
+/** How long a read that does not wait out the server's 504s keeps its pin. */
+const BRIEF_PIN_MS = 250
+/** A read with a shorter timeout has no time to wait, if the session knows that timeout. */
+const MIN_WAITING_TIMEOUT_MS = 8000
 const FIRST_BACKOFF_MS = 250
 /**
  * The longest delay of one retry: Retry-After with maximum jitter, plus the interval of the cache's progress requests.
@@ -37,58 +28,53 @@ export function violationsOf(pairs: readonly Pair[], noiseMs = 0): string[] {
     const waiting = stall.filter(waitsForPin)
     const others = stall.filter((pair) => !waitsForPin(pair))
     const lost = others.filter((pair) => isLost(pair, noiseMs) && !isOutrunByWrites(pair, noiseMs))
-    // Once one read has met a stall, later reads should avoid it. Exempt reads whose version came only from a token: a
-    // token can be forged, so their timeouts are not reported to other sessions as a stall.
-    const shared = others.filter(({ program, step }) => !program.isPerRequest || step.writes.length > 0)
-    const unexpected = shared.filter((pair) => lost.includes(pair) && isLost(pair, laterMarginMs(pair) + noiseMs))
-    // Exempt lists with resourceVersion=0. A list may be slow just because it is large, so the session does not treat a
-    // slow list as a stall.
-    const slow = shared.filter(
-      (pair) => pair.program.replicas === 1 && pair.step.read !== 'cached list' && isSlow(pair, noiseMs),
-    )
     const broken: Record<string, readonly Pair[]> = {
       'a read was stale': stall.filter(({ session }) => session.outcome === 'stale'),
       'a consistent read missed an earlier write': stall.filter(missesWrite),
-      'a stall cost a second read its result': unexpected.slice(1),
       'a read failed although it had time for its pin': lost.filter((pair) => !mayFail(pair, noiseMs)),
-      'a read failed without a warning': unexpected.filter(
-        (pair) => !pair.hasWarned && !isKnownLimit(pair) && !isPinTimeoutTooLow(pair) && !mayBeCancellation(pair),
+      'a read timed out on its pin without a warning': waiting.filter(
+        (pair) => mustWarn(pair, noiseMs) && !pair.hasWarned,
       ),
-      'a stall delayed a third read': slow.slice(2),
+      'a brief pin delayed a read': others.filter((pair) => isSlow(pair, noiseMs)),
       'a healthy cache was bypassed': stall.filter(isBypassed),
-      'a Retry-After was cut short': stall.filter((pair) =>
-        delaysOf(pair, noiseMs).some((each) => isEarly(each, noiseMs)),
-      ),
+      'a Retry-After was cut short': stall.filter((pair) => delaysOf(pair).some((each) => isEarly(each, noiseMs))),
       'a Retry-After that fits was not honoured': stall.filter((pair) =>
-        delaysOf(pair, noiseMs).some((each) => !each.isRaced && isNeglected(pair, each, noiseMs)),
+        delaysOf(pair).some((each) => isNeglected(pair, each, noiseMs)),
       ),
       'a timeout hid the attempts before it': stall.filter((pair) => lacksHistory(pair, noiseMs)),
       ...failedToWait(waiting, noiseMs),
       ...worseThanPlainWrites(stall, noiseMs),
       ...(others.length > 0 && failedUnderSteadyLag(others, noiseMs)),
-      ...(stall[0]!.program.isResilient && worseThanPlain(others, noiseMs)),
+      ...worseThanPlain(others, noiseMs),
     }
     return Object.entries(broken).flatMap(([rule, some]) => some.map((pair) => `${rule}: ${describe(pair)}`))
   })
 }
 
 function waitsForPin(pair: Pair): boolean {
-  const hasShortTimeout = isKnownLimit(pair) && limitMsOf(pair) < 8000
-  return pair.program.fallback === 'wait' && pair.exchanges[0]?.version === 'pin' && !hasShortTimeout
+  const { fallback = 'wait' } = pair.program.options
+  const hasShortTimeout = isKnownLimit(pair) && limitMsOf(pair) < MIN_WAITING_TIMEOUT_MS
+  return pair.exchanges[0]?.version === 'pin' && (fallback === 'error' || (fallback === 'wait' && !hasShortTimeout))
 }
 
 /** Whether pinning made the read fail: the same read succeeded unpinned, at least `marginMs` before its timeout. */
 export function isLost(pair: Pair, marginMs: number): boolean {
-  return pair.session.outcome !== 'fresh' && neededMs(pair) + PROBE_MS + marginMs < limitMsOf(pair)
+  return pair.session.outcome !== 'fresh' && neededMs(pair) + marginMs < limitMsOf(pair)
+}
+
+function mayPin({ program, step, sinceWriteMs }: Pair): boolean {
+  return step.read === 'cached list' || (program.options.plainReads === 'after-write' && sinceWriteMs <= PIN_WINDOW_MS)
 }
 
 /** Whether a read that must be consistent misses a write that any client had finished before it. */
-function missesWrite({ program, step, session, unpinned, overlapping, exchanges, sinceWriteMs }: Pair): boolean {
-  const mayPin = step.read === 'cached list' || (!program.isResilient && sinceWriteMs <= PIN_WINDOW_MS)
+function missesWrite(pair: Pair): boolean {
+  const { session, unpinned, overlapping, exchanges } = pair
   const isFromPin = exchanges.some(
     ({ version, response }) => ['pin', 'any'].includes(version) && [200, 404].includes(response?.status ?? 0),
   )
-  return [unpinned, overlapping, mayPin && isFromPin ? undefined : session].some((each) => each?.isCurrent === false)
+  return [unpinned, overlapping, mayPin(pair) && isFromPin ? undefined : session].some(
+    (each) => each?.isCurrent === false,
+  )
 }
 
 /** Whether a list's pin rises to the session's next create, so that it includes other clients' earlier writes. */
@@ -176,12 +162,12 @@ function callMsOf(pair: Pair, noiseMs: number): number {
   return isPerAttempt && limitMsOf(pair) > attemptMs ? MAX_WAIT_MS : Math.min(MAX_WAIT_MS, limitMsOf(pair))
 }
 
-/** Returns the violating reads for each rule of `resilient: true`, which must never be worse than a plain client. */
+/** Returns the violating reads for each rule that compares a session with a plain client. */
 function worseThanPlain(pairs: readonly Pair[], noiseMs: number): Record<string, readonly Pair[]> {
   const comparable = pairs.filter(({ plain }) => plain.isCurrent)
   const dueMs = (pair: Pair): number => pair.plain.ms + readMarginMs(pair) + noiseMs
   return {
-    'a read was staler than a plain one': pairs.filter(isStaler),
+    'a read was staler than a plain one': pairs.filter((pair) => isStaler(pair) && !isPinnedPlainRead(pair)),
     'a read failed although a plain one was fresh': comparable.filter(
       (pair) => pair.session.outcome !== 'fresh' && dueMs(pair) < limitMsOf(pair),
     ),
@@ -190,23 +176,28 @@ function worseThanPlain(pairs: readonly Pair[], noiseMs: number): Record<string,
   }
 }
 
+/** Such a read may miss another client's write, which is the documented price of `plainReads`. */
+function isPinnedPlainRead(pair: Pair): boolean {
+  return pair.step.read !== 'cached list' && mayPin(pair) && pair.exchanges[0]?.version === 'pin'
+}
+
 /** Whether the plain client has received a write, from any client, that the session's result lacks. */
 function isStaler({ plain, session: { versions } }: Pair): boolean {
   return !!versions && [...(plain.versions ?? [])].some(([name, version]) => version > (versions.get(name) ?? 0))
 }
 
 /**
- * Returns how much longer a resilient read may take than a plain one. Only a list with resourceVersion=0 may take
- * longer, because no other read is pinned.
+ * Returns how much longer a read may take than a plain one. Only a read that the session may pin has a margin.
  *
  * The margin includes one extra round trip. Pinning removes the list's `limit`, and an initializing cache rejects a
  * list without a limit, so the session may have to send it again.
  */
-function readMarginMs({ step, program, condition }: Pair): number {
-  if (step.read !== 'cached list') return 0
+function readMarginMs(pair: Pair): number {
+  const { program, condition } = pair
+  if (!mayPin(pair)) return 0
   // Under a steady lag, the fallback to a consistent list also waits for the cache to reach the other client's writes.
   const lagMs = condition.kind === 'steady lag' ? condition.ms + RETRY_MS : 0
-  return program.pinTimeoutMs + program.latencyMs + lagMs
+  return BRIEF_PIN_MS + program.latencyMs + lagMs
 }
 
 export function isSlow(pair: Pair, noiseMs: number): boolean {
@@ -235,77 +226,51 @@ function isKnownLimit({ client, step }: Pair): boolean {
   return client === 'KubeClient' && step.limit?.kind === 'client option'
 }
 
-/**
- * Whether the session could mistake the read's timeout for a user's cancellation, and so need not warn. That is the
- * case if `abort()` was called without a reason before any 504 arrived.
- */
-function mayBeCancellation({ step, exchanges, session }: Pair): boolean {
-  const has504 = exchanges.some(({ response }) => response?.status === 504 && response.ms < session.ms)
-  return step.limit?.kind === 'abort()' && !has504
-}
-
-/** The time that the first read during a stall may spend on its pinned attempt. */
-function firstMarginMs(pair: Pair): number {
-  const { pinTimeoutMs, latencyMs } = pair.program
-  const knownMs = limitMsOf(pair) < 8000 ? BRIEF_WAIT_MS : limitMsOf(pair) / 2
-  return Math.min(pinTimeoutMs, isKnownLimit(pair) ? knownMs : PINNED_ATTEMPT_MS + latencyMs)
-}
-
-/**
- * Returns the time that a read may spend on a pinned attempt after an earlier read has detected the stall. With one
- * replica it is zero, because the session then only probes. With two, a response from the healthy replica can make the
- * session pin again.
- */
-function laterMarginMs(pair: Pair): number {
-  const { program, step } = pair
-  if (program.replicas === 1) return 0
-  const isHedged = !isKnownLimit(pair) && typeof step.read === 'number'
-  return Math.min(firstMarginMs(pair), isHedged ? HEDGE_MS + program.latencyMs : Infinity)
+/** Whether a timeout that the session did not know has ended a read that had received a 504 for its pin. */
+function mustWarn({ program, step, exchanges, session }: Pair, noiseMs: number): boolean {
+  const has504 = exchanges.some(({ response }) => response?.status === 504 && response.ms + noiseMs < session.ms)
+  const isPinned = exchanges.every(({ version }) => version === 'pin')
+  const hasTimedOut = step.limit?.kind === 'AbortSignal.timeout' && session.outcome.includes('TimeoutError')
+  return hasTimedOut && has504 && isPinned && !step.fault && program.options.fallback !== 'error'
 }
 
 /** Whether the timeout is too short for one pinned attempt and a plain read. */
 function mayFail(pair: Pair, noiseMs: number): boolean {
   const { step, condition, hasIdleCaches } = pair
   const isStalled = 'ms' in condition || (hasIdleCaches && step.read === 'cached list')
-  const losesPin = isStalled || isPinTimeoutTooLow(pair)
-  return losesPin && step.limit?.kind !== 'server timeout' && !isLost(pair, firstMarginMs(pair) + noiseMs - PROBE_MS)
+  const losesPin = isStalled || outlastsBriefPin(pair)
+  return losesPin && step.limit?.kind !== 'server timeout' && !isLost(pair, BRIEF_PIN_MS + noiseMs)
 }
 
 function isBypassed(pair: Pair): boolean {
-  const mustPin = pair.isRecovered && !pair.hasMarkedToken && !isPinTimeoutTooLow(pair)
+  const mustPin = pair.isRecovered && !pair.hasMarkedToken && !outlastsBriefPin(pair)
   return mustPin && pair.exchanges.some(({ version }) => version !== 'pin')
 }
 
 /**
- * Whether downloading the body alone takes longer than `pinTimeoutMs`. This matters only with axios, which passes a
+ * Whether downloading the body alone takes longer than a brief pin. This matters only with axios, which passes a
  * response to the session after the whole body has arrived.
  */
-function isPinTimeoutTooLow({ client, step, program }: Pair): boolean {
-  return client === 'axios' && typeof step.read !== 'number' && program.bodyMs > program.pinTimeoutMs
+function outlastsBriefPin(pair: Pair): boolean {
+  const { client, step, program } = pair
+  return client === 'axios' && typeof step.read !== 'number' && program.bodyMs > BRIEF_PIN_MS && !waitsForPin(pair)
 }
 
 interface Delay extends NonNullable<Exchange['response']> {
   readonly retriedMs: number | undefined
-  /** Whether another request was in flight, whose response may have had a longer Retry-After. */
-  readonly isRaced: boolean
 }
 
 /**
  * Returns the Retry-After delays that the client must honour. A pinned attempt's 504 is exempt, because the client may
  * fall back to an unpinned read at once.
  */
-function delaysOf({ exchanges }: Pair, noiseMs: number): Delay[] {
+function delaysOf({ exchanges }: Pair): Delay[] {
   return exchanges.flatMap(({ response, hasLimit, version }, index) => {
     if (!response?.retryAfterMs || (response.status === 504 && version !== 'named')) return []
-    const later = exchanges.slice(index + 1)
-    // If the next request was sent before this response arrived, it is a parallel attempt and not a retry. Add
-    // `noiseMs`, because the response's time is recorded slightly before the client receives it.
-    const isRaced =
-      !!later[0] && (later[0].version === 'pin') !== (version === 'pin') && later[0].sentMs < response.ms + noiseMs
-    const retry = later[isRaced ? 1 : 0]
+    const retry = exchanges[index + 1]
     // Ignore the delay if the next request restores the `limit` that the session had removed, because that is not a
     // retry.
-    return retry && retry.hasLimit !== hasLimit ? [] : [{ ...response, retriedMs: retry?.sentMs, isRaced }]
+    return retry && retry.hasLimit !== hasLimit ? [] : [{ ...response, retriedMs: retry?.sentMs }]
   })
 }
 
@@ -319,7 +284,7 @@ function isNeglected(pair: Pair, { ms, retryAfterMs, retriedMs }: Delay, noiseMs
   if ((retriedMs ?? session.ms - pair.program.bodyMs) > dueMs + retryAfterMs / 2) return true
   if (retriedMs !== undefined || session.outcome === 'fresh') return false
   if (isKnownLimit(pair)) return dueMs < limitMsOf(pair)
-  const isLongest = delaysOf(pair, noiseMs).every((other) => other.ms >= ms || other.retryAfterMs < retryAfterMs)
+  const isLongest = delaysOf(pair).every((other) => other.ms >= ms || other.retryAfterMs < retryAfterMs)
   const hasGivenUp = !step.limit || session.ms + noiseMs < step.limit.ms
   return hasGivenUp && (dueMs < MAX_WAIT_MS || isLongest)
 }

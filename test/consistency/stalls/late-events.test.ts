@@ -6,7 +6,6 @@ import { createKubeServer } from '@freshread/mock-server'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { startTcpBalancer } from '../../../packages/client/test/support/tcp-balancer.ts'
 import { freePort } from '../../support/net/listen.ts'
-import { RECOMMENDED, THREE_FLAGS } from '../wiring/recommended.ts'
 import { Balancer } from './balancer.ts'
 import { LATE_EVENT_PROGRAMS, type LateEventProgram } from './late-events.ts'
 import type { Handler } from './network.ts'
@@ -22,7 +21,7 @@ function isWholeList({ method, url }: Request): boolean {
   return method === 'GET' && pathname.endsWith('/configmaps') && !searchParams.has('watch') && !isNarrow
 }
 
-async function startReplicas(count: number, options: SessionOptions, emulatedVersion = '1.37') {
+async function startReplicas(count: number, emulatedVersion = '1.37', options: SessionOptions = {}) {
   const clock = new FakeClock()
   const storage = new MemoryKV({ clock })
   const replicas = Array.from({ length: count }, () => createKubeServer({ clock, storage, emulatedVersion }))
@@ -65,23 +64,26 @@ describe.each(Object.entries(LATE_EVENT_PROGRAMS))('a %s', (_, program) => {
     ['1.37', 8000],
     ['1.37', 20_000],
     ['1.38', 8000],
-  ])('with the date sends no list on Kubernetes %s at a lag of %d ms', async (version, lagMs) => {
-    const { play } = await startReplicas(1, RECOMMENDED, version)
+  ])('sends no list on Kubernetes %s at a lag of %d ms', async (version, lagMs) => {
+    const { play } = await startReplicas(1, version)
     expect(await play(program, (control) => control.lag(lagMs))).toEqual({ stale: 0, lists: 0 })
   })
 
-  it('with the three flags sends a list for each step at a lag of 8 s', async () => {
-    const { play } = await startReplicas(1, THREE_FLAGS)
-    expect(await play(program, (control) => control.lag(8000))).toEqual({ stale: 0, lists: STEPS })
-  })
+  it.each(['unpin', 'error'] as const)(
+    'with fallback: %s sends a list for each step at a lag of 8 s',
+    async (fallback) => {
+      const { play } = await startReplicas(1, '1.37', { fallback })
+      expect(await play(program, (control) => control.lag(8000))).toEqual({ stale: 0, lists: STEPS })
+    },
+  )
 
-  it('with the date leaves one stalled replica of three without a list, with balancing by request', async () => {
-    const { play } = await startReplicas(3, RECOMMENDED)
+  it('leaves one stalled replica of three without a list, with balancing by request', async () => {
+    const { play } = await startReplicas(3)
     expect(await play(program, (control) => control.freeze())).toEqual({ stale: 0, lists: 0 })
   })
 
-  it('with the date leaves one stalled replica of three without a list, with connect() and TCP balancing', async () => {
-    const { clock, handlers, session, play } = await startReplicas(3, RECOMMENDED)
+  it('leaves one stalled replica of three without a list, with connect() and TCP balancing', async () => {
+    const { clock, handlers, session, play } = await startReplicas(3)
     await using balancer = await startTcpBalancer(clock, handlers)
     const kube = connect({ ...balancer.target, session })
     const result = await play(program, (control) => control.freeze(), { kube, run: balancer.run })
@@ -90,9 +92,9 @@ describe.each(Object.entries(LATE_EVENT_PROGRAMS))('a %s', (_, program) => {
   })
 })
 
-describe.each(['1.37', '1.38'])('on Kubernetes %s, an operator with the date', (version) => {
+describe.each(['1.37', '1.38'])('on Kubernetes %s, an operator', (version) => {
   it.each(['a lag of 8 s', 'a frozen cache'])('keeps its Lease and liveness under %s', async (condition) => {
-    const { clock, replicas, client, sent } = await startReplicas(1, RECOMMENDED, version)
+    const { clock, replicas, client, sent } = await startReplicas(1, version)
     const { control } = replicas[0]!
     const maps = client.resource('v1', 'configmaps', { namespace: 'default' })
     await maps.create({ metadata: { name: 'first' } })

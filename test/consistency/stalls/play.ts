@@ -25,7 +25,8 @@ const POLL: Step = { ...WRITE_AND_GET, writes: [], pauseMs: 2000, read: 'cached 
 const WRITE_AND_POLL: Step = { ...POLL, writes: ['update'] }
 /** The pause between episodes, in which a lagging cache catches up. A 'steady lag' episode adds its own pause. */
 const BETWEEN_EPISODES_MS = 6000
-const MAX_PROBE_INTERVAL_MS = 60_000
+/** How long a session remembers that a pin was missed or rejected. */
+const MEMORY_MS = 60_000
 const OTHER_WRITER_INTERVAL_MS = 500
 
 /** @param prefix makes the names of the namespaces unique on this server */
@@ -51,13 +52,12 @@ export async function play(program: Program, server: Server, prefix: string): Pr
     for (const step of steps) await runStep(step, { episode, condition, isRecovered: false })
     await end()
     if (!isRested) continue
-    await delay(clock, MAX_PROBE_INTERVAL_MS + 1000)
-    // With `resilient`, test with a list at resourceVersion=0, because plain GETs are never pinned.
-    const pinned = program.isResilient ? WRITE_AND_POLL : WRITE_AND_GET
+    await delay(clock, MEMORY_MS + 1000)
+    // Without `plainReads`, test with a list at resourceVersion=0, because plain GETs are never pinned.
+    const pinned = program.options.plainReads ? WRITE_AND_GET : WRITE_AND_POLL
     const step = [pinned, WRITE_AND_POLL, hasIdleCaches ? pinned : POLL][episode % 3]!
-    // Require only the last read to be pinned again, because the session may use the read before it to probe the cache.
-    // Lists need one more read: if an earlier list's body was never read, the session does not pin the next list.
-    const expectations = step.read === 'cached list' ? [false, false, true] : [false, true]
+    // The first list may be consistent, because the session does not know the version of a list whose body was never read.
+    const expectations = step.read === 'cached list' ? [false, true] : [true]
     for (const isRecovered of expectations) await runStep(step, { episode, condition: HEALTHY, isRecovered })
   }
   return pairs

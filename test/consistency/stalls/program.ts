@@ -1,7 +1,6 @@
 import type { SessionOptions } from '@freshread/client'
 import fc from 'fast-check'
 import { type ServerVersion, serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
-import { RECOMMENDED, THREE_FLAGS } from '../wiring/recommended.ts'
 import { gatedVersionOf } from './gate.ts'
 
 /** The state of the server during one episode. */
@@ -71,14 +70,11 @@ export interface Episode {
   readonly isRested: boolean
 }
 
+export type ProgramOptions = Pick<SessionOptions, 'fallback' | 'plainReads'>
+
 export interface Program {
   readonly server: ServerVersion
-  /** The sessions have `resilient: true`, which sets `pinTimeoutMs` for them. */
-  readonly isResilient: boolean
-  readonly pinTimeoutMs: number
-  readonly fallback: 'unpin' | 'wait'
-  /** Whether resilient sessions that wait have the date, or the three flags that released programs use. */
-  readonly isDated: boolean
+  readonly options: ProgramOptions
   /** The time of a round trip. */
   readonly latencyMs: number
   /** The time from the headers of a successful list to its body. */
@@ -91,10 +87,23 @@ export interface Program {
   readonly episodes: readonly Episode[]
 }
 
-export function sessionOptionsOf({ isResilient, isDated, pinTimeoutMs, fallback, random }: Program): SessionOptions {
-  const waiting = isDated ? RECOMMENDED : THREE_FLAGS
-  const resilient = fallback === 'wait' ? waiting : { resilient: true }
-  return { ...(isResilient ? resilient : { pinTimeoutMs }), fallback, random: () => random }
+/** Consecutive seeds cycle through these. Their number is prime, so that each meets every server version. */
+const OPTIONS: readonly ProgramOptions[] = [
+  {},
+  {},
+  {},
+  { fallback: 'unpin' },
+  {},
+  { plainReads: 'after-write' },
+  {},
+  { fallback: 'error' },
+  {},
+  {},
+  { fallback: 'unpin', plainReads: 'after-write' },
+]
+
+export function sessionOptionsOf({ options, random }: Program): SessionOptions {
+  return { ...options, random: () => random }
 }
 
 const { array, constant, constantFrom, oneof, option, record } = fc
@@ -146,8 +155,8 @@ const episode: fc.Arbitrary<Episode> = limit.chain((usual) =>
   record({ condition, steps: array(step(usual), { minLength: 6, maxLength: 10 }), isRested: fc.boolean() }),
 )
 
-/** Consecutive seeds cycle through the server versions. Every fourth program sets `pinTimeoutMs`, and every fifth waits. */
-export function programOf(seed: number): Program {
+/** Consecutive seeds cycle through the server versions. */
+export function programOf(seed: number, options: ProgramOptions = OPTIONS[seed % OPTIONS.length]!): Program {
   const generated = record({
     episodes: array(episode, { minLength: 3, maxLength: 3 }),
     random: constantFrom(0, 0.5, 0.999),
@@ -156,14 +165,12 @@ export function programOf(seed: number): Program {
     replicas: constantFrom(1, 1, 2),
     isPerRequest: constantFrom(false, false, true),
   })
-  return {
+  const program = {
     ...fc.sample(generated, { seed, numRuns: 1, unbiased: true })[0]!,
     server: serverVersions[seed % serverVersions.length]!,
-    isResilient: false,
-    pinTimeoutMs: seed % 4 === 3 ? 250 : Infinity,
-    fallback: seed % 5 === 4 ? 'wait' : 'unpin',
-    isDated: seed % 2 === 0,
+    options,
   }
+  return withWriteLimits(withForeignWrites(program, seed), seed)
 }
 
 const writeLimit: fc.Arbitrary<Limit> = record({
@@ -171,9 +178,7 @@ const writeLimit: fc.Arbitrary<Limit> = record({
   ms: constantFrom(1000, 2000, 3000),
 })
 
-/** Gives the writes of a `resilient` program their timeouts. */
 function withWriteLimits(program: Program, seed: number): Program {
-  if (!program.isResilient) return program
   const episodes = program.episodes.map((each, index) => {
     const limits = fc.sample(writeLimit, { seed: seed + index, numRuns: each.steps.length, unbiased: true })
     return { ...each, steps: each.steps.map((original) => ({ ...original, writeLimit: limits.pop() })) }
@@ -181,16 +186,14 @@ function withWriteLimits(program: Program, seed: number): Program {
   return { ...program, episodes }
 }
 
-/** Like {@link programOf}, but with `resilient: true`, timeouts for writes, and writes by other clients. */
-export function resilientProgramOf(seed: number): Program {
-  const program = programOf(seed)
+function withForeignWrites(program: Program, seed: number): Program {
   const numRuns = program.episodes.flatMap(({ steps }) => steps).length
   const choices = fc.sample(constantFrom(false, false, true), { seed, numRuns, unbiased: true })
   const episodes = program.episodes.map((each) => ({
     ...each,
     steps: each.steps.map((original) => ({ ...original, hasForeignWrite: choices.pop()! })),
   }))
-  return withWriteLimits({ ...program, episodes, isResilient: true, pinTimeoutMs: 250 }, seed)
+  return { ...program, episodes }
 }
 
 const stepUnderSteadyLag: fc.Arbitrary<Step> = record({

@@ -1,12 +1,11 @@
 // One replica of three stalls behind a balancer. Its 504s must not hold up the lists that the others could serve.
-import { FreshReadSession, type KubeList, type KubeObject, type SessionOptions } from '@freshread/client'
+import { FreshReadSession, type KubeList, type KubeObject } from '@freshread/client'
 import { MemoryKV } from '@freshread/core'
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
 import fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import type { HttpRequest } from '../../../packages/client/test/support/http-clients.ts'
-import { RECOMMENDED, THREE_FLAGS } from '../wiring/recommended.ts'
 import { BALANCED_CLIENTS, type BalancedName, openClient } from './balanced-clients.ts'
 import type { Balancing } from './balancer.ts'
 import { BLOCK_TIMEOUT_MS, type Handler } from './network.ts'
@@ -25,7 +24,6 @@ type Workload = typeof workloads extends fc.Arbitrary<infer T> ? T : never
 interface Run extends Workload {
   readonly by: Balancing
   readonly client: BalancedName
-  readonly options: SessionOptions
   /** All users but one arrive after the first 504. */
   readonly isLate: boolean
 }
@@ -53,10 +51,9 @@ interface PlayOptions {
 export async function playStalledReplica(by: Balancing, seed: number, options: PlayOptions = {}): Promise<string[]> {
   const { isLate = by === 'connection' && seed % 2 === 1, isStrict = false, clients = BALANCED_CLIENTS } = options
   const samples = fc.sample(workloads, { seed, numRuns: BALANCED_CLIENTS.length, unbiased: true })
-  const sessionOptions = seed % 2 === 0 ? RECOMMENDED : THREE_FLAGS
   const violations: string[] = []
   for (const client of clients) {
-    const run = { ...samples[BALANCED_CLIENTS.indexOf(client)]!, by, client, isLate, options: sessionOptions }
+    const run = { ...samples[BALANCED_CLIENTS.indexOf(client)]!, by, client, isLate }
     violations.push(...violationsOf(run, await outcomeOf(run), isStrict))
   }
   return violations
@@ -77,7 +74,7 @@ function violationsOf({ by, client, isLate }: Run, { lists, stayed }: Outcome, i
   return Object.entries(broken).flatMap(([rule, isBroken]) => (isBroken ? `${rule}: ${details}` : []))
 }
 
-async function outcomeOf({ by, client, isLate, options, pausesMs, latencyMs, random }: Run): Promise<Outcome> {
+async function outcomeOf({ by, client, isLate, pausesMs, latencyMs, random }: Run): Promise<Outcome> {
   const clock = new FakeClock()
   const storage = new MemoryKV({ clock })
   const replicas = Array.from({ length: 3 }, () => createKubeServer({ clock, storage }))
@@ -96,7 +93,7 @@ async function outcomeOf({ by, client, isLate, options, pausesMs, latencyMs, ran
     if (replica === stalled && isList && response.ok) stayed++
     return response
   })
-  const session = new FreshReadSession({ ...options, clock, random: () => random, warn() {} })
+  const session = new FreshReadSession({ clock, random: () => random, warn() {} })
   await using caller = await openClient(client, session, { by, clock, replicas: handlers })
   const call = async (request: HttpRequest): Promise<unknown> => {
     const response = await caller.send(request)

@@ -1,7 +1,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { withResourceVersion } from '../../../packages/client/src/protocol/request-path.ts'
-import { CacheObserver } from '../../../packages/client/src/session/pin/cache-observer.ts'
+import { Pin } from '../../../packages/client/src/session/pin/pin.ts'
 import { Call } from '../../../packages/client/src/session/request/call.ts'
 import { ReadCall } from '../../../packages/client/src/session/request/read/read-call.ts'
 import { ConsistentRetry } from '../../../packages/client/src/session/request/read/consistent-retry.ts'
@@ -10,31 +10,24 @@ import { ProbeQueue } from '../../../packages/client/src/retry/probe-queue.ts'
 import { serverVersions } from '../../../packages/client/test/support/clusters/server-versions.ts'
 import { violationsOf } from './judge.ts'
 import { play, playOnMock } from './play.ts'
-import { type Episode, type Step, programOf, resilientProgramOf, withSteadyLag } from './program.ts'
+import { type Episode, type Step, programOf, withSteadyLag } from './program.ts'
 import { mockServer } from './servers.ts'
 
 const SEEDS = Array.from({ length: 4 * serverVersions.length }, (_, seed) => seed)
 
 // `pnpm suite stalls --seeds 1 --from N` prints every read of a seed that fails.
-it.each(SEEDS)('a stall costs each client at most one read with seed %d', async (seed) => {
+it.each(SEEDS)('reads and writes outlast stalls with seed %d', { timeout: 60_000 }, async (seed) => {
   expect(violationsOf(await playOnMock(programOf(seed)))).toEqual([])
 })
 
+const UNPIN = { fallback: 'unpin' } as const
+const neverAbandonPins = () => vi.spyOn(Pin.prototype, 'limitMs').mockReturnValue(Infinity)
+
 // Each case plants a bug that the checker must detect. It tries the given seed first, and other seeds only if needed.
 it.each([
-  ['a stall cost a second read its result', 9, () => vi.spyOn(CacheHealth.prototype, 'shareWith').mockReturnValue()],
-  ['a stall delayed a third read', 6, () => vi.spyOn(CacheHealth.prototype, 'record').mockReturnValue()],
-  ['a healthy cache was bypassed', 0, () => vi.spyOn(CacheObserver.prototype, 'recordSuccess').mockReturnValue()],
-  [
-    'a read failed without a warning',
-    36,
-    () => vi.spyOn(CacheObserver.prototype, 'recordSilence').mockReturnValue(false),
-  ],
-  [
-    'a read failed although it had time',
-    5,
-    () => vi.spyOn(ReadCall.prototype, 'overrideStep').mockReturnValue(undefined),
-  ],
+  ['a healthy cache was bypassed', 0, () => vi.spyOn(CacheHealth.prototype, 'rejectsPins').mockReturnValue(true)],
+  ['a brief pin delayed a read', 0, neverAbandonPins],
+  ['a read failed although it had time', 0, neverAbandonPins],
   ['a Retry-After that fits was not', 3, () => vi.spyOn(ProbeQueue.prototype, 'waitForTurn').mockResolvedValue(false)],
   [
     'a Retry-After was cut short',
@@ -49,46 +42,49 @@ it.each([
   using _ = breakClient()
   let found: string | undefined
   for (const seed of [firstSeed, ...SEEDS])
-    found ??= violationsOf(await playOnMock({ ...programOf(seed), fallback: 'unpin' })).find((each) =>
-      each.startsWith(rule),
-    )
+    found ??= violationsOf(await playOnMock(programOf(seed, UNPIN))).find((each) => each.startsWith(rule))
   expect(found).toBeDefined()
 })
 
-// Seeds 10 and 34 stall the cache of 1.38, which delays the probes of held writes. Replay a seed with `--resilient`.
-it.each([0, 2, 10, 17, 18, 19, 22, 34])(
-  'resilient: true is never worse than a plain client with seed %d',
+// These seeds stall the cache of 1.38, which delays the probes of held writes.
+it.each([10, 34])(
+  'a session without options is never worse than a plain client with seed %d',
+  { timeout: 60_000 },
   async (seed) => {
-    expect(violationsOf(await playOnMock(resilientProgramOf(seed)))).toEqual([])
+    expect(violationsOf(await playOnMock(programOf(seed, {})))).toEqual([])
   },
-  60_000,
 )
 
-it('the checker finds that reads are worse than plain ones without resilient: true', { timeout: 60_000 }, async () => {
-  const get: Step = { writes: ['create'], pauseMs: 0, read: 0, limit: undefined, fault: undefined, replica: 0 }
-  const episodes: Episode[] = [
-    { condition: { kind: 'healthy' }, isRested: false, steps: [get] },
-    {
-      condition: { kind: 'frozen', ms: Infinity },
-      isRested: false,
-      // The first GET is pinned to a write that the frozen cache has, and the second to a write that it lacks.
-      steps: [
-        { ...get, writes: [], hasForeignWrite: true },
-        { ...get, limit: { kind: 'AbortSignal.timeout', ms: 2000 } },
-      ],
-    },
-  ]
-  const program = { ...resilientProgramOf(5), episodes, isPerRequest: false }
-  expect(violationsOf(await playOnMock(program))).toEqual([])
-  const pairs = await playOnMock({ ...program, isResilient: false, pinTimeoutMs: Infinity })
-  const rules = violationsOf(pairs.map((pair) => ({ ...pair, program }))).map((each) => each.split(':')[0])
-  expect(rules).toContain('a read was staler than a plain one')
-  expect(rules).toContain('a read failed although a plain one was fresh')
-  expect(rules).toContain('a read took longer than a plain one and its margin')
-})
+it(
+  'the checker finds that pinned plain reads are worse than those of a plain client',
+  { timeout: 60_000 },
+  async () => {
+    const get: Step = { writes: ['create'], pauseMs: 0, read: 0, limit: undefined, fault: undefined, replica: 0 }
+    const episodes: Episode[] = [
+      { condition: { kind: 'healthy' }, isRested: false, steps: [get] },
+      {
+        condition: { kind: 'frozen', ms: Infinity },
+        isRested: false,
+        // The first GET is pinned to a write that the frozen cache has, and the second to a write that it lacks.
+        steps: [
+          { ...get, writes: [], hasForeignWrite: true },
+          { ...get, limit: { kind: 'AbortSignal.timeout', ms: 2000 } },
+        ],
+      },
+    ]
+    const program = { ...programOf(5, UNPIN), episodes, isPerRequest: false }
+    expect(violationsOf(await playOnMock(program))).toEqual([])
+    using _ = neverAbandonPins()
+    const pairs = await playOnMock({ ...program, options: { ...UNPIN, plainReads: 'after-write' } })
+    const rules = violationsOf(pairs.map((pair) => ({ ...pair, program }))).map((each) => each.split(':')[0])
+    expect(rules).toContain('a read was staler than a plain one')
+    expect(rules).toContain('a read failed although a plain one was fresh')
+    expect(rules).toContain('a read took longer than a plain one and its margin')
+  },
+)
 
 it('the checker finds that a create was held for too long', { timeout: 60_000 }, async () => {
-  const program = resilientProgramOf(18)
+  const program = programOf(18, {})
   const server = mockServer(program)
   onTestFinished(() => server.close())
   using _ = vi
@@ -99,7 +95,7 @@ it('the checker finds that a create was held for too long', { timeout: 60_000 },
 })
 
 it('the checker finds that a lagging cache fails a write if the session may not list its probe', async () => {
-  const program = resilientProgramOf(34)
+  const program = programOf(34, {})
   const server = mockServer(program)
   onTestFinished(() => server.close())
   const fetch: typeof server.fetch = async (input, init) =>
@@ -111,12 +107,8 @@ it('the checker finds that a lagging cache fails a write if the session may not 
 }, 60_000)
 
 // Even seeds use Kubernetes 1.37, and odd ones 1.38. Replay a seed with `--steady-lag`.
-it.each([0, 1])('reads outlast a steady lag with seed %d', { timeout: 60_000 }, async (seed) => {
+it.each([0, 1, 2, 3, 5, 7, 10, 11])('calls outlast a steady lag with seed %d', { timeout: 60_000 }, async (seed) => {
   expect(violationsOf(await playOnMock(withSteadyLag(programOf(seed), seed)))).toEqual([])
-})
-
-it.each([2, 3, 11])('resilient calls outlast a steady lag with seed %d', { timeout: 60_000 }, async (seed) => {
-  expect(violationsOf(await playOnMock(withSteadyLag(resilientProgramOf(seed), seed)))).toEqual([])
 })
 
 it.each([
@@ -133,7 +125,7 @@ it.each([
   const list: Step = { writes: [], pauseMs: 0, read: 'list', limit: undefined, fault: undefined, replica: 0 }
   const steps = [{ ...list, hasForeignCreate: true }]
   const episodes: Episode[] = [{ condition: { kind: 'steady lag', ms: 8000 }, steps, isRested: false }]
-  const pairs = await playOnMock({ ...withSteadyLag(resilientProgramOf(0), 0), episodes })
+  const pairs = await playOnMock({ ...withSteadyLag(programOf(0, {}), 0), episodes })
   expect(violationsOf(pairs)).toContainEqual(expect.stringContaining(rule))
 })
 
@@ -154,7 +146,7 @@ it.each([
   const get: Step = { writes: ['create'], pauseMs: 0, read: 0, limit: undefined, fault: undefined, replica: 0 }
   const steps = [{ ...get, isBusy: true }]
   const episodes: Episode[] = [{ condition: { kind: 'steady lag', ms: 15_000 }, steps, isRested: false }]
-  const program = { ...withSteadyLag(programOf(1), 1), episodes }
+  const program = { ...withSteadyLag(programOf(1, {}), 1), episodes }
   expect(violationsOf(await playOnMock(program))).toEqual([])
   using _ = breakClient()
   expect(violationsOf(await playOnMock(program))).toContainEqual(expect.stringContaining(rule))

@@ -31,7 +31,7 @@ interface Timed {
   readonly error?: unknown
 }
 
-/** A `resilient` session's write, and the same write to a twin of its object, sent at once without a session. */
+/** A session's write, and the same write to a twin of its object, sent at once without a session. */
 export interface WritePair {
   readonly kind: Write
   readonly limitMs: number
@@ -57,7 +57,7 @@ export interface Results {
   readonly writes: readonly WritePair[]
   /** The requests that the ordinary session sent for this read. */
   readonly exchanges: readonly Exchange[]
-  /** The session has logged a warning that suggests `pinTimeoutMs`. */
+  /** The session has warned that a read timed out on its pin. */
   readonly hasWarned: boolean
   /** How many warnings of a lasting stall the sessions had logged before and after the read. */
   readonly stallWarnings: { readonly before: number; readonly after: number }
@@ -89,7 +89,6 @@ export class User {
   readonly #name: ClientName
   readonly #server: Server
   readonly #namespace: string
-  readonly #isResilient: boolean
   readonly #plain: Client
   readonly #unpinned: Client
   readonly #ownVersion: Client
@@ -107,23 +106,24 @@ export class User {
   #stallWarnings = 0
 
   constructor(name: ClientName, server: Server, program: Program, prefix: string) {
-    const { isResilient, isPerRequest } = program
     const warn = (message: string): void => {
-      this.#hasWarned ||= message.includes('pinTimeoutMs')
+      this.#hasWarned ||= message.includes('a read timed out while it waited for the watch cache')
       if (/did not reach the version.*freshread doctor/.test(message)) this.#stallWarnings++
     }
     this.#name = name
     this.#server = server
-    this.#isResilient = isResilient
     this.#namespace = `${prefix}-${name.toLowerCase()}`
     const options = { clock: server.clock, warn, ...sessionOptionsOf(program) }
     // Set `share`, because concurrent reads through a custom transport are not shared by default.
     const unpinned = new FreshReadSession({ ...options, consistent: true, share: true, warn() {} } as SessionOptions)
     this.#plain = createClient(name, server, `${name} plain`)
     this.#unpinned = createClient(name, server, `${name} unpinned`, unpinned)
-    const waiting = new FreshReadSession(program.fallback === 'wait' ? options : { ...options, waitForVersion: true })
+    // With 'unpin', a read at the caller's version has only a few attempts.
+    const waiting = new FreshReadSession(options.fallback === 'unpin' ? { ...options, fallback: 'wait' } : options)
     this.#ownVersion = createClient(name, server, `${name} own version`, waiting)
-    this.#middleware = isPerRequest ? freshReadToken({ session: () => new FreshReadSession(options) }) : undefined
+    this.#middleware = program.isPerRequest
+      ? freshReadToken({ session: () => new FreshReadSession(options) })
+      : undefined
     this.#session = new FreshReadSession(options)
     this.#withSession = createClient(name, server, name, this.#session)
   }
@@ -150,9 +150,9 @@ export class User {
       if (result.error && limit) result = await this.#writeOnce(kind, undefined)
       const { error, request } = result
       if (!error) continue
-      // A resilient session may probe the server before a write, so the error may come from the probe. Send the write
+      // A session may probe the server before a write, so the error may come from the probe. Send the write
       // without a session, to check that the server really rejects it.
-      const refusal = this.#isResilient && kind === 'update' ? await this.#plain(request).catch(String) : error
+      const refusal = kind === 'update' ? await this.#plain(request).catch(String) : error
       if (kind === 'create' || !isRefusedByGate(refusal)) throw error
     }
   }
@@ -169,7 +169,7 @@ export class User {
       this.#values.set(name, value)
     })
     const [session, plain] = await Promise.all([this.#time(written), this.#sendToTwin(request)])
-    if (plain) this.#writePairs.push({ kind, limitMs: limit?.ms ?? Infinity, plain, session })
+    this.#writePairs.push({ kind, limitMs: limit?.ms ?? Infinity, plain, session })
     return { ...session, request }
   }
 
@@ -179,8 +179,7 @@ export class User {
     return object
   }
 
-  async #sendToTwin(request: ApiRequest): Promise<Timed | undefined> {
-    if (!this.#isResilient) return undefined
+  async #sendToTwin(request: ApiRequest): Promise<Timed> {
     const rename = (text: string): string => text.replace(this.#namespace, `${this.#namespace}-twin`)
     return this.#time(this.#plain({ ...request, path: rename(request.path), body: rename(request.body!) }))
   }

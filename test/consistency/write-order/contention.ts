@@ -6,7 +6,6 @@ import fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import type { Send } from '../../../packages/client/test/support/http-clients.ts'
 import { runUntilSettled } from '../stalls/servers.ts'
-import { RECOMMENDED } from '../wiring/recommended.ts'
 import type { Wiring } from '../wiring/senders.ts'
 import { Network } from './network.ts'
 
@@ -42,14 +41,13 @@ export function arrivalsOf(seed: number): Arrivals {
 export async function playLoops(
   createSender: (wiring: Wiring) => Send,
   { pausesMs, latenciesMs }: Arrivals,
-  orderWrites: boolean,
 ): Promise<{ failed: number; count: number }> {
   const clock = new FakeClock(0)
   const server = createKubeServer({ clock })
   await using _ = { [Symbol.asyncDispose]: () => server.close() }
   await server.load({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'counter' }, data: { count: '0' } })
   const { fetch } = new Network(clock, { latenciesMs, faults: [], retryAfterSeconds: 1 }, server.fetch)
-  const session = new FreshReadSession({ ...RECOMMENDED, orderWrites, clock, random: () => 0.5 })
+  const session = new FreshReadSession({ clock, random: () => 0.5 })
   const send = createSender({ baseURL: 'http://kube.test', clock, fetch, session })
   const read = async (): Promise<Counter> =>
     JSON.parse(await (await send({ method: 'GET', path: COUNTER })).text()) as Counter

@@ -1,6 +1,6 @@
-// The rules of `orderWrites`.
+// The rules for the order of an object's writes.
 import type { Call, History } from './play.ts'
-import { LONG_OUTAGE_MS, NAMES, type Program } from './program.ts'
+import { DEPLOYMENTS, LEASE, LONG_OUTAGE_MS, type Program } from './program.ts'
 
 export function orderViolationsOf(history: History): string[] {
   return history.calls.flatMap((call) =>
@@ -25,7 +25,7 @@ function judge(call: Call, { program, calls, sentMs, applied }: History): Record
       hasSucceeded(call) && earlier.some((other) => hasSucceeded(other) && applied.indexOf(other.id) > position),
     'a write was sent before an earlier one had ended': firstSentMs < turnMs,
     'a write was applied twice': applied.lastIndexOf(id) !== position,
-    'a write was delayed after its turn': Math.min(firstSentMs, endedMs) > turnMs && !mayWait(program, turnMs),
+    'a write was delayed after its turn': Math.min(firstSentMs, endedMs) > turnMs && !mayWait(program, name, turnMs),
     'a call did not end': endedMs === Infinity || endedMs > abortMs,
     'a call failed': !isServed && !mayFail,
     'a write that was never sent is in doubt': !sentMs.has(id) && failure?.isInDoubt === true,
@@ -38,8 +38,8 @@ function hasSucceeded({ status }: Call): boolean {
 }
 
 /** Whether a hold or the write limit may delay a write. A 429 lowers that limit. */
-function mayWait({ faults, maxConcurrentWrites }: Program, ms: number): boolean {
+function mayWait({ faults, maxConcurrentWrites }: Program, name: string, ms: number): boolean {
   const begun = faults.filter(({ fromMs }) => fromMs <= ms)
-  if (maxConcurrentWrites === undefined) return begun.some(({ kind }) => kind === 'outage')
-  return maxConcurrentWrites < NAMES.length || begun.length > 0
+  if (maxConcurrentWrites === undefined || name === LEASE) return begun.some(({ kind }) => kind === 'outage')
+  return maxConcurrentWrites < DEPLOYMENTS.length || begun.length > 0
 }

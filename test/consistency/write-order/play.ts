@@ -5,11 +5,10 @@ import { createKubeServer } from '@freshread/mock-server'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { type Send, fetchSender } from '../../../packages/client/test/support/http-clients.ts'
 import { runUntilSettled } from '../stalls/servers.ts'
-import { RECOMMENDED, THREE_FLAGS } from '../wiring/recommended.ts'
 import { SENDERS, type Wiring, axiosOf } from '../wiring/senders.ts'
 import { Network } from './network.ts'
-import { NAMES, type Program, type Write } from './program.ts'
-import { type Writer, deploymentOf, requestOf, writerOf } from './requests.ts'
+import { DEPLOYMENTS, LEASE, type Program, type Write } from './program.ts'
+import { type Writer, objectOf, requestOf, writerOf } from './requests.ts'
 
 /** Enough for a write's longest wait in its queue, and then for the server. */
 const TIME_LIMIT_MS = 180_000
@@ -53,11 +52,10 @@ export async function playWrites(writer: string, program: Program, options: Sess
   const clock = new FakeClock(0)
   const server = createKubeServer({ clock })
   await using _ = { [Symbol.asyncDispose]: () => server.close() }
-  await server.load(NAMES.map((name) => deploymentOf(name, 1)))
+  await server.load([...DEPLOYMENTS, LEASE].map((name) => objectOf(name, 1)))
   const { fetch, sentMs, applied } = new Network(clock, program, server.fetch)
   const limit = maxConcurrentWrites === undefined ? {} : { maxConcurrentWrites }
-  const recommended = program.isDated ? RECOMMENDED : THREE_FLAGS
-  const session = new FreshReadSession({ ...recommended, ...limit, ...options, clock, random: () => 0.5, warn() {} })
+  const session = new FreshReadSession({ ...limit, ...options, clock, random: () => 0.5, warn() {} })
   const send = WRITERS[writer]!({ baseURL: 'http://kube.test', clock, fetch, session })
   const calls: Call[] = []
 

@@ -1,10 +1,12 @@
-// Generates overlapping writes to a few Deployments, and the faults that they meet.
+// Generates overlapping writes to a few Deployments and a Lease, and the faults that they meet.
 import fc from 'fast-check'
 
-export const NAMES = ['a', 'b', 'c'] as const
+export const DEPLOYMENTS = ['a', 'b', 'c'] as const
+/** The name of the Lease. Its writes are ordered too, but are exempt from `maxConcurrentWrites`. */
+export const LEASE = 'lease'
 const VERBS = ['create', 'delete', 'apply', 'update', 'patch', 'status', 'scale'] as const
 const WRITES = 40
-/** Longer than a `resilient` session waits. */
+/** Longer than a session waits. */
 export const LONG_OUTAGE_MS = 70_000
 
 export interface Write {
@@ -28,17 +30,19 @@ export interface Program {
   readonly latenciesMs: readonly number[]
   readonly retryAfterSeconds: number
   readonly maxConcurrentWrites: number | undefined
-  /** Whether the session has the date, or the three flags. */
-  readonly isDated: boolean
 }
 
 const { array, constant, constantFrom, nat, record } = fc
 
 const write: fc.Arbitrary<Write> = record({
   verb: constantFrom(...VERBS),
-  name: constantFrom(...NAMES),
+  name: constantFrom(...DEPLOYMENTS, LEASE),
   pauseMs: constantFrom(0, 0, 20, 300, 900),
   abortAfterMs: fc.oneof({ weight: 5, arbitrary: constant(undefined) }, constantFrom(0, 30, 500, 2000)),
+}).map((each) => {
+  // A Lease has no subresources, and refuses an update without a resourceVersion.
+  const isUnsupported = ['status', 'scale', 'update'].includes(each.verb)
+  return each.name === LEASE && isUnsupported ? { ...each, verb: 'patch' } : each
 })
 
 const fault = (kind: Fault['kind'], ...durationsMs: number[]): fc.Arbitrary<Fault> =>
@@ -53,7 +57,7 @@ export function programOf(seed: number): Program {
     faults: fc.tuple(throttling, throttling, ...outages),
     latenciesMs: array(constantFrom(1, 10, 60, 200), { minLength: 7, maxLength: 7 }),
     retryAfterSeconds: constantFrom(1, 2, 4),
-    maxConcurrentWrites: seed % 4 >= 2 ? constantFrom(1, 2, NAMES.length) : constant(undefined),
+    maxConcurrentWrites: seed % 4 >= 2 ? constantFrom(1, 2, DEPLOYMENTS.length) : constant(undefined),
   })
-  return { ...fc.sample(programs, { seed, numRuns: 1, unbiased: true })[0]!, isDated: seed % 8 < 4 }
+  return fc.sample(programs, { seed, numRuns: 1, unbiased: true })[0]!
 }

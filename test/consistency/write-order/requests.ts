@@ -1,18 +1,26 @@
 import { type KubeClient, KubeError } from '@freshread/client'
 import type { HttpRequest } from '../../../packages/client/test/support/http-clients.ts'
-import type { Write } from './program.ts'
+import { LEASE, type Write } from './program.ts'
 
 /** Resolves for any HTTP status, and rejects only if there is no response. */
 export type Writer = (request: HttpRequest) => Promise<{ readonly status: number }>
 
-const COLLECTION = '/apis/apps/v1/namespaces/default/deployments'
+const DEPLOYMENTS_PATH = '/apis/apps/v1/namespaces/default/deployments'
+const LEASES_PATH = '/apis/coordination.k8s.io/v1/namespaces/default/leases'
 const MERGE_PATCH = 'application/merge-patch+json'
 
-export function deploymentOf(name: string, replicas: number): object {
+/** Returns the Lease or a Deployment, with `value` in its spec. */
+export function objectOf(name: string, value: number): object {
+  if (name === LEASE)
+    return { apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata: { name }, spec: specOf(name, value) }
   const labels = { app: name }
   const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'nginx' }] } }
-  const spec = { replicas, selector: { matchLabels: labels }, template }
+  const spec = { ...specOf(name, value), selector: { matchLabels: labels }, template }
   return { apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec }
+}
+
+function specOf(name: string, value: number): object {
+  return name === LEASE ? { leaseTransitions: value } : { replicas: value }
 }
 
 /** Unlike `SENDERS.KubeClient`, this passes on a patch's content type. */
@@ -37,11 +45,11 @@ export function callOf({ url }: Request): number {
 export function requestOf({ verb, name }: Pick<Write, 'verb' | 'name'>, id: number): HttpRequest {
   const request = (method: string, suffix: string, body?: object, type = 'application/json'): HttpRequest => ({
     method,
-    path: `${COLLECTION}${suffix}?fieldManager=${id}${verb === 'apply' ? '&force=true' : ''}`,
+    path: `${name === LEASE ? LEASES_PATH : DEPLOYMENTS_PATH}${suffix}?fieldManager=${id}${verb === 'apply' ? '&force=true' : ''}`,
     headers: { 'content-type': type },
     body: JSON.stringify(body),
   })
-  const whole = deploymentOf(name, id)
+  const whole = objectOf(name, id)
   switch (verb) {
     case 'create':
       return request('POST', '', whole)
@@ -52,7 +60,7 @@ export function requestOf({ verb, name }: Pick<Write, 'verb' | 'name'>, id: numb
     case 'update':
       return request('PUT', `/${name}`, whole)
     case 'patch':
-      return request('PATCH', `/${name}`, { spec: { replicas: id } }, MERGE_PATCH)
+      return request('PATCH', `/${name}`, { spec: specOf(name, id) }, MERGE_PATCH)
     case 'status':
       return request('PATCH', `/${name}/status`, { status: { replicas: id } }, MERGE_PATCH)
     case 'scale':

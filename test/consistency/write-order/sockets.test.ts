@@ -8,8 +8,8 @@ import { Agent, fetch as undiciFetch } from 'undici'
 import { describe, expect, it, onTestFinished } from 'vitest'
 import { fetchSender } from '../../../packages/client/test/support/http-clients.ts'
 import { listen } from '../../../packages/client/test/support/http-front.ts'
-import { RECOMMENDED } from '../wiring/recommended.ts'
 import { type Writer, callOf, requestOf, writerOf } from './requests.ts'
+import { withoutOrder } from './unordered.ts'
 
 type CreateSender = (url: string, session: FreshReadSession) => Writer
 
@@ -31,7 +31,7 @@ const CLIENTS: Record<string, CreateSender> = {
 }
 
 /** Starts all writes in one tick, and throttles the first call once. Returns the calls that were applied, in order. */
-async function appliedCalls(createSender: CreateSender, orderWrites: boolean): Promise<number[]> {
+async function appliedCalls(createSender: CreateSender): Promise<number[]> {
   const server = createKubeServer()
   onTestFinished(() => server.close())
   const applied: number[] = []
@@ -45,17 +45,18 @@ async function appliedCalls(createSender: CreateSender, orderWrites: boolean): P
     return response
   })
   onTestFinished(close)
-  const send = createSender(url, new FreshReadSession({ ...RECOMMENDED, orderWrites, warn() {} }))
+  const send = createSender(url, new FreshReadSession({ warn() {} }))
   await Promise.all(VERBS.map((verb, id) => send(requestOf({ verb, name: 'a' }, id))))
   return applied
 }
 
 describe.each(Object.entries(CLIENTS))('%s', (_, createSender) => {
   it('applies writes in call order', async () => {
-    expect(await appliedCalls(createSender, true)).toEqual([...VERBS.keys()])
+    expect(await appliedCalls(createSender)).toEqual([...VERBS.keys()])
   })
 
-  it('lets a later write pass without orderWrites', async () => {
-    expect((await appliedCalls(createSender, false))[0]).toBeGreaterThan(0)
+  it('lets a later write pass if writes are not ordered', async () => {
+    using _bug = withoutOrder()
+    expect((await appliedCalls(createSender))[0]).toBeGreaterThan(0)
   })
 })

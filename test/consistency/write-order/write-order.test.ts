@@ -2,7 +2,8 @@ import { describe, expect, it, vi } from 'vitest'
 import { OrderedWrite } from '../../../packages/client/src/session/request/write/ordered-write.ts'
 import { orderViolationsOf } from './judge.ts'
 import { type History, WRITERS, playWrites } from './play.ts'
-import { programOf } from './program.ts'
+import { LEASE, programOf } from './program.ts'
+import { withoutOrder } from './unordered.ts'
 
 const SEEDS = Array.from({ length: 16 }, (_, seed) => seed)
 
@@ -18,14 +19,25 @@ describe.each(Object.keys(WRITERS))('%s', (writer) => {
     expect([...queues.keys()]).toEqual([])
   })
 
-  it('lets a retry undo a newer write without orderWrites', async () => {
-    const history = await playWrites(writer, { ...programOf(4), latenciesMs: [10] }, { orderWrites: false })
+  it('lets a retry undo a newer write if writes are not ordered', async () => {
+    using _bug = withoutOrder()
+    const history = await playWrites(writer, { ...programOf(4), latenciesMs: [10] })
     expect(brokenRules(history)).toContain('a write was applied before an earlier one')
   })
 
   it('produces the same history from the same seed', async () => {
     expect(await playWrites(writer, programOf(3))).toEqual(await playWrites(writer, programOf(3)))
   })
+})
+
+it('the checker finds that only the writes of Leases are not ordered', async () => {
+  const { of } = OrderedWrite
+  using _ = vi
+    .spyOn(OrderedWrite, 'of')
+    .mockImplementation((write, queues) => (write.request.resource === 'leases' ? undefined : of(write, queues)))
+  const violations = orderViolationsOf(await playWrites('fetch', programOf(14)))
+  expect(violations).toContainEqual(expect.stringContaining('a write was applied before an earlier one'))
+  expect(violations.filter((violation) => !violation.includes(`"name":"${LEASE}"`))).toEqual([])
 })
 
 it('the checker finds a write that waits for another object', async () => {

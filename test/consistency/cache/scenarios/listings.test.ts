@@ -119,7 +119,8 @@ it('reloads if the deletion that a finished wait has relied on never arrives', a
   await lab.finish(maps.delete('a'))
   await lab.finish(view.waitForSession())
 
-  await lab.clock.step(2000)
+  // The view waits 25 seconds for a late event.
+  await lab.clock.step(24_000)
   expect(view.getSnapshot().items).toEqual([])
   await lab.clock.step(3000)
   expect(namesOf(view.getSnapshot().items!)).toEqual(['a'])

@@ -1,4 +1,4 @@
-import { FreshReadSession, KubeCache, KubeClient, type ResourceClient, type SessionOptions } from '@freshread/client'
+import { FreshReadSession, KubeCache, KubeClient, type ResourceClient } from '@freshread/client'
 import type { Data, Widget } from '../fixtures.ts'
 import type { Context } from '../program.ts'
 
@@ -9,8 +9,8 @@ export interface Clients {
   readonly secrets: ResourceClient<Data>
 }
 
-export function kubeClient({ fetch, options }: Context, overrides: SessionOptions = {}): KubeClient {
-  const session = new FreshReadSession({ ...options, ...overrides })
+export function kubeClient({ fetch, options }: Context): KubeClient {
+  const session = new FreshReadSession(options)
   return new KubeClient({ baseURL: 'https://cluster.test', fetch, namespace: 'default', session })
 }
 

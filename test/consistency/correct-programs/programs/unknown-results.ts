@@ -22,7 +22,7 @@ const fixedName: Program = {
   faults: faults.filter((fault) => fault !== 'repeatedWrite'),
   setup: async () => {},
   async run(context) {
-    const { configMaps } = clientsOf(kubeClient(context, { resilient: true }))
+    const { configMaps } = clientsOf(kubeClient(context))
     await configMaps.create(theme('report'), { idempotent: true, signal: context.signal }).catch((error: unknown) => {
       if (!isAlreadyExists(error)) throw error
     })
@@ -40,7 +40,7 @@ const recordedUpdate: Program = {
   setup: oneTheme,
   async run(context) {
     const { signal } = context
-    const { configMaps } = clientsOf(kubeClient(context, { resilient: true }))
+    const { configMaps } = clientsOf(kubeClient(context))
     await retryOnConflict(async () => {
       const { data = {}, ...old } = await configMaps.get('a', { signal })
       if (data['order-1'] === 'counted') return
