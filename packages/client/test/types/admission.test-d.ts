@@ -12,24 +12,7 @@ import type { Deployment, Pod } from '../../src/types.ts'
 const PODS = { apiVersion: 'v1', resource: 'pods' } as const
 
 type Argument = Parameters<typeof admissionWebhook>[0]
-type Options = AdmissionWebhookOptions<Argument['for'], string | undefined>
-type PodArgument = Parameters<typeof admissionWebhook<typeof PODS>>[0]
 type PodOptions = AdmissionWebhookOptions<typeof PODS>
-
-export function argumentFitsOptions(argument: Argument, podArgument: PodArgument): void {
-  argument satisfies Options
-  podArgument satisfies PodOptions
-  podArgument satisfies AdmissionWebhookOptions
-  podArgument.mutate satisfies PodOptions['mutate']
-  void ({ ...podArgument, name: 'a.example.com' } satisfies PodOptions)
-}
-
-export function optionsFitArgument(options: Options, podOptions: PodOptions, plain: AdmissionWebhookOptions): void {
-  options satisfies Argument
-  plain satisfies Argument
-  podOptions satisfies PodArgument
-  podOptions.mutate satisfies PodArgument['mutate']
-}
 
 export function wrapperPassesOptionsOn<Target extends Argument['for'], Subresource extends string | undefined>(
   options: AdmissionWebhookOptions<Target, Subresource>,
@@ -42,7 +25,7 @@ export function mutateReceivesDeny(): void {
   admissionWebhook({ for: PODS, mutate: (_pod: Pod, { deny }: MutationContext<Pod>) => deny('no') })
   const argument: Argument = { for: PODS, mutate: (_object, { deny }) => deny('no') }
   admissionWebhook(argument)
-  const options: AdmissionWebhookOptions<typeof PODS, undefined, Pick<MutationContext, 'deny'>> = {
+  const options: PodOptions = {
     for: PODS,
     mutate: (_pod, { deny }) => deny('no'),
   }

@@ -85,20 +85,8 @@ export interface MutationContext<T = KubeObject> extends AdmissionContext<T> {
 
 type Callback<T, Result, Context = AdmissionContext<T>> = (object: T, context: Context) => Result | Promise<Result>
 
-/** Declared as a method, because TypeScript checks a method's parameters bivariantly. */
-type Method<T, Context> = { method(object: T, context: Context): void | Promise<void> }['method']
-
 /**
- * The type of `mutate`. It is deliberately loose in two ways:
- * - A function may use `deny` even if the options' type omits it. That is safe, as the webhook always passes `deny`.
- * - A function for a specific kind is assignable to options for a more general object type. This works because
- *   TypeScript compares the alias's `T` and `Extras` separately.
- */
-type Mutate<T, Extras> = Method<T, AdmissionContext<T> & Extras>
-
-/**
- * Options of {@link admissionWebhook}. To use `deny` in options that you declare with this type, pass
- * `{ deny: (message: string) => never }` as `MutateExtras`. Inline options have `deny` already.
+ * Options of {@link admissionWebhook}.
  *
  * To check other objects without a request for each review, read them from a view of a `KubeCache`. It can lag behind
  * other clients' writes, and needs permission to `get`, `list` and `watch`. Pass the review's `signal` to each read, or
@@ -111,7 +99,6 @@ type Mutate<T, Extras> = Method<T, AdmissionContext<T> & Extras>
 export interface AdmissionWebhookOptions<
   Target extends AdmissionTarget = AdmissionTarget,
   Subresource extends string | undefined = undefined,
-  MutateExtras = unknown,
 > {
   /**
    * A result of `defineResource`, or a resource such as `{ apiVersion: 'apps/v1', resource: 'deployments' }`. Your
@@ -156,7 +143,9 @@ export interface AdmissionWebhookOptions<
    * The API server validates a custom resource only afterwards, so a required field may be missing. If the function throws
    * for an object that fails a defined resource's schemas, the denial lists the invalid fields.
    */
-  readonly mutate?: Mutate<Admitted<Target, Subresource>, MutateExtras> | undefined
+  readonly mutate?:
+    | Callback<Admitted<Target, Subresource>, void, MutationContext<Admitted<Target, Subresource>>>
+    | undefined
   /**
    * The webhook's name, which appears in denials and is also its URL path. Required if a resource has two `validate` or
    * two `mutate` webhooks. Default: a name such as `validate.deployments.v1.apps`.

@@ -10,7 +10,6 @@ import {
   type AdmissionSettings,
   type AdmissionTarget,
   type AdmissionWebhookOptions,
-  type MutationContext,
   OPERATIONS,
   resolveAdmissionSettings,
 } from './admission-options.ts'
@@ -60,7 +59,7 @@ interface AdmissionRequest {
 export function admissionWebhook<
   const Target extends AdmissionTarget,
   Subresource extends string | undefined = undefined,
->(options: AdmissionWebhookOptions<Target, Subresource, Pick<MutationContext, 'deny'>>): Webhook {
+>(options: AdmissionWebhookOptions<Target, Subresource>): Webhook {
   const settings = resolveAdmissionSettings(options)
   const { webhook, mutate } = settings
   const defined = 'versions' in options.for ? (options.for as UsedResource) : undefined
