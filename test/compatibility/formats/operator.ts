@@ -1,4 +1,4 @@
-// The operator whose manifests are recorded. It runs on every release since 0.1.0, so do not change it.
+// The operator whose manifests are recorded. A change must not alter the manifests that it produces.
 import type * as Extension from '../../../packages/client/src/extension.ts'
 import { objectSchema } from './object-schema.ts'
 
@@ -22,8 +22,10 @@ export function backupOperator({
       v2: {
         spec: objectSchema<{ keepDays: number; tier?: string }>({ keepDays: integer, tier: string }, ['keepDays']),
         status,
-        toStorage: ({ spec: { keepDays, ...rest } }) => ({ spec: { ...rest, days: keepDays } }),
-        fromStorage: ({ spec: { days, ...rest } }) => ({ spec: { ...rest, keepDays: days } }),
+        convert: {
+          toStorage: ({ spec: { keepDays, ...rest } }) => ({ spec: { ...rest, days: keepDays } }),
+          fromStorage: ({ spec: { days, ...rest } }) => ({ spec: { ...rest, keepDays: days } }),
+        },
       },
     },
   })

@@ -9,12 +9,12 @@ import type { KubeClient } from '../index.ts'
 
 const names = { group: 'example.com', kind: 'Disk', plural: 'disks' }
 const spec = z.object({ size: z.int() })
-const same = (object: { spec: { size: number } }) => ({ spec: object.spec })
+const same = (object: { spec: { size?: number | undefined } }) => ({ spec: object.spec })
 const First = defineResource({ ...names, versions: { v1: { spec } } })
 const Both = defineResource({
   ...names,
   storage: 'v2',
-  versions: { v1: { spec, toStorage: same, fromStorage: same }, v2: { spec } },
+  versions: { v1: { spec, convert: { toStorage: same, fromStorage: same } }, v2: { spec } },
 })
 const Last = defineResource({ ...names, versions: { v2: { spec } } })
 

@@ -14,7 +14,6 @@ const TIMEOUT_MS = 5000
 interface Version {
   readonly served?: boolean
   readonly convert?: unknown
-  readonly toStorage?: unknown
 }
 
 /** Compares each defined resource that the webhooks or the client use with its CRD. It only warns, and never rejects. */
@@ -52,7 +51,7 @@ function warningsFor({ metadata, status }: CustomResourceDefinition, { versions 
     const fact = `${metadata?.name} may still have objects stored as ${name}`
     const remedy = `Restore ${name} with its schema and conversion functions, and run migrateStorage() before you remove it`
     if (!version) return [`${fact}, which defineResource lacks. ${remedy}`]
-    if (version.served !== false || version.convert || version.toStorage || stored.length === 1) return []
+    if (version.served !== false || version.convert || stored.length === 1) return []
     return [`${fact}, which has no conversion functions, so they may be read without their fields. ${remedy}`]
   })
 }

@@ -409,20 +409,23 @@ it("logs a conversion's warning through the logger", async () => {
     plural: 'apps',
     storage: 'v1',
     versions: {
-      v1: { spec: z.object({}) },
+      v1: { spec: z.object({ note: z.string().optional() }) },
       v2: {
-        spec: z.object({ note: z.string().optional() }),
-        toStorage: () => ({ spec: {} }),
-        fromStorage: () => ({ spec: {} }),
+        spec: z.object({}),
+        convert: {
+          toStorage: (_, kept) => ({ spec: { note: kept.get<string>('note') } }),
+          fromStorage: () => ({ spec: {} }),
+        },
       },
     },
   })
   const { call, logged } = await serve({ webhooks: [conversionWebhook!] })
-  const object = { apiVersion: 'example.com/v2', kind: 'App', metadata: { name: 'a' }, spec: { note: 'a' } }
+  const annotations = { 'kept.conversion.freshread.dev/note': '{' }
+  const object = { apiVersion: 'example.com/v2', kind: 'App', metadata: { name: 'a', annotations }, spec: {} }
   const request = { uid: '1', desiredAPIVersion: 'example.com/v1', objects: [object] }
   await call(
     { path: conversionWebhook!.path },
     JSON.stringify({ apiVersion: 'apiextensions.k8s.io/v1', kind: 'ConversionReview', request }),
   )
-  expect(logged('warn')).toContainEqual({ level: 'warn', message: expect.stringContaining('saved in clear text') })
+  expect(logged('warn')).toContainEqual({ level: 'warn', message: expect.stringContaining('is damaged') })
 })

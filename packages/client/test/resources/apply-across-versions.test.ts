@@ -29,12 +29,19 @@ const App = defineResource({
     v2: {
       spec: v2,
       status,
-      toStorage: ({ spec: { args, schedule, ...rest } }) => ({
-        spec: { ...rest, command: args.join(' '), schedule: `${schedule.minute} ${schedule.hour}` },
-      }),
-      fromStorage({ spec: { command, schedule, ...rest } }) {
-        const [minute = '*', hour = '*'] = schedule.split(' ')
-        return { spec: { ...rest, args: command.split(' ').filter(Boolean), schedule: { minute, hour } } }
+      convert: {
+        toStorage: ({ spec: { args, schedule, ...rest } }) => ({
+          spec: {
+            ...rest,
+            command: args?.join(' '),
+            schedule: schedule && `${schedule.minute ?? '*'} ${schedule.hour ?? '*'}`,
+          },
+        }),
+        fromStorage({ spec: { command, schedule, ...rest } }) {
+          const [minute, hour] = schedule?.split(' ') ?? []
+          const args = command?.split(' ').filter(Boolean)
+          return { spec: { ...rest, args, schedule: schedule === undefined ? undefined : { minute, hour } } }
+        },
       },
     },
   },

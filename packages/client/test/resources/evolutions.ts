@@ -1,6 +1,6 @@
 // Four changes of a schema, modelled on CronJob, HorizontalPodAutoscaler, Certificate and Cluster API's Machine.
 import { z } from 'zod'
-import { type Release, type Spec, keyed } from './two-versions.ts'
+import { type Release, type Spec, keyed } from './release.ts'
 
 /** A merge patch in one version, and the patch that describes its effect on the other. */
 type Edit = readonly [version: 'v1' | 'v2', patch: Spec, effect: Spec, verb?: 'patch']
@@ -76,12 +76,12 @@ export const certificate: Evolution = {
   v1: { dnsNames, keySize: int, organization: text },
   v2: { dnsNames, privateKey: z.object({ size: int, rotationPolicy: text }).optional() },
   to({ privateKey, ...rest }, kept) {
-    kept?.set('rotationPolicy', privateKey?.rotationPolicy)
-    return { ...rest, keySize: privateKey?.size, organization: kept?.get('organization') }
+    kept.set('rotationPolicy', privateKey?.rotationPolicy)
+    return { ...rest, keySize: privateKey?.size, organization: kept.get('organization') }
   },
   from({ keySize, organization, ...rest }, kept) {
-    kept?.set('organization', organization)
-    const rotationPolicy = kept?.get('rotationPolicy')
+    kept.set('organization', organization)
+    const rotationPolicy = kept.get('rotationPolicy')
     return {
       ...rest,
       privateKey: (keySize ?? rotationPolicy) === undefined ? undefined : { size: keySize, rotationPolicy },

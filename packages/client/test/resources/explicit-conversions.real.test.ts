@@ -7,7 +7,8 @@ import { migrateStorage } from '../../src/extension.ts'
 import { conversionWebhook } from '../../src/extension/webhooks/conversion.ts'
 import { isRecord } from '../../src/lib/validate.ts'
 import { certificate, evolutions } from './evolutions.ts'
-import { type Release, type Spec, cluster, define, image, install, label, metadata, stamp } from './two-versions.ts'
+import { type Release, type Spec, label, metadata, stamp } from './release.ts'
+import { cluster, install } from './two-versions.ts'
 
 afterEach(() => cluster.reset())
 afterAll(() => cluster.close())
@@ -38,7 +39,7 @@ describe.each(Object.entries(evolutions))('%s', (_, evolution) => {
     ])('loses no value under any verb, %s', { timeout: 60_000 }, async (_title, webhooks) => {
       // Removing a disk through v1 leaves its tier unread.
       allowWarning(/did not read the value in \S+tier-of/)
-      const clients = await install({ ...evolution, ...webhooks, storage, isExplicit: true })
+      const clients = await install({ ...evolution, ...webhooks, storage })
       for (const name of ['update', 'patch', 'apply'] as const) {
         const expected: Record<'v1' | 'v2', Spec> = { v1: {}, v2: {} }
         const own = { ...expected }
@@ -69,8 +70,7 @@ describe.each(Object.entries(evolutions))('%s', (_, evolution) => {
   })
 })
 
-const automatic: Release = { ...certificate, storage: 'v2' }
-const explicit: Release = { ...automatic, isExplicit: true }
+const explicit: Release = { ...certificate, storage: 'v2' }
 const inV1 = { keySize: 1, organization: 'Acme' }
 const inV2 = { privateKey: { size: 1, rotationPolicy: 'Always' } }
 const KEPT = 'kept.conversion.freshread.dev/'
@@ -81,63 +81,6 @@ async function withBothValues(release: Release) {
   await installed.v2.patch('a', { spec: inV2 })
   return installed
 }
-
-describe('after the automatic form', () => {
-  test.each(['v1', 'v2'] as const)(
-    'an object stored as %s opens whole, and a write replaces its annotations',
-    async (storage) => {
-      allowWarning('is saved in clear text')
-      const { group } = await withBothValues({ ...automatic, storage })
-      const { v1, v2 } = await install({ ...explicit, group })
-      expect((await v1.get('a')).spec).toEqual(inV1)
-      expect((await v2.get('a')).spec).toEqual(inV2)
-      await v1.patch('a', label)
-      expect(Object.keys((await v2.get('a')).metadata.annotations!)).toEqual([`${KEPT}organization`])
-      expect((await v2.get('a')).spec).toEqual(inV2)
-    },
-  )
-
-  test('a write removes a stored password', async () => {
-    allowWarning('is saved in clear text')
-    const hashing: Release = {
-      v1: { hash: image.optional() },
-      v2: { hash: image.optional(), password: image.optional() },
-      to: ({ hash, password }) => ({ hash: password ? `hash of ${password.length}` : hash }),
-      from: ({ hash }) => ({ hash }),
-    }
-    const first = await install(hashing)
-    await first.v2.create({ metadata, spec: { password: 'hunter2' } })
-    const { v1, v2 } = await install({ ...hashing, group: first.group, isExplicit: true })
-    await v2.patch('a', {})
-    expect(JSON.stringify(await v1.get('a'))).not.toContain('hunter2')
-  })
-
-  test('a replica with convert accepts an object that a replica without it has returned', async () => {
-    allowWarning('is saved in clear text')
-    const { group, v1 } = await withBothValues(automatic)
-    const read = await v1.get('a')
-    const { v2 } = await install({ ...explicit, group })
-    await v1.update({ ...read, spec: { ...inV1, keySize: 2 } } as never)
-    expect((await v2.get('a')).spec).toEqual({ privateKey: { size: 2, rotationPolicy: 'Always' } })
-  })
-
-  test('a replica without convert refuses a write that would lose a kept value', async () => {
-    const { App, group, v1 } = await withBothValues(explicit)
-    const read = await v1.get('a')
-    await cluster.install(App.crd, [define({ ...automatic, group }).conversionWebhook])
-    allowWarning('is saved in clear text')
-    await expect(v1.update(read as never)).rejects.toThrow(`would lose the value in ${KEPT}rotationPolicy`)
-  })
-
-  test('a stored value survives a read without convert and a write with it', async () => {
-    allowWarning(/is saved in clear text|lacks the value in/)
-    const { group, v1 } = await withBothValues(explicit)
-    await install({ ...automatic, group })
-    const read = await v1.get('a')
-    await install({ ...explicit, group })
-    expect((await v1.update(read as never)).spec).toEqual(inV1)
-  })
-})
 
 test('kept values outlast a change of the storage version, and migrateStorage names them', async () => {
   const { group } = await withBothValues({ ...explicit, storage: 'v1' })
@@ -156,13 +99,13 @@ test('an annotation that a client replays in the storage version does not restor
   expect((await v2.get('a')).spec).toEqual({ privateKey: { size: 1 } })
 })
 
-test('a value returns after release 0.2.0 has stored its annotation unread', async () => {
+test('a value returns after a webhook without convert has stored its annotation unread', async () => {
   allowWarning('lacks the value in')
   const { App, group, v1 } = await withBothValues(explicit)
   const read = await v1.get('a')
   const passOn = async (object: Spec, apiVersion: string) => {
     const convert = apiVersion.endsWith('/v1') ? certificate.to : certificate.from
-    return { ...object, apiVersion, spec: convert(object.spec ?? {}, undefined as never) }
+    return { ...object, apiVersion, spec: convert(object.spec ?? {}, { get: () => undefined, set() {} }) }
   }
   await cluster.install(App.crd, [conversionWebhook({ crd: App.crd.metadata.name, convert: passOn })])
   await v1.update({ ...read, spec: { keySize: 2 } } as never)

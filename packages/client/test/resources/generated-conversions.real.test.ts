@@ -1,22 +1,20 @@
 /*
  * Compares defineResource with a hand-written conversion webhook, for generated schemas and sequences of writes.
  *
- * The functions of defineResource expect a complete object, and lose the fields that the other version lacks. The
- * hand-written webhook converts each field that is present, and keeps the others in annotations.
+ * Both convert each field that is present. For the fields that the other version lacks, the functions of defineResource use
+ * `kept`, and the hand-written webhook has its own annotations.
  * `KUBE_API=http://127.0.0.1:18080` uses a real server.
  */
 import fc from 'fast-check'
-import { afterAll, beforeEach, expect, test } from 'vitest'
+import { afterAll, expect, test } from 'vitest'
 import { z } from 'zod'
-import { allowWarning } from '../../../../test/setup/warnings.ts'
-import { admissionWebhook, defineResource } from '../../src/extension.ts'
+import { type Kept, admissionWebhook, defineResource } from '../../src/extension.ts'
 import { conversionWebhook } from '../../src/extension/webhooks/conversion.ts'
 import type { KubeError } from '../../src/index.ts'
 import { startWebhookCluster, uniqueName } from '../support/clusters/webhook-cluster.ts'
 
 const cluster = await startWebhookCluster()
 afterAll(() => cluster.close())
-beforeEach(() => allowWarning('use the option "convert"'))
 
 // oxlint-disable-next-line typescript/no-explicit-any -- the schemas are generated
 type Value = any
@@ -58,7 +56,7 @@ const KINDS = {
   duration: [
     { schema: z.int(), values: [0, 1, 30], convert: (seconds) => `${seconds}s` },
     {
-      schema: z.string().meta({ examples: ['1s'] }),
+      schema: z.string(),
       values: ['0s', '1s', '30s'],
       convert: (duration) => Number(/^(\d+)s$/.exec(duration)![1]),
     },
@@ -130,11 +128,14 @@ function specSchema(fields: Field[], side: number) {
 async function install(fields: Field[], isHandWritten: boolean) {
   const convertSpec =
     (side: number) =>
-    ({ spec }: { spec: Spec }) => {
-      const converted = fieldsOf(fields, side)
-        .filter(({ name, other, presence }) => other && (presence !== 'optional' || spec[name] !== undefined))
-        .map(({ name, other, convert }) => [other, convert(spec[name])])
-      return { spec: { id: spec.id, ...Object.fromEntries(converted) } }
+    ({ spec }: { spec: Spec }, kept: Kept) => {
+      const converted: Spec = { id: spec.id }
+      for (const { name, other, convert, convertPart = convert } of fieldsOf(fields, side)) {
+        if (!other) kept.set(name, spec[name])
+        else if (spec[name] !== undefined) converted[other] = convertPart(spec[name])
+      }
+      for (const { name, other } of fieldsOf(fields, 1 - side)) if (!other) converted[name] = kept.get(name)
+      return { spec: converted }
     }
   const status = z.object({ count: z.int().optional() })
   const App = defineResource({
@@ -144,7 +145,7 @@ async function install(fields: Field[], isHandWritten: boolean) {
     storage: 'v1',
     versions: {
       v1: { spec: specSchema(fields, 0), status },
-      v2: { spec: specSchema(fields, 1), status, toStorage: convertSpec(1), fromStorage: convertSpec(0) },
+      v2: { spec: specSchema(fields, 1), status, convert: { toStorage: convertSpec(1), fromStorage: convertSpec(0) } },
     },
   })
   const handWritten = conversionWebhook({

@@ -1,59 +1,51 @@
 // A later release must keep the values and owners of an earlier one. `KUBE_API=http://127.0.0.1:18080` uses a real server.
-import { afterAll, afterEach, beforeEach, describe, expect, test } from 'vitest'
+import { afterAll, afterEach, describe, expect, test } from 'vitest'
 import { z } from 'zod'
-import { allowWarning, expectWarning } from '../../../../test/setup/warnings.ts'
-import { defineResource, migrateStorage } from '../../src/extension.ts'
-import {
-  type Release,
-  type Spec,
-  cluster,
-  define,
-  image,
-  install,
-  keyed,
-  label,
-  metadata,
-  same,
-} from './two-versions.ts'
+import { expectWarning } from '../../../../test/setup/warnings.ts'
+import { type Kept, defineResource, migrateStorage } from '../../src/extension.ts'
 import { uniqueName } from '../support/clusters/webhook-cluster.ts'
+import { type Release, type Spec, define, image, keyed, label, metadata, same } from './release.ts'
+import { cluster, install } from './two-versions.ts'
 
 afterEach(() => cluster.reset())
 afterAll(() => cluster.close())
-beforeEach(() => allowWarning('use the option "convert"'))
 
 const optional = z.string().optional()
-const onlyImage = (spec: Spec) => ({ image: spec.image })
+const keepTier = ({ tier, ...rest }: Spec, kept: Kept): Spec => (kept.set('tier', tier), rest)
+const showTier = (given: Spec, kept: Kept): Spec => ({ ...given, tier: given.tier ?? kept.get('tier') })
 const withTier: Release = { v1: { image, tier: optional }, v2: { image, tier: optional }, to: same, from: same }
 const spec = { image: 'a', tier: 'Fast' }
 
-test('a saved field survives when the storage version gains it', async () => {
-  const first = await install({ ...withTier, v1: { image }, to: onlyImage, from: onlyImage })
+test('a kept value survives when the storage version gains it', async () => {
+  const first = await install({ ...withTier, v1: { image }, to: keepTier, from: showTier })
   await first.v2.create({ metadata, spec })
-  const { v1, v2 } = await install({ ...withTier, group: first.group })
+  const { v1, v2 } = await install({ ...withTier, from: showTier, group: first.group })
   await v2.patch('a', label)
   expect((await v1.get('a')).spec).toEqual(spec)
 })
 
-test('the functions of the previous release keep a new field', async () => {
+test('the functions of the previous release keep a new field that they copy', async () => {
   const { App, group, v1, v2 } = await install(withTier)
   await v1.create({ metadata, spec })
-  const previous = define({ group, v1: { image }, v2: { image }, to: onlyImage, from: onlyImage })
+  const previous = define({ group, v1: { image }, v2: { image }, to: same, from: same })
   await cluster.install(App.crd, [previous.conversionWebhook])
   await v2.patch('a', label)
   expect((await v1.get('a')).spec).toEqual(spec)
 })
 
-test('a new storage version gets the field that was saved for a third version', async () => {
+test('a new storage version gets the value that was kept for a third version', async () => {
   const group = `${uniqueName()}.example.com`
   const [poor, rich] = [z.object({ image }), z.object({ image, tier: optional })]
-  const [drop, copy] = [onlyImage, same].map((convert) => (object: Spec) => ({ spec: convert(object.spec) }))
+  const [keep, show, copy] = [keepTier, showTier, same].map((convert) => (object: Spec, kept: Kept) => ({
+    spec: convert(object.spec, kept),
+  }))
   const installStored = async (storage: string, versions: object) => {
     const App = defineResource({ group, kind: 'App', plural: 'apps', storage, versions } as never)
     await cluster.install(App.crd, [App.conversionWebhook])
   }
   const client = (version: string) =>
     cluster.kube.resource<Spec>(`${group}/${version}`, 'apps', { namespace: 'default' })
-  const overPoor = { spec: rich, toStorage: drop, fromStorage: copy }
+  const overPoor = { spec: rich, convert: { toStorage: keep, fromStorage: show } }
   await installStored('v1', {
     v1: { spec: poor },
     v2: overPoor,
@@ -61,39 +53,20 @@ test('a new storage version gets the field that was saved for a third version', 
   })
   await client('v2').create({ metadata, spec })
   await installStored('v3', {
-    v1: { spec: poor, toStorage: copy, fromStorage: drop },
-    v2: { spec: rich, toStorage: copy, fromStorage: copy },
+    v1: { spec: poor, convert: { toStorage: show, fromStorage: keep } },
+    v2: { spec: rich, convert: { toStorage: copy, fromStorage: copy } },
     v3: { spec: rich.extend({ note: optional }) },
   })
   expect((await client('v3').get('a')).spec).toEqual(spec)
 })
 
-test('a saved value whose item is unclear does not fail the lists of a new storage version', async () => {
-  const item = z.object({ host: image, port: z.int() })
-  const release: Release = {
-    v1: { to: z.array(item) },
-    v2: { to: z.array(item.extend({ token: optional })) },
-    to: ({ to }) => ({ to: to.map(({ host, port }: Spec) => ({ host, port })) }),
-    from: same,
-  }
-  const { group, v1, v2 } = await install(release)
-  await v2.create({ metadata, spec: { to: ['a', 'b'].map((host) => ({ host, port: 1, token: host })) } })
-  const to = [
-    { host: 'b', port: 2 },
-    { host: 'c', port: 1 },
-  ]
-  await v1.patch('a', { spec: { to } })
-  const next = await install({ ...release, group, storage: 'v2' })
-  expect((await next.v2.list().all()).items).toMatchObject([{ spec: { to } }])
-})
-
 describe('migrateStorage', () => {
   test('lists and migrates an object with a field that only the old version has, and warns of it', async () => {
-    const release = { ...withTier, v2: { image } }
+    const release = { ...withTier, v2: { image }, to: showTier, from: keepTier }
     const { group, v1 } = await install(release)
     await v1.create({ metadata, spec })
     const { App } = await install({ ...release, group, storage: 'v2' })
-    expectWarning('default/a have spec.tier of v1')
+    expectWarning('default/a have the kept value "tier" of v1')
     await migrateStorage(cluster.kube, App)
     expect((await v1.get('a')).spec).toEqual(spec)
   })
@@ -150,19 +123,5 @@ describe('migrateStorage', () => {
     await expect(migrateStorage(cluster.kube, App)).rejects.toThrow('default/a: rewriting it could erase spec.image')
     await install({ ...withTier, group })
     expect((await v1.get('a')).spec).toEqual(spec)
-  })
-
-  test('fails for an object whose values cannot be converted without a missing field', async () => {
-    const { group, v1 } = await install(withTier)
-    await v1.create({ metadata, spec: { image: 'a' } })
-    const { App } = await install({
-      group,
-      storage: 'v2',
-      v1: { image, tag: image },
-      v2: { ref: image },
-      to: ({ ref }) => ({ image: ref.split(':')[0], tag: ref.split(':')[1] }),
-      from: (old) => ({ ref: `${old.image}:${old.tag}` }),
-    })
-    await expect(migrateStorage(cluster.kube, App)).rejects.toThrow('it lacks spec.ref, while spec.image of v1')
   })
 })

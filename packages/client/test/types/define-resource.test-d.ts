@@ -36,8 +36,10 @@ const Task = defineResource({
     v2: {
       spec: specV2,
       status,
-      toStorage: (task) => ({ spec: { schedule: task.spec.cron.join(' '), retries: 3, limits: { seconds: 60 } } }),
-      fromStorage: async (task) => ({ spec: { cron: task.spec.schedule.split(' ') }, status: task.status }),
+      convert: {
+        toStorage: (task) => ({ spec: { schedule: task.spec.cron?.join(' '), retries: 3, limits: { seconds: 60 } } }),
+        fromStorage: async (task) => ({ spec: { cron: task.spec.schedule?.split(' ') }, status: task.status }),
+      },
     },
   },
 })
@@ -93,21 +95,25 @@ test('conversion functions return the other version', () => {
       v1,
       v2: {
         ...v2,
-        toStorage: (old) => ({
-          spec: { size: old.spec.big ? 'l' : 's' },
-          status: old.status && { count: old.status.total },
-        }),
-        // @ts-expect-error The status needs converting too.
-        fromStorage: (stored) => ({ spec: { big: stored.spec.size === 'l' } }),
+        convert: {
+          toStorage: (old) => ({
+            spec: { size: old.spec.big ? 'l' : 's' },
+            status: old.status && { count: old.status.total },
+          }),
+          // @ts-expect-error The status needs converting too.
+          fromStorage: (stored) => ({ spec: { big: stored.spec.size === 'l' } }),
+        },
       },
       v3: {
         spec: v2.spec,
-        toStorage: (old) => ({
-          spec: { size: old.spec.big ? 'l' : 's' },
-          metadata: { annotations: { old: undefined } },
-        }),
-        // @ts-expect-error This is the spec of the storage version.
-        fromStorage: (stored) => ({ spec: stored.spec }),
+        convert: {
+          toStorage: (old) => ({
+            spec: { size: old.spec.big ? 'l' : 's' },
+            metadata: { annotations: { old: undefined } },
+          }),
+          // @ts-expect-error This is the spec of the storage version.
+          fromStorage: (stored) => ({ spec: stored.spec }),
+        },
       },
     },
   })
@@ -172,6 +178,8 @@ test('wrong options do not compile', () => {
   defineResource({ ...names, storage: 'v2', versions: { v1: { spec } } })
   // @ts-expect-error The option is misspelled.
   defineResource({ ...names, versions: { v1: { spec, colums: [] } } })
+  // @ts-expect-error The functions belong in `convert`.
+  defineResource({ ...names, storage: 'v1', versions: { v1: { spec }, v2: { spec, toStorage: () => ({}) } } })
   // @ts-expect-error The schema has no JSON Schema converter.
   defineResource({ ...names, versions: { v1: { spec: v.object({}) } } })
   // @ts-expect-error There is no such type.

@@ -20,8 +20,10 @@ const Disk = defineResource({
   versions: {
     v1: {
       spec: v1,
-      toStorage: ({ spec: { gib, ...rest } }) => ({ spec: { ...rest, size: gib } }),
-      fromStorage: ({ spec: { size, ...rest } }) => ({ spec: { ...rest, gib: size } }),
+      convert: {
+        toStorage: ({ spec: { gib, ...rest } }) => ({ spec: { ...rest, size: gib } }),
+        fromStorage: ({ spec: { size, ...rest } }) => ({ spec: { ...rest, gib: size } }),
+      },
     },
     v2: { spec: v2 },
   },

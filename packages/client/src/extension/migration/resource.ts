@@ -5,9 +5,7 @@ import type { Node } from '../resource/schema/nodes.ts'
 export interface MigratedResource {
   readonly storage: string
   readonly crd: CustomResourceDefinition
-  readonly versions: Readonly<
-    Record<string, { readonly spec: unknown; readonly convert?: unknown; readonly toStorage?: unknown }>
-  >
+  readonly versions: Readonly<Record<string, { readonly spec: unknown; readonly convert?: unknown }>>
   readonly conversionWebhook?: object | undefined
 }
 

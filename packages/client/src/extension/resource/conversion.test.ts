@@ -10,9 +10,8 @@ const status = z.object({ ok: z.boolean().optional() })
 const metadata = { name: 'a' }
 
 /** v2 renames `command` and `seconds`, and gives them other types. */
-function defineApp(changes: { toStorage?: object; fromStorage?: object; examples?: string[] } = {}) {
+function defineApp(changes: { toStorage?: object; fromStorage?: object } = {}) {
   const shared = { image: z.string(), replicas: z.int().default(1) }
-  const timeout = z.string().meta({ examples: changes.examples ?? ['5s'] })
   return defineResource({
     group: 'example.com',
     kind: 'App',
@@ -21,15 +20,18 @@ function defineApp(changes: { toStorage?: object; fromStorage?: object; examples
     versions: {
       v1: { spec: z.object({ ...shared, command: z.string().default(''), seconds: z.int() }), status },
       v2: {
-        spec: z.object({ ...shared, args: z.array(z.string()).default([]), timeout }),
+        spec: z.object({ ...shared, args: z.array(z.string()).default([]), timeout: z.string() }),
         status,
-        toStorage({ spec: { args, timeout, ...rest } }) {
-          const seconds = Number(/^(\d+)s$/.exec(timeout)![1])
-          return { spec: { ...rest, command: args.join(' '), seconds, ...changes.toStorage } }
+        convert: {
+          toStorage({ spec: { args, timeout, ...rest } }) {
+            const seconds = timeout === undefined ? undefined : Number.parseInt(timeout)
+            return { spec: { ...rest, command: args?.join(' '), seconds, ...changes.toStorage } }
+          },
+          fromStorage({ spec: { command, seconds, ...rest } }) {
+            const timeout = seconds === undefined ? undefined : `${seconds}s`
+            return { spec: { ...rest, args: command?.split(' ').filter(Boolean), timeout, ...changes.fromStorage } }
+          },
         },
-        fromStorage: ({ spec: { command, seconds, ...rest } }) => ({
-          spec: { ...rest, args: command.split(' ').filter(Boolean), timeout: `${seconds}s`, ...changes.fromStorage },
-        }),
       },
     },
   })
@@ -61,20 +63,6 @@ describe('a server-side apply', () => {
     await v1.apply({ metadata, spec: inV1 }, user)
     expect((await v2.apply({ metadata, spec: inV2 }, user)).spec).toEqual(inV2)
     expect((await v1.apply({ metadata, spec: inV1 }, user)).spec).toEqual(inV1)
-  })
-
-  test('replaces the whole spec, even if a function cannot convert empty values', async () => {
-    const { v1, v2 } = await install(defineApp({ examples: [] }))
-    await v2.apply({ metadata, spec: inV2 }, user)
-    expect((await v1.apply({ metadata, spec: inV1 }, user)).spec).toEqual(inV1)
-  })
-
-  test('asks for an example of a field that a function cannot convert when it is empty', async () => {
-    const { result } = await toV1({ image: 'a' }, defineApp({ examples: [] }))
-    expect(result).toMatchObject({
-      status: 'Failure',
-      message: expect.stringMatching(/lacks .*spec.timeout.* an example/),
-    })
   })
 
   test('removes a converted field, while a manager of another version owns the status', async () => {

@@ -5,16 +5,13 @@ import { CONSOLE, type WarningSession, isNewWarning, logWarning } from '../../li
 import type { CustomResourceConversion } from '../../types.ts'
 import {
   type Convert,
-  PACKED,
   type ResourceConversion,
   conversionWebhook,
   hasConversion,
-  savedAnnotations,
   versionsWithSavedFields,
 } from '../webhooks/conversion.ts'
 import { refinementProblems } from '../webhooks/refinements.ts'
 import type { Webhook } from '../webhooks/webhook.ts'
-import { createAutomaticStep } from './compat/automatic.ts'
 import { explicitStep } from './explicit.ts'
 import type { ValidResource } from './options.ts'
 import { packed, unpacked } from './overflow.ts'
@@ -56,19 +53,15 @@ export function conversionFor(
 }
 
 function checkFunctions({ versions, storage }: ValidResource, crd: Crd): void {
-  for (const [name, { convert, toStorage, fromStorage, status }] of Object.entries(versions)) {
+  for (const [name, { convert, status }] of Object.entries(versions)) {
     const owner = `defineResource: versions.${name}`
     if (name === storage) {
-      if (convert || toStorage || fromStorage) {
+      if (convert) {
         throw new TypeError(`${owner} is the storage version; move its conversion functions to the other versions`)
       }
     } else if (!status !== !versions[storage]!.status) {
       throw new TypeError(`${owner} and ${storage} must both have a "status", or a write through one would erase it`)
-    } else if (convert && (toStorage || fromStorage)) {
-      throw new TypeError(`${owner} has "convert"; remove the "toStorage" and "fromStorage" beside it`)
-    } else if (!toStorage !== !fromStorage) {
-      throw new TypeError(`${owner} converts in one direction only; add "${toStorage ? 'fromStorage' : 'toStorage'}"`)
-    } else if (!convert && !toStorage && !haveSameFields(crd, name, storage)) {
+    } else if (!convert && !haveSameFields(crd, name, storage)) {
       throw new TypeError(
         `${owner} has other schemas than the storage version ${storage}; add "toStorage" and "fromStorage" in "convert"`,
       )
@@ -77,7 +70,7 @@ function checkFunctions({ versions, storage }: ValidResource, crd: Crd): void {
 }
 
 export function withDefaults(crd: Crd, object: KubeObject): KubeObject {
-  return fill(object, schemaOf(crd, object.apiVersion!.split('/')[1]!), (field) => field.default) as KubeObject
+  return fill(object, schemaOf(crd, object.apiVersion!.split('/')[1]!)) as KubeObject
 }
 
 export function schemaOf(crd: Crd, version: string): Node {
@@ -99,11 +92,6 @@ export function createConverter(
 ): Convert {
   const names = Object.keys(versions)
   const alike = new Map(names.map((name) => [name, names.filter((other) => haveSameFields(crd, name, other))]))
-  const steps = new Map<string, (source: KubeObject, step: Step) => Promise<KubeObject>>()
-  for (const [name, version] of Object.entries(versions)) {
-    if (version.convert) steps.set(name, (source, step) => explicitStep(source, version.convert!, step))
-    else if (version.toStorage) steps.set(name, createAutomaticStep(version))
-  }
 
   function nameOf(apiVersion: string | undefined): string {
     const name = names.find((version) => `${group}/${version}` === apiVersion)
@@ -130,17 +118,13 @@ export function createConverter(
     }
   }
 
-  async function runStep(
-    source: KubeObject,
-    to: string,
-    context: Pick<Step, 'report' | 'warn' | 'now'>,
-  ): Promise<KubeObject> {
+  async function runStep(source: KubeObject, to: string, context: Pick<Step, 'report' | 'warn'>): Promise<KubeObject> {
     const [from, apiVersion, isToStorage] = [nameOf(source.apiVersion), `${group}/${to}`, to === storage]
-    const run = steps.get(isToStorage ? from : to)
-    if (!run) return { ...source, apiVersion }
+    const functions = versions[isToStorage ? from : to]!.convert
+    if (!functions) return { ...source, apiVersion }
     try {
       const step = { ...context, from: versionOf(from, to), to: versionOf(to, from), isToStorage, keepsWrongTypes }
-      return { ...(await run(source, step)), apiVersion }
+      return { ...(await explicitStep(source, functions, step)), apiVersion }
     } catch (cause) {
       // Check whether the conversion failed because the object is invalid. The API server converts a write for
       // admission webhooks before validating it.
@@ -150,20 +134,14 @@ export function createConverter(
     }
   }
 
-  return async (given, toApiVersion, onError, now, session = CONSOLE) => {
+  const convert: Convert = async (given, toApiVersion, onError, session = CONSOLE) => {
     const report = (error: Error): void => {
-      if (isNewWarning(steps, 'conversion error', error.message)) onError(error)
+      if (isNewWarning(convert, 'conversion error', error.message)) onError(error)
     }
-    const context = { report, warn: (message: string) => warn(message, given, session), now: undefined }
+    const context = { report, warn: (message: string) => warn(message, given, session) }
     const [from, to] = [nameOf(given.apiVersion), nameOf(toApiVersion)]
-    const opened = await unpacked(given, from === storage, context.warn)
-    // Keep the saved-fields annotation compressed if it holds fields of the object's own version. Otherwise the
-    // conversion would discard those fields as outdated. This happens when a client writes back an object that it read
-    // through a replica on FreshRead 0.2.0, which cannot decompress the annotation.
-    const isUnrestored =
-      from !== storage && PACKED in savedAnnotations(given) && versionsWithSavedFields(opened).includes(from)
-    const object = isUnrestored ? given : opened
-    let stored = await runStep(object, storage, { ...context, now })
+    const object = await unpacked(given, from === storage, context.warn)
+    let stored = await runStep(object, storage, context)
     // The annotations may hold fields that an earlier storage version lacked, but that the current one has. To move
     // those values into real fields, convert to each version that has saved fields, and back.
     const third = from === storage ? [] : versionsWithSavedFields(object)
@@ -172,4 +150,5 @@ export function createConverter(
     }
     return packed(await runStep(stored, to, context), to === storage)
   }
+  return convert
 }

@@ -105,9 +105,8 @@ test.each<[object, string]>([
     { storage: 'v1', versions: { v1, v2: { spec: status, status } } },
     'v2 has other schemas than the storage version v1',
   ],
-  [{ storage: 'v1', versions: { v1, v2: { spec, ...identity } } }, 'v2 and v1 must both have a "status"'],
-  [{ storage: 'v1', versions: { v1, v2: { ...v1, toStorage: identity.toStorage } } }, 'add "fromStorage"'],
-  [{ versions: { v1: { spec, ...identity } } }, 'versions.v1 is the storage version'],
+  [{ storage: 'v1', versions: { v1, v2: { spec, convert: identity } } }, 'v2 and v1 must both have a "status"'],
+  [{ versions: { v1: { spec, convert: identity } } }, 'versions.v1 is the storage version'],
 ])('refuses wrong options, case %#', (options, message) => {
   expect(() => define(options)).toThrow(message)
 })
@@ -147,23 +146,27 @@ describe('conversion', () => {
       v2: {
         spec: z.object({ minutes: z.number() }),
         status,
-        toStorage: (timer) => ({
-          spec: { seconds: timer.spec.minutes * 60 },
-          metadata: { annotations: { unit: 'm' } },
-        }),
-        fromStorage: (timer) => ({ spec: { minutes: timer.spec.seconds / 60 } }),
+        convert: {
+          toStorage: (timer) => ({
+            spec: { seconds: timer.spec.minutes! * 60 },
+            metadata: { annotations: { unit: 'm' } },
+          }),
+          fromStorage: (timer) => ({ spec: { minutes: timer.spec.seconds! / 60 } }),
+        },
       },
       v3: {
         spec: z.object({ hours: z.number() }),
         status: z.object({ rang: z.boolean() }),
-        toStorage: async (timer) => ({
-          spec: { seconds: timer.spec.hours * 3600 },
-          status: timer.status && { rings: Number(timer.status.rang) },
-        }),
-        fromStorage: async (timer) => ({
-          spec: { hours: timer.spec.seconds / 3600 },
-          status: timer.status && { rang: timer.status.rings > 0 },
-        }),
+        convert: {
+          toStorage: async (timer) => ({
+            spec: { seconds: timer.spec.hours! * 3600 },
+            status: timer.status && { rings: Number(timer.status.rang) },
+          }),
+          fromStorage: async (timer) => ({
+            spec: { hours: timer.spec.seconds! / 3600 },
+            status: timer.status && { rang: timer.status.rings! > 0 },
+          }),
+        },
       },
     },
   })
@@ -185,7 +188,7 @@ describe('conversion', () => {
     expectWarning(/Cannot convert Timer/)
     const Broken = define({
       storage: 'v1',
-      versions: { v1, v2: { ...v1, ...identity, toStorage: () => ({ seconds: 1 }) } },
+      versions: { v1, v2: { ...v1, convert: { ...identity, toStorage: () => ({ seconds: 1 }) } } },
     })
     const timers = Broken.client(await install(Broken), { namespace: 'default', version: 'v2' })
     await expect(timers.create({ metadata: { name: 'a' }, spec: { seconds: 1 } })).rejects.toThrow(

@@ -3,8 +3,7 @@ import fc from 'fast-check'
 import { describe, expect, test, vi } from 'vitest'
 import { z } from 'zod'
 import { expectWarning } from '../../../../../test/setup/warnings.ts'
-import { responseOf, reviewRequest } from '../../../test/support/reviews.ts'
-import type { Webhook } from '../webhooks/webhook.ts'
+import { convertByReview } from '../../../test/support/reviews.ts'
 import { defineResource } from './define-resource.ts'
 import type { Kept } from './resource-types.ts'
 
@@ -34,16 +33,9 @@ const showNote: Convert = ({ spec }, kept) => ({ spec: { ...spec, note: kept.get
 function converter(toStorage = keepNote, fromStorage = showNote, note: z.ZodType = z.unknown()) {
   const spec = z.object({ size: z.int() })
   const v1 = { spec: spec.extend({ note: note.optional() }), convert: { toStorage, fromStorage } }
-  const { conversionWebhook } = defineResource({ ...names, storage: 'v2', versions: { v1, v2: { spec } } } as never)
-  return async (object: object, version: string, onError = (_error: unknown) => {}): Promise<App> => {
-    const request = { uid: 'uid', desiredAPIVersion: `example.com/${version}`, objects: [object] }
-    const review = reviewRequest({ apiVersion: 'apiextensions.k8s.io/v1', kind: 'ConversionReview', request })
-    const { result, convertedObjects } = await responseOf(
-      (conversionWebhook as unknown as Webhook).fetch(review, { onError }),
-    )
-    if (!convertedObjects) throw new Error((result as Error).message)
-    return (convertedObjects as App[])[0]!
-  }
+  const resource = defineResource({ ...names, storage: 'v2', versions: { v1, v2: { spec } } } as never)
+  return (object: object, version: string, onError?: (error: unknown) => void): Promise<App> =>
+    convertByReview(resource, object as App, `example.com/${version}`, { onError })
 }
 
 test('a conversion calls one function once, with the real object', async () => {
@@ -60,6 +52,16 @@ test('nothing is saved unless the function asks', async () => {
 
 test('an object without a spec does not get one', async () => {
   expect(await converter()(app('v1'), 'v2')).toEqual(app('v2'))
+})
+
+test('a function may edit the annotations of its argument', async () => {
+  const convert = converter(({ metadata }) => (Object.assign(metadata, { annotations: { a: 'b' } }), { spec: {} }))
+  expect(await convert(app('v1', {}), 'v2')).toEqual(app('v2', {}, { a: 'b' }))
+})
+
+test('a function receives large integers as numbers, and they stay exact in any field', async () => {
+  const convert = converter(({ spec }) => ({ spec: { size: typeof spec['note'] === 'number' && spec['note'] } }))
+  expect((await convert(app('v1', { note: 2n ** 63n - 1n }), 'v2')).spec).toEqual({ size: 2n ** 63n - 1n })
 })
 
 test('a result of the wrong type fails the write', async () => {
@@ -191,7 +193,10 @@ const functions = { toStorage: keepNote, fromStorage: showNote }
 test.each<[object, object, string]>([
   [{ convert: { toStorage: keepNote } }, {}, 'versions.v1.convert: option "fromStorage" is required'],
   [{ convert: keepNote }, {}, 'an object with toStorage and fromStorage'],
-  [{ convert: functions, ...functions }, {}, 'remove the "toStorage" and "fromStorage" beside it'],
+  [functions, {}, 'versions.v1 has "toStorage" outside "convert"; write convert: { toStorage, fromStorage }'],
+  [{ fromStorage: showNote }, {}, 'versions.v1 has "fromStorage" outside "convert"'],
+  [{ convert: functions, ...functions }, {}, 'versions.v1 has "toStorage" outside "convert"'],
+  [{}, functions, 'versions.v2 has "toStorage" outside "convert"'],
   [{}, { convert: functions }, 'versions.v2 is the storage version'],
 ])('refuses invalid options (%#)', (v1, v2, message) => {
   const spec = z.object({})

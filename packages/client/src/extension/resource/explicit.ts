@@ -3,7 +3,7 @@
  * function passes to `kept.set`.
  *
  * Two cases need further calls. If the function throws after it has read a kept value, which any client can edit, it runs
- * again without that value. If an automatic conversion left annotations, restoring them calls the opposite function.
+ * again without that value. If the object has saved fields, restoring them calls the opposite function.
  */
 import { copyJSON, deepEqual, parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
@@ -12,10 +12,11 @@ import { isRecord } from '../../lib/validate.ts'
 import type { ObjectMeta } from '../../types.ts'
 import { withAnnotations } from '../webhooks/conversion.ts'
 import { roundLargeIntegers } from '../webhooks/large-integers.ts'
-import { restoreSaved, withoutSaved } from './compat/round-trip.ts'
 import { type KeptValue, formatKept, keptValuesOf, keyOf } from './kept.ts'
 import { leavesOf, valueAt, withValue } from './paths.ts'
 import type { Kept, Version } from './resource-types.ts'
+import { withoutSaved } from './saved-fields/format.ts'
+import { restoreSaved } from './saved-fields/restore.ts'
 import { withoutNulls } from './schema/misfits.ts'
 import { type Step, errorHandlerFor, checkAndPrune, isAtStorage, misfitsOf, resultOf } from './step.ts'
 
@@ -136,7 +137,7 @@ type WriteCase =
   | 'clear'
   /** Removes the annotation, because a client wrote it through the storage version, which has a real field for it. */
   | 'clear-client-copy'
-  /** Keeps the annotation for a later `kept.get`, because a replica without `convert` could not restore its value. */
+  /** Keeps the annotation for a later `kept.get`, because a webhook without `convert` has stored it unread. */
   | 'keep-unrestored'
   /** Keeps an annotation that belongs to neither of the two versions being converted. */
   | 'keep-third-version'

@@ -18,7 +18,7 @@ const MAX_ANNOTATION_BYTES = 256 * 1024
 const MAX_UNPACKED_BYTES = 4 * 2 ** 20
 const INCOMPLETE = 'conversion.freshread.dev/incomplete'
 
-export function annotationsFit({ metadata }: KubeObject): boolean {
+function annotationsFit({ metadata }: KubeObject): boolean {
   const text = Object.entries(metadata?.annotations ?? {})
     .flat()
     .join('')

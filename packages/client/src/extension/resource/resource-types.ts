@@ -49,8 +49,6 @@ export interface Version extends VersionSettings {
   readonly spec: StandardJSONSchema
   readonly status?: StandardJSONSchema
   readonly convert?: Readonly<Record<'toStorage' | 'fromStorage', (object: never, kept: never) => unknown>>
-  readonly toStorage?: (object: never) => unknown
-  readonly fromStorage?: (object: never) => unknown
 }
 
 /** The options of `defineResource`, without inferred object types. */
@@ -77,7 +75,7 @@ type Written<V> = KubeObject & Content<V, 'input'>
 type StatusOf<V> = Stored<V> extends { status?: infer Status } ? Status : undefined
 
 /** The result of a conversion function. It may omit a status that needs no conversion. */
-type Converted<From, To, Result = Content<To, 'output'>> = Result & {
+type Converted<From, To> = IncompleteContent<To> & {
   /** Labels and annotations to merge into the object's metadata. The value `undefined` removes an entry. */
   metadata?: Partial<Record<'labels' | 'annotations', Record<string, string | undefined> | undefined>>
 } & (To extends { readonly status: unknown }
@@ -106,7 +104,7 @@ type IncompleteContent<V> = { spec: Incomplete<NonNullable<TypeOf<V[keyof V & 's
 type ConvertFunction<From, To> = (
   object: Flatten<{ apiVersion: string; kind: string; metadata: ObjectMeta } & IncompleteContent<From>>,
   kept: Kept,
-) => Converted<From, To, IncompleteContent<To>> | Promise<Converted<From, To, IncompleteContent<To>>>
+) => Converted<From, To> | Promise<Converted<From, To>>
 
 /**
  * Preserves values that the target version has no field for. Each value has a name, and its own annotation.
@@ -208,34 +206,6 @@ export interface VersionOptions<V, Storage> extends VersionSettings {
     readonly toStorage: ConvertFunction<V, Storage>
     readonly fromStorage: ConvertFunction<Storage, V>
   }
-  /**
-   * The automatic form of `convert.toStorage`, which guesses what to keep. Prefer `convert`.
-   *
-   * Missing fields are filled with defaults or empty values, and output fields that derive from them are left out. If
-   * the function throws for the filled object, it gets the real object. To choose the filler, use
-   * `.meta({ examples: ['5s'] })`.
-   *
-   * Both functions must be pure. One conversion calls each of them, and does so repeatedly if the object lacks fields.
-   * The values that they lose or change are saved in annotations, **in clear text**. Beyond 256 KiB, the values are
-   * compressed or the write fails.
-   *
-   * In a list without keys, a saved value is matched to its item by content, then by `name`. An unnamed item that was
-   * edited in place is matched by position. A write fails if the match is ambiguous. If an item is removed and added
-   * again through the storage version, its saved values return.
-   *
-   * An optional field or a status field is not saved if `toStorage` ignores it and `fromStorage` computes it. A boolean
-   * in the status also counts as computed once the webhook has seen it change with the stored status.
-   *
-   * A write is refused with 500 if `fromStorage` throws for the converted object, or if a `kept` value would be lost.
-   * Admission webhooks run before this check, except for `validate` in a create.
-   *
-   * The conversion webhook can tell a write from a read only by the object's timestamps, which has two effects:
-   * - After the storage version has changed, reading such an object can fail until two minutes after its last write.
-   * - A write that only removes fields updates no timestamp, so it is not refused for an older object.
-   */
-  readonly toStorage?: (object: Stored<V>) => Converted<V, Storage> | Promise<Converted<V, Storage>>
-  /** The automatic form of `convert.fromStorage`. Prefer `convert`. */
-  readonly fromStorage?: (object: Stored<Storage>) => Converted<Storage, V> | Promise<Converted<Storage, V>>
 }
 
 /**
@@ -279,11 +249,9 @@ export interface DefinedResource<Versions = Record<string, Version>, Storage ext
   /** Serves the conversion functions, if there are any. */
   readonly conversionWebhook: string extends keyof Versions
     ? Webhook | undefined
-    : 'toStorage' extends KeysOfAny<Versions[keyof Versions]>
+    : 'convert' extends KeysOfAny<Versions[keyof Versions]>
       ? Webhook
-      : 'convert' extends KeysOfAny<Versions[keyof Versions]>
-        ? Webhook
-        : undefined
+      : undefined
   /**
    * Returns a typed client, without contacting the server. Its writes may omit the fields that have defaults.
    *

@@ -1,4 +1,4 @@
-// Code that explicit and automatic conversions share. A step is one conversion to or from the storage version.
+// Describes a step, which is one conversion to or from the storage version, and checks its result.
 import { deepEqual } from '@freshread/core/apiserver'
 import type { KubeObject } from '../../index.ts'
 import { convertedObject } from '../webhooks/conversion.ts'
@@ -31,11 +31,9 @@ export interface Step {
   readonly warn: (message: string) => void
   /** Leaves values of the wrong type in the result. Set when the result is only validated, and never returned. */
   readonly keepsWrongTypes: boolean
-  /** The current time. It is set only for a conversion that the API server requested and whose result it may store. */
-  readonly now: number | undefined
 }
 
-export type ErrorHandler = (error: Error, mayFail: boolean) => void
+type ErrorHandler = (error: Error, mayFail: boolean) => void
 
 /**
  * Returns a handler for conversion errors. When converting to the storage version, the handler throws if `mayFail` is
@@ -76,13 +74,13 @@ export function checkAndPrune(
     const isCopy = !misfit.type && deepEqual(valueAt(result, misfit.path), valueAt(source, misfit.path))
     const isHarmless = isCopy && (!lacksRequired(result, to) || lacksRequired(source, from))
     onError(new TypeError(`${problem}; convert that field, or leave it out`), !isHarmless)
-    // Remove an unknown field as the server would, so that the round-trip comparison sees that it is lost.
+    // Remove an unknown field as the server would. Admission webhooks convert in process, without the server.
     if (!misfit.type) result = withValue(result, misfit.path, undefined)
   }
   return result
 }
 
-export function lacksRequired(object: KubeObject, { schema }: StepVersion): boolean {
+function lacksRequired(object: KubeObject, { schema }: StepVersion): boolean {
   return missingFields(object, schema).some((path) => !('default' in schemaAt(schema, path)))
 }
 

@@ -6,13 +6,7 @@ import { z } from 'zod'
 import { patchJson } from '../../../../mock-server/src/apiserver/patch/json-patch.ts'
 import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { admissionReview, responseOf, reviewRequest } from '../../../test/support/reviews.ts'
-import {
-  type AdmissionContext,
-  type AdmissionWebhookOptions,
-  type Webhook,
-  admissionWebhook,
-  defineResource,
-} from '../../extension.ts'
+import { type AdmissionContext, type Webhook, admissionWebhook, defineResource } from '../../extension.ts'
 import { delay } from '../../lib/clock.ts'
 import type { PodSpec } from '../../types.ts'
 import type { WebhookHost } from './webhook.ts'
@@ -306,8 +300,10 @@ describe('a defined resource', () => {
       v2: {
         spec: z.object({ count: z.int().refine((count) => count !== 4, 'must not be 4') }),
         status,
-        toStorage: (v2) => ({ spec: { size: v2.spec.count }, status: v2.status }),
-        fromStorage: (v1) => ({ spec: { count: v1.spec.size }, status: v1.status }),
+        convert: {
+          toStorage: (v2) => ({ spec: { size: v2.spec.count }, status: v2.status }),
+          fromStorage: (v1) => ({ spec: { count: v1.spec.size }, status: v1.status }),
+        },
       },
     },
   })
@@ -412,14 +408,6 @@ describe('a defined resource', () => {
     admissionWebhook({ for: PODS, validate: () => false })
     // @ts-expect-error The function must edit the object.
     admissionWebhook({ for: PODS, mutate: (object) => ({ ...object }) })
-  })
-
-  it("lets a unit test call the options' mutate with a context that lacks deny", () => {
-    type Options = AdmissionWebhookOptions<typeof PODS>
-    type Args = Parameters<NonNullable<Options['mutate']>>
-    expectTypeOf<AdmissionContext<Args[0]>>().toExtend<Args[1]>()
-    const options: Options = { for: PODS, mutate: () => {} }
-    expect(admissionWebhook(options).registration?.type).toBe('mutating')
   })
 })
 

@@ -8,23 +8,19 @@ import type { Webhook } from './webhook.ts'
 
 /** The annotations that hold a version's saved fields start with the version's name, followed by this string. */
 export const SAVED_FIELDS = '.conversion.freshread.dev/'
-/**
- * The annotation prefix for `kept` values. FreshRead 0.2.0 preserves these annotations, because it takes them for the
- * saved fields of a version named "kept".
- */
+/** The annotation prefix for `kept` values. */
 export const KEPT_VALUES = 'kept.conversion.freshread.dev/'
 /** The annotation into which the other conversion annotations are compressed if they are too large. */
 export const PACKED = 'packed.conversion.freshread.dev/annotations'
 
 /**
  * Returns the whole object in another version, and leaves its argument unchanged. `onError` reports a problem that does not
- * fail the conversion. `now` is the current time, and is only given for a request of the API server.
+ * fail the conversion.
  */
 export type Convert = (
   object: KubeObject,
   toApiVersion: string,
   onError: (error: Error) => void,
-  now?: number,
   session?: WarningSession,
 ) => Promise<KubeObject>
 
@@ -54,11 +50,11 @@ export function conversionWebhook({ crd, convert }: ConversionOptions): Webhook 
   const convertOne = async (
     object: KubeObject,
     toApiVersion: string,
-    { signal, onError, clock, session }: ReviewContext,
+    { signal, onError, session }: ReviewContext,
   ): Promise<object> => {
     if (object.apiVersion === toApiVersion) return object
     try {
-      const converted = await abortable(convert(object, toApiVersion, onError, clock.now(), session), signal)
+      const converted = await abortable(convert(object, toApiVersion, onError, session), signal)
       // The API server rejects a changed kind, name, namespace or UID, and discards other changes to the metadata.
       const { labels, annotations } = converted.metadata ?? {}
       return { ...converted, kind: object.kind, metadata: { ...object.metadata, labels, annotations } }
@@ -111,9 +107,9 @@ export function convertedObject(source: KubeObject, result: unknown, apiVersion:
   return { ...result, apiVersion, kind: source.kind!, metadata }
 }
 
-/** Whether a version of a defined resource has conversion functions, inside or outside `convert`. */
-export function hasConversion(version: { readonly convert?: unknown; readonly toStorage?: unknown } = {}): boolean {
-  return Boolean(version.convert ?? version.toStorage)
+/** Whether a version of a defined resource has conversion functions. */
+export function hasConversion(version: { readonly convert?: unknown } = {}): boolean {
+  return version.convert !== undefined
 }
 
 /** The annotations that hold the fields of other versions. */

@@ -1,7 +1,7 @@
 // The HTTP exchange that admission and conversion webhooks share.
 
 import { parseJSON, stringifyJSON } from '@freshread/core/apiserver'
-import { type Clock, type KubeObject, systemClock } from '../../index.ts'
+import { type KubeObject, systemClock } from '../../index.ts'
 import { abortable, ownSignal, withDeadline } from '../../lib/deadline.ts'
 import { failureResponse } from '../../lib/failure-response.ts'
 import { limitedBody } from '../../lib/limited-body.ts'
@@ -14,7 +14,6 @@ import type { Webhook, WebhookHost } from './webhook.ts'
 
 export interface ReviewContext {
   readonly signal: AbortSignal
-  readonly clock: Clock
   readonly onError: (error: unknown) => void
   /** Logs the warnings of conversions. */
   readonly session: WarningSession
@@ -66,7 +65,7 @@ export function reviewHandler<ReviewRequest extends { readonly uid: string }>(
       return await withDeadline(clock, limits, async (signal) => {
         deadline = ownSignal(signal!)
         review = await readReview(request, handler, deadline)
-        return reply(await handler.respond(review, { signal: deadline, clock, onError, session }))
+        return reply(await handler.respond(review, { signal: deadline, onError, session }))
       })
     } catch (error) {
       if (!review) {

@@ -61,7 +61,7 @@ export async function convert(
 ): Promise<KubeObject> {
   if (!review.defined || !apiVersion || (object.apiVersion ?? apiVersion) === apiVersion) return object
   return (
-    conversionOf(review)?.[method](object, apiVersion, review.onError, undefined, review.session) ?? {
+    conversionOf(review)?.[method](object, apiVersion, review.onError, review.session) ?? {
       ...object,
       apiVersion,
     }

@@ -20,7 +20,7 @@ export function finish(converted: Node, path: string): Node {
   if (!('default' in node)) return finished
   // Complete this node's default with the defaults of its nested fields. The server checks the default against the CEL
   // rules exactly as written, so a missing field could fail a rule.
-  return { ...finished, default: fill(node.default, finished, (field) => field.default) }
+  return { ...finished, default: fill(node.default, finished) }
 }
 
 function checkMergeType(node: Node, keyword: keyof Node, type: string, values: readonly string[], path: string): void {
