@@ -1,5 +1,5 @@
 // Ends a streamed response body when the client closes. The body is still being read after the call has returned, and
-// the request may have been sent without an abort signal.
+// a custom transport may ignore its abort signal.
 import { ownIfFromNetwork } from '../../adapters/network-error.ts'
 import type { NodeStream } from '../../adapters/streams.ts'
 import { onAbort } from '../../lib/signal.ts'

@@ -1,9 +1,7 @@
 // Converts a `KubeRequest` to the request that an HTTP library receives.
-import { globalFetch } from '../../adapters/fetch/fetch.ts'
-import type { HttpTransport, TransportRequest } from '../../adapters/http-transport.ts'
-import type { CallOptions, KubeRequest } from './kube-request.ts'
+import type { TransportRequest } from '../../adapters/http-transport.ts'
+import type { KubeRequest } from './kube-request.ts'
 import { mayBecomeGet } from './redirects.ts'
-import type { ServerLink } from './server-link.ts'
 
 export function toTransportRequest(
   request: KubeRequest,
@@ -18,16 +16,6 @@ export function toTransportRequest(
     ...(signal && { signal }),
     ...(mayBecomeGet(request) && { mayBecomeGet: true }),
   }
-}
-
-/**
- * Whether to pass an abort signal to the transport. A custom `fetch` gets one only if the caller set `signal` or a
- * timeout. Such a `fetch` may have a default signal, which ours would displace. If no signal is passed, the client
- * stops a response by cancelling its body.
- */
-export function mayPassSignal(link: ServerLink, http: HttpTransport, options: CallOptions): boolean {
-  const isOurTransport = link.ownsConnections || http.fetch === globalFetch
-  return isOurTransport || Boolean(options.signal) || options.timeoutMs !== undefined
 }
 
 /** Returns a copy of the headers with `Accept`, and with `Content-Type` if there is a body. */
