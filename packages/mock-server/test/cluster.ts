@@ -38,7 +38,7 @@ export async function startCluster(
   const clock = new FakeClock()
   const kube = createKubeServer({ clock, cluster, ...options })
   onTestFinished(() => kube.close())
-  const session = new FreshReadSession({ clock, plainReads: 'keep' })
+  const session = new FreshReadSession({ clock })
   const client = new KubeClient({ baseURL: 'https://cluster.test', fetch: kube.fetch, session, namespace: 'default' })
   const settled = () => kube.cluster.settled()
   await settled()

@@ -488,7 +488,6 @@ describe.skipIf(!launchOptions)('the page of a server', () => {
       expect(await page.getByRole('combobox', { name: 'Scenario' }).inputValue()).toBe('timeout-then-retry')
       expect(await labResponses(page, 'Without a session')).toEqual(['201', '200 stale'])
       expect(await labResponses(page, 'With a session')).toEqual(['201', '504', '200'])
-      await page.getByRole('heading', { name: "With a session { defaults: '2027-01' }" }).waitFor()
     })
 
     it('runs the same code side by side, with and without a session', async () => {

@@ -29,7 +29,8 @@ async function collectGarbage(): Promise<void> {
   await setImmediate()
 }
 
-const session = new FreshReadSession()
+// With the default `fallback`, a session downloads a list before it returns the response.
+const session = new FreshReadSession({ fallback: 'unpin' })
 const clientNodeBody = async (url: string) =>
   (await freshReadHttpLibrary(session).send(new RequestContext(url, HttpMethod.GET)).toPromise()).body
 
@@ -72,7 +73,7 @@ describe.each([
 describe('a pinned list with a time limit', () => {
   async function startList(signal: AbortSignal): Promise<{ text: Promise<string>; response: ServerResponse }> {
     const { origin, responses } = await startServer()
-    const limited = new FreshReadSession({ pinTimeoutMs: 10_000 })
+    const limited = new FreshReadSession({ fallback: 'unpin' })
     const url = `${origin}/api/v1/pods?resourceVersion=0`
     const first = await limited.fetch(url)
     responses[0]!.end('"metadata":{"resourceVersion":"5"},"items":[]}')

@@ -1,9 +1,9 @@
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { BASE, CONFIG_MAPS, settle, startCluster } from '../../test/support/clusters/cluster.ts'
+import { instantSession } from '../../test/support/instant-session.ts'
 import {
   PODS,
   type RecordingServer,
-  instantSession,
   reply,
   startRecordingServer,
   throttled,
@@ -60,7 +60,7 @@ it("holds back an application's write during the cluster's outage, and warns", a
   const warn = vi.fn()
   const statuses = [502, 404, 200]
   const transport = vi.fn(async (_url: unknown) => new Response('', { status: statuses.shift()! }))
-  const fetch = wrapFetch(transport, new FreshReadSession({ clock, warn, resilient: true }))
+  const fetch = wrapFetch(transport, new FreshReadSession({ clock, warn }))
   for (const path of [PODS, USERS]) await settle(clock, fetch(BASE + path, { method: 'POST', body: '{}' }))
   expect(transport.mock.calls.map(([url]) => url)).toEqual([
     BASE + PODS,

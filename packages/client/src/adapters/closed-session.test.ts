@@ -91,10 +91,10 @@ function undiciFetch(session: FreshReadSession, fetch: Fetch) {
 const time = (max: number) => fc.oneof(fc.constant(0), fc.integer({ min: 0, max }))
 const programs = fc.record({
   options: fc.constantFrom<SessionOptions>(
-    { defaults: '2027-01' },
+    { waitForServerMs: 0 },
     { maxConcurrentWrites: 1, share: true },
     { timeoutMs: 20_000 },
-    { pinTimeoutMs: 500, share: true },
+    { fallback: 'unpin', share: true },
     {},
   ),
   calls: fc.array(

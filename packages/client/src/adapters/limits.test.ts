@@ -2,10 +2,10 @@ import { type HttpMethod, IsomorphicFetchHttpLibrary, RequestContext } from '@ku
 import { create } from 'axios'
 import * as undici from 'undici'
 import { beforeEach, describe, expect, it } from 'vitest'
+import { instantSession } from '../../test/support/instant-session.ts'
 import {
   PODS,
   type RecordingServer,
-  instantSession,
   startRecordingServer,
   throttled,
 } from '../../test/support/stubs/recording-server.ts'

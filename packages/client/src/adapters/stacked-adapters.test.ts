@@ -4,12 +4,11 @@ import { create } from 'axios'
 import * as undici from 'undici'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WAIT_TIMEOUT_MS } from '../../../../test/support/time-limits.ts'
+import { instantSession, pinnedSession } from '../../test/support/instant-session.ts'
 import {
   POD,
   PODS,
   type RecordingServer,
-  instantSession,
-  pinnedSession,
   reply,
   startRecordingServer,
   throttled,
@@ -100,7 +99,7 @@ const sentUrls = () => server.requests.splice(0).map(({ url }) => url)
 
 /** A write, a pinned read and a read that keeps failing. */
 async function exercise(stack: (session: FreshReadSession) => Send) {
-  const session = instantSession({ random: () => 0 })
+  const session = instantSession({ random: () => 0, plainReads: 'pin', waitForServerMs: 0 })
   const send = stack(session)
   server.replies.splice(0, Infinity, reply(200, POD), reply(200, POD), ...unavailable)
   const url = `${server.url}${PODS}/a`
@@ -157,7 +156,7 @@ describe('with the session in the global dispatcher', () => {
   it('does not multiply retries', async () => {
     const { pods } = await setUp()
     server.replies.push(...unavailable)
-    await expect(pods.get('a')).rejects.toMatchObject({ code: 503 })
+    await expect(pods.get('a', { waitForServerMs: 0 })).rejects.toMatchObject({ code: 503 })
     expect(server.requests).toHaveLength(4)
   })
 
@@ -175,7 +174,8 @@ it.each([
   ['another resource', '/api/v1/namespaces/default/secrets', '{}'],
   ['another body', PODS, '{"a":1}'],
 ])("retries and records a transport's own request for %s", async (_, path, body) => {
-  const session = instantSession()
+  // The instant clock would make the outer write look overdue, and the session would hold back the inner one's retry.
+  const session = instantSession({ waitForServerMs: 0 })
   const transport: typeof fetch = async (url, init) => {
     await session.fetch(server.url + path, { method: 'POST', body })
     return fetch(url, init)

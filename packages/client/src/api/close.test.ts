@@ -84,7 +84,7 @@ it('closes an open WebSocket', async () => {
     setImmediate(() => socket.dispatchEvent(new Event('open')))
     return socket as unknown as WebSocketLike
   }
-  const kube = new KubeClient({ baseURL: BASE, webSocket })
+  const kube = new KubeClient({ baseURL: BASE, webSocket, fetch: async () => Response.json({}) })
   const { messages } = await kube.upgrade({ method: 'GET', path: '/exec' }, [])
   await kube.close()
   await expect(messages.getReader().read()).rejects.toMatchObject(CLOSED)
@@ -102,16 +102,14 @@ it('aborts a request that waits for a retry, and leaves no timer', async () => {
   expect(cluster.clock.pendingTimers).toBe(timers)
 })
 
-it("lets a request through the application's fetch finish, and adds no signal to it", async () => {
-  const { promise, resolve } = Promise.withResolvers<Response>()
-  const fetch = vi.fn((_url: string, _init: RequestInit) => promise)
+it("aborts a request through the application's fetch", async () => {
+  const fetch = vi.fn((_url: string, _init: RequestInit) => new Promise<Response>(() => {}))
   const kube = new KubeClient({ baseURL: BASE, fetch })
   const read = mapsOf(kube).get('a')
   await vi.waitUntil(() => fetch.mock.calls.length, WAIT_TIMEOUT_MS)
   await kube.close()
-  resolve(Response.json({ kind: 'ConfigMap' }))
-  expect(await read).toEqual({ kind: 'ConfigMap' })
-  expect(fetch.mock.calls[0]![1]).not.toHaveProperty('signal')
+  await expect(read).rejects.toMatchObject(CLOSED)
+  expect(fetch.mock.calls[0]![1].signal!.aborted).toBe(true)
 })
 
 it('ends a watch that has outlived the timeout of its opening', async () => {

@@ -138,7 +138,7 @@ describe('KubeClient', () => {
     expect(cluster.sent.at(-1)).toBe(`POST ${CONFIG_MAPS}`)
     expect((await run(all.list({ fieldSelector: 'metadata.name=a' }).all())).items).toHaveLength(1)
     await run(all.list().all())
-    expect(cluster.sent.at(-1)).toMatch(/^\/api\/v1\/configmaps\?/)
+    expect(cluster.sent.at(-1)).toBe('/api/v1/configmaps')
   })
 
   it('says of each listed object what it is, as when it is read alone', async () => {
@@ -218,11 +218,11 @@ describe('KubeClient', () => {
   })
 
   it('attaches the history to what it throws', async () => {
-    kube = clientOf(cluster, { fallback: 'error' })
+    kube = clientOf(cluster, { fallback: 'error', maxWaitMs: 5000 })
     maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
     cluster.kube.control.freeze()
     await run(maps.create(map('a')))
-    const error: unknown = await run(maps.get('a')).catch((error: unknown) => error)
+    const error: unknown = await run(maps.get('a', { resourceVersion: '0' })).catch((error: unknown) => error)
     expect(error).toMatchObject({ code: 504, reason: 'Timeout' })
     expect(triesOf(error)).toHaveLength(2)
   })
@@ -232,10 +232,12 @@ describe('KubeClient', () => {
     await run(maps.create(map('a')))
     const timers = cluster.clock.pendingTimers
     const began = cluster.clock.now()
-    await expect(run(maps.get('a', { timeoutMs: 5000, fallback: 'error' }))).rejects.toMatchObject({
+    await expect(
+      run(maps.get('a', { resourceVersion: '0', timeoutMs: 2000, fallback: 'error' })),
+    ).rejects.toMatchObject({
       name: 'TimeoutError',
     })
-    expect(cluster.clock.now() - began).toBeLessThanOrEqual(5100)
+    expect(cluster.clock.now() - began).toBeLessThanOrEqual(2100)
     await cluster.clock.step(3000)
     expect(cluster.clock.pendingTimers).toBeLessThanOrEqual(timers + 1)
   })

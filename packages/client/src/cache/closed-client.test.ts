@@ -49,14 +49,14 @@ it('rejects a wait that is already watching', async () => {
   expect(waiting.state).toContain('The client is closed')
 })
 
-describe.each([false, true])('an access review, with resilient: %s,', (resilient) => {
+describe('an access review', () => {
   /** The server throttles the first review for a second, and denies the others. */
   function start() {
     const clock = new FakeClock()
     const fetch = vi
       .fn(async () => Response.json({ status: { allowed: false, reason: 'reviewed' } }))
       .mockResolvedValueOnce(new Response('Too many requests', { status: 429, headers: { 'retry-after': '1' } }))
-    const session = () => new FreshReadSession({ clock, resilient, random: () => 0 })
+    const session = () => new FreshReadSession({ clock, random: () => 0 })
     const kube = new KubeClient({ baseURL: 'https://kube.test', session: session(), fetch })
     const read = () => {
       const owner = kube.with({ session: session() })
@@ -101,7 +101,7 @@ describe.each([false, true])('an access review, with resilient: %s,', (resilient
     expect(await second.failure).toMatchObject(DENIED)
   })
 
-  it.runIf(resilient)('fails with a 403 after kube.close()', async () => {
+  it('fails with a 403 after kube.close()', async () => {
     const { clock, fetch, read } = start()
     const { owner, failure, list } = read()
     await clock.step(500)

@@ -1,13 +1,13 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { WEB, labelled, namesOf } from '../../test/support/clusters/cache-setup.ts'
-import { DATED, type DatedView, type Setup, startDatedView } from '../../test/support/clusters/dated-view.ts'
+import { type LoadedView, type Setup, startLoadedView } from '../../test/support/clusters/loaded-view.ts'
 import type { ConfigMap } from '../../test/support/kube.ts'
 import { Judge } from './freshness/judge.ts'
 
 /** Writes the object `name`, and returns the read or wait that follows. */
-type Caller = (started: DatedView, name: string) => Promise<() => Promise<unknown>>
+type Caller = (started: LoadedView, name: string) => Promise<() => Promise<unknown>>
 
-const mapsOf = ({ kube }: DatedView, session = kube.session) =>
+const mapsOf = ({ kube }: LoadedView, session = kube.session) =>
   kube.with({ session }).resource<ConfigMap>('v1', 'configmaps', { namespace: 'default' })
 const own = (name: string) => ({ labelSelector: `own=${name}` })
 const owned = (name: string) => labelled(name, 'web', { labels: { app: 'web', own: name } })
@@ -26,13 +26,13 @@ const CALLERS: Record<string, Caller> = {
     return async () => expect(await view.list(own(`old-${name}`))).toEqual([])
   },
   'lists with a token': async (started, name) => {
-    const writer = started.newSession(DATED)
+    const writer = started.newSession()
     await mapsOf(started, writer).create(owned(name))
-    const session = started.newSession(DATED).fromToken(writer.toToken())
+    const session = started.newSession().fromToken(writer.toToken())
     return async () => expect(namesOf(await started.view.list({ ...own(name), session }))).toEqual([name])
   },
   'lists after a live list': async (started, name) => {
-    const session = started.newSession(DATED)
+    const session = started.newSession()
     await mapsOf(started, started.newSession()).create(owned(name))
     const live = mapsOf(started, session).list(own(name)).all()
     return () =>
@@ -48,7 +48,7 @@ afterEach(() => void vi.restoreAllMocks())
 
 /** Starts the callers 10 ms apart, so that each has its own event and its own timers. */
 async function judgementsPerCaller(count: number, caller: Caller, setup: Setup): Promise<number> {
-  const started = await startDatedView(setup)
+  const started = await startLoadedView(setup)
   const { cluster, control, maps, view, run } = started
   const names = Array.from({ length: count }, (_, n) => `n${n}`)
   await run(Promise.all(names.map((name) => maps.create(owned(`old-${name}`)))))
@@ -82,11 +82,11 @@ describe.each<[string, Setup]>([
 })
 
 it("a token's version that other events pass ends its wait at once", async () => {
-  const started = await startDatedView()
+  const started = await startLoadedView()
   const { control, view, newSession, run, elapsedMs } = started
-  const other = await startDatedView()
+  const other = await startLoadedView()
   await other.write('elsewhere')
-  const session = newSession(DATED).fromToken(other.kube.session.toToken())
+  const session = newSession().fromToken(other.kube.session.toToken())
   control.lag(2000)
   const listed = view.list({ session })
   await run(mapsOf(started, newSession()).create(labelled('a')))

@@ -8,14 +8,14 @@ import { waitFor, waitForDeletion } from '../workloads/wait/wait-for.ts'
 const timeoutMs = 5000
 const theme = { metadata: { name: 'theme' } }
 
-async function start(emulatedVersion: string, { waitMs = 1000, pinTimeoutMs = Infinity } = {}) {
+async function start(emulatedVersion: string, { waitMs = 1000 } = {}) {
   const cluster = await startCluster({ emulatedVersion })
   const cache = new KubeCache({ waitMs })
   onTestFinished(async () => {
     await cache.close()
     await cluster.close()
   })
-  const maps = clientOf(cluster, { warn() {}, pinTimeoutMs }).resource('v1', 'configmaps', { namespace: 'default' })
+  const maps = clientOf(cluster, { warn() {} }).resource('v1', 'configmaps', { namespace: 'default' })
   const run = <T>(promise: Promise<T>) => settle(cluster.clock, promise)
   const freezeAndWrite = () => (cluster.kube.control.freeze(), run(maps.create(theme)))
   return { cluster, cache, maps, view: cache.of(maps), run, freezeAndWrite }
@@ -101,8 +101,8 @@ describe('with a frozen cache', () => {
     expect(await run(view.list({ timeoutMs: 8000 }))).toMatchObject([theme])
   })
 
-  it('waitFor() without a timeout resolves within 3.5 seconds with pinTimeoutMs: 250', async () => {
-    const { cluster, maps, run, freezeAndWrite } = await start('1.37', { pinTimeoutMs: 250 })
+  it('waitFor() without a timeout resolves within 3.5 seconds', async () => {
+    const { cluster, maps, run, freezeAndWrite } = await start('1.37')
     await freezeAndWrite()
     const startedAt = cluster.clock.now()
     await run(waitFor(maps, 'theme', (object) => object !== undefined))

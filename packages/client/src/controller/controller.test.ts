@@ -1,6 +1,5 @@
 import { array, assert, asyncProperty, constantFrom } from 'fast-check'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
-import { allowWarning } from '../../../../test/setup/warnings.ts'
 import {
   BASE,
   CONFIG_MAPS,
@@ -9,9 +8,10 @@ import {
   settle,
   startCluster,
 } from '../../test/support/clusters/cluster.ts'
+import { byKey } from '../../test/support/by-key.ts'
 import { type ConfigMap, clientOf } from '../../test/support/kube.ts'
 import { Controller } from './controller.ts'
-import type { ControllerOptions } from '../compat/controller-options.ts'
+import type { CommonControllerOptions, Reconciler } from './options.ts'
 import { Informer } from '../cache/informer.ts'
 import type { KubeClient } from '../api/kube-client.ts'
 import type { ResourceClient } from '../api/resource/resource-client.ts'
@@ -45,13 +45,19 @@ interface Started {
   readonly errors: unknown[]
 }
 
-async function start(options: Partial<ControllerOptions<ConfigMap>>): Promise<Started> {
-  const informer = new Informer(maps, { labelSelector: 'test=yes' })
-  const controller = new Controller({ informer, reconcile: async () => {}, ...options })
+interface Setup extends CommonControllerOptions<ConfigMap> {
+  readonly informer?: Informer<ConfigMap>
+  /** Receives each key, whether its object exists or not. */
+  readonly reconcile?: Reconciler<string>
+}
+
+async function start(setup: Setup): Promise<Started> {
+  const { informer = new Informer(maps, { labelSelector: 'test=yes' }), reconcile = async () => {}, ...options } = setup
+  const controller = new Controller({ ...options, for: informer, ...byKey(reconcile) })
   const errors: unknown[] = []
   controller.on('error', (error) => errors.push(error))
   const running = controller.run({ signal: stop.signal })
-  await run(options.informer?.whenSynced() ?? informer.whenSynced())
+  await run(informer.whenSynced())
   return { controller, informer, running, errors }
 }
 
@@ -108,7 +114,6 @@ describe('a controller', () => {
   })
 
   it('makes nothing twice, whatever breaks [slow]', async () => {
-    allowWarning('waited 900 ms')
     const steps = array(constantFrom('want', 'lag', 'no lag', 'drop', 'restart', 'lose', 'refuse', 'delete', 'time'), {
       minLength: 3,
       maxLength: 20,
@@ -194,12 +199,12 @@ describe('a controller', () => {
     cluster.kube.control.freeze()
     const keys: string[] = []
     const second = new Controller({
-      informer,
+      for: informer,
       independentKeys: true,
-      async reconcile(key) {
+      ...byKey(async (key) => {
         keys.push(key)
         if (key.endsWith('a')) await maps.patch('a', { data: { k: '1' } })
-      },
+      }),
     })
     void second.run({ signal: stop.signal })
     await cluster.clock.step(1000)
@@ -255,7 +260,7 @@ describe('a controller', () => {
     const secrets = kube.resource<ConfigMap>('v1', 'secrets', { namespace: 'default' })
     const keys: string[] = []
     const informer = new Informer(maps, { labelSelector: 'test=yes' })
-    void new Controller({ informer, reconcile: async (key) => void keys.push(key) })
+    void new Controller({ for: informer, ...byKey(async (key) => void keys.push(key)) })
       .owns(new Informer(secrets))
       .watches(new Informer(kube.resource('v1', 'namespaces')), () => ['x/y'])
       .run({ signal: stop.signal })
@@ -293,10 +298,12 @@ describe('a controller', () => {
   it('refuses wrong options by name', () => {
     const informer = new Informer(maps)
     const reconcile = async (): Promise<void> => {}
-    expect(() => new Controller({ informer: {} as never, reconcile })).toThrow('option "informer"')
-    expect(() => new Controller({ informer, reconcile: undefined as never })).toThrow('option "reconcile"')
-    expect(() => new Controller({ informer, reconcile, concurrency: 0 })).toThrow('option "concurrency"')
-    expect(() => new Controller({ informer, reconcile, concurency: 2 } as never)).toThrow('unknown option "concurency"')
+    expect(() => new Controller({ for: {} as never, reconcile })).toThrow('option "for"')
+    expect(() => new Controller({ for: informer, reconcile: undefined as never })).toThrow('option "reconcile"')
+    expect(() => new Controller({ for: informer, reconcile, concurrency: 0 })).toThrow('option "concurrency"')
+    expect(() => new Controller({ for: informer, reconcile, concurency: 2 } as never)).toThrow(
+      'unknown option "concurency"',
+    )
   })
 })
 

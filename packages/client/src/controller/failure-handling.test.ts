@@ -43,7 +43,7 @@ beforeEach(async () => {
   }
 })
 
-it('drops an Event whose write hangs, so that later Events and whenIdle() finish', async () => {
+it('retries an Event whose write hangs, so that later Events and whenIdle() finish', async () => {
   const controller = new Controller({ for: cache.of(secrets), reconcile })
   void controller.run({ signal })
   await run(controller.whenIdle())
@@ -56,8 +56,11 @@ it('drops an Event whose write hangs, so that later Events and whenIdle() finish
     recorder.normal({ apiVersion: 'v1', kind: 'Node', metadata: { name: 'a' } }, reason, '')
   }
   await run(controller.whenIdle({ timeoutMs: 11_000 }))
-  expect((await kube.resource('v1', 'events').list().all()).items).toMatchObject([{ reason: 'Later' }])
-  expect(warnings).toEqual([expect.stringContaining('dropped the Event Hung for Node "a": Timed out after 10000 ms')])
+  expect((await kube.resource('v1', 'events').list().all()).items).toMatchObject([
+    { reason: 'Hung' },
+    { reason: 'Later' },
+  ])
+  expect(warnings).toEqual([])
 })
 
 describe('isReady()', () => {

@@ -1,22 +1,24 @@
 import { subscribe, unsubscribe } from 'node:diagnostics_channel'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
+import { byKey } from '../../test/support/by-key.ts'
 import { item, manualServer, track } from '../../test/support/stubs/manual-server.ts'
 import { statusResponse } from '../../test/support/stubs/stub-client.ts'
 import {
   Controller,
-  type ControllerOptions,
   type ControllerRunOptions,
   Informer,
   KubeCache,
   type KubeObject,
+  type ObjectControllerOptions,
+  type Reconciler,
   controllerReference,
 } from '../index.ts'
 
-function setUp(items: KubeObject[] = [], options: Partial<ControllerOptions<KubeObject>> = {}) {
+function setUp(items: KubeObject[] = [], options: Partial<ObjectControllerOptions<KubeObject>> = {}) {
   const server = manualServer(items)
   const informer = new Informer(server.maps, { watchList: false })
   const keys: string[] = []
-  const controller = new Controller({ informer, reconcile: async (key) => void keys.push(key), ...options })
+  const controller = new Controller({ for: informer, ...byKey(async (key) => void keys.push(key)), ...options })
   const start = async (runOptions: Partial<ControllerRunOptions> = {}, started = controller) => {
     const abort = new AbortController()
     const running = track(started.run({ signal: abort.signal, ...runOptions }))
@@ -80,7 +82,7 @@ describe('stopping', () => {
   it.each(['resolves', 'rejects'])(
     'reports nothing for a reconcile that then %s, and starts no other',
     async (ending) => {
-      const reconcile = vi.fn<ControllerOptions<KubeObject>['reconcile']>(async (_, { signal }) => {
+      const reconcile = vi.fn<Reconciler<KubeObject>>(async (_, { signal }) => {
         await new Promise((resolve) => signal.addEventListener('abort', resolve))
         if (ending === 'rejects') throw signal.reason
       })
@@ -188,7 +190,9 @@ describe('the wait for writes', () => {
     const cache = new KubeCache()
     const reconcile = vi.fn(async () => {})
     const source = kind === 'view' ? cache.of(maps, { watchList: false }) : informer
-    const controller = new Controller({ informer: source, reconcile })
+    const controller = new Controller({ for: source, reconcile })
+    const onFinished = vi.fn()
+    controller.on('finished', onFinished).on('error', () => {})
     await start({}, controller)
     await write(item('a', 12))
     await send('ADDED', item('a', 11))
@@ -199,7 +203,8 @@ describe('the wait for writes', () => {
     informer.stop()
     await cache.close()
     await clock.step(0)
-    expect(reconcile).toHaveBeenCalledTimes(2)
+    // A closed view fails the read of the object, so only the event shows that the wait has ended.
+    expect(onFinished).toHaveBeenCalledTimes(2)
   })
 })
 
@@ -239,8 +244,7 @@ it('names bad input and the remedy', async () => {
   const calls: [() => unknown, string][] = [
     [create({}), 'option "for" is required'],
     [create({ for: [] }), 'Controller: option "for" must be an Informer, or a view'],
-    [create({ informer, for: informer }), 'option "for" conflicts with "informer"'],
-    [create({ informer, reconcileMissing: never }), 'option "reconcileMissing" conflicts with "informer"'],
+    [create({ informer }), 'unknown option "informer"; the options are for,'],
     [() => controller.owns('pods' as never), 'a source must be an Informer'],
     [
       () => controller.owns(informer, { predicate: true as never }),

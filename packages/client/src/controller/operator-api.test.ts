@@ -143,7 +143,7 @@ describe.each<[string, SourceOf]>([
     const gate = new Promise<void>((resolve) => (respond = resolve))
     intercept = (request) => gate.then(() => cluster.kube.fetch(request))
     const stop = new AbortController()
-    const controller = new Controller({ informer: sourceOf(budgets()), reconcile: async () => {} })
+    const controller = new Controller({ for: sourceOf(budgets()), reconcile: async () => {} })
     void controller.run({ signal: stop.signal })
     await expect(run(controller.whenIdle({ timeoutMs: 3000 }))).rejects.toThrow('a source is behind')
     expect(controller.isReady()).toBe(false)
@@ -162,7 +162,12 @@ it('attachControllerMetrics reports the queue, durations and errors, and keeps t
   })()
   const reconcile = () =>
     new Promise<void>((_, reject) => void cluster.clock.setTimeout(() => reject(new RangeError()), 2000))
-  const controller = new Controller({ name: 'test', informer: new Informer(budgets()), reconcile })
+  const controller = new Controller({
+    name: 'test',
+    for: new Informer(budgets()),
+    reconcile,
+    reconcileMissing: reconcile,
+  })
   const detach = attachControllerMetrics(controller, { meterProvider: new MeterProvider({ readers: [reader] }) })
   for (const key of ['/a', '/b', '/c']) controller.enqueue(key)
   void controller.run({ signal })

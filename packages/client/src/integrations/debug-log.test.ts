@@ -8,7 +8,7 @@ it('logs each attempt, its pin and the reason for a wait, until it is detached',
   await fetch(LIST, write)
   const lines: string[] = []
   const detach = attachDebugLog(session, (line) => lines.push(line))
-  await after(clock, 4000, fetch(OBJECT))
+  await after(clock, 4000, fetch(`${OBJECT}?resourceVersion=0`))
   detach()
   await fetch(OBJECT)
   expect(lines).toEqual([
@@ -33,7 +33,6 @@ it('logs no credentials from the URL, headers, body or error message', async () 
 it.each(['a recovery', 'its time limit'])('counts and logs the time of a hold that ends with %s', async (end) => {
   const respond = (): Scripted => (clock.now() < 5000 || end !== 'a recovery' ? { status: 502 } : configMap('a', '7'))
   const { fetch, clock, session } = setup([respond], {
-    resilient: true,
     waitForServerMs: end === 'a recovery' ? 60_000 : 5000,
     warn() {},
   })

@@ -7,7 +7,8 @@ import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it, vi } from 'vitest'
 import { FreshReadSession, KubeClient, followPodLogs, podLogs } from '../../src/index.ts'
 import { PODS, reply, throttled } from '../support/stubs/recording-server.ts'
-import { openReply, startScriptedServer, startTransport, transports } from '../support/stubs/transports.ts'
+import { startTransport } from '../support/start-transport.ts'
+import { openReply, startScriptedServer, transports } from '../support/stubs/transports.ts'
 import { collect } from '../../../../test/support/collect.ts'
 
 const CLOSED = { code: 'ERR_CLIENT_CLOSED' }
@@ -104,11 +105,11 @@ describe.each(transports)('through $name', (transport) => {
 })
 
 it.each(['podLogs', 'stream() of a log', 'stream() of a watch'])(
-  "%s gives an application's fetch no signal, so that it can add its own",
+  "%s gives an application's fetch a signal, for the default timeout",
   async (call) => {
     const fetch = vi.fn(async (_url: string, _init: RequestInit) => new Response('\n'))
     await CALLS[call]!(new KubeClient({ baseURL: 'http://kube.test', fetch }))
-    expect(fetch.mock.calls[0]![1]).not.toHaveProperty('signal')
+    expect(fetch.mock.calls[0]![1]).toHaveProperty('signal', expect.any(AbortSignal))
   },
 )
 

@@ -3,7 +3,8 @@ import zlib, { brotliCompressSync, deflateRawSync, deflateSync, gzipSync } from 
 import { describe, expect, it } from 'vitest'
 import { KubeClient, followPodLogs, podLogs } from '../../src/index.ts'
 import { POD, PODS, POD_LIST, type Reply, reply } from '../support/stubs/recording-server.ts'
-import { openReply, startTransport, transports } from '../support/stubs/transports.ts'
+import { startTransport } from '../support/start-transport.ts'
+import { openReply, transports } from '../support/stubs/transports.ts'
 import { collect } from '../../../../test/support/collect.ts'
 
 const JSON_TYPE = { 'content-type': 'application/json' }
@@ -157,7 +158,8 @@ describe.each(transports)('through $name', (transport) => {
 
   it('a log that declares 600 MiB is refused', async () => {
     const { pods, replies } = await startTransport(transport)
-    const huge = openReply('', { 'content-length': 600 * 2 ** 20 })
+    // axios's fetch adapter cancels a body only when its pending read has ended.
+    const huge = openReply('x'.repeat(2 ** 20), { 'content-length': 600 * 2 ** 20 })
     replies.push(huge.send)
     await expect(podLogs(pods, 'a')).rejects.toThrow(RangeError)
     await huge.closed

@@ -4,7 +4,8 @@ import { type AxiosStatic, create } from 'axios'
 import { describe, expect, it, vi } from 'vitest'
 import { FreshReadSession, KubeClient, type KubeError } from '../../src/index.ts'
 import { POD, PODS, POD_LIST, type Reply, reply } from '../support/stubs/recording-server.ts'
-import { type TransportCase, startScriptedServer, startTransport, transports } from '../support/stubs/transports.ts'
+import { startTransport } from '../support/start-transport.ts'
+import { type TransportCase, startScriptedServer, transports } from '../support/stubs/transports.ts'
 
 const redirect =
   (status: number, origin = ''): Reply =>

@@ -29,6 +29,8 @@ const get = (name: string, query = ''): Call => ({ path: `${CONFIG_MAPS}/${name}
 const list = (query = ''): Call => ({ path: CONFIG_MAPS + query })
 const remove = (name: string): Call => ({ method: 'DELETE', path: `${CONFIG_MAPS}/${name}` })
 
+const CACHED = '?resourceVersion=0'
+
 /** What the clients call a broken connection. */
 const BROKEN = /fetch failed|Network Error|socket hang up|ECONNRESET|aborted|The connection to .* failed/
 
@@ -70,12 +72,12 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
   const gates = new FeatureGates({ emulatedVersion })
   const open: Bench[] = []
 
-  async function start(options: Parameters<typeof startCluster>[0] = {}): Promise<Bench> {
+  async function start(options: Parameters<typeof startCluster>[0] = {}, own?: SessionOptions): Promise<Bench> {
     const cluster = (current = await startCluster({ emulatedVersion, featureGates, ...options }))
     const subject = await adapter.make(cluster)
     const newSession = (more: SessionOptions = {}): FreshReadSession =>
       new FreshReadSession({ clock: cluster.clock, random: () => 0.5, share: true, ...more })
-    const session = newSession()
+    const session = newSession(own)
     const events: string[] = []
     for (const name of ['wait', 'unpin', 'rewind', 'throttled', 'give-up'] as const)
       session.on(name, () => events.push(name))
@@ -94,6 +96,7 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
 
   /** Freezes the cache. Under the 429 gate nothing falls back to storage, so it recovers shortly before `maxWaitMs`. */
   function stall({ kube, clock }: Cluster): void {
+    allowWarning('did not reach the version')
     kube.control.freeze()
     if (skipFallback) clock.setTimeout(() => kube.control.thaw(), 27_000)
   }
@@ -109,15 +112,15 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
     const { call, cluster, events, newSession } = await start()
     cluster.kube.control.lag(500)
     await call(create('a'))
-    expect((await call(get('a', '?resourceVersion=0'), newSession())).status).toBe(404)
-    expect((await call(get('a', '?resourceVersion=0'))).status).toBe(200)
+    expect((await call(get('a', CACHED), newSession())).status).toBe(404)
+    expect((await call(get('a', CACHED))).status).toBe(200)
     await call(create('b'))
-    expect(names(await call(list('?resourceVersion=0')))).toEqual(['a', 'b'])
+    expect(names(await call(list(CACHED)))).toEqual(['a', 'b'])
     expect(events).toEqual([])
   })
 
-  it('no plain read stalls on a healthy server whose cache is idle', async () => {
-    const { call, cluster, events, newSession, session } = await start()
+  it('no plain read that is pinned after a write stalls on a healthy server whose cache is idle', async () => {
+    const { call, cluster, events, newSession, session } = await start({}, { plainReads: 'after-write' })
     const durations: number[] = []
     session.on('response', ({ durationMs }) => durations.push(durationMs))
     const body = { metadata: { generateName: 'unrelated-' } }
@@ -140,27 +143,25 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
     stall(cluster)
     await call(create('a'))
     const began = cluster.clock.now()
-    expect((await call(get('a'))).status).toBe(200)
-    expect(cluster.clock.now() - began).toBeGreaterThanOrEqual(7000)
-    if (skipFallback && gates.enabled('ConsistentGetFromCache')) expect(events).not.toContain('give-up')
-    else expect(events).toEqual(['wait', 'unpin'])
+    expect((await call(get('a', CACHED))).status).toBe(200)
+    expect(cluster.clock.now() - began).toBeGreaterThanOrEqual(27_000)
+    expect(new Set(events)).toEqual(new Set(skipFallback ? ['wait'] : ['wait', 'unpin']))
   })
 
   it('a list after a write shows it while the cache stands still', async () => {
     const { call, cluster, events } = await start()
     stall(cluster)
     await call(create('a'))
-    expect(names(await call(list()))).toEqual(['a'])
-    if (skipFallback) expect(events).not.toContain('give-up')
-    else expect(events).toEqual(['wait', 'wait', 'wait', 'wait', 'unpin'])
+    expect(names(await call(list(CACHED)))).toEqual(['a'])
+    expect(new Set(events)).toEqual(new Set(skipFallback ? ['wait'] : ['wait', 'unpin']))
   })
 
   it('the history of a surfaced "not yet" is attached', async () => {
     const { call, cluster, newSession } = await start()
-    const session = newSession({ fallback: 'error' })
+    const session = newSession({ fallback: 'error', maxWaitMs: 6000 })
     cluster.kube.control.freeze()
     await call(create('a'), session)
-    const result = await call(get('a'), session)
+    const result = await call(get('a', CACHED), session)
     expect(result.status).toBe(504)
     expect(JSON.parse(result.text)).toMatchObject({ kind: 'Status', reason: 'Timeout' })
     expect(triesOf(result.holder)).toMatchObject([{ outcome: 'behind', waitedMs: 1250 }, { outcome: 'behind' }])
@@ -176,8 +177,8 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
     expect((await call(remove('a'))).status).toBe(200)
     expect((await call(get('a', `?resourceVersion=${resourceVersion}`), newSession())).status).toBe(200)
     expect((await call(get('a'))).status).toBe(404)
-    expect((await call(get('a', '?resourceVersion=0'))).status).toBe(404)
-    expect(names(await call(list('?resourceVersion=0')))).toEqual([])
+    expect((await call(get('a', CACHED))).status).toBe(404)
+    expect(names(await call(list(CACHED)))).toEqual([])
     cluster.kube.control.thaw()
     expect((await call(get('a'))).status).toBe(404)
   })
@@ -193,7 +194,7 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
     expect((await call({ method: 'PUT', path: get('a').path, body: freed })).status).toBe(200)
     expect((await call(get('a', `?resourceVersion=${held.metadata.resourceVersion}`), newSession())).status).toBe(200)
     expect((await call(get('a'))).status).toBe(404)
-    expect(names(await call(list('?resourceVersion=0')))).toEqual([])
+    expect(names(await call(list(CACHED)))).toEqual([])
   })
 
   it('an update and a delete succeed although the frozen cache lacks the object', async () => {
@@ -204,7 +205,7 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
       200,
     )
     expect((await call(remove('a'))).status).toBe(200)
-    expect((await call(get('a', '?resourceVersion=0'))).status).toBe(404)
+    expect((await call(get('a', CACHED))).status).toBe(404)
   })
 
   it('a restart of the caches loses nothing', mockOnly, async () => {
@@ -212,8 +213,8 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
     cluster.kube.control.freeze()
     await call(create('a'))
     await run(cluster.kube.control.restart())
-    expect((await call(get('a', '?resourceVersion=0'))).status).toBe(200)
-    expect(names(await call(list('?resourceVersion=0')))).toEqual(['a'])
+    expect((await call(get('a', CACHED))).status).toBe(200)
+    expect(names(await call(list(CACHED)))).toEqual(['a'])
   })
 
   const needs429Gate = { skip: usesRealServer || !gates.isAtLeast('1.37') }
@@ -301,7 +302,7 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
       return breakConnection()
     })
     await expect(call(create('b'))).rejects.toThrow(BROKEN)
-    expect((await call(get('b', '?resourceVersion=0'))).status).toBe(200)
+    expect((await call(get('b', CACHED))).status).toBe(200)
   })
 
   it('a storage restored from a backup is noticed, and its pins are dropped', mockOnly, async () => {
@@ -324,14 +325,14 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
     for (const name of ['a', 'b', 'c']) {
       await call(create(name))
       for (let i = 0; i < 2; i++) {
-        expect((await call(get(name, '?resourceVersion=0'))).status).toBe(200)
-        expect(names(await call(list('?resourceVersion=0')))).toContain(name)
+        expect((await call(get(name, CACHED))).status).toBe(200)
+        expect(names(await call(list(CACHED)))).toContain(name)
       }
     }
     await call(remove('b'))
-    for (let i = 0; i < 2; i++) expect((await call(get('b', '?resourceVersion=0'))).status).toBe(404)
-    for (let i = 0; i < 3; i++) expect(names(await call(list('?resourceVersion=0')))).toEqual(['a', 'c'])
-    expect((await call(get('b', '?resourceVersion=0'))).status).toBe(404)
+    for (let i = 0; i < 2; i++) expect((await call(get('b', CACHED))).status).toBe(404)
+    for (let i = 0; i < 3; i++) expect(names(await call(list(CACHED)))).toEqual(['a', 'c'])
+    expect((await call(get('b', CACHED))).status).toBe(404)
   })
 
   it('identical reads on their way are one request', async () => {
@@ -345,14 +346,13 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
   })
 
   it('an abort during a wait rejects in the same turn', async () => {
-    allowWarning('pinTimeoutMs')
     const { call, cluster, subject, session } = await start()
     cluster.kube.control.freeze()
     await call(create('a'))
     const controller = new AbortController()
     const waiting = new Promise<void>((resolve) => session.on('wait', () => resolve()))
     const settled = vi.fn()
-    subject.call(session, { ...get('a'), signal: controller.signal }).then(settled, settled)
+    subject.call(session, { ...get('a', CACHED), signal: controller.signal }).then(settled, settled)
     await settle(cluster.clock, waiting, adapter.realMs)
     controller.abort()
     await new Promise((resolve) => setImmediate(resolve))
@@ -365,7 +365,7 @@ describe.each(matrix)('through $adapter.name on $emulatedVersion (429 gate: $ski
     cluster.kube.control.lag(500)
     await call(create('a'))
     const next = newSession().fromToken(session.toToken())
-    expect((await call(get('a', '?resourceVersion=0'), next)).status).toBe(200)
+    expect((await call(get('a', CACHED), next)).status).toBe(200)
     expect(cluster.sent.at(-1)).toContain(`resourceVersion=${versionOf(await call(get('a')))}`)
   })
 })

@@ -18,10 +18,10 @@ export interface Page {
 const PATH = '/api/v1/namespaces/default/configmaps'
 const query = new URLSearchParams(location.search)
 const baseURL = query.get('server') ?? location.origin
-// Without `resilient`, a plain list after a write is pinned, so it does not replace the first list in the HTTP cache.
-const resilient = !query.has('plain')
+// A pinned list has another URL, so it does not replace the first list in the HTTP cache.
+const plainReads = query.has('plain') ? 'after-write' : 'keep'
 // Without sharing, simultaneous lists behave like those that start a moment apart.
-const session = new FreshReadSession({ resilient, fallback: 'wait', orderWrites: true, share: false })
+const session = new FreshReadSession({ plainReads, share: false })
 // A plain list needs a query, because a POST removes its own URL from the HTTP cache.
 const listPath = `${PATH}?${query.has('plain') ? 'labelSelector=!hidden' : 'resourceVersion=0'}`
 const keepalive = query.has('keepalive')

@@ -11,6 +11,7 @@ import { attachFreshRead } from '../../src/axios.ts'
 import { FreshReadSession, KubeClient, wrapFetch } from '../../src/index.ts'
 
 const MAPS = 'https://kube.invalid/api/v1/namespaces/shop/configmaps'
+const CACHED_MAPS = `${MAPS}?resourceVersion=0`
 
 setFlagsFromString('--expose-gc')
 const gc = runInNewContext('gc') as () => void
@@ -33,7 +34,7 @@ async function pinnedFetch() {
       })
       return new Response(body, { headers: { 'content-type': 'application/json' } })
     },
-    new FreshReadSession({ pinTimeoutMs: 5000 }),
+    new FreshReadSession({ fallback: 'unpin' }),
   )
   await fetch(MAPS, { method: 'POST', body: '{}' })
   return fetch
@@ -42,7 +43,7 @@ async function pinnedFetch() {
 it("aborts a pinned list's body after a garbage collection", async () => {
   const fetch = await pinnedFetch()
   const caller = new AbortController()
-  const text = (await fetch(MAPS, { signal: caller.signal })).text()
+  const text = (await fetch(CACHED_MAPS, { signal: caller.signal })).text()
   await collectGarbage()
   caller.abort(new Error('cancelled'))
   await expect(text).rejects.toThrow('cancelled')
@@ -51,7 +52,7 @@ it("aborts a pinned list's body after a garbage collection", async () => {
 it("leaves the caller's signal once a pinned list is garbage", async () => {
   const fetch = await pinnedFetch()
   const { signal } = new AbortController()
-  await fetch(MAPS, { signal }).then(({ body }) => body?.cancel())
+  await fetch(CACHED_MAPS, { signal }).then(({ body }) => body?.cancel())
   await collectGarbage()
   expect(getEventListeners(signal, 'abort')).toEqual([])
 })
@@ -73,7 +74,12 @@ it("with timeoutMs and a cancel token, a signal aborts axios's followed log afte
 it('a session does not keep a dropped client alive through a call that never ends', async () => {
   const session = new FreshReadSession()
   async function openAndDrop(): Promise<WeakRef<object>> {
-    const kube = new KubeClient({ baseURL: 'https://kube.invalid', fetch: () => new Promise(() => {}), session })
+    const kube = new KubeClient({
+      baseURL: 'https://kube.invalid',
+      fetch: () => new Promise(() => {}),
+      session,
+      timeoutMs: Infinity,
+    })
     void kube.stream({ method: 'GET', path: '/api/v1/pods', query: { watch: true } })
     await setImmediate()
     return new WeakRef(transportOf(kube).lifetime)

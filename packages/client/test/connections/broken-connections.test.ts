@@ -180,29 +180,27 @@ describe('if the API server cannot connect to the node', () => {
   const REFUSAL = [500, statusOf(MESSAGE)] as const
 
   it('retries concurrent streams until each has opened once', async () => {
-    const { pods, node } = await setUp(true, { resilient: true })
+    const { pods, node } = await setUp(true)
     node.refusals.push(REFUSAL, REFUSAL, REFUSAL)
     await Promise.all([execInPod(pods, 'a', ['ls']), attachToPod(pods, 'a')])
     expect(node.handshakes).toBe(5)
   })
 
   it.each([
-    [4, { resilient: true }, ...REFUSAL],
-    [4, { resilient: true }, 500, statusOf('error dialing backend: rpc error: code = Unavailable')],
-    [1, {}, ...REFUSAL],
-    [1, { waitForServerMs: 60_000 }, ...REFUSAL],
-    [1, { resilient: true }, 500, statusOf(`error sending request: ${MESSAGE}`)],
-    [1, { resilient: true }, 500, 'error dialing backend: container'],
-    [1, { resilient: true }, 502, statusOf(MESSAGE)],
-  ])('sends %i handshakes with %o after %i %s', async (count, options, code, body) => {
-    const { pods, node } = await setUp(true, options)
+    [4, ...REFUSAL],
+    [4, 500, statusOf('error dialing backend: rpc error: code = Unavailable')],
+    [1, 500, statusOf(`error sending request: ${MESSAGE}`)],
+    [1, 500, 'error dialing backend: container'],
+    [1, 502, statusOf(MESSAGE)],
+  ])('sends %i handshakes after %i %s', async (count, code, body) => {
+    const { pods, node } = await setUp(true)
     node.refusals = Array.from({ length: 5 }, () => [code, body])
     await expect(execInPod(pods, 'a', ['ls'])).rejects.toMatchObject({ name: 'KubeError', code })
     expect(node.handshakes).toBe(count)
   })
 
   it('does not retry after a 101', async () => {
-    const { pods, node } = await setUp(true, { resilient: true })
+    const { pods, node } = await setUp(true)
     node.result = JSON.stringify({ kind: 'Status', status: 'Failure', code: 500, message: MESSAGE })
     await expect(execInPod(pods, 'a', ['ls'])).rejects.toThrow(MESSAGE)
     expect(node.handshakes).toBe(1)

@@ -38,7 +38,10 @@ describe('an answer that nobody gets lets go of its connection', () => {
   it('in a watch of a KubeClient with axios', async () => {
     answers.push(slowDown, slowDown, event, event)
     const axios = create({ baseURL: front.url, adapter: 'http', httpAgent: agent })
-    const pods = new KubeClient({ axios, session: new FreshReadSession({ clock }) }).resource('v1', 'pods')
+    const pods = new KubeClient({ axios, session: new FreshReadSession({ clock }), timeoutMs: Infinity }).resource(
+      'v1',
+      'pods',
+    )
     for (let i = 0; i < 2; i++) {
       const types: string[] = []
       for await (const { type } of pods.watch()) types.push(type)
@@ -63,7 +66,7 @@ describe('a refusal that comes as a stream', () => {
     const refuse = (): Response => Response.json(status, { status: 504, headers: { 'retry-after': '1' } })
     answers.push(refuse, refuse)
     const axios = create({ baseURL: front.url, adapter: 'http', httpAgent: agent, validateStatus: () => true })
-    attachFreshRead(axios, new FreshReadSession({ clock }))
+    attachFreshRead(axios, new FreshReadSession({ clock, fallback: 'unpin' }))
     const response = await axios.get<Readable>(`${PODS}/a?resourceVersion=7`, { responseType: 'stream' })
     expect(answers).toHaveLength(0)
     expect(JSON.parse(Buffer.concat(await response.data.toArray()).toString())).toEqual(status)

@@ -6,7 +6,8 @@ import { makeCertificate } from '../../../mock-server/src/hosts/node/certificate
 import { makeKubeClient } from '../../src/client-node.ts'
 import type { KubeClient } from '../../src/index.ts'
 import { connect } from '../../src/node.ts'
-import { POD, POD_LIST, instantSession } from '../support/stubs/recording-server.ts'
+import { instantSession } from '../support/instant-session.ts'
+import { POD, POD_LIST } from '../support/stubs/recording-server.ts'
 import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 const certificate = await makeCertificate(['127.0.0.1'])
@@ -81,7 +82,7 @@ describe.each(Object.keys(clients))('with %s', (name) => {
     const { kube, counts } = await setUp()
     const pods = podsOf(kube.with({ token: 't'.repeat(6000) }))
     await pods.delete('a')
-    await Promise.all(uuids(20).map(() => pods.delete('a')))
+    await Promise.all(uuids(20).map((name) => pods.delete(name)))
     expect(counts.connections).toBe(2)
   })
 

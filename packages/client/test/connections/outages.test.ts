@@ -21,14 +21,16 @@ import {
 } from '../../src/index.ts'
 import { connect } from '../../src/node.ts'
 import { BASE, CONFIG_MAPS, settle, startCluster } from '../support/clusters/cluster.ts'
-import { instantSession } from '../support/stubs/recording-server.ts'
+import { instantSession } from '../support/instant-session.ts'
 import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 const POST = { method: 'POST', path: CONFIG_MAPS, body: {} }
+/** A failure then ends a call after its usual retries, and causes no probe. */
+const NO_WAIT = { waitForServerMs: 0 }
 
 async function startPod() {
   const { url, server, close } = await serve({ cluster: true })
-  const kube = connect({ server: url, waitForServerMs: 60_000 })
+  const kube = connect({ server: url })
   onTestFinished(() => kube.close().then(close))
   const pods = kube.resource('v1', 'pods', { namespace: 'default' })
   const container = { name: 'main', image: 'busybox', command: ['sh', '-c', 'echo hello; sleep 1000'] }
@@ -101,7 +103,10 @@ it.each<[string, (url: string) => KubeClient]>([
   ['axios', (baseURL) => new KubeClient({ axios: create({ baseURL, proxy: false }) })],
 ])('knows with %s that a failed handshake has sent nothing', async (_, clientFor) => {
   const kube = clientFor(await urlOf(createServer((socket) => socket.once('data', () => socket.end()))))
-  expect(await Promise.all([1, 2].map(() => kube.request(POST).catch(mayHaveBeenApplied)))).toEqual([false, false])
+  expect(await Promise.all([1, 2].map(() => kube.request(POST, NO_WAIT).catch(mayHaveBeenApplied)))).toEqual([
+    false,
+    false,
+  ])
 })
 
 it.each([
@@ -127,7 +132,7 @@ it.each([
   })
   const kube = connect({ server: await urlOf(server), ca: certificate.cert })
   onTestFinished(() => kube.close())
-  const result = await kube.request(POST, { idempotent }).then(
+  const result = await kube.request(POST, { idempotent, ...NO_WAIT }).then(
     () => 'created',
     ({ code }) => code,
   )
@@ -142,7 +147,7 @@ it.each([
   onTestFinished(close)
   server.control.outage()
   const http = create({ baseURL: url, proxy: false })
-  attachFreshRead(http, instantSession())
+  attachFreshRead(http, instantSession(NO_WAIT))
   // Stops before the first of its delays.
   const onRetry = (retryCount: number) => Promise.reject(10 - retryCount)
   axiosRetry(http, { retries: 9, retryDelay: () => delayMs, onRetry })
@@ -173,7 +178,7 @@ it.each<[string, (response: ServerResponse) => void]>([
 
 it.each([
   ['is not resent after a lost response', (response: ServerResponse) => response.destroy(), true, 2],
-  ['still waits after a refusal', shuttingDown, false, 3],
+  ['is resent after a refusal', shuttingDown, false, 3],
 ])('through a fetch that rewrites the host and retries, a write %s', async (_, respond, isInDoubt, expected) => {
   const script = [respond, shuttingDown]
   let requests = 0
@@ -184,7 +189,10 @@ it.each([
     const send = () => fetch(String(input).replace(BASE, `${url.replace('https', 'http')}/clusters/a`), init)
     return send().catch(send)
   }
-  const response = await wrapFetch(rewriting, instantSession())(BASE + CONFIG_MAPS, { method: 'POST', body: '{}' })
+  const response = await wrapFetch(rewriting, instantSession(NO_WAIT))(BASE + CONFIG_MAPS, {
+    method: 'POST',
+    body: '{}',
+  })
   expect([!response.ok && mayHaveBeenApplied(response), requests]).toEqual([isInDoubt, expected])
 })
 
@@ -194,7 +202,7 @@ it('resends a refused write although others to its collection have succeeded or 
   const created = (response: ServerResponse) => response.writeHead(201).end('{}')
   const script = [hold, shuttingDown]
   const url = await urlOf(createHttpServer((_request, response) => (script.shift() ?? created)(response)))
-  const kube = new KubeClient({ baseURL: url.replace('https', 'http'), session: instantSession() })
+  const kube = new KubeClient({ baseURL: url.replace('https', 'http'), session: instantSession(NO_WAIT) })
   const first = kube.request(POST)
   const held = await isHeld
   await kube.request(POST)
@@ -207,7 +215,7 @@ it.each([
   ['another write', '{"a":2}', false],
 ])('after a lost response, the refusal of %s (%s) is in doubt: %s', async (_, body, expected) => {
   const responses = [new Response('', { status: 502 }), new Response('', { status: 409 })]
-  const send = wrapFetch(async () => responses.shift()!, instantSession())
+  const send = wrapFetch(async () => responses.shift()!, instantSession(NO_WAIT))
   await send(BASE + CONFIG_MAPS, { method: 'POST', body: '{"a":1}' })
   expect(mayHaveBeenApplied(await send(BASE + CONFIG_MAPS, { method: 'POST', body }))).toBe(expected)
 })

@@ -19,7 +19,7 @@ async function start(count: number, featureGates = {}) {
     clock,
     replicas.map(({ fetch }) => fetch),
   )
-  const session = new FreshReadSession({ resilient: true, fallback: 'wait', clock, random: () => 0.5, warn() {} })
+  const session = new FreshReadSession({ clock, random: () => 0.5, warn() {} })
   const kube = connect({ ...balancer.target, session })
   onTestFinished(async () => {
     await kube.close()

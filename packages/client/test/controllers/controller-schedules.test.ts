@@ -21,9 +21,9 @@ async function makeTwo({ fetch, signal }: RunContext, waits = true): Promise<voi
   const informer = new Informer(maps).on('error', () => {})
   if (!waits) informer.waitForSession = async () => {}
   const controller = new Controller({
-    informer,
-    async reconcile(key) {
-      if (key !== 'default/owner') return undefined
+    for: informer,
+    async reconcile({ metadata }) {
+      if (metadata?.name !== 'owner') return undefined
       const made = informer.store.list().filter(isMade)
       for (let i = made.length; i < 2; i++) await maps.create({ metadata: { generateName: 'made-' } })
       // To look again, as controllers do that are told of something else.
@@ -54,7 +54,7 @@ it.each([
 })
 
 it('makes what is missing, and nothing twice, whenever its caches stand still and its watches end', async () => {
-  const schedules = { upTo: 4, faults: ['stale', 'watchEnd'] } as const
+  const schedules = { upTo: 8, faults: ['stale', 'watchEnd'] } as const
   expect(await explore({ ...twoMade, run: makeTwo, schedules })).toMatchObject({ complete: true })
 })
 
@@ -91,7 +91,7 @@ async function createThenRecord({ fetch, signal }: RunContext): Promise<void> {
     const child = await maps.create({ metadata: { generateName: 'made-' } })
     await pods.status.patch('owner', { status: { message: child.metadata?.name } })
   }
-  const controller = new Controller({ informer, reconcile })
+  const controller = new Controller({ for: informer, reconcile })
     .owns(new Informer(maps))
     .owns(new Informer(resource('secrets')))
   await controller.on('error', () => {}).run({ signal })

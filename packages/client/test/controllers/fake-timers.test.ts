@@ -11,9 +11,9 @@ it('a Controller keeps reconciling when fake timers were installed before the im
   const stop = new AbortController()
   let runs = 0
   const controller = new Controller({
-    informer: new Informer(client.resource('v1', 'namespaces'), { fieldSelector: 'metadata.name=default' }),
-    async reconcile(key): Promise<void> {
-      if (++runs < 2500) controller.enqueue(key)
+    for: new Informer(client.resource('v1', 'namespaces'), { fieldSelector: 'metadata.name=default' }),
+    async reconcile(): Promise<void> {
+      if (++runs < 2500) controller.enqueue('/default')
       else stop.abort()
     },
   })

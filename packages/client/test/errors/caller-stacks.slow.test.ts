@@ -8,9 +8,11 @@ import { makeApi } from '../../src/client-node.ts'
 import * as client from '../../src/index.ts'
 import { copyFromPod, copyToPod, portForward } from '../../src/node.ts'
 import { freshReadInterceptor } from '../../src/undici.ts'
-import { POD, PODS, type Reply, instantSession, reply } from '../support/stubs/recording-server.ts'
+import { instantSession } from '../support/instant-session.ts'
+import { POD, PODS, type Reply, reply } from '../support/stubs/recording-server.ts'
 import { statusResponse, stubClient } from '../support/stubs/stub-client.ts'
-import { startScriptedServer, startTransport, transports } from '../support/stubs/transports.ts'
+import { startTransport } from '../support/start-transport.ts'
+import { startScriptedServer, transports } from '../support/stubs/transports.ts'
 import { collect } from '../../../../test/support/collect.ts'
 
 type Respond = Parameters<typeof stubClient>[0]
@@ -323,7 +325,7 @@ test.for(
 )('the adapter for %s shows the caller of a request that fails', async ([, send]) => {
   const { url, replies } = await startScriptedServer({})
   replies.push(...always(reset))
-  expect(tenFrames(await theCaller(() => send(url, instantSession())))).toContain('theCaller')
+  expect(tenFrames(await theCaller(() => send(url, instantSession({ waitForServerMs: 0 }))))).toContain('theCaller')
 })
 
 test.for(

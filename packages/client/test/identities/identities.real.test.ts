@@ -13,7 +13,6 @@ import { parse } from 'yaml'
 import { externalTool } from '../../../../test/support/external-tool.ts'
 import { adminToken, users as tokens } from '../../../../test/support/real-server/users.ts'
 import { type ReadAttributes, authorize } from '../../src/api/access/access-review.ts'
-import { connect as connectLikeClientNode } from '../../src/client-node.ts'
 import { FreshReadSession, KubeClient, type KubeError } from '../../src/index.ts'
 import { makeKubeClient } from '../../src/integrations/client-node/connect.ts'
 import { type ConnectOptions, connect } from '../../src/node.ts'
@@ -125,7 +124,7 @@ describe.each(Object.keys(HOSTS))('on %s', (host) => {
     await expect(firstEvent(kube.with({ token: 'nonsense' }))).rejects.toMatchObject({ code: 401 })
   })
 
-  it.each(['/node', '/client-node', 'makeKubeClient'])(
+  it.each(['connect', 'makeKubeClient'])(
     "an Authorization header keeps the kubeconfig's impersonation, with %s",
     async (entry) => {
       const admin = await HOSTS[host]!()
@@ -135,9 +134,7 @@ describe.each(Object.keys(HOSTS))('on %s', (host) => {
       const config = new KubeConfig()
       config.loadFromFile(kubeconfig)
       const open = (options: ConnectOptions): KubeClient =>
-        entry === 'makeKubeClient'
-          ? makeKubeClient(config, options)
-          : (entry === '/node' ? connect : connectLikeClientNode)({ kubeconfig, ...options })
+        entry === 'makeKubeClient' ? makeKubeClient(config, options) : connect({ kubeconfig, ...options })
       const authorization = `Bearer ${adminToken}`
       for (const headers of [{ authorization }, () => ({ authorization })]) {
         const kube = open({ headers, watchTransport: 'websocket' })

@@ -4,7 +4,6 @@ import type { TLSSocket } from 'node:tls'
 import fc from 'fast-check'
 import { expect, it, onTestFinished } from 'vitest'
 import { WebSocketServer } from 'ws'
-import { allowWarning } from '../../../../test/setup/warnings.ts'
 import { makeCertificate } from '../../../mock-server/src/hosts/node/certificate.ts'
 import { authorize } from '../../src/api/access/access-review.ts'
 import { sendRawRequest } from '../../src/api/transport/raw-request.ts'
@@ -127,8 +126,6 @@ async function checkInterleavings(
   createClient: (session: FreshReadSession) => KubeClient,
   { users, numRuns }: { users: string[]; numRuns: number },
 ): Promise<void> {
-  // The sessions do not order their writes, and the users write one object.
-  allowWarning('a retry may undo a later write')
   const ticks = fc.nat(3)
   const call = fc.record({
     user: fc.constantFrom(...users),
@@ -150,7 +147,11 @@ async function checkInterleavings(
       server.crossed.length = 0
       const hasFaults = script.some((step) => step.fault)
       const clock = hurriedClock()
-      const newSession = () => new FreshReadSession({ clock, share: true, random: () => 0.5 })
+      const sessions: FreshReadSession[] = []
+      const newSession = (): FreshReadSession => {
+        sessions.push(new FreshReadSession({ clock, share: true, random: () => 0.5 }))
+        return sessions.at(-1)!
+      }
       const kube = createClient(newSession())
       const run = async ({ user, operation, hasOwnSession, startAfter, abortAfter }: (typeof calls)[number]) => {
         const steps = [...USERS[user]!, ...(hasOwnSession ? [{ session: newSession() }] : [])]
@@ -172,7 +173,7 @@ async function checkInterleavings(
       await Promise.all(calls.map(run))
       expect(server.crossed).toEqual([])
       seen.shared += kube.session.stats().shared
-      seen.retries += kube.session.stats().retry
+      seen.retries += sessions.reduce((sum, session) => sum + session.stats().retry, 0)
     },
   )
   await fc.assert(property, { numRuns })

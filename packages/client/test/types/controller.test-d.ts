@@ -1,13 +1,5 @@
 // Checked by `pnpm check types`, and never run.
-import {
-  Controller,
-  type ControllerOptions,
-  type KubeCache,
-  type KubeClient,
-  type KubeObject,
-  generationChanged,
-  labelsChanged,
-} from '@freshread/client'
+import { Controller, type KubeCache, type KubeClient, generationChanged, labelsChanged } from '@freshread/client'
 import { type OperatorOptions, runOperator } from '@freshread/client/node'
 import type { Node, Pod } from '@freshread/client/types'
 import { expectTypeOf, test, vi } from 'vitest'
@@ -24,11 +16,6 @@ test('a predicate for any object keeps the type of the source', () => {
   })
     .watches(nodes, (node) => node.spec?.podCIDRs ?? [], { predicate: labelsChanged })
     .owns(nodes, { predicate: (node) => expectTypeOf(node).toEqualTypeOf<Node | undefined>() })
-})
-
-test('options for one kind are options for any object', () => {
-  const widen = (options: ControllerOptions<Pod>): ControllerOptions<KubeObject> => options
-  expectTypeOf(widen).returns.toHaveProperty('informer')
 })
 
 test('a controller inside runOperator keeps its object type', () => {

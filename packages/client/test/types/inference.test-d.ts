@@ -4,7 +4,9 @@ import {
   Informer,
   type KubeClient,
   type KubeObject,
+  type ResourceClient,
   type Wire,
+  setControllerReference,
   waitFor,
   waitForCondition,
   waitForRollout,
@@ -67,6 +69,25 @@ test('unknown and computed names fall back to KubeObject', async () => {
   expectTypeOf(await kube.apply(JSON.parse(text))).toEqualTypeOf<KubeObject[]>()
 })
 
+test('a type argument overrides inference', async () => {
+  expectTypeOf(kube.resource<k8s.V1Pod>('v1', 'pods')).toEqualTypeOf<ResourceClient<k8s.V1Pod>>()
+  expectTypeOf(await kube.kind<Gizmo>('v1', 'Pod')).toEqualTypeOf<ResourceClient<Gizmo>>()
+})
+
+test("writes accept client-node's models, and objects of an unknown kind", async () => {
+  const client = kube.resource('v1', 'pods')
+  for (const object of [{} as k8s.V1Pod, {} as KubeObject]) {
+    expectTypeOf(await client.create(object)).toEqualTypeOf<Pod>()
+    expectTypeOf(await client.update(object)).toEqualTypeOf<Pod>()
+    expectTypeOf(await client.apply(object)).toEqualTypeOf<Pod>()
+  }
+})
+
+test('a manifest with a controller reference keeps its kind', async () => {
+  const owned = await kube.apply([setControllerReference({} as Deployment, { apiVersion: 'v1', kind: 'Pod' })])
+  expectTypeOf(owned).toEqualTypeOf<Pod[]>()
+})
+
 test('apply infers from apiVersion and kind', async () => {
   const applied = await kube.apply([
     { apiVersion: 'v1', kind: 'ConfigMap', data: { a: 'b' } },
@@ -79,7 +100,7 @@ test('informers, controllers, waits and queries keep the type', async () => {
   const informer = new Informer(kube.resource('v1', 'pods'), { indexes: { node: (pod) => [pod.spec?.nodeName ?? ''] } })
   expectTypeOf(informer).toEqualTypeOf<Informer<Pod>>()
   expectTypeOf(new Informer(await kube.kind('v1', 'Pod'))).toEqualTypeOf<Informer<Pod>>()
-  expectTypeOf(new Controller({ informer, async reconcile() {} })).toEqualTypeOf<Controller<Pod>>()
+  expectTypeOf(new Controller({ for: informer, async reconcile() {} })).toEqualTypeOf<Controller<Pod>>()
   await waitFor(kube.resource('v1', 'pods'), 'a', (pod) => pod?.status?.phase === 'Running')
   expectTypeOf(await waitForCondition(pods, 'a', 'Ready')).toEqualTypeOf<Pod>()
   expectTypeOf(await waitForRollout(deployments, 'a')).toEqualTypeOf<Deployment>()

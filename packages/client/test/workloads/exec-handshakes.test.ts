@@ -108,15 +108,21 @@ describe('after a visible response to v4', () => {
     [408, 'proxy timeout'],
     [499, 'proxy timeout'],
     [500, 'container not found ("c")'],
-    [500, statusOf('error dialing backend: tls: protocol version not supported')],
     [502, '<html>'],
     [502, 'upstream closed the connection after choosing a subprotocol'],
     [400, statusOf('container protocol-proxy is not valid for pod p')],
     [503, 'upstream reset: protocol error'],
   ])('starts no other command after %i %s', async (status, body) => {
     const { pods, handshakes } = await refusingV4(status, body)
-    await expect(execInPod(pods, 'p', ['rm'])).rejects.toThrow(/proxy|injected|denied|exist|found|dialing/)
+    await expect(execInPod(pods, 'p', ['rm'])).rejects.toThrow(/proxy|injected|denied|exist|found/)
     expect(handshakes).toEqual(['rm v4'])
+  })
+
+  it('keeps its protocol while it retries a node whose dial error mentions a protocol', async () => {
+    const refusal = statusOf('error dialing backend: tls: protocol version not supported')
+    const { pods, handshakes } = await refusingV4(500, refusal)
+    await expect(execInPod(pods, 'p', ['rm'])).rejects.toThrow('dialing')
+    expect(handshakes).toEqual(Array(4).fill('rm v4'))
   })
 })
 

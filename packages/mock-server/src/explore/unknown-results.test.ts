@@ -12,7 +12,7 @@ const report = { metadata: { generateName: 'report-' } }
 function script(work: (secrets: Secrets) => Promise<unknown>): ExploreOptions {
   return {
     async run({ fetch, call }) {
-      const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch, resilient: true })
+      const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch })
       if (call === 0) await work(kube.resource<KubeObject>('v1', 'secrets', { namespace: 'default' }))
     },
     eventually: async (server) => expect((await server.dump('secrets')).length).toBeLessThanOrEqual(1),
@@ -55,7 +55,7 @@ describe.each([
     /201, stored, but the caller got 504/,
   ],
   [
-    "repeats a create after resilient's timeout",
+    'repeats a create after the default timeout',
     repeatsIf(({ name }) => name.includes('Timeout')),
     '1 silent',
     /stored, but the caller got no response[^]*120.0 s +the caller gives up/,

@@ -200,7 +200,7 @@ describe('server.webSocket', () => {
   it.each([403, 429, 503])(
     'reports an injected %i without suggesting that a proxy caused the error',
     async (status) => {
-      const { server, pods } = await start({}, { resilient: false })
+      const { server, pods } = await start({}, { waitForServerMs: 0 })
       server.control.failNext({ status, match: { subresource: 'exec' } })
       await expect(execInPod(pods, 'a', ['true'])).rejects.toMatchObject({
         cause: { message: expect.stringMatching(new RegExp(`response: ${status}\\)$`)) },

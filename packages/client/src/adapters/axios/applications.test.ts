@@ -3,12 +3,12 @@ import { text } from 'node:stream/consumers'
 import newest, { type AxiosError, type AxiosInstance, type AxiosStatic } from 'axios'
 import axiosRetry from 'axios-retry'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { instantSession } from '../../../test/support/instant-session.ts'
 import {
   POD,
   PODS,
   type RecordingServer,
   type Reply,
-  instantSession,
   record,
   reply,
   startRecordingServer,
@@ -219,7 +219,8 @@ describe.each([oldest, newest].map((axios) => [axios.VERSION, axios] as const))(
     }
     const plain = await start(create(), () => {})
     expect(plain).toHaveProperty('outcome.result')
-    const [http, session] = [create(), instantSession()]
+    // The session pins each of the application's reads, and sends no probe after its lost writes.
+    const [http, session] = [create(), instantSession({ waitForServerMs: 0, plainReads: 'pin' })]
     expect(await start(http, (instance) => attachFreshRead(instance, session))).toEqual(plain)
 
     // Forget any lost write, which would make the list consistent.
@@ -248,8 +249,8 @@ describe.each([oldest, newest].map((axios) => [axios.VERSION, axios] as const))(
     it.runIf(axios === newest).each([['fetch'], [['xhr', 'http']]])('warns once of the adapter %j', async (name) => {
       const { http, warnings } = start(() => name)
       await http.patch(`${PODS}/a`, {})
-      await getPod(http)
-      expect(server.requests.at(-1)!.url).toBe(`${PODS}/a`)
+      await http.get(`${PODS}/a?resourceVersion=0`)
+      expect(server.requests.at(-1)!.url).toBe(`${PODS}/a?resourceVersion=0`)
       expect(warnings).toEqual([expect.stringContaining('replaced config.adapter')])
     })
 
@@ -291,7 +292,7 @@ describe.each([oldest, newest].map((axios) => [axios.VERSION, axios] as const))(
     it('pins the next read, even if the global axios sends it', async () => {
       const { http, config } = await refusedPatch()
       await axios(config)
-      await getPod(http)
+      await http.get(`${PODS}/a`, { params: { resourceVersion: 0 } })
       expect(server.requests.at(-1)!.url).toBe(`${PODS}/a?resourceVersion=7`)
     })
 
@@ -380,8 +381,8 @@ describe.each([oldest, newest].map((axios) => [axios.VERSION, axios] as const))(
 
   it('a third argument causes a warning', () => {
     const warn = vi.fn()
-    Reflect.apply(attachFreshRead, undefined, [create(), instantSession({ warn }), { resilient: true }])
-    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('new FreshReadSession({ resilient: true })'))
+    Reflect.apply(attachFreshRead, undefined, [create(), instantSession({ warn }), { timeoutMs: 5000 }])
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('new FreshReadSession({ timeoutMs'))
   })
 })
 

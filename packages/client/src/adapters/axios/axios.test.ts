@@ -13,9 +13,13 @@ import {
 } from '../../../test/support/stubs/scripted.ts'
 import { triesOf } from '../../session/history.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
+import type { SessionOptions } from '../../session/options.ts'
 import { attachFreshRead } from './axios.ts'
 
 const LIST = '/api/v1/namespaces/default/configmaps'
+const CACHED_OBJECT = `${LIST}/a?resourceVersion=0`
+/** A failure then ends a call after its usual retries, and holds back no write. */
+const NO_WAIT = { waitForServerMs: 0 }
 
 interface Setup {
   readonly clock: FakeClock
@@ -25,13 +29,9 @@ interface Setup {
   readonly paths: () => string[]
 }
 
-function setup(
-  script: readonly Scripted[],
-  config: AxiosRequestConfig = {},
-  fallback: 'unpin' | 'error' = 'unpin',
-): Setup {
+function setup(script: readonly Scripted[], config: AxiosRequestConfig = {}, options: SessionOptions = {}): Setup {
   const clock = new FakeClock(0)
-  const session = new FreshReadSession({ clock, random: () => 0, fallback, share: true, warn: () => {} })
+  const session = new FreshReadSession({ clock, random: () => 0, share: true, warn: () => {}, ...options })
   const server = scriptedFetch(clock, script)
   const instance = create({
     baseURL: 'http://h',
@@ -51,7 +51,7 @@ function setup(
 
 describe('attachFreshRead', () => {
   it('pins requests whose query is in params or in the URL', async () => {
-    const { instance, paths } = setup([configMap('a', '7'), configMapList('7')])
+    const { instance, paths } = setup([configMap('a', '7'), configMapList('7')], {}, { plainReads: 'pin' })
     await instance.post(LIST, { metadata: { name: 'a' } })
     const response = await instance.get(LIST, { params: { limit: 5, resourceVersion: '0' } })
     await instance.get(`${LIST}?limit=5`, { params: { labelSelector: 'a=b' } })
@@ -107,14 +107,14 @@ describe('attachFreshRead', () => {
   })
 
   it('rejects with axios’ own errors, with the history of tries', async () => {
-    const { instance, clock } = setup([configMap('a', '7'), NOT_YET], {}, 'error')
+    const { instance, clock } = setup([configMap('a', '7'), NOT_YET], {}, { fallback: 'error', maxWaitMs: 5000 })
     await instance.post(LIST, {})
-    const read = instance.get(`${LIST}/a`).catch((error: unknown) => error)
+    const read = instance.get(CACHED_OBJECT).catch((error: unknown) => error)
     await clock.step(7000)
     const error = (await read) as AxiosError
     expect(error).toBeInstanceOf(AxiosError)
     expect(error.response).toMatchObject({ status: 504, data: { kind: 'Status', reason: 'Timeout' } })
-    expect(error.config?.url).toBe(`${LIST}/a`)
+    expect(error.config?.url).toBe(CACHED_OBJECT)
     expect(triesOf(error)).toHaveLength(2)
   })
 
@@ -150,10 +150,10 @@ describe('attachFreshRead', () => {
   it('shows a broken request as the caller wrote it, for whoever sends it again', async () => {
     const { instance, clock, paths } = setup([configMap('a', '7'), { broken: true }])
     await instance.post(LIST, {})
-    const read = instance.get(LIST, { params: { limit: 5 } }).catch((error: unknown) => error)
-    await clock.step(10_000)
+    const read = instance.get(LIST, { params: { resourceVersion: 0 } }).catch((error: unknown) => error)
+    await clock.step(60_000)
     const { config } = (await read) as AxiosError
-    expect(config).toMatchObject({ url: LIST, baseURL: 'http://h', params: { limit: 5 } })
+    expect(config).toMatchObject({ url: LIST, baseURL: 'http://h', params: { resourceVersion: 0 } })
     expect(paths().at(-1)).toContain('resourceVersion=7')
   })
 
@@ -166,7 +166,7 @@ describe('attachFreshRead', () => {
         throw Object.assign(new Error('429'), { isAxiosError: true, config, response })
       },
     })
-    const read = instance.get(`${LIST}/a`)
+    const read = instance.get(CACHED_OBJECT)
     await clock.step(1000)
     expect((await read).status).toBe(200)
     expect(sent).toBe(2)
@@ -221,7 +221,7 @@ describe('attachFreshRead', () => {
 
   it('shares the allowance of axios-retry', async () => {
     for (const answer of [{ status: 503, body: '' }, { broken: true }]) {
-      const { instance, clock, paths } = setup([answer])
+      const { instance, clock, paths } = setup([answer], {}, NO_WAIT)
       axiosRetry(instance, { retries: 3, retryDelay: () => 0 })
       const read = instance.get(`${LIST}/a`).catch((error: unknown) => error)
       await clock.step(10_000)
@@ -237,18 +237,18 @@ describe('attachFreshRead', () => {
     ['put', { status: 500, body: '' }, {}, 1],
     ['delete', { status: 502, body: '' }, {}, 1],
     ['put', { status: 500, body: '' }, { idempotent: false }, 1],
-    ['put', { status: 500, body: '' }, { idempotent: true }, 3],
+    ['put', { status: 500, body: '' }, { idempotent: true }, 4],
     ['put', { status: 409, body: '' }, {}, 3],
-    ['get', { status: 500, body: '' }, {}, 3],
-  ])('lets axios-retry send a %s after %j with %j %d times', async (method, answer, freshRead, attempts) => {
-    const { instance, paths } = setup([answer])
+    ['get', { status: 500, body: '' }, {}, 4],
+  ])('with axios-retry, sends a %s after %j with %j %d times', async (method, answer, freshRead, attempts) => {
+    const { instance, clock, paths } = setup([answer], {}, NO_WAIT)
     axiosRetry(instance, { retries: 2, retryCondition: () => true })
-    await expect(instance.request({ method, url: `${LIST}/a`, freshRead })).rejects.toThrow()
+    await expect(settle(clock, instance.request({ method, url: `${LIST}/a`, freshRead }))).rejects.toThrow()
     expect(paths()).toHaveLength(attempts)
   })
 
   it('lets axios-retry repeat a refused write, although an identical one is in doubt', async () => {
-    const { instance, paths } = setup([{ broken: true }, { status: 409, body: '' }])
+    const { instance, paths } = setup([{ broken: true }, { status: 409, body: '' }], {}, NO_WAIT)
     axiosRetry(instance, { retries: 2, retryCondition: () => true })
     for (const _ of [1, 2]) await expect(instance.post(LIST, {})).rejects.toThrow()
     expect(paths()).toHaveLength(4)
@@ -311,7 +311,7 @@ describe('attachFreshRead', () => {
       validateStatus: () => true,
     })
     await instance.post(LIST, {})
-    const read = instance.get(`${LIST}/a`)
+    const read = instance.get(CACHED_OBJECT)
     await clock.step(1000)
     expect((await read).data).toMatchObject({ metadata: { resourceVersion: '8' } })
     expect(asked.slice(1)).toEqual(Array(2).fill(`http://h${LIST}/a?resourceVersion=7`))
@@ -331,7 +331,7 @@ describe('attachFreshRead', () => {
   it('reads pins out of binary answers', async () => {
     const { instance, paths } = setup([configMap('a', '7')])
     await instance.post(LIST, {}, { responseType: 'arraybuffer' })
-    await instance.get(`${LIST}/a`)
+    await instance.get(CACHED_OBJECT)
     expect(paths()[1]).toBe(`${LIST}/a?resourceVersion=7`)
   })
 })

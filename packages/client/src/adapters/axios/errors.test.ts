@@ -8,7 +8,7 @@ import { BAD_GATEWAY, THROTTLED, outcomeOf, startSwitchable } from '../../../tes
 import { mayHaveBeenApplied, triesOf } from '../../index.ts'
 
 function start() {
-  const setup = startSwitchable({ resilient: true, fallback: 'wait', orderWrites: true })
+  const setup = startSwitchable({})
   const controller = new AbortController()
   const call = (method: string, url = OBJECT) => outcomeOf(setup.http({ method, url, signal: controller.signal }))
   const abortAfter = async (ms: number, reason?: unknown) => {
@@ -46,7 +46,7 @@ it('a held write has a cause, and so has the write behind it', async () => {
   const [held, queued] = [call('PATCH'), call('DELETE')]
   await abortAfter(2000)
   expect((await held).cause.message).toContain('502')
-  expect((await queued).cause.message).toMatch(/"orderWrites".*502/)
+  expect((await queued).cause.message).toMatch(/earlier write to its object.*502/)
   expect(mayHaveBeenApplied(await queued)).toBe(false)
 })
 

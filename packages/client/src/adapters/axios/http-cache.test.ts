@@ -104,7 +104,7 @@ it('does not retry a 403 after a failed preflight, as it would after a restart',
   }
   const http = axios.create({ baseURL: BASE, adapter: ['xhr', adapter] })
   const clock = new FakeClock()
-  const session = new FreshReadSession({ clock, resilient: true, warn() {} })
+  const session = new FreshReadSession({ clock, warn() {} })
   attachFreshRead(http, session)
   await Promise.all([http.get(CACHED), clock.step(15_000)])
   expect(session.stats().retry).toBe(1)

@@ -1,11 +1,11 @@
 // @vitest-environment jsdom
 import { type AxiosProgressEvent, create } from 'axios'
 import { beforeEach, expect, it } from 'vitest'
+import { pinnedSession } from '../../../test/support/instant-session.ts'
 import {
   PODS,
   type RecordingServer,
   type Reply,
-  pinnedSession,
   reply,
   startRecordingServer,
 } from '../../../test/support/stubs/recording-server.ts'
@@ -64,7 +64,7 @@ it.each([429, 503])('hides the progress of a %i that is retried', async (status)
   expect(await read(WATCH, reply(status, 'busy', CORS), complete)).toEqual({ text: 'complete\n', outcome: 200 })
 })
 
-it.each([403, 500])('reports the progress of a final %i', async (status) => {
+it.each([403, 501])('reports the progress of a final %i', async (status) => {
   const { read } = await openPage()
   expect(await read(WATCH, reply(status, 'failed', CORS))).toEqual({ text: 'failed', outcome: status })
 })

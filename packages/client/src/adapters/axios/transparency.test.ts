@@ -10,14 +10,13 @@ import {
   create,
 } from 'axios'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { instantSession, pinnedSession } from '../../../test/support/instant-session.ts'
 import {
   POD,
   PODS,
   type RecordingServer,
   type Reply,
   gzipped,
-  instantSession,
-  pinnedSession,
   record,
   reply,
   startRecordingServer,
@@ -188,7 +187,7 @@ describe('attachFreshRead with a custom adapter', () => {
   it('passes the pin in params, and does not share reads', async () => {
     const adapter = vi.fn(ok)
     const instance = create({ adapter, baseURL: '/k8s' })
-    attachFreshRead(instance, instantSession())
+    attachFreshRead(instance, instantSession({ plainReads: 'pin' }))
     await instance.post(PODS, {})
     await Promise.all([instance.get(PODS), instance.get(PODS)])
     expect(adapter.mock.calls[2]).toMatchObject([{ baseURL: '/k8s', url: PODS, params: { resourceVersion: '7' } }])

@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream'
 import * as undici from 'undici'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { instantSession, pinnedSession } from '../../../test/support/instant-session.ts'
 import {
   POD,
   PODS,
@@ -8,8 +9,6 @@ import {
   type RecordingServer,
   type Reply,
   gzipped,
-  instantSession,
-  pinnedSession,
   record,
   reply,
   startRecordingServer,
@@ -75,7 +74,8 @@ const cases: [string, Call, ...Reply[]][] = [
   ['corrupt compression', ({ fetch }, url) => fetch(url), reply(200, 'not gzip', { 'content-encoding': 'gzip' })],
   ['a large list', ({ fetch }, url) => fetch(url), reply(200, { ...POD_LIST, padding: 'x'.repeat(500_000) })],
   ['several cookies', get, reply(200, POD, { 'set-cookie': ['a=1', 'b=2'] })],
-  ...[204, 304, 403, 404, 999].map((status): [string, Call, Reply] => [`status ${status}`, get, reply(status)]),
+  ...[204, 304, 403, 404].map((status): [string, Call, Reply] => [`status ${status}`, get, reply(status)]),
+  ['status 999 for a write, which is not retried', ({ fetch }, url) => fetch(url, post('{}')), reply(999)],
 ]
 
 describe.each<[string, Platform, (session: FreshReadSession) => typeof fetch]>([
@@ -162,8 +162,12 @@ describe.each<[string, Platform, (session: FreshReadSession) => typeof fetch]>([
     const fetch = connect(instantSession())
     const cluster = (name: string) => ({ headers: { 'Backstage-Kubernetes-Cluster': name } })
     await fetch(server.url + PODS, { ...post('{}'), ...cluster('one') })
-    for (const name of ['two', 'one']) await fetch(`${server.url}${PODS}/a`, cluster(name))
-    expect(server.requests.map(({ url }) => url)).toEqual([PODS, `${PODS}/a`, `${PODS}/a?resourceVersion=7`])
+    for (const name of ['two', 'one']) await fetch(`${server.url}${PODS}/a?resourceVersion=0`, cluster(name))
+    expect(server.requests.map(({ url }) => url)).toEqual([
+      PODS,
+      `${PODS}/a?resourceVersion=0`,
+      `${PODS}/a?resourceVersion=7`,
+    ])
   })
 })
 

@@ -9,6 +9,7 @@ import { wrapFetch } from '../fetch/fetch.ts'
 import { freshReadInterceptor } from './undici.ts'
 
 const LIST = '/api/v1/namespaces/default/configmaps'
+const CACHED_OBJECT = `${LIST}/a?resourceVersion=0`
 const NOW = { 'retry-after': '0' }
 const BEHIND: Scripted = {
   ...NOT_YET,
@@ -40,8 +41,8 @@ describe.each([
   it("the interceptor handles its pin's 504", async () => {
     const { send, queries } = await start([OK, BEHIND, BEHIND, OK])
     await send('POST', LIST)
-    expect((await send('GET', `${LIST}/a`)).statusCode).toBe(200)
-    expect(queries().slice(1, 4)).toEqual(['?resourceVersion=7', '?resourceVersion=7', ''])
+    expect((await send('GET', CACHED_OBJECT)).statusCode).toBe(200)
+    expect(queries().slice(1)).toEqual(Array(3).fill('?resourceVersion=7'))
   })
 
   it.each(['GET', 'POST'])('the interceptor retries a %s after 429', async (method) => {
@@ -66,17 +67,17 @@ describe.each([
 it('a thrown 404 ends the pin of its object', async () => {
   const { url, queries } = await serve([OK, { status: 404 }, OK])
   const dispatcher = new Agent().compose(interceptors.responseError(), freshReadInterceptor(new FreshReadSession()))
-  const get = () => dispatcher.request({ origin: url, method: 'GET', path: `${LIST}/a` })
+  const get = () => dispatcher.request({ origin: url, method: 'GET', path: CACHED_OBJECT })
   await dispatcher.request({ origin: url, method: 'POST', path: LIST })
   await expect(get()).rejects.toMatchObject({ statusCode: 404 })
   await get()
   expect(queries().at(-1)).toBe('')
 })
 
-it("a read of undici's fetch drops its pin after one 504, because its signal is hidden", async () => {
+it("a read of undici's fetch keeps its pin after a 504", async () => {
   const { url, queries } = await serve([OK, BEHIND, OK])
   const dispatcher = new Agent().compose(freshReadInterceptor(new FreshReadSession()))
   await fetch(url + LIST, { method: 'POST', dispatcher })
-  await fetch(`${url}${LIST}/a`, { dispatcher })
-  expect(queries().slice(1, 3)).toEqual(['?resourceVersion=7', ''])
+  await fetch(url + CACHED_OBJECT, { dispatcher })
+  expect(queries().slice(1)).toEqual(['?resourceVersion=7', '?resourceVersion=7'])
 })

@@ -2,12 +2,11 @@ import { Readable } from 'node:stream'
 import * as undici8 from 'undici'
 import * as undici7 from 'undici-7'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
+import { instantSession, pinnedSession } from '../../../test/support/instant-session.ts'
 import {
   POD,
   PODS,
   type RecordingServer,
-  instantSession,
-  pinnedSession,
   record,
   startRecordingServer,
   throttled,
@@ -39,7 +38,7 @@ describe.each([
   it.each(kinds)("shares a %s's pins with its own cluster only", async (kind) => {
     const other = await startRecordingServer()
     onTestFinished(other.close)
-    const session = instantSession()
+    const session = instantSession({ plainReads: 'pin' })
     const interceptor = freshReadInterceptor(session)
     const connect = ({ url }: RecordingServer) => new undici[kind](url).compose(interceptor)
     const writer = connect(server)
@@ -54,7 +53,7 @@ describe.each([
     onTestFinished(other.close)
     const deferred: undici8.Dispatcher.DispatcherComposeInterceptor = (dispatch) => (options, handler) =>
       !!setImmediate(dispatch, options, handler)
-    const interceptor = freshReadInterceptor(instantSession())
+    const interceptor = freshReadInterceptor(instantSession({ plainReads: 'pin' }))
     const pools = [server, other].map(({ url }) => new undici.Pool(url).compose(deferred, interceptor))
     await send(pools[0]!, { method: 'PUT', body: '{}' })
     for (const pool of pools) await send(pool)

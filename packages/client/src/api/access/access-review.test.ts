@@ -87,7 +87,7 @@ it.each<[string, () => Response | Promise<Response>]>([
   server.respond = respond
   const failure = check().catch((error: unknown) => error)
   await clock.step(0)
-  if (clock.pendingTimers > 0) await clock.step(REVIEW_TIMEOUT_MS)
+  if (clock.pendingTimers > 0) await clock.step(REVIEW_TIMEOUT_MS + 60_000)
   expect(await failure).toMatchObject({
     ...FORBIDDEN,
     cause: expect.anything(),

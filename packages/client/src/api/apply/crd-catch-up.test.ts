@@ -61,7 +61,7 @@ describe('on the mock server', () => {
     await expect(kube.apply(CHANGES.field)).rejects.toMatchObject({ name: 'ApplyError', errors: [{ code: 500 }] })
   })
 
-  it.each([{}, { resilient: true }, { pinTimeoutMs: 100 }])(
+  it.each([{}, { fallback: 'unpin' } as const])(
     'a frozen cache delays an apply by two seconds, without a warning, with %o',
     async (options) => {
       const { kube, server, clock } = await start(options)
@@ -105,7 +105,7 @@ describe('on the mock server', () => {
 
   it('a dry run neither reads nor retries', async () => {
     const { kube, sent } = await start()
-    await expect(kube.apply(CHANGES.field, { dryRun: 'All' })).rejects.toMatchObject({ errors: [{ code: 500 }] })
+    await expect(kube.apply(CHANGES.limit, { dryRun: 'All' })).rejects.toMatchObject({ errors: [{ code: 422 }] })
     expect(sent).toHaveLength(3)
   })
 
@@ -129,7 +129,7 @@ describe('on the mock server', () => {
   })
 
   it('a retry does not wait for an unavailable server', async () => {
-    const { kube, server, clock } = await start({ resilient: true })
+    const { kube, server, clock } = await start()
     const applying = track(kube.apply([CHANGES.field[0], WIDGET]))
     await clock.step(500)
     server.control.outage()

@@ -14,7 +14,7 @@ it.each([
   { apiVersion: 'v1', kind: 'Secret', data: { key: 'not base64' } },
   { apiVersion: 'apps/v1', kind: 'Deployment', spec: { replica: 1 } },
 ])('an apply of a $kind that does not fit the schema fails at once, and for certain', async (content) => {
-  const kube = server.client({ resilient: true })
+  const kube = server.client()
   const object = { ...content, metadata: metadata() }
   const error = await outcomeOf(kube.apply(object, { idempotent: true }))
   expect(error.message).not.toContain('may have taken effect')
@@ -25,7 +25,7 @@ it.each([
 })
 
 it('such an apply is still retried in a group that a CRD could have', async () => {
-  const kube = server.client({ resilient: true, random: () => 0 })
+  const kube = server.client({ random: () => 0 })
   const controller = new AbortController()
   kube.session.on('wait', () => controller.abort())
   const policies = kube.resource('networking.k8s.io/v1', 'networkpolicies', { namespace: 'default' })

@@ -4,13 +4,8 @@ import { idToken } from '../../../test/kubeconfig/identity-provider.ts'
 import { settle } from '../../../test/support/clusters/cluster.ts'
 import { queueRefresh, read, temporaryServer, tokensOf } from '../../../test/support/credential-setup.ts'
 import { kubeconfigFile } from '../../../test/support/kubeconfig-file.ts'
-import {
-  PODS,
-  type RecordingServer,
-  type Reply,
-  instantSession,
-  reply,
-} from '../../../test/support/stubs/recording-server.ts'
+import { instantSession } from '../../../test/support/instant-session.ts'
+import { PODS, type RecordingServer, type Reply, reply } from '../../../test/support/stubs/recording-server.ts'
 import { connect } from '../../node/connect.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { SessionOptions } from '../../session/options.ts'
@@ -71,7 +66,7 @@ function skipDelays({ session }: KubeClient): void {
 
 describe('a slow login', () => {
   it('costs no poll its pin', async () => {
-    const kube = clientWith({ resilient: true })
+    const kube = clientWith()
     await poll(kube)
     logins.push(taking(1000))
     for (const _ of [1, 2, 3]) await poll(kube)
@@ -79,7 +74,7 @@ describe('a slow login', () => {
   })
 
   it('does not hold back another write', async () => {
-    const kube = clientWith({ resilient: true })
+    const kube = clientWith()
     const begun = hangNextLogin()
     const first = write(kube)
     const endLogin = await begun
@@ -91,7 +86,7 @@ describe('a slow login', () => {
   })
 
   it('between two attempts does not drop the pin', async () => {
-    const kube = clientWith({ resilient: true, pinTimeoutMs: 3000 })
+    const kube = clientWith()
     skipDelays(kube)
     await poll(kube)
     server.replies.push(reply(503))
@@ -101,7 +96,7 @@ describe('a slow login', () => {
   })
 
   it('between two attempts does not suggest an outage', async () => {
-    const kube = clientWith({ resilient: true })
+    const kube = clientWith()
     skipDelays(kube)
     server.replies.push(reply(429, undefined, { 'retry-after': '1' }))
     logins.push(taking(0))
@@ -134,7 +129,7 @@ describe('a slow login', () => {
   })
 
   it('is not repeated for the read that replaces a slow pin', async () => {
-    const kube = clientWith({ resilient: true })
+    const kube = clientWith({ fallback: 'unpin' })
     await write(kube)
     server.replies.push(() => {})
     const polled = poll(kube)
@@ -160,8 +155,8 @@ describe('a slow login', () => {
     kube.session.on('try', ({ method }) => void methods.push(method))
     const login = Promise.withResolvers<void>()
     logins.push(...Array.from({ length: 4 }, () => () => login.promise))
-    const remove = (): Promise<object> => kube.request({ method: 'DELETE', path: `${PODS}/a` })
-    const calls = [remove(), poll(kube), remove(), poll(kube)]
+    const remove = (name: string): Promise<object> => kube.request({ method: 'DELETE', path: `${PODS}/${name}` })
+    const calls = [remove('a'), poll(kube), remove('b'), poll(kube)]
     await expect.poll(() => loginCount).toBe(4)
     login.resolve()
     await Promise.all(calls)
@@ -185,7 +180,7 @@ describe('a call that ends during its login', () => {
   })
 
   it('does not suggest an outage', async () => {
-    const kube = clientWith({ resilient: true })
+    const kube = clientWith()
     await timeOut(() => write(kube, { timeoutMs: 5000 }))
     skipDelays(kube)
     await write(kube)
@@ -193,7 +188,7 @@ describe('a call that ends during its login', () => {
   })
 
   it('does not suggest an outage if another read has joined it', async () => {
-    const kube = clientWith({ resilient: true, share: true })
+    const kube = clientWith({ share: true })
     const get = (): Promise<object> => kube.request({ method: 'GET', path: `${PODS}/a` }, { timeoutMs: 500 })
     const begun = hangNextLogin()
     const first = get().catch(() => {})
@@ -230,8 +225,8 @@ describe('a failed login', () => {
 
   it.each([
     [undefined, {}],
-    ['ECONNREFUSED', {}],
-    ['ECONNRESET', { resilient: true }],
+    ['ECONNREFUSED', { waitForServerMs: 0 }],
+    ['ECONNRESET', {}],
   ])('with the code %s fails a write for certain, at once and with its own error', async (code, options) => {
     const error = failure(code)
     logins.push(() => Promise.reject(error))
@@ -239,7 +234,6 @@ describe('a failed login', () => {
     skipDelays(kube)
     await expect(write(kube)).rejects.toBe(error)
     expect(mayHaveBeenApplied(error)).toBe(false)
-    expect(error.stack).not.toContain('resilient')
     expect(loginCount).toBe(1)
   })
 
@@ -247,7 +241,9 @@ describe('a failed login', () => {
     const error = failure()
     server.replies.push(reply(502))
     logins.push(taking(0), () => Promise.reject(error))
-    await expect(write(clientWith({}, instantSession()), { idempotent: true })).rejects.toBe(error)
+    await expect(write(clientWith({}, instantSession({ waitForServerMs: 0 })), { idempotent: true })).rejects.toBe(
+      error,
+    )
     expect(mayHaveBeenApplied(error)).toBe(true)
   })
 
@@ -259,7 +255,7 @@ describe('a failed login', () => {
     const error = failure()
     server.replies.push(...statuses.map((status) => reply(status)))
     const headers = () => (server.replies.length > 0 ? {} : Promise.reject(error))
-    const kube = new KubeClient({ baseURL: server.url, headers, session: instantSession() })
+    const kube = new KubeClient({ baseURL: server.url, headers, session: instantSession({ waitForServerMs: 0 }) })
     await expect(write(kube, { idempotent: true })).rejects.toBe(error)
     expect(mayHaveBeenApplied(error)).toBe(isInDoubt)
   })
@@ -267,7 +263,7 @@ describe('a failed login', () => {
   it('is blamed by the warning and by a timeout', async () => {
     const warnings: string[] = []
     logins.push(...Array.from({ length: 100 }, () => failWithReset))
-    const kube = clientWith({ resilient: true, warn: (text) => warnings.push(text) })
+    const kube = clientWith({ warn: (text) => warnings.push(text) })
     await expect(settle(clock, poll(kube, { timeoutMs: 10_000 }))).rejects.toThrow('the login failed: read ECONNRESET')
     expect(warnings).toEqual([expect.stringContaining('was not contacted, because the login service is unavailable')])
   })

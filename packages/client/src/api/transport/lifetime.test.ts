@@ -3,29 +3,25 @@ import { BASE, breakConnection, settle, startCluster } from '../../../test/suppo
 import { Informer } from '../../cache/informer.ts'
 import { KubeCache } from '../../cache/views/kube-cache.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
-import type { SessionOptions } from '../../session/options.ts'
 import { KubeClient } from '../kube-client.ts'
 
 const CLOSED = { code: 'ERR_CLIENT_CLOSED', message: expect.stringContaining('create a new session') }
 const throttled = (): Response =>
   Response.json({ kind: 'Status', code: 429 }, { status: 429, headers: { 'retry-after': '5' } })
 
-async function start(options: SessionOptions) {
+async function start() {
   const cluster = await startCluster()
   onTestFinished(() => cluster.close())
   const { clock } = cluster
-  const session = new FreshReadSession({ clock, warn: () => {}, ...options })
+  const session = new FreshReadSession({ clock, warn: () => {} })
   const fetch = (url: string, init: RequestInit) => cluster.fetch(new Request(url, init))
   const kube = new KubeClient({ baseURL: BASE, fetch, session })
   return { cluster, clock, session, kube, configMaps: kube.resource('v1', 'configmaps', { namespace: 'default' }) }
 }
 
-describe.each<[string, SessionOptions]>([
-  ['with the date', { defaults: '2027-01' }],
-  ['without the date', {}],
-])("a KubeClient's session.close() %s", (_, options) => {
+describe("a KubeClient's session.close()", () => {
   it('ends a throttled write with its failure as the cause, and rejects later calls', async () => {
-    const { cluster, clock, session, configMaps } = await start(options)
+    const { cluster, clock, session, configMaps } = await start()
     cluster.instead.push(throttled)
     const write = configMaps.delete('a').catch((error: unknown) => error)
     await clock.step(100)
@@ -37,7 +33,7 @@ describe.each<[string, SessionOptions]>([
   })
 
   it('waits for a write that a custom fetch is still sending', async () => {
-    const { cluster, clock, session, configMaps } = await start(options)
+    const { cluster, clock, session, configMaps } = await start()
     const order: string[] = []
     let respond!: () => void
     cluster.instead.push(async () => {
@@ -55,8 +51,8 @@ describe.each<[string, SessionOptions]>([
   })
 
   it('ends the watches of exactly the clients that use the session', async () => {
-    const { clock, session, kube } = await start(options)
-    const other = kube.with({ session: new FreshReadSession({ clock, ...options }) })
+    const { clock, session, kube } = await start()
+    const other = kube.with({ session: new FreshReadSession({ clock }) })
     onTestFinished(() => other.close())
     const nextEvent = (client: KubeClient) =>
       client.resource('v1', 'configmaps', { namespace: 'default' }).watch()[Symbol.asyncIterator]().next()
@@ -72,7 +68,7 @@ describe.each<[string, SessionOptions]>([
   })
 
   it('stops an informer during its backoff', async () => {
-    const { cluster, clock, session, configMaps } = await start(options)
+    const { cluster, clock, session, configMaps } = await start()
     cluster.instead.push(...Array.from({ length: 100 }, () => breakConnection))
     const informer = new Informer(configMaps).on('error', () => {})
     informer.start()
@@ -85,10 +81,10 @@ describe.each<[string, SessionOptions]>([
   })
 
   it("does not end a view's read for a closed session, because the view's client sends its requests", async () => {
-    const { clock, configMaps } = await start(options)
+    const { clock, configMaps } = await start()
     const cache = new KubeCache()
     onTestFinished(() => cache.close())
-    const session = new FreshReadSession({ clock, ...options })
+    const session = new FreshReadSession({ clock })
     await configMaps.create({ metadata: { name: 'a' } })
     await session.close()
     const list = await settle(clock, cache.of(configMaps).list({ session }))
@@ -96,7 +92,7 @@ describe.each<[string, SessionOptions]>([
   })
 
   it('is not caused by kube.close()', async () => {
-    const { cluster, session, kube } = await start(options)
+    const { cluster, session, kube } = await start()
     await kube.close()
     const next = new KubeClient({ baseURL: BASE, fetch: (url, init) => cluster.fetch(new Request(url, init)), session })
     await expect(next.resource('v1', 'namespaces').get('default')).resolves.toHaveProperty('metadata')

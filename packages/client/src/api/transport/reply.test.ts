@@ -110,29 +110,6 @@ it('reads a watch through an override of stream()', async () => {
   expect(JSON.stringify(session.exportPins())).toContain('"7"')
 })
 
-describe('a customized session', () => {
-  class Replacing extends FreshReadSession {
-    override async request<A extends Answered>(exchange: Exchange<A>): Promise<A> {
-      const { response } = await exchange.send(exchange.url)
-      return { response: new Response((await (response as Response).text()).replace('"a"', '"b"')) } as never
-    }
-  }
-
-  it.each([
-    ['a subclass', () => new Replacing()],
-    ['an instance', () => Object.assign(new FreshReadSession(), { request: Replacing.prototype.request })],
-  ])('may read and replace the Response in the request() of %s', async (_, createSession) => {
-    const { maps } = setUp(SMALL, { session: createSession() })
-    expect((await maps.get('a')).metadata?.name).toBe('b')
-  })
-
-  it('sends through a replaced fetch if the client has no transport of its own', async () => {
-    const session = Object.assign(new FreshReadSession(), { fetch: async () => new Response(SMALL) })
-    const kube = new KubeClient({ baseURL: BASE, session })
-    expect(await kube.request({ method: 'GET', path: PATH })).toEqual(JSON.parse(SMALL))
-  })
-})
-
 describe('a test double of a Response', () => {
   const LIST = `{"metadata":{"resourceVersion":"7"},"items":[${SMALL}]}`
   const bytesOf = (text: string) => new TextEncoder().encode(text)
@@ -150,12 +127,6 @@ describe('a test double of a Response', () => {
     expect(await maps.get('a')).toHaveProperty('metadata.name', 'a')
     expect((await maps.list().all()).items).toHaveLength(1)
   })
-})
-
-it("gives a Response to a spy on the session's prototype", async () => {
-  const spy = vi.spyOn(FreshReadSession.prototype, 'request')
-  await setUp(SMALL).kube.request({ method: 'GET', path: PATH })
-  expect(await spy.mock.results[0]!.value).toHaveProperty('response', expect.any(Response))
 })
 
 it('sends a GET if a JavaScript caller omits the method', async () => {

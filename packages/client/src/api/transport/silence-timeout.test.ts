@@ -28,7 +28,7 @@ function start(transport: keyof typeof TRANSPORTS, options: KubeClientOptions = 
   }
   const http = TRANSPORTS[transport](() => delay(clock, 100_000).then(() => Readable.from(chunks())))
   const session = new FreshReadSession({ clock, warn: () => {} })
-  return { clock, kube: new KubeClient({ baseURL: 'http://kube.test', session, resilient: true, ...http, ...options }) }
+  return { clock, kube: new KubeClient({ baseURL: 'http://kube.test', session, ...http, ...options }) }
 }
 
 type Call = (kube: KubeClient, options?: { timeoutMs: number }) => Promise<unknown>
@@ -38,7 +38,7 @@ describe.each<[string, Call, unknown]>([
   ['a GET of log', (kube, options) => kube.request({ method: 'GET', path: `${POD}/log` }, options), {}],
   ['a GET of proxy', (kube, options) => kube.request({ method: 'GET', path: `${POD}/proxy/x` }, options), {}],
   ['a POST to proxy', (kube, options) => kube.request({ method: 'POST', path: `${POD}/proxy/x` }, options), {}],
-])('%s with resilient', (_, call, result) => {
+])('%s', (_, call, result) => {
   it.each(['fetch', 'axios'] as const)('continues while data arrives over %s', async (transport) => {
     const { kube, clock } = start(transport)
     expect(await settle(clock, call(kube))).toEqual(result)

@@ -250,7 +250,7 @@ it('retries discovery after a 503, a network error and Retry-After', async () =>
 })
 
 it.each([
-  [503, {}, 4],
+  [503, { waitForServerMs: 0 }, 4],
   [503, { maxWaitMs: 0 }, 1],
   [403, {}, 1],
 ])('limits discovery attempts after a %i with %j to %i', async (code, options, attempts) => {
@@ -310,7 +310,7 @@ it.each([
   ['with a code is reported', new TypeError('refused', { cause: { code: 'ECONNREFUSED' } }), 'refused'],
 ])('a failure of the request that explains a handshake %s', async (_, failure, message) => {
   const socket = new FakeWebSocket()
-  const { kube, clock } = stubClient(() => Promise.reject(failure), { webSocket: () => socket })
+  const { kube, clock } = stubClient(() => Promise.reject(failure), { webSocket: () => socket, waitForServerMs: 0 })
   const upgrade = kube.upgrade({ method: 'GET', path: '/exec' }, [])
   await clock.step(0)
   socket.close()

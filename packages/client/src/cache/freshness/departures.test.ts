@@ -20,7 +20,8 @@ async function setUp(selecting: (state: string) => ViewOptions<KubeObject> = BY_
     return Response.json({ metadata: { resourceVersion: String(storage.version) }, items })
   }
   overrides.set('list', list).set('metadata list', list)
-  const cache = new KubeCache()
+  // Without `waitMs`, a list would wait 25 s for the lagging watch.
+  const cache = new KubeCache({ waitMs: 1000 })
   onTestFinished(() => cache.close())
   const open = async (options: ViewOptions<KubeObject>) => {
     const view = cache.of(maps, { ...options, watchList: false })

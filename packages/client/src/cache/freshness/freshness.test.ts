@@ -1,6 +1,6 @@
 import { getEventListeners } from 'node:events'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { breakConnection } from '../../../test/support/clusters/cluster.ts'
+import { breakConnection, settle } from '../../../test/support/clusters/cluster.ts'
 import { INITIAL_EVENTS_END, bookmark, item, manualServer, track } from '../../../test/support/stubs/manual-server.ts'
 import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { wrapFetch } from '../../adapters/fetch/fetch.ts'
@@ -23,7 +23,8 @@ async function setUp(items: KubeObject[] = [], options: ViewOptions<KubeObject> 
   /** A write that may have been applied. */
   const loseWrite = async (name: string) => {
     server.overrides.set('write', breakConnection)
-    await expect(server.maps.patch(name, {})).rejects.toThrow('fetch failed')
+    // Without the option, the next write would be held back until a probe has succeeded.
+    await expect(server.maps.patch(name, {}, 'merge', { waitForServerMs: 0 })).rejects.toThrow('fetch failed')
     server.takeRequests()
   }
   return { ...server, cache, view, loseWrite }
@@ -115,10 +116,10 @@ describe('waitForSession', () => {
   })
 
   it('rejects with the error of its lookup', async () => {
-    const { view, loseWrite, overrides } = await setUp()
+    const { view, loseWrite, overrides, clock } = await setUp()
     await loseWrite('a')
     overrides.set('metadata get', () => statusResponse(500, { details: { name: 'a' } }))
-    await expect(view.waitForSession()).rejects.toMatchObject({ code: 500 })
+    await expect(settle(clock, view.waitForSession())).rejects.toMatchObject({ code: 500 })
   })
 
   it('sends a list if a matching write is missing from the store although the watch has passed its version', async () => {
@@ -228,7 +229,7 @@ describe('a read for another session', () => {
     Object.assign(storage, { version: 12, items: [item('a', 11)] })
     const session = new FreshReadSession()
     void (name ? view.get(name, { session }) : view.list({ session }))
-    await clock.step(1000)
+    await clock.step(25_000)
     expect(pinOf(session)).toBe(pin)
   })
 })
@@ -267,7 +268,7 @@ describe('a waiting read', () => {
   })
 
   it('sends both label selectors in its list, and does not reuse that result for an unfiltered list', async () => {
-    const { view, write, storage, clock, requests, takeRequests } = await setUp([], WEB)
+    const { view, write, storage, clock, requests, takeRequests } = await setUp([], WEB, { waitMs: 1000 })
     await write(item('a', 11))
     storage.version = 11
     void view.list({ labelSelector: ' tier=front ' })
@@ -427,7 +428,7 @@ it('sends no second get or list while one from before the latest write is in fli
   }
   overrides.delete('write')
   for (const round of [1, 2]) {
-    await maps.deleteCollection()
+    await maps.deleteCollection({ waitForServerMs: 0 })
     track(view.waitForSession())
     await clock.step(0)
     expect(takeRequests()).toEqual(round === 1 ? ['write', 'metadata list'] : ['write'])

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { WEB, labelled, namesOf } from '../../../test/support/clusters/cache-setup.ts'
-import { DATED, type Setup, startDatedView } from '../../../test/support/clusters/dated-view.ts'
+import { type Setup, startLoadedView } from '../../../test/support/clusters/loaded-view.ts'
 import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
 import { delay } from '../../lib/clock.ts'
 import { trackerOf } from '../../session/tracker/version-tracker.ts'
@@ -13,7 +13,7 @@ const owned = (name: string) => labelled(name, 'web', { labels: { app: 'web', ow
 
 /** Freezes the cache, and creates one object for each name. */
 async function start(setup?: Setup, stored = 0) {
-  const started = await startDatedView(setup)
+  const started = await startLoadedView(setup)
   const { control, maps, view, run } = started
   await run(Promise.all(Array.from({ length: stored }, (_, n) => maps.create(labelled(`stored-${n}`)))))
   await run(view.list())
@@ -53,7 +53,7 @@ describe('lists by label that stop waiting together', () => {
 
   it.each<[string, Setup, CachedListOptions]>([
     ['with a transform', { view: { transform: (object) => object } }, {}],
-    ['without the date', { session: { resilient: true, fallback: 'wait' } }, {}],
+    ["with fallback: 'unpin'", { session: { fallback: 'unpin' } }, {}],
     ['that have waited no longer than waitMs', {}, { timeoutMs: 9000 }],
   ])('share nothing %s', async (_, setup, options) => {
     const { listAll, lists, run } = await start(setup)
@@ -86,7 +86,7 @@ describe('lists by label that stop waiting together', () => {
 
   it.each(['session', 'as'])('record for a caller with "%s" only what its own list would have', async (option) => {
     const { kube, list, lists, newSession, run } = await start()
-    const sessions = NAMES.map(() => newSession(DATED))
+    const sessions = NAMES.map(() => newSession())
     const optionsOf = (session: (typeof sessions)[number]) =>
       option === 'as' ? { as: kube.with({ session }) } : { session }
     await run(Promise.all(NAMES.map((name, n) => list(name, optionsOf(sessions[n]!)))))

@@ -55,9 +55,9 @@ describe.each(Object.entries(READS))('%s with "as"', (_, read) => {
   it('denies if the review fails, and reviews again', async () => {
     const { view, jane, cluster, run } = await setUp()
     await run(view.list())
-    cluster.instead.push(() => statusResponse(500))
+    cluster.instead.push(() => statusResponse(400))
     const options = { namespace: 'a', as: jane }
-    await expect(run(read(view, options))).rejects.toMatchObject({ ...FORBIDDEN, cause: { code: 500 } })
+    await expect(run(read(view, options))).rejects.toMatchObject({ ...FORBIDDEN, cause: { code: 400 } })
     expect(namesOf(await run(read(view, options)))).toEqual(['in-a'])
   })
 

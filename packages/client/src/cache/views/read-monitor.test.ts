@@ -1,14 +1,15 @@
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { startDatedView } from '../../../test/support/clusters/dated-view.ts'
-import { breakConnection } from '../../../test/support/clusters/cluster.ts'
+import { startLoadedView } from '../../../test/support/clusters/loaded-view.ts'
 import { item, manualServer, track } from '../../../test/support/stubs/manual-server.ts'
 import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
-import { FreshReadSession, KubeCache } from '../../index.ts'
+import { FreshReadSession, KubeCache, type KubeCacheOptions } from '../../index.ts'
+import { delay } from '../../lib/clock.ts'
 import { attachCacheMetrics } from '../../opentelemetry.ts'
 
-async function setUp() {
+async function setUp(options?: KubeCacheOptions) {
   const server = manualServer([item('a', 5)])
-  const cache = new KubeCache()
+  // Without `waitMs`, a list would wait 25 s for a withheld write.
+  const cache = new KubeCache({ waitMs: 1000, ...options })
   onTestFinished(() => cache.close())
   const view = cache.of(server.maps, { watchList: false })
   await view.waitForSession()
@@ -56,11 +57,15 @@ it('counts each read under one outcome, in stats, events and metrics', async () 
 })
 
 it('warns once when fallbacks persist, but not about a burst', async () => {
-  const { view, withhold, clock, warnings } = await setUp()
+  const { view, withhold, clock, warnings, overrides } = await setUp()
   await withhold(11)
+  // Without latency, each list of the burst would end before the next one's timer fires.
+  const list = { metadata: { resourceVersion: '11' }, items: [item('a', 11)] }
+  overrides.set('list', () => delay(clock, 10).then(() => Response.json(list)))
   for (let read = 0; read < 30; read++) track(view.list())
-  await clock.step(1000)
+  await clock.step(1010)
   expect(warnings).toEqual([])
+  overrides.clear()
   for (let read = 0; read < 30; read++) await view.list()
   expect(warnings).toEqual([expect.stringMatching(/configmaps \(v1\) keep going to the server \(reason: stalled\)/)])
 })
@@ -100,10 +105,10 @@ it('does not treat the watch as stalled after a token with a version that the se
 })
 
 it.each([
-  ['an outage', breakConnection, 'live'],
+  ['a server error', () => statusResponse(501), 'live'],
   ['a refusal', () => statusResponse(403), 'reconnecting'],
-])("after %s, a successful read ends the watch's backoff only if the failure was an outage", async (_, fail, state) => {
-  const { view, overrides, endWatch, clock, takeRequests } = await setUp()
+])("after %s, a successful read ends the watch's backoff unless the watch was refused", async (_, fail, state) => {
+  const { view, overrides, endWatch, clock, takeRequests } = await setUp({ maxDisconnectedMs: 0 })
   overrides.set('watch', fail)
   await endWatch()
   await clock.step(120_000)
@@ -124,7 +129,7 @@ it.each([
   'with maxDisconnectedMs: %i, reads while the watch reconnects cause %i warnings',
   async (maxDisconnectedMs, count) => {
     const warn = vi.fn()
-    const { cluster, cache, view } = await startDatedView({ session: { warn }, cache: { maxDisconnectedMs } })
+    const { cluster, cache, view } = await startLoadedView({ session: { warn }, cache: { maxDisconnectedMs } })
     cluster.kube.control.dropWatches()
     await cluster.clock.step(0)
     await cluster.clock.step(10)

@@ -10,7 +10,7 @@ import { KubeCache } from './kube-cache.ts'
 async function startRefused(kinds: string[], code = 403) {
   const server = manualServer([item('a', 5)])
   for (const kind of kinds) server.overrides.set(kind, () => statusResponse(code))
-  const cache = new KubeCache()
+  const cache = new KubeCache({ maxDisconnectedMs: 0 })
   onTestFinished(() => cache.close())
   const view = cache.of(server.maps.in(''), { watchList: false })
   view.subscribe(() => {})
@@ -20,7 +20,7 @@ async function startRefused(kinds: string[], code = 403) {
   return { ...server, view }
 }
 
-describe.each([403, 404, 500])('a view whose list got %i', (code) => {
+describe.each([403, 404, 501])('a view whose list got %i', (code) => {
   it('recovers when a list of the whole view succeeds', async () => {
     const { view, overrides, clock } = await startRefused(['list'], code)
     await clock.step(1000)
@@ -60,7 +60,7 @@ describe('the backoff continues', () => {
   })
 
   it('if a list follows at once on a failed watch, as it would on each of its errors', async () => {
-    const { view, clock, takeRequests } = await startRefused(['watch'], 503)
+    const { view, clock, takeRequests } = await startRefused(['watch'], 501)
     const { error } = view.getSnapshot()
     while (view.getSnapshot().error === error) await clock.step(100)
     takeRequests()

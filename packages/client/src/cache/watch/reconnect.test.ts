@@ -459,6 +459,9 @@ it('does not reload for an overdue write while it is backing off', async () => {
   const { informer } = await server.follow()
   await server.write(item('a', 11))
   track(informer.waitForSession())
+  // The reload is due after 25 s.
+  await server.clock.step(22_000)
+  server.takeRequests()
   await server.send('ERROR', { ...failure(429), details: { retryAfterSeconds: 4 } })
   await server.clock.step(5000)
   expect(server.takeRequests()).toEqual(['watch 10'])

@@ -36,19 +36,22 @@ function setUp(...faults: Fault[]) {
   }
 }
 
-it.each<Fault>(['refused', 'lost', 429, 502, 503])('retries an Event after %s, and flush() waits', async (fault) => {
-  const { recorder, clock, events, warnings, requests } = setUp(fault)
-  recorder.normal(object, 'Started', '')
-  const flushed = track(recorder.flush())
-  await clock.step(200)
-  expect([flushed.state, recorder.pending]).toEqual(['pending', 1])
-  await clock.step(200)
-  expect(requests.map(({ method }) => method)).toEqual(['POST', 'POST'])
-  await recorder.flush()
-  expect([events(), warnings, recorder.dropped]).toEqual([['Started 1'], [], 0])
-})
+it.each<Fault>(['refused', 'lost', 429, 500, 502, 503])(
+  'retries an Event after %s, and flush() waits',
+  async (fault) => {
+    const { recorder, clock, events, warnings, requests } = setUp(fault)
+    recorder.normal(object, 'Started', '')
+    const flushed = track(recorder.flush())
+    await clock.step(200)
+    expect([flushed.state, recorder.pending]).toEqual(['pending', 1])
+    await clock.step(200)
+    expect(requests.map(({ method }) => method)).toEqual(['POST', 'POST'])
+    await recorder.flush()
+    expect([events(), warnings, recorder.dropped]).toEqual([['Started 1'], [], 0])
+  },
+)
 
-it.each([401, 403, 422, 500])('does not retry after %i, and counts each dropped Event', async (code) => {
+it.each([401, 403, 422])('does not retry after %i, and counts each dropped Event', async (code) => {
   const { recorder, warnings, requests } = setUp(code, code)
   for (const reason of ['First', 'Second']) recorder.normal(object, reason, '')
   await recorder.flush()
@@ -87,15 +90,18 @@ it('writes each Event once and in order, whichever requests or responses are los
   )
 })
 
-it('drops a whole backlog within 30 s, and retries later Events again', async () => {
+it('drops a whole backlog within a minute, and retries later Events again', async () => {
   const { recorder, clock, server, warnings, events } = setUp()
   server.fault = 'refused'
   for (const reason of ['A', 'B', 'C']) recorder.normal(object, reason, '')
-  await clock.step(20_000)
+  await clock.step(50_000)
   expect(recorder.pending).toBe(3)
   await clock.step(10_000)
   expect([recorder.pending, recorder.dropped, clock.pendingTimers]).toEqual([0, 3, 0])
-  expect(warnings).toEqual([expect.stringMatching(/dropped the Event A .*fetch failed/)])
+  expect(warnings).toEqual([
+    expect.stringContaining('is unreachable'),
+    expect.stringMatching(/dropped the Event A .*fetch failed/),
+  ])
   recorder.normal(object, 'Later', '')
   await clock.step(200)
   server.fault = undefined

@@ -9,12 +9,12 @@ async function start(waitForSession: () => Promise<void>) {
   const informer = Object.assign(new EventEmitter(), {
     resource: maps,
     running: true,
-    store: { list: () => [item('a', 5)] },
+    store: { list: () => [item('a', 5)], get: () => item('a', 5) },
     whenSynced: async () => {},
     waitForSession,
   }) as unknown as Informer
   const log: string[] = []
-  const controller = new Controller({ informer, independentKeys: true, reconcile: () => write(item('a', 6)) })
+  const controller = new Controller({ for: informer, independentKeys: true, reconcile: () => write(item('a', 6)) })
     .on('reconciled', (key) => log.push(key))
     .on('error', (error) => log.push((error as Error).message))
   const stop = new AbortController()

@@ -125,18 +125,19 @@ describe.each(['informer', 'cache'])('a shutdown that stops the %s', (kind) => {
 
 it("accepts a test's own implementation of an informer", async () => {
   const { kube, start, clock } = setUp()
-  const keys: string[] = []
+  const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }
+  const seen: KubeObject[] = []
   const informer = Object.assign(new EventEmitter(), {
     resource: mapsOf(kube),
     running: true,
-    store: { list: () => [{ metadata: { name: 'a' } }] },
+    store: { list: () => [object], get: () => object },
     whenSynced: () => new Promise<void>((resolve) => clock.setTimeout(resolve, 2000)),
     waitForSession: async () => {},
   }) as unknown as Informer
-  await start(new Controller({ informer, reconcile: async (key) => void keys.push(key) }))
-  expect(keys).toEqual([])
+  await start(new Controller({ for: informer, reconcile: async (each) => void seen.push(each) }))
+  expect(seen).toEqual([])
   await clock.step(1000)
-  expect(keys).toEqual(['/a'])
+  expect(seen).toEqual([object])
 })
 
 describe('an optional source', () => {
@@ -314,21 +315,6 @@ it('withFinalizer restores a finalizer that a PUT strips, despite generationChan
   await run(widgetsOf(admin).delete('w'))
   await clock.step(1000)
   expect(cleaned).toEqual(['w'])
-})
-
-it('a controller with `informer` warns once that it has given up its wait', async () => {
-  const { kube, server, warnings, clock, start, run } = setUp()
-  const controller = new Controller({ informer: new Informer(mapsOf(kube)), reconcile: async () => {} })
-  await start(controller)
-  server.control.lag(2000)
-  for (const name of ['a', 'b']) {
-    await run(mapsOf(kube).create({ metadata: { name } }))
-    controller.enqueue('default/other')
-    await clock.step(5000)
-  }
-  expect(warnings).toEqual([
-    expect.stringContaining("waited 900 ms for the session's writes to reach the watch of configmaps"),
-  ])
 })
 
 it.each([

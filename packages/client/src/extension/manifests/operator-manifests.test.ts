@@ -68,7 +68,7 @@ async function install(options: OperatorManifestsOptions) {
   // No path is served, as when the operator is down.
   const server = createKubeServer({ webhookHandlers: { [`${options.namespace}/${options.name}`]: [] } })
   onTestFinished(() => server.close())
-  const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch })
+  const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, waitForServerMs: 0 })
   const objects = operatorManifests(options).filter(({ apiVersion }) => apiVersion !== 'cert-manager.io/v1')
   for (const object of objects) await kube.apply(object, { fieldManager: 'test' })
   return kube

@@ -1,6 +1,7 @@
 import type { CoreV1Api, KubeConfig, KubernetesObjectApi } from '@kubernetes/client-node'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { clientNodeVersions } from '../../../test/support/client-node-versions.ts'
+import { instantSession, pinnedSession } from '../../../test/support/instant-session.ts'
 import {
   POD,
   PODS,
@@ -8,8 +9,6 @@ import {
   type RecordingServer,
   type Reply,
   gzipped,
-  instantSession,
-  pinnedSession,
   record,
   reply,
   startRecordingServer,

@@ -57,7 +57,7 @@ describe('makeApi', () => {
     const { items } = await core.listNamespacedConfigMap({ namespace, resourceVersion: '0' })
     expect(items.map(({ metadata }) => metadata?.name)).toContain('a')
     expect((await core.readNamespacedConfigMap({ namespace, name: 'a' })).metadata?.name).toBe('a')
-    expect(cluster.sent.at(-1)).toMatch(/configmaps\/a\?resourceVersion=\d+$/)
+    expect(cluster.sent.at(-1)).toMatch(/configmaps\/a$/)
     const apps = makeApi(kubeConfig, AppsV1Api, session)
     expect((await apps.listNamespacedDeployment({ namespace })).items).toEqual([])
   })
@@ -70,11 +70,13 @@ describe('makeApi', () => {
 
   it('throws client-node’s ApiException, with the history of tries', async () => {
     cluster.kube.control.freeze()
-    const strict = new FreshReadSession({ clock: cluster.clock, random: () => 0, fallback: 'error' })
+    const strict = new FreshReadSession({ clock: cluster.clock, random: () => 0, fallback: 'error', maxWaitMs: 5000 })
     strict.on('wait', ({ delayMs }) => void cluster.clock.step(delayMs))
     const core = makeApi(kubeConfig, CoreV1Api, strict)
     await core.createNamespacedConfigMap({ namespace, body: { metadata: { name: 'a' } } })
-    const error: unknown = await core.readNamespacedConfigMap({ namespace, name: 'a' }).catch((error: unknown) => error)
+    const error: unknown = await core
+      .listNamespacedConfigMap({ namespace, resourceVersion: '0' })
+      .catch((error: unknown) => error)
     expect(error).toBeInstanceOf(ApiException)
     expect(error).toMatchObject({ code: 504 })
     expect(triesOf(error)).toHaveLength(2)

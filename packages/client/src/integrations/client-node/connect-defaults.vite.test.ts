@@ -3,14 +3,15 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
+import { KubeConfig } from '@kubernetes/client-node'
 import { Agent, getGlobalDispatcher, setGlobalDispatcher } from 'undici'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocketServer } from 'ws'
 import { clientNodeVersions } from '../../../test/support/client-node-versions.ts'
 import { type RecordingServer, startRecordingServer } from '../../../test/support/stubs/recording-server.ts'
 import type { KubeClient } from '../../api/kube-client.ts'
-import * as clientNodeEntry from '../../client-node.ts'
-import * as nodeEntry from '../../node.ts'
+import { makeKubeClient } from '../../client-node.ts'
+import { connect } from '../../node.ts'
 import * as proxies from '../../node/http/proxy.ts'
 import * as inCluster from '../../node/kubeconfig/in-cluster.ts'
 
@@ -56,6 +57,12 @@ function simulatePod(): void {
   vi.stubEnv('KUBERNETES_SERVICE_HOST', '127.0.0.1')
 }
 
+function kubeConfigOf(file: string): KubeConfig {
+  const config = new KubeConfig()
+  config.loadFromFile(file)
+  return config
+}
+
 async function userAgentOf(kube: KubeClient): Promise<string | undefined> {
   await kube.resource('v1', 'nodes').get('a')
   return server.requests.at(-1)!.headers['user-agent']
@@ -78,16 +85,13 @@ function redirectGlobally(origin: string): string[] {
   return paths
 }
 
-describe.each([
-  ['node', nodeEntry.connect, true],
-  ['client-node', clientNodeEntry.connect, false],
-])('connect() from the entry point %s', (_, connect, followsKubectl) => {
+describe('connect()', () => {
   it('sends the User-Agent that names its field manager', async () => {
     const kube = connect({ kubeconfig: writeKubeconfig(server.url) })
-    expect(await userAgentOf(kube)).toBe(followsKubectl ? 'freshread' : 'undici')
+    expect(await userAgentOf(kube)).toBe('freshread')
   })
 
-  it(`${followsKubectl ? 'uses' : 'ignores'} the proxy variables`, async () => {
+  it('uses the proxy variables', async () => {
     const proxy = await startRecordingServer()
     onTestFinished(proxy.close)
     // The real function exempts loopback addresses.
@@ -95,29 +99,37 @@ describe.each([
     await connect({ kubeconfig: writeKubeconfig(server.url) })
       .resource('v1', 'nodes')
       .get('a')
-    expect([proxy.requests.length, server.requests.length]).toEqual(followsKubectl ? [1, 0] : [0, 1])
+    expect([proxy.requests.length, server.requests.length]).toEqual([1, 0])
   })
 
-  it(`${followsKubectl ? 'uses' : 'ignores'} POD_NAMESPACE`, () => {
+  it('uses POD_NAMESPACE', () => {
     simulatePod()
     vi.stubEnv('POD_NAMESPACE', 'variable')
-    expect(connect().namespace).toBe(followsKubectl ? 'variable' : 'pod')
+    expect(connect().namespace).toBe('variable')
   })
 
-  it(`${followsKubectl ? 'uses the service account' : 'throws'} if the kubeconfig has no current-context`, () => {
+  it('uses the service account if the kubeconfig has no current-context', () => {
     simulatePod()
     vi.stubEnv('POD_NAMESPACE', undefined)
-    const namespace = (): string | undefined => connect({ kubeconfig: write('config', 'contexts: []') }).namespace
-    if (followsKubectl) expect(namespace()).toBe('pod')
-    else expect(namespace).toThrow('no current-context')
+    expect(connect({ kubeconfig: write('config', 'contexts: []') }).namespace).toBe('pod')
   })
 })
 
 it.each(clientNodeVersions)('makeKubeClient() sends the User-Agent of client-node %s', async (version, k8s) => {
   const config = new k8s.KubeConfig()
   config.loadFromFile(writeKubeconfig(server.url))
-  expect(await userAgentOf(clientNodeEntry.makeKubeClient(config))).toBe(version === '2' ? 'undici' : undefined)
-  expect(await userAgentOf(clientNodeEntry.makeKubeClient(config, { headers: { 'User-Agent': 'own' } }))).toBe('own')
+  expect(await userAgentOf(makeKubeClient(config))).toBe(version === '2' ? 'undici' : undefined)
+  expect(await userAgentOf(makeKubeClient(config, { headers: { 'User-Agent': 'own' } }))).toBe('own')
+})
+
+it('makeKubeClient() ignores the proxy variables', async () => {
+  const proxy = await startRecordingServer()
+  onTestFinished(proxy.close)
+  vi.spyOn(proxies, 'proxyFromEnvironment').mockReturnValue(new URL(proxy.url))
+  await makeKubeClient(kubeConfigOf(writeKubeconfig(server.url)))
+    .resource('v1', 'nodes')
+    .get('a')
+  expect(proxy.requests).toEqual([])
 })
 
 describe('with a custom global dispatcher and no TLS settings, a WebSocket', () => {
@@ -134,23 +146,23 @@ describe('with a custom global dispatcher and no TLS settings, a WebSocket', () 
   it('goes through it, with the credentials', async () => {
     const { sockets, url, paths } = await startSockets()
     sockets.on('connection', (socket, { headers }) => socket.send(String(headers.authorization)))
-    const kube = nodeEntry.connect({ kubeconfig: writeKubeconfig(url, { token: 't' }, {}) })
+    const kube = connect({ kubeconfig: writeKubeconfig(url, { token: 't' }, {}) })
     const reader = (await kube.upgrade(request, ['v5.channel.k8s.io'])).messages.getReader()
-    expect([new TextDecoder().decode((await reader.read()).value), paths]).toEqual(['Bearer t', ['/exec']])
+    expect([new TextDecoder().decode((await reader.read()).value), paths]).toEqual(['Bearer t', ['/version', '/exec']])
     await reader.cancel()
   })
 
   it('fails instead of joining impersonated groups', async () => {
     const { url } = await startSockets()
-    const kube = nodeEntry.connect({ kubeconfig: writeKubeconfig(url, { as: 'a', 'as-groups': ['b', 'c'] }, {}) })
+    const kube = connect({ kubeconfig: writeKubeconfig(url, { as: 'a', 'as-groups': ['b', 'c'] }, {}) })
     await expect(kube.upgrade(request, [])).rejects.toThrow(/several "impersonate-group" headers.*"proxy-url"/)
   })
 
-  it('of the client-node entry point connects directly', async () => {
+  it('of makeKubeClient() connects directly', async () => {
     const { sockets, url } = await startSockets()
     const onConnection = vi.fn()
     sockets.on('connection', onConnection)
-    const kube = clientNodeEntry.connect({ kubeconfig: writeKubeconfig(url, {}, {}) })
+    const kube = makeKubeClient(kubeConfigOf(writeKubeconfig(url, {}, {})), { waitForServerMs: 0 })
     await expect(kube.upgrade(request, [])).rejects.toThrow()
     expect(onConnection).not.toHaveBeenCalled()
   })

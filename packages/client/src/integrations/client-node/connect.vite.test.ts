@@ -278,11 +278,13 @@ describe.each(clientNodeVersions)('over TLS with client-node %s', (_, k8s) => {
       expect(tls.connections).toHaveLength(1)
     })
 
-    it('lets a request on a new connection take any time', async () => {
+    it('gives a request on a new connection no time limit of its own', async () => {
       const clock = new FakeClock()
       let timers
       tls.server.on('request', () => (timers = clock.pendingTimers))
-      await whoAmI(makeKubeClient(configFor({ token: 't' }), { session: new FreshReadSession({ clock }) }))
+      await whoAmI(
+        makeKubeClient(configFor({ token: 't' }), { session: new FreshReadSession({ clock }), timeoutMs: Infinity }),
+      )
       expect(timers).toBe(0)
     })
   })

@@ -127,19 +127,6 @@ it('merges repeated, quoted and percent-encoded tokens, and warns once about inv
   expect(warn).toHaveBeenCalledOnce()
 })
 
-it('lets only the first request wait for a list version that the cache never reaches', async () => {
-  const middleware = freshReadToken({ session: () => new FreshReadSession({ clock }) })
-  const server = scriptedFetch(clock, [({ search }) => (search ? { ...NOT_YET, after: 0 } : configMapList('9'))])
-  for (let i = 0; i < 3; i++) {
-    await middleware(new Request('http://service/'), async (session) => {
-      const fetch = wrapFetch(server.fetch, session)
-      await (await fetch(MAPS)).text()
-      return fetch(`${MAPS}?resourceVersion=0`)
-    })
-  }
-  expect(server.sent.filter(({ url }) => url !== MAPS)).toHaveLength(1)
-})
-
 it.each([
   ['PUT', 409, true],
   ['DELETE', 404, true],

@@ -36,7 +36,7 @@ it('records a client span for each attempt under the active span', async () => {
   await after(
     clock,
     4000,
-    context.with(trace.setSpan(context.active(), parent), () => fetch(`${OBJECT}?token=x`)),
+    context.with(trace.setSpan(context.active(), parent), () => fetch(`${OBJECT}?token=x&resourceVersion=0`)),
   )
   const span = { name: `GET ${TEMPLATE}`, kind: SpanKind.CLIENT, parentSpanContext: parent.spanContext() }
   const attributes = { ...COMMON, 'url.full': `${OBJECT}?token=REDACTED&resourceVersion=7`, 'freshread.pin': '7' }
@@ -48,7 +48,7 @@ it('records a client span for each attempt under the active span', async () => {
 
 it('records durations in seconds, without object names', async () => {
   const { fetch, clock, reader } = await start([NOT_YET, NOT_YET, configMap('a', '7')])
-  await after(clock, 7000, fetch(OBJECT))
+  await after(clock, 7000, fetch(`${OBJECT}?resourceVersion=0`, { freshRead: { maxWaitMs: 5000 } }))
   const { metrics } = (await reader.collect()).resourceMetrics.scopeMetrics[0]!
   const points = Object.fromEntries(metrics.map(({ descriptor, dataPoints }) => [descriptor.name, dataPoints]))
   expect(points).toMatchObject({
@@ -73,7 +73,7 @@ it('marks a network failure as an error but not an abort, and stops when detache
 })
 
 it('records the whole duration and the result of held writes', async () => {
-  const { fetch, clock, session } = setup([{ status: 502 }], { resilient: true, waitForServerMs: 29_000, warn() {} })
+  const { fetch, clock, session } = setup([{ status: 502 }], { waitForServerMs: 29_000, warn() {} })
   await fetch(LIST, write)
   const reader = new ManualReader()
   attachOpenTelemetry(session, { meterProvider: new MeterProvider({ readers: [reader] }) })
@@ -89,7 +89,7 @@ it('records the whole duration and the result of held writes', async () => {
 
 it('records the queue of a write that waits for an earlier one', async () => {
   const { fetch, clock, reader } = await start([{ ...configMap('a', '7'), after: 1000 }])
-  const patch = () => fetch(OBJECT, { method: 'PATCH', freshRead: { orderWrites: true } })
+  const patch = () => fetch(OBJECT, { method: 'PATCH' })
   await after(clock, 2000, Promise.all([patch(), patch()]))
   const { metrics } = (await reader.collect()).resourceMetrics.scopeMetrics[0]!
   const waits = metrics.find(({ descriptor }) => descriptor.name === 'freshread.wait.duration')!

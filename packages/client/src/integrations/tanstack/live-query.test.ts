@@ -159,6 +159,19 @@ it('keeps hydrated data live without a fetch', async () => {
   expect(names()).toEqual(['a', 'b'])
 })
 
+it('follows a server that is restored to an older state', async () => {
+  await run(create('a'))
+  const backup = cluster.kube.control.snapshot()
+  const unmount = mountList()
+  for (const name of ['b', 'c', 'd']) await run(create(name))
+  await pass(200)
+  expect(names()).toEqual(['a', 'b', 'c', 'd'])
+  await run(cluster.kube.control.restore(backup))
+  await pass(30_000)
+  expect(names()).toEqual(['a'])
+  unmount()
+})
+
 it('has a key of its own for each view', () => {
   const options = [{}, { labelSelector: 'a' }, { metadataOnly: true }, { transform: () => {} }, { transform: () => {} }]
   const queries = [listQuery(maps), ...options.map((one) => liveListQuery(queryClient, cache.of(maps, one)))]

@@ -5,15 +5,8 @@ import { afterAll, beforeAll, expect, it } from 'vitest'
 import { type Cluster, startCluster } from '../../../test/support/clusters/cluster.ts'
 import { HeldNetwork } from '../../../test/support/stubs/held-network.ts'
 import { type ConfigMap, clientOf } from '../../../test/support/kube.ts'
-import { Informer, KubeCache, type ResourceClient, isNotFound } from '../../index.ts'
-import {
-  followInformer,
-  freshMutation,
-  listQuery,
-  liveListQuery,
-  liveObjectQuery,
-  objectQuery,
-} from '../../tanstack-query.ts'
+import { KubeCache, type ResourceClient } from '../../index.ts'
+import { freshMutation, liveListQuery, liveObjectQuery } from '../../tanstack-query.ts'
 
 type Maps = ResourceClient<ConfigMap>
 type Name = 'a' | 'b'
@@ -25,7 +18,6 @@ type Step =
 /** A list and the object "a", as a page would render them. `undefined` means still loading. */
 interface Page {
   readonly observers: readonly { subscribe(listener: () => void): () => void }[]
-  readonly objectIgnoresSelector: boolean
   list(): readonly ConfigMap[] | undefined
   object(): ConfigMap | null | undefined
   close(): unknown
@@ -33,27 +25,12 @@ interface Page {
 
 const SELECTION = { labelSelector: 'shown=yes' }
 
-function followedPage(queryClient: QueryClient, maps: Maps): Page {
-  const informer = new Informer(maps, SELECTION).start()
-  followInformer(queryClient, informer)
-  const list = new QueryObserver(queryClient, listQuery(maps, SELECTION))
-  const object = new QueryObserver(queryClient, objectQuery(maps, 'a'))
-  return {
-    observers: [list, object],
-    objectIgnoresSelector: true,
-    list: () => list.getCurrentResult().data?.items,
-    object: () => (isNotFound(object.getCurrentResult().error) ? null : object.getCurrentResult().data),
-    close: () => informer.stop(),
-  }
-}
-
 function livePage(queryClient: QueryClient, maps: Maps): Page {
   const cache = new KubeCache()
   const list = new QueryObserver(queryClient, liveListQuery(queryClient, cache.of(maps, SELECTION)))
   const object = new QueryObserver(queryClient, liveObjectQuery(queryClient, cache.of(maps, SELECTION), 'a'))
   return {
     observers: [list, object],
-    objectIgnoresSelector: false,
     list: () => list.getCurrentResult().data,
     object: () => object.getCurrentResult().data,
     close: () => cache.close(),
@@ -78,13 +55,13 @@ beforeAll(async () => void (cluster = await startCluster()))
 afterAll(() => cluster.close())
 
 /** Plays the steps, then delivers everything. Returns the violations. */
-async function play(openPage: typeof livePage, steps: readonly Step[]): Promise<string[]> {
+async function play(steps: readonly Step[]): Promise<string[]> {
   const network = new HeldNetwork(cluster.fetch)
   const mapsOver = (fetch: Cluster['fetch']): Maps =>
     clientOf({ ...cluster, fetch }).resource<ConfigMap>('v1', 'configmaps', { namespace: 'default' })
   const [own, other] = [mapsOver(network.fetch), mapsOver(cluster.fetch)]
   const queryClient = new QueryClient({ defaultOptions: { queries: { retry: false } } })
-  const page = openPage(queryClient, own)
+  const page = livePage(queryClient, own)
   const histories = { a: new History(), b: new History(), object: new History() }
   const existing = new Set<Name>()
   const violations: string[] = []
@@ -102,8 +79,7 @@ async function play(openPage: typeof livePage, steps: readonly Step[]): Promise<
     }
   }
   const write = async (maps: Maps, { name, change }: Step & { type: 'write' }): Promise<unknown> => {
-    // No informer can keep an object query up to date outside its selection.
-    const isShown = change !== 'unlabel' || (name === 'a' && page.objectIgnoresSelector)
+    const isShown = change !== 'unlabel'
     const value = String(++writes)
     const isDelete = change === 'delete' && existing.delete(name)
     histories[name].values.push(isShown && !isDelete ? value : undefined)
@@ -202,12 +178,9 @@ const SHORT_LIVED_OBJECT: Step[] = [
   { type: 'write', name: 'a', change: 'delete', isOwn: false },
 ]
 
-it.each([
-  ['followInformer', followedPage],
-  ['live queries', livePage],
-])('%s: in any order, nothing goes back, rows stay sorted and the page converges [slow]', async (_, openPage) => {
+it('in any order, no live query goes back, rows stay sorted and the page converges [slow]', async () => {
   const holds = fc.asyncProperty(fc.array(anyStep, { maxLength: 40, size: 'max' }), async (steps) => {
-    expect(await play(openPage, steps)).toEqual([])
+    expect(await play(steps)).toEqual([])
   })
   await fc.assert(holds, { numRuns: 30, examples: [[OVERTAKEN_REFETCH], [SHORT_LIVED_OBJECT]] })
 })

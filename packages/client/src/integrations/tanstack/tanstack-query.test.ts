@@ -3,10 +3,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type Cluster, settle, startCluster } from '../../../test/support/clusters/cluster.ts'
 import { type ConfigMap, clientOf } from '../../../test/support/kube.ts'
 import { KubeClient } from '../../api/kube-client.ts'
-import { Informer } from '../../cache/informer.ts'
 import type { KubeList } from '../../protocol/kube-types.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
-import { followInformer } from '../../compat/informer-follower.ts'
 import { freshMutation, listQuery, objectQuery, resourceKey } from './tanstack-query.ts'
 
 let cluster: Cluster
@@ -65,51 +63,6 @@ it('does not take a first list that was answered before a mutation for one that 
   unsubscribe()
 })
 
-it('follows an informer until told to end', async () => {
-  await run(maps.create(map('a')))
-  const { queryKey } = objectQuery(maps, 'a')
-  await run(queryClient.fetchQuery(objectQuery(maps, 'a')))
-  const informer = new Informer(maps, selection)
-  const end = followInformer(queryClient, informer)
-  await run(informer.start().whenSynced())
-  const list = (): unknown => names(queryClient.getQueryData(listQuery(maps, selection).queryKey))
-  expect(list()).toEqual(['a'])
-
-  await run(maps.create(map('b')))
-  await run(maps.patch('a', { data: { k: '2' } }))
-  await cluster.clock.step(200)
-  expect(list()).toEqual(['a', 'b'])
-  expect(queryClient.getQueryData(queryKey)?.data).toEqual({ k: '2' })
-
-  await run(maps.delete('a'))
-  await cluster.clock.step(200)
-  expect(list()).toEqual(['b'])
-  expect(queryClient.getQueryState(queryKey)?.isInvalidated).toBe(true)
-
-  end()
-  await run(maps.create(map('c')))
-  await cluster.clock.step(200)
-  expect(list()).toEqual(['b'])
-  informer.stop()
-})
-
-it('does not take back what a query has shown when the informer is behind', async () => {
-  const informer = new Informer(maps, selection)
-  followInformer(queryClient, informer)
-  await run(informer.start().whenSynced())
-  cluster.kube.control.lag(1000)
-  await run(maps.create(map('a')))
-  await run(maps.create(map('b')))
-  await run(queryClient.fetchQuery({ ...listQuery(maps, selection), staleTime: 0 }))
-  const seen: unknown[] = []
-  queryClient.getQueryCache().subscribe(() => {
-    seen.push(names(queryClient.getQueryData(listQuery(maps, selection).queryKey)))
-  })
-  await cluster.clock.step(3000)
-  expect(seen.filter((shown) => JSON.stringify(shown) !== '["a","b"]')).toEqual([])
-  informer.stop()
-})
-
 const mutate = (write: () => Promise<unknown>) =>
   queryClient
     .getMutationCache()
@@ -137,27 +90,10 @@ it("does not retry a deleted object's 404, but keeps the retry policy for other 
   unsubscribe()
 })
 
-it('recovers a query from its 404 when the informer sees the object', async () => {
-  const observer = new QueryObserver(queryClient, objectQuery(maps, 'a'))
-  expect((await run(observer.refetch())).status).toBe('error')
-  observer.setOptions({ ...objectQuery(maps, 'a'), retryOnMount: false })
-  const found = new Promise((resolve) => observer.subscribe(({ data }) => data && resolve(data)))
-  const informer = new Informer(maps, selection).start()
-  followInformer(queryClient, informer)
-  await run(maps.create(map('a')))
-  expect(await run(found)).toMatchObject(map('a'))
-  informer.stop()
-  observer.destroy()
-})
-
 it('names the required version when given a QueryClient of version 4', () => {
   expect(() => freshMutation(Object.assign(queryClient, { getLogger() {} }), maps, async () => {})).toThrow(
     '5 or later',
   )
-})
-
-it('rejects a metadata-only informer', () => {
-  expect(() => followInformer(queryClient, new Informer(maps, { metadataOnly: true }))).toThrow('metadataOnly')
 })
 
 it('has different keys for clusters that a header selects', () => {
@@ -180,32 +116,4 @@ it('replaces the first fetch of a custom query function after a mutation', async
   await run(mutate(() => maps.create(map('a'))))
   expect(observer.getCurrentResult()).toMatchObject({ data: 'after', fetchStatus: 'idle' })
   unsubscribe()
-})
-
-it('follows a server that is restored to an older state', async () => {
-  await run(maps.create(map('a')))
-  const backup = cluster.kube.control.snapshot()
-  const informer = new Informer(maps, selection).on('error', () => {}).start()
-  followInformer(queryClient, informer)
-  const observer = new QueryObserver(queryClient, listQuery(maps, selection))
-  const unsubscribe = observer.subscribe(() => {})
-  for (const name of ['b', 'c', 'd']) await run(mutate(() => maps.create(map(name))))
-  await run(cluster.kube.control.restore(backup))
-  await run(new Promise((resolve) => observer.subscribe(({ data }) => data?.items.length === 1 && resolve(data))))
-  expect(names(observer.getCurrentResult().data)).toEqual(['a'])
-  unsubscribe()
-  informer.stop()
-})
-
-it('keeps the identity of followed rows when one is added before them', async () => {
-  await run(maps.create(map('b')))
-  const informer = new Informer(maps, selection)
-  followInformer(queryClient, informer)
-  await run(informer.start().whenSynced())
-  const rows = (): ConfigMap[] => queryClient.getQueryData(listQuery(maps, selection).queryKey)!.items
-  const [b] = rows()
-  await run(maps.create(map('a')))
-  await run(informer.waitForSession())
-  expect(rows()[1]).toBe(b)
-  informer.stop()
 })

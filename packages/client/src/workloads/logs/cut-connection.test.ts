@@ -1,6 +1,7 @@
 import isNetworkError from 'is-network-error'
 import { describe, expect, it } from 'vitest'
-import { type TransportCase, startTransport, transports } from '../../../test/support/stubs/transports.ts'
+import { startTransport } from '../../../test/support/start-transport.ts'
+import { type TransportCase, transports } from '../../../test/support/stubs/transports.ts'
 import { outcomeOf } from '../../../test/support/stubs/switchable-server.ts'
 import { isNetworkFailure } from '../../adapters/network-error.ts'
 import { type LogOptions, followPodLogs } from './pod-logs.ts'

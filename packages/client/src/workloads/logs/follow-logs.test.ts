@@ -277,8 +277,8 @@ describe('warns', () => {
   it('of a node that stays down, and names it in the timeout', async () => {
     const { node, clock, follow } = await startContainer([])
     node.refuse = () => statusResponse(500, { message: 'no route to host' })
-    const { all } = await follow({ timeoutMs: 600_000 })
-    await clock.step(600_000)
+    const { all } = await follow({ timeoutMs: 130_000 })
+    await clock.step(130_000)
     await expect(all()).rejects.toThrow('the logs of Pod default/p to end (last error: no route to host')
     expect(node.warnings).toEqual([expect.stringContaining('keeps retrying: no route to host')])
   })

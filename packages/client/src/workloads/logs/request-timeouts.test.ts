@@ -4,22 +4,15 @@ import { track } from '../../../test/support/stubs/manual-server.ts'
 import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { followLogs } from './follow-logs.ts'
 
-it.each([
-  [{}, {}, '408'],
-  [{ resilient: true }, {}, 'pending'],
-  [{ waitForServerMs: 300_000 }, {}, 'pending'],
-  [{}, { timeoutMs: 600_000 }, 'pending'],
-])('after a minute of 408s for the pod, followLogs with %j and %j is %s', async (settings, options, state) => {
-  const { kube, clock } = stubClient(() => statusResponse(408), settings)
+it('followLogs keeps retrying if the pod gets 408 for minutes', async () => {
+  const { kube, clock } = stubClient(() => statusResponse(408))
   onTestFinished(() => kube.close())
-  const call = track(followLogs(kube.resource('v1', 'pods', { namespace: 'n' }), 'p', options).next())
-  await clock.step(59_000)
+  const call = track(followLogs(kube.resource('v1', 'pods', { namespace: 'n' }), 'p').next())
+  await clock.step(180_000)
   expect(call.state).toBe('pending')
-  await clock.step(20_000)
-  expect(call.state).toContain(state)
 })
 
-it.each(['running', 'finished'])('throws only an unbroken minute of 408s for the log of a %s pod', async (phase) => {
+it.each(['running', 'finished'])('outlasts minutes of 408s for the log of a %s pod', async (phase) => {
   const node = await startLogNode()
   onTestFinished(() => node.server.close())
   node.start()
@@ -27,12 +20,9 @@ it.each(['running', 'finished'])('throws only an unbroken minute of 408s for the
   await node.report()
   const call = track(consume(followLogs(node.pods, 'p')).done)
   await node.clock.step(0)
-  let status = 408
-  node.refuse = () => statusResponse(status)
+  node.refuse = () => statusResponse(408)
   node.cutStreams('reset')
   if (phase === 'finished') await node.finish()
-  for (status of [408, 503, 408]) await node.clock.step(50_000)
+  await node.clock.step(90_000)
   expect(call.state).toBe('pending')
-  await node.clock.step(25_000)
-  expect(call.state).toContain('408')
 })

@@ -9,10 +9,11 @@ it('reports a lasting outage once, although its error changes', async () => {
   const { jobs, clock, warnings } = cluster
   cluster.intercept = () => statusResponse(503, { message: `unavailable at ${clock.now()}` })
   consume(followLogs(jobs, 'a'))
+  const ofLogs = () => warnings.filter((warning) => warning.includes('cannot read from the API server'))
   await clock.step(59_000)
-  expect(warnings).toEqual([])
-  await clock.step(240_000)
-  expect(warnings).toEqual([expect.stringContaining('cannot read from the API server')])
+  expect(ofLogs()).toEqual([])
+  await clock.step(130_000)
+  expect(ofLogs()).toHaveLength(1)
 })
 
 it('warns that a Job has no pods only after it is resumed', async () => {

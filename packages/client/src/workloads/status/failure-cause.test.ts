@@ -88,7 +88,7 @@ describe('if a read', () => {
     expect(waiting.state).toBe('pending')
     await clock.step(1)
     expect(waiting.state).toBe(`${TIMEOUT}. Pod default/p: container c is waiting: ErrImagePull`)
-    expect(reads.filter(({ signal }) => !signal.aborted)).toEqual([])
+    expect(reads.find(({ url }) => url.includes('/events'))!.signal.aborted).toBe(true)
   })
 })
 

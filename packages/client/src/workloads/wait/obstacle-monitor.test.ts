@@ -68,7 +68,6 @@ const scenarios = fc.record({
   end: fc.constantFrom('Complete', 'Failed', 'timeout', 'abort', 'close'),
   // Most waits end during a check.
   endMs: fc.tuple(fc.constantFrom(10_000, 30_000, 70_000), fc.integer({ min: -200, max: 2500 })).map(([a, b]) => a + b),
-  resilient: fc.boolean(),
   lists: fc.array(
     fc.record({ response: fc.constantFrom(...Object.keys(RESPONSES)), delayMs: fc.constantFrom(0, 300, 1500, 5000) }),
     { minLength: 1 },
@@ -76,14 +75,14 @@ const scenarios = fc.record({
 })
 type Scenario = typeof scenarios extends fc.Arbitrary<infer T> ? T : never
 
-async function outcomeOf({ wait, end, endMs, resilient, lists }: Scenario) {
+async function outcomeOf({ wait, end, endMs, lists }: Scenario) {
   let count = 0
   const respond = async (url: URL) => {
     const { response, delayMs } = lists[count++ % lists.length]!
     if (delayMs) await delay(clock, delayMs)
     return RESPONSES[response as keyof typeof RESPONSES](url)
   }
-  const { kube, jobs, clock, setStatus, warnings, checks } = start(respond, { resilient })
+  const { kube, jobs, clock, setStatus, warnings, checks } = start(respond)
   const controller = new AbortController()
   const limits = { signal: controller.signal, timeoutMs: end === 'timeout' ? endMs : endMs + 1000 }
   const waits = {
@@ -129,7 +128,7 @@ it('aborts its lists when the wait ends', async () => {
 })
 
 it.each(['unavailable', 'reset'] as const)('holds back no write after a list has failed: %s', async (failure) => {
-  const { kube, jobs, clock, requests } = start(RESPONSES[failure], { resilient: true })
+  const { kube, jobs, clock, requests } = start(RESPONSES[failure])
   track(waitForJob(jobs, 'a'))
   await clock.step(10_000)
   requests.length = 0

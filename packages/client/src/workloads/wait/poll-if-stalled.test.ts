@@ -89,10 +89,14 @@ it('ignores a list that the watch has overtaken', async () => {
 })
 
 it('waitFor polls once its WatchList has delivered the object without a bookmark', async () => {
-  const { clock, maps, send, takeRequests } = setUp()
+  const { clock, maps, storage, send, takeRequests } = setUp()
+  storage.items = []
   const wait = track(waitFor(maps, 'a', (object) => object !== undefined))
-  await clock.step(12_000)
-  expect(takeRequests()).toEqual(['watch-list'])
+  await clock.step(1000)
+  takeRequests()
+  await clock.step(11_000)
+  expect(takeRequests()).toEqual([])
+  storage.items = [item('a', 5)]
   await send('ADDED', item('a', 5))
   await clock.step(3000)
   expect(wait.state).toBe('resolved')

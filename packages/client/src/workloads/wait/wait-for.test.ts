@@ -176,7 +176,9 @@ describe('against a server', () => {
     const pods = resource('v1', 'pods')
     cluster.kube.control.failNext({ status: 503, match: { verb: 'watch' } })
     cluster.kube.control.fail({ status: 503, match: { name: 'b' } })
-    const [result] = await run(Promise.allSettled([waitFor(pods, 'a', Boolean, limits), pods.get('b')]))
+    const [result] = await run(
+      Promise.allSettled([waitFor(pods, 'a', Boolean, limits), pods.get('b', { waitForServerMs: 0 })]),
+    )
     expect(result).toHaveProperty('reason.message', expect.stringContaining('default/a (not found)'))
   })
 
@@ -355,18 +357,18 @@ describe('against a manual server', () => {
     },
   )
 
-  it('reports a lasting failure of its first GET at its timeout, or else after maxWaitMs', async () => {
+  it('reports a lasting failure of its first GET at its timeout, or else after waitForServerMs', async () => {
     const { maps, clock, overrides } = manualServer()
     overrides.set('get', leaderChanged)
-    const waits = [{}, { timeoutMs: 50_000 }].map((limits) => track(waitForCondition(maps, 'a', 'Ready', limits)))
-    await clock.step(15_000)
+    const waits = [{}, { timeoutMs: 70_000 }].map((limits) => track(waitForCondition(maps, 'a', 'Ready', limits)))
+    await clock.step(50_000)
     expect(waits).toEqual([{ state: 'pending' }, { state: 'pending' }])
-    await clock.step(35_000)
+    await clock.step(20_000)
     expect(waits[0]!.state).toMatch(/^etcdserver: leader changed/)
     expect(waits[1]!.state).toMatch(/^Timed out .*last error: HTTP 500/)
   })
 
-  it.each([403, 500])('rejects at once if its first GET returns a permanent %i', async (code) => {
+  it.each([400, 403])('rejects at once if its first GET returns a permanent %i', async (code) => {
     const { maps, overrides } = manualServer()
     overrides.set('get', () => statusResponse(code))
     await expect(waitForCondition(maps, 'a', 'Ready', { timeoutMs: 1000 })).rejects.toMatchObject({ code })
@@ -390,7 +392,7 @@ describe('against a manual server', () => {
 
   it('does not blame a timeout on the failures of other requests', async () => {
     const { kube, maps, clock, overrides } = manualServer()
-    for (const kind of ['get', 'list']) overrides.set(kind, () => statusResponse(500))
+    for (const kind of ['get', 'list']) overrides.set(kind, () => statusResponse(400))
     const waiting = track(waitFor(maps, 'a', Boolean, { timeoutMs: 10 }))
     await clock.step(0)
     const secrets = kube.resource('v1', 'secrets', { namespace: 'default' })

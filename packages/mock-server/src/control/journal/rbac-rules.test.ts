@@ -49,9 +49,9 @@ describe('rbacRules', () => {
     expect(brief(rules())).toBe('jobs: get')
   })
 
-  it("limits the rule for a resilient client's probe request to the name freshread-probe", async () => {
+  it("limits the rule for a session's probe request to the name freshread-probe", async () => {
     const { server, rules } = await start()
-    const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch, resilient: true })
+    const kube = new KubeClient({ baseURL: 'https://cluster.test', fetch: server.fetch })
     const secrets = kube.with({ impersonate: { user: 'jane' } }).resource('v1', 'secrets', { namespace: 'default' })
     server.control.failNext({ status: 503 })
     await secrets.create({ metadata: { name: 'a' } }, { idempotent: true })

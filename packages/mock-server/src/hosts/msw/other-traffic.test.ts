@@ -198,7 +198,13 @@ describe.each(['before', 'after'])('beside a setupServer() that starts %s the gu
     onTestFinished(() => msw.close())
     if (order === 'before') onTestFinished(await blockRealClusters())
     const webSocket = (url: string) => new (kind === 'ws' ? WsWebSocket : WebSocket)(url) as WebSocket
-    const client = new KubeClient({ baseURL: `http://${host}:${port}`, namespace: 'default', webSocket })
+    // Without the wait for the server, the handshake is the exec's first request.
+    const client = new KubeClient({
+      baseURL: `http://${host}:${port}`,
+      namespace: 'default',
+      webSocket,
+      waitForServerMs: 0,
+    })
     const pods = client.resource('v1', 'pods')
     await expect(execInPod(pods, 'a', ['true'])).rejects.toThrow(/WebSocket|Blocked|fetch failed|closed/)
     await once(webSocket(`ws://${host}:${port}/chat`), 'close')

@@ -92,7 +92,7 @@ describe('with()', () => {
   })
 
   it("spends the parent's retry budget, whatever its session", async () => {
-    const session = new FreshReadSession({ retryBudget: { capacity: 0 } })
+    const session = new FreshReadSession({ retryBudget: { capacity: 0 }, waitForServerMs: 0 })
     const { kube, requests, clock } = stubClient(() => statusResponse(503), { session })
     const child = kube.with({ session: new FreshReadSession({ clock }) })
     const results = Promise.allSettled([child.request(GET), child.kind('v1', 'Pod')])
