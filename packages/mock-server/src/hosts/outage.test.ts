@@ -77,7 +77,7 @@ const CLIENTS: Record<string, (host: Host) => () => Promise<unknown>> = {
     const folder = mkdtempSync(join(tmpdir(), 'freshread-'))
     onTestFinished(() => rmSync(folder, { recursive: true }))
     writeFileSync(join(folder, 'config'), kubeconfig)
-    const kube = connect({ kubeconfig: join(folder, 'config') })
+    const kube = connect({ kubeconfig: join(folder, 'config'), waitForServerMs: 0 })
     return () => kube.resource('v1', 'secrets', { namespace: 'default' }).create(SECRET)
   },
 }

@@ -1,3 +1,4 @@
+import { BlockedError } from './blocked-error.ts'
 import { applicationRequests } from './connection.ts'
 import { isClusterOnlyPath, isClusterPath } from './match.ts'
 import { beforePassthrough, bypassedRequests, type RequestRouter, type Route } from './router.ts'
@@ -31,7 +32,7 @@ export function guardRoute(router: RequestRouter, alsoBlocks: (url: URL) => bool
       const reason = router.hasServer ? OTHER_ADDRESS : NO_SERVER
       beforePassthrough(event, async () => {
         if (bypassedRequests.has(event.request) || (await router.isMockedLater?.(url))) return
-        throw new TypeError(
+        throw new BlockedError(
           `Blocked ${method} ${withoutQuery(url)}: ${reason} To use that server on purpose, set the environment variable ` +
             `FRESHREAD_ALLOW_CLUSTERS=${new URL(url).origin}, or wrap the request in msw's bypass().`,
         )

@@ -5,6 +5,7 @@ import type { SharedOptions } from 'msw'
 import * as msw from 'msw'
 import { printWarning } from '../../lib/terminal.ts'
 import { toHttpUrl } from '../websocket.ts'
+import { BlockedError } from './blocked-error.ts'
 import { isClusterPath, isClusterSocket, isObjectPath } from './match.ts'
 import { bypassedSockets, failSocket, isRealWebSocket, type SocketConnection } from './socket-guard.ts'
 import { withoutQuery } from '../without-query.ts'
@@ -166,6 +167,3 @@ export function onUnhandledFrame(policy: UnhandledPolicy | undefined): Unhandled
     }
   }
 }
-
-/** The error for a request that the policy rejects, as opposed to an error that the user's function throws. */
-class BlockedError extends TypeError {}

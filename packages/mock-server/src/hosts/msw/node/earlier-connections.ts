@@ -1,6 +1,7 @@
 import { connect, type Socket } from 'node:net'
 import { connect as connectTls, TLSSocket } from 'node:tls'
 import { subscribeAll } from '../../diagnostics.ts'
+import { BlockedError } from '../blocked-error.ts'
 import { isForLocalApplication } from './local-applications.ts'
 import { connectOptionsOf } from './node-internals.ts'
 import { isTracked } from './sockets.ts'
@@ -41,7 +42,7 @@ export function captureEarlierConnections(matches: (url: URL) => boolean): () =>
     else if (isForCluster) {
       // MSW cannot intercept HTTP/2, so fail the request rather than let it reach a real cluster.
       const reason = 'its HTTP/2 connection was opened before setupKubeServer(). Create the client after the set-up.'
-      socket.destroy(new Error(`Blocked ${request.method} ${withoutQuery(url)}: ${reason}`))
+      socket.destroy(new BlockedError(`Blocked ${request.method} ${withoutQuery(url)}: ${reason}`))
     }
   }
   return subscribeAll({ 'undici:client:sendHeaders': onSendHeaders, 'freshread:http2:sendHeaders': onSendHeaders })

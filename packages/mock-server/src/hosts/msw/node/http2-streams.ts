@@ -1,6 +1,7 @@
 import { subscribeAll } from '../../diagnostics.ts'
 import { withoutQuery } from '../../without-query.ts'
 import { isAllowedCluster } from '../allowed-clusters.ts'
+import { BlockedError } from '../blocked-error.ts'
 import { isClusterOnlyPath } from '../match.ts'
 import { isBypass } from '../router.ts'
 import { headersOf, namedUrlOf, type StreamCreated } from './http2-request.ts'
@@ -27,7 +28,7 @@ export function blockHttp2(matches: (url: URL) => boolean): () => void {
     // A connected session has already queued the request, and would send it before the stream's reset.
     if (!stream.pending) socket?.destroy()
     stream.destroy(
-      new TypeError(
+      new BlockedError(
         `Blocked ${headers.get(':method')} ${withoutQuery(url)}: HTTP/2 is not intercepted, so it could reach a real cluster. ` +
           'Use HTTP/1.1 or serve(). To use that server on purpose, set the environment variable ' +
           `FRESHREAD_ALLOW_CLUSTERS=${url.origin}.`,

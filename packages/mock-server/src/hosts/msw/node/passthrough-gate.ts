@@ -14,6 +14,7 @@ import { Socket } from 'node:net'
 import { RequestController, type HttpRequestEvent } from '@mswjs/interceptors'
 import { warnOfStrayBytes } from '../../stray-bytes.ts'
 import { isAllowedCluster } from '../allowed-clusters.ts'
+import { BlockedError } from '../blocked-error.ts'
 import { applicationRequests } from '../connection.ts'
 import { isClusterOnlyPath } from '../match.ts'
 import { isBypass, isPending } from '../router.ts'
@@ -214,7 +215,7 @@ export class PassthroughGate {
   }
 
   #block({ method, url }: { readonly method: string; readonly url: URL | string }, reason: string): void {
-    const error = new TypeError(`Blocked ${method} ${withoutQuery(url)}: ${reason}`)
+    const error = new BlockedError(`Blocked ${method} ${withoutQuery(url)}: ${reason}`)
     // After a mocked response, MSW emits `error` in a microtask and `close` in the next tick. Outside a microtask,
     // `close` would come first, so the client would report a closed socket, and the error would be uncaught.
     void Promise.resolve().then(() => this.#connection.socket.destroy(error))
