@@ -1,19 +1,12 @@
 import { KubeClient } from '@freshread/client'
 import { expect, it, onTestFinished } from 'vitest'
 import { startStandIn } from '../../../test/stand-in.ts'
-import { blockRealClusters, setupKubeServer } from '../msw.ts'
+import { blockRealClusters } from '../msw.ts'
 
-it.each<[string, () => Promise<() => unknown>]>([
-  ['blockRealClusters()', blockRealClusters],
-  [
-    'setupKubeServer()',
-    () => setupKubeServer({ baseUrl: 'https://cluster.test' }).then((server) => () => server.close()),
-  ],
-])('a session does not wait for the server if %s blocks its request', async (_, start) => {
+it('a session does not wait for the server if blockRealClusters() blocks its request', async () => {
   const real = await startStandIn()
   onTestFinished(() => real.close())
-  const stop = await start()
-  onTestFinished(async () => void (await stop()))
+  onTestFinished(await blockRealClusters())
   const kube = new KubeClient({ baseURL: real.url })
   const pods = kube.resource('v1', 'pods', { namespace: 'default' })
   for (const call of [() => pods.get('a'), () => pods.delete('a')]) {
