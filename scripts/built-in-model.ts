@@ -40,8 +40,6 @@ const NOT_ENFORCED: ReadonlySet<string> = new Set([
 
 export interface Documented {
   readonly description?: string | undefined
-  /** A release has it, but Kubernetes no longer does. */
-  readonly removed?: boolean
 }
 
 export interface Field extends Documented {
@@ -57,7 +55,7 @@ export interface Struct extends Documented {
   readonly fields: Readonly<Record<string, Field>>
 }
 
-export interface Resource<Type = string> extends Documented {
+export interface Resource<Type = string> {
   readonly apiVersion: string
   readonly kind: string
   readonly plural: string
@@ -107,7 +105,7 @@ export function modelOf({ resources, subresourceKinds, schemas, definitions }: U
   const hasMoved = (old: string): boolean =>
     !types.some(({ id }) => id === old) && unnamed.some(({ id }) => withoutVersion(id) === withoutVersion(old))
   const taken = new Set([...names].flatMap(([id, name]) => (hasMoved(id) ? [] : name)))
-  for (const type of unnamed) names.set(type.id, uniqueName(type, unnamed, kinds, taken))
+  for (const type of unnamed) names.set(type.id, uniqueName(type, types, kinds, taken))
 
   const structs = types.map((type) => {
     const name = names.get(type.id)!

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { GoType } from '../packages/mock-server/src/lib/go/types.ts'
 import type { Upstream } from './built-in-model.ts'
-import { compatibleModel, printModel } from './built-in-released.ts'
+import { compatibleModel, nextRecord } from './built-in-released.ts'
 import type { Schema } from './built-in-schemas.ts'
 import { builtInTypeFiles } from './built-in-types.ts'
 
@@ -34,11 +34,11 @@ function upstream(kinds: GoType[], schemas: Record<string, Schema> = {}): Upstre
 
 /** Releases each of the `released` versions in turn, and then generates the files of `next`. */
 function generate(released: Upstream[], next: Upstream) {
-  let record = printModel({ resources: {}, structs: {}, schemas: {} })
-  for (const version of released) record = printModel(compatibleModel(version, record))
+  let record = '{}'
+  for (const version of released) record = nextRecord(version, record)
   const files = Object.values(builtInTypeFiles(compatibleModel(next, record))).join('')
   return {
-    code: files.replaceAll(/\/\*\* @deprecated .*/g, '@deprecated').replaceAll(/\s+/g, ' '),
+    code: files.replaceAll(/\s+/g, ' '),
     schemas: JSON.parse(/^ {2}'(\{.*)'$/m.exec(files)![1]!.replaceAll('\\\\', '\\')) as Record<string, Schema>,
   }
 }
@@ -67,32 +67,26 @@ describe('after Kubernetes changes its schema', () => {
   const old = generate([], before).schemas
   const { code, schemas } = generate([before], after)
 
-  test('a released field keeps its optionality, and a list key its default', () => {
-    expect(code).toContain('type Port = { message: string reason?: string protocol?: string }')
+  test('the types follow it', () => {
+    expect(code).toContain('type Port = { message?: string reason: string protocol: string }')
+    expect(code).toContain('type Pod = { ports?: Port[] beta: Beta byReason?: Port[] }')
+    expect(code).not.toMatch(/type Alpha|v1\/Trial/)
+  })
+
+  test('a released field keeps its optionality in the schema, and a list key its default', () => {
     expect(schemas['Port']).toEqual(old['Port'])
   })
 
-  test('a removed field stays, as deprecated', () => {
-    expect(code).toContain('@deprecated alpha?: Alpha }')
-    expect(code).toContain('@deprecated alpha?: AlphaInput }')
+  test('a removed field stays in the schema', () => {
     expect(schemas['Pod']).toMatchObject(old['Pod']!)
   })
 
-  test('a removed type stays, as deprecated', () => {
-    expect(code).toContain('@deprecated export type Alpha = { size?: string }')
-    expect(code).toContain('Alpha: k8s.Alpha')
+  test('a removed type keeps its schema, which builtIn() still accepts', () => {
     expect(schemas['Alpha']).toEqual(old['Alpha'])
+    expect(code).toContain('Alpha: Record<string, unknown>')
   })
 
-  test('a removed kind stays, as deprecated', () => {
-    expect(code).toContain("@deprecated 'v1/Trial': k8s.Trial")
-    expect(code).toContain("@deprecated 'v1/trials': k8s.Trial")
-    expect(code).toContain("'v1': 'Pod' | 'Port' | 'Trial'")
-  })
-
-  test('a new field is required only in a new type', () => {
-    expect(code).toContain('beta?: Beta')
-    expect(code).toContain('type Beta = { name: string }')
+  test('a new field is required only in a new schema', () => {
     expect(schemas['Pod']).not.toHaveProperty('required')
     expect(schemas['Beta']).toHaveProperty('required', ['name'])
   })
@@ -114,20 +108,20 @@ describe('after Kubernetes changes its schema', () => {
   })
 })
 
-test('a later release adds to what is kept, and a field that returns is no longer deprecated', () => {
-  expect(generate([before, after], before).code).toContain('{ ports?: Port[] alpha?: Alpha @deprecated beta?: Beta')
+test('a later release adds to the schemas that are kept', () => {
+  const { properties } = generate([before, after], before).schemas['Pod']!
+  expect(Object.keys(properties!)).toEqual(['ports', 'alpha', 'beta', 'byReason'])
 })
 
-test('a released field keeps its type, and its comment names the new one', () => {
-  const { code, schemas } = generate([before], upstream([struct('Pod', { alpha: struct('Other', {}) })]))
-  expect(code).toMatch(/the type `Other`[^/]*\/ alpha\?: Alpha /)
+test('a released field keeps its schema if its type changes', () => {
+  const { schemas } = generate([before], upstream([struct('Pod', { alpha: struct('Other', {}) })]))
   expect(schemas['Pod']!.properties!['alpha']).toEqual({ $ref: 'Alpha' })
 })
 
 test('a type that moves to another version keeps its name, and gains fields', () => {
   const alpha = { ...struct('Alpha', { size: quantity, unit: string }), id: 'api.apps.v2.Alpha' }
   const { code } = generate([before], upstream([struct('Pod', { alpha })]))
-  expect(code).toContain('} export type Alpha = { size?: string unit?: string }')
+  expect(code).toContain('export type Alpha = { size?: string unit?: string }')
 })
 
 test("another group's type does not inherit the name of a removed one", () => {

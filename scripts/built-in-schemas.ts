@@ -67,11 +67,18 @@ export function embeddableSchemas(structs: readonly Struct[]): Record<string, Sc
   return Object.fromEntries(structs.map((struct) => [struct.name, structSchema(struct, names, listKeys)]))
 }
 
-/** Returns the declarations of the generated file. */
-export function printSchemas(structs: Readonly<Record<string, Schema>>): string[] {
+/**
+ * Returns the declarations of the generated file.
+ *
+ * @param typeNames the names that have a TypeScript type. The schema of a type that Kubernetes has removed lacks one
+ */
+export function printSchemas(structs: Readonly<Record<string, Schema>>, typeNames: readonly string[]): string[] {
   const entries = [
     ...Object.entries(EXTRAS),
-    ...Object.entries(structs).map(([name, schema]) => [name, [`k8s.${name}`, schema]] as const),
+    ...Object.entries(structs).map(
+      ([name, schema]) =>
+        [name, [typeNames.includes(name) ? `k8s.${name}` : 'Record<string, unknown>', schema]] as const,
+    ),
   ]
   const schemas = JSON.stringify(Object.fromEntries(entries.map(([name, [, schema]]) => [name, schema])))
   return [

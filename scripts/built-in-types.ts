@@ -4,13 +4,12 @@ import { printSchemas } from './built-in-schemas.ts'
 
 const BANNER = '// Generated from packages/mock-server/data by `pnpm generate types`. Do not edit.'
 const IMPORT = "import type * as k8s from './objects.generated.ts'"
-const DEPRECATED = '@deprecated Kubernetes has removed this. Only older clusters support it.'
 
 /** Returns the contents of each generated file, by its path in the repository. */
 export function builtInTypeFiles(model: Model): Record<string, string> {
   const resources = Object.values(model.resources)
   const lookup = (key: 'kind' | 'plural'): string[] =>
-    resources.map((one) => `${printComment(one, '  ')}'${one.apiVersion}/${one[key]}': k8s.${one.type}`)
+    resources.map((one) => `'${one.apiVersion}/${one[key]}': k8s.${one.type}`)
   const namesByVersion = (key: 'kind' | 'plural'): string[] =>
     [...Map.groupBy(resources, ({ apiVersion }) => apiVersion)].map(
       ([apiVersion, members]) => `'${apiVersion}': ${members.map((resource) => `'${resource[key]}'`).join(' | ')}`,
@@ -23,7 +22,9 @@ export function builtInTypeFiles(model: Model): Record<string, string> {
   })
   return {
     'packages/client/src/api/types/plurals.generated.ts': printPlurals(resources),
-    'packages/client/src/extension/resource/built-in.generated.ts': printFile(printSchemas(model.schemas)),
+    'packages/client/src/extension/resource/built-in.generated.ts': printFile(
+      printSchemas(model.schemas, Object.keys(model.structs)),
+    ),
     'packages/client/src/api/types/inputs.generated.ts': printInputs(model),
     'packages/client/src/api/types/objects.generated.ts': printFile(objectTypes),
     'packages/client/src/api/types/built-in.generated.ts': printFile([
@@ -56,9 +57,7 @@ function printInputs({ resources, structs }: Model): string {
   const inputs = Object.keys(structs).filter((name) => inputNames.has(name))
   const inputTypes = inputs.map((name) => {
     const fields = fieldsWithQuantity(name)
-    const members = fields.map(
-      ([key, field]) => `  ${field.removed ? printComment(field, '  ') : ''}${printField(key, field, inputNames)}\n`,
-    )
+    const members = fields.map(([key, field]) => `  ${printField(key, field, inputNames)}\n`)
     const keys = fields.map(([key]) => `'${key}'`).join(' | ')
     return `type ${name}Input = Omit<k8s.${name}, ${keys}> & {\n${members.join('')}}`
   })
@@ -93,8 +92,7 @@ function printField(name: string, { type, presence }: Field, replacements: Reado
 }
 
 /** A doc comment, followed by the indentation of the declaration that it describes. */
-function printComment({ description = '', removed }: Documented, indent = ''): string {
-  if (removed) return `/** ${DEPRECATED} */\n${indent}`
+function printComment({ description = '' }: Documented, indent = ''): string {
   // Escape a leading "@", or the word would become a JSDoc tag.
   const text = description
     .trim()
