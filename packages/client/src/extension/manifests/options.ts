@@ -45,7 +45,7 @@ export interface OperatorManifestsOptions {
    */
   readonly webhooks?: readonly Webhook[] | undefined
   /**
-   * The names of admission webhooks that an earlier release had, or that the next release adds. The name of an active
+   * The names of admission webhooks that an earlier release of your operator had, or that its next release adds. The name of an active
    * webhook is ignored.
    *
    * Each name gets a placeholder entry, without rules, in the webhook configuration. For a future webhook, this lets
@@ -98,6 +98,14 @@ const optionRules = (): Rules<OperatorManifestsOptions> => ({
   createNamespace: ofType('boolean'),
 })
 
+const POLICY_RULE: Rules<PolicyRule> = {
+  verbs: array,
+  apiGroups: array,
+  resources: array,
+  resourceNames: array,
+  nonResourceURLs: array,
+}
+
 const ITEM_RULES: Rules<Pick<OperatorManifestsOptions, 'resources' | 'webhooks' | 'rules'>> = {
   resources: { expected: 'a result of defineResource()', test: (value) => isRecord(Object(value).crd) },
   webhooks: {
@@ -122,6 +130,8 @@ export function checkOptions(given: OperatorManifestsOptions): void {
     // Reject undefined items, such as a missing `conversionWebhook`. `checkOption` allows undefined, so pass null.
     options[name]?.forEach((item, index) => checkOption(OWNER, `${name}[${index}]`, item ?? null, ITEM_RULES[name]))
   }
+  // The server would drop a misspelled `resourceNames`, and grant access to every object.
+  options.rules?.forEach((rule, index) => validateOptions(`${OWNER}: rules[${index}]`, rule, POLICY_RULE))
   validateOptions(`${OWNER}: inactiveWebhooks`, options.inactiveWebhooks, {
     mutating: webhookNames,
     validating: webhookNames,

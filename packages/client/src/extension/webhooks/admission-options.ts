@@ -9,7 +9,7 @@ import {
   validateOptions,
   wholeNumber,
 } from '../../lib/validate.ts'
-import type { LabelSelector, MatchCondition, MutatingWebhook, UserInfo } from '../../types.ts'
+import type { LabelSelector, LabelSelectorRequirement, MatchCondition, MutatingWebhook, UserInfo } from '../../types.ts'
 import { WEBHOOK_NAME, defaultName } from './default-name.ts'
 import type { DefinedResource } from './refinements.ts'
 
@@ -191,12 +191,18 @@ const OWNER = 'admissionWebhook'
 const CONNECT_SUBRESOURCES = new Set<string | undefined>(['exec', 'attach', 'portforward', 'proxy'])
 const LABEL = String.raw`[a-z\d]([a-z\d-]*[a-z\d])?`
 
-// Reject unknown keys. The API server would drop them, and the empty selector would match everything.
-const SELECTOR: Rule = {
-  expected: "a label selector, such as { matchLabels: { tier: 'web' } }",
-  test: (value) =>
-    isRecord(value) && Object.keys(value).every((key) => key === 'matchLabels' || key === 'matchExpressions'),
+const array: Rule = { expected: 'an array', test: Array.isArray }
+const SELECTOR: Rule = { expected: "a label selector, such as { matchLabels: { tier: 'web' } }", test: isRecord }
+const SELECTOR_RULES: Rules<LabelSelector> = {
+  matchLabels: { expected: 'an object', test: isRecord },
+  matchExpressions: array,
 }
+const EXPRESSION_RULES: Rules<LabelSelectorRequirement> = {
+  key: ofType('string'),
+  operator: ofType('string'),
+  values: array,
+}
+const CONDITION_RULES: Rules<MatchCondition> = { name: ofType('string'), expression: ofType('string') }
 
 const RULES: Rules<AnyOptions> = {
   for: {
@@ -241,6 +247,7 @@ export function resolveAdmissionSettings(given: object): AdmissionSettings {
     ...rest
   } = validateOptions(OWNER, given as AnyOptions, RULES)
   if (!target) throw new TypeError(`${OWNER}: option "for" is required`)
+  checkFilters(rest)
   const defined = 'versions' in target && (subresource ?? 'status') === 'status' ? target : undefined
   if (validate && mutate) {
     throw new TypeError(`${OWNER}: pass either "validate" or "mutate", and create a second webhook for the other`)
@@ -272,6 +279,19 @@ export function resolveAdmissionSettings(given: object): AdmissionSettings {
     ...rest,
   }
   return { defined, validate, mutate, webhook } as AdmissionSettings
+}
+
+/** Refuses unknown fields. The API server would drop them, and an empty selector matches everything. */
+function checkFilters(options: Pick<AnyOptions, 'namespaceSelector' | 'objectSelector' | 'matchConditions'>): void {
+  for (const name of ['namespaceSelector', 'objectSelector'] as const) {
+    const { matchExpressions } = validateOptions(`${OWNER}: ${name}`, options[name], SELECTOR_RULES)
+    matchExpressions?.forEach((item, index) =>
+      validateOptions(`${OWNER}: ${name}.matchExpressions[${index}]`, item, EXPRESSION_RULES),
+    )
+  }
+  options.matchConditions?.forEach((item, index) =>
+    validateOptions(`${OWNER}: matchConditions[${index}]`, item, CONDITION_RULES),
+  )
 }
 
 function addressOf(target: AdmissionTarget): Record<'group' | 'version' | 'plural', string> {

@@ -457,7 +457,7 @@ describe('options', () => {
     [{ for: PODS, validate, name: 'pods' }, 'at least three segments'],
     [{ for: PODS, validate, operations: ['create'] }, 'one or more of CREATE'],
     [{ for: PODS, mutate: validate, operations: ['DELETE'] }, 'only "validate" can review a DELETE'],
-    [{ for: PODS, validate, objectSelector: { app: 'web' } }, 'a label selector'],
+    [{ for: PODS, validate, objectSelector: { app: 'web' } }, 'the options are matchLabels, matchExpressions'],
     [{ for: PODS, validate, timeoutSeconds: 5000 }, 'from 1 to 30'],
     [{ for: PODS, validate, reinvocationPolicy: 'Never' }, 'needs "mutate"'],
   ])('are refused: %#', (options, message) => {
