@@ -13,7 +13,10 @@ export interface EntryPoint {
 
 type Target = string | { readonly default: string }
 
-/** Everything that the published packages export, as their `exports` say. The main product comes first. */
+/** Only the packages themselves import these, so the manual omits them. */
+const INTERNAL = ['@freshread/core/apiserver']
+
+/** The public entry points of the published packages, as their `exports` say. The main product comes first. */
 export const entryPoints: readonly EntryPoint[] = ['client', 'mock-server', 'core'].flatMap((folder) => {
   const root = join(import.meta.dirname, '../packages', folder)
   const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
@@ -21,7 +24,7 @@ export const entryPoints: readonly EntryPoint[] = ['client', 'mock-server', 'cor
     exports: Record<string, string | { '@freshread/source': Target }>
   }
   return Object.entries(manifest.exports).flatMap(([path, target]) => {
-    if (typeof target === 'string') return []
+    if (typeof target === 'string' || INTERNAL.includes(manifest.name + path.slice(1))) return []
     const source = target['@freshread/source']
     return {
       name: manifest.name + path.slice(1),

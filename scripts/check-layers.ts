@@ -6,7 +6,7 @@ const packages: readonly LayeredPackage[] = [
     root: 'packages/core/src',
     layers: [
       ['index.ts', 'apiserver.ts', 'testing.ts', 'contract.ts', 'etcd.ts'],
-      ['testing/', 'deprecated/'],
+      ['testing/'],
       ['delegator/'],
       ['cacher/'],
       ['storage/'],

@@ -1,12 +1,8 @@
 // Decides the groups of each page, and their order.
 import { type DeclarationReflection, type ProjectReflection, ReflectionGroup, ReflectionKind } from 'typedoc'
-import { declarationOf, isDeprecated, isType } from './reflections.ts'
+import { declarationOf, isType } from './reflections.ts'
 import { exportsOf, type Section } from './sections.ts'
 
-const DEPRECATED: Section = {
-  title: 'Deprecated',
-  description: 'These names still work, but new code should not use them.',
-}
 /** The only group of an entry point that is too small to need sections. */
 const ALL_EXPORTS: Section = { title: 'Exports', description: undefined }
 const SUPPORTING: Section = {
@@ -19,7 +15,7 @@ const MAX_EXPORTS_WITHOUT_SECTIONS = 12
  * Groups an entry point's symbols by the sections of its file.
  *
  * The symbols that the introduction links to come first, and so do their groups. The others keep the file's order, with
- * values before types. Deprecated symbols form the last group.
+ * values before types.
  */
 export function groupExports(module: DeclarationReflection, file: string): void {
   const exports = exportsOf(file)
@@ -28,11 +24,9 @@ export function groupExports(module: DeclarationReflection, file: string): void 
   const position = (symbol: DeclarationReflection): number => exports.findIndex(({ name }) => name === symbol.name)
 
   function sectionOf(symbol: DeclarationReflection): Section {
-    if (isDeprecated(symbol)) return DEPRECATED
     if (position(symbol) === -1) return SUPPORTING
     const section = isSmall ? ALL_EXPORTS : exports[position(symbol)]?.section
-    // A new export at the end of the file would otherwise be listed as deprecated.
-    if (section && section.title !== DEPRECATED.title) return section
+    if (section) return section
     throw new Error(
       `${file}: ${symbol.name} has no group in the API reference. ` +
         'Export it below a section comment such as "// Pods: logs, exec and eviction." (see docs/typedoc/sections.ts)',
@@ -55,8 +49,7 @@ export function groupExports(module: DeclarationReflection, file: string): void 
   )
 
   const sections = new Set([...featured.map(sectionOf), ...exports.map(({ section }) => section ?? ALL_EXPORTS)])
-  sections.delete(DEPRECATED)
-  module.groups = [...sections, SUPPORTING, DEPRECATED].flatMap((section) => {
+  module.groups = [...sections, SUPPORTING].flatMap((section) => {
     const names =
       withoutPage
         .get(section)
@@ -73,20 +66,12 @@ export function isSupportingType(symbol: DeclarationReflection): boolean {
   return groups.some(({ title, children }) => title === SUPPORTING.title && children.includes(symbol))
 }
 
-/** Puts a type's own members before inherited ones, and moves deprecated members to a last group. */
+/** Puts a type's own members before inherited ones. */
 export function groupMembers(project: ProjectReflection): void {
   const kinds = ReflectionKind.ClassOrInterface | ReflectionKind.TypeAlias | ReflectionKind.TypeLiteral
   for (const type of project.getReflectionsByKind(kinds) as DeclarationReflection[]) {
-    const members = (type.children ?? []).sort(
-      (a, b) =>
-        Number(isDeprecated(a)) - Number(isDeprecated(b)) || Number(a.flags.isInherited) - Number(b.flags.isInherited),
-    )
-    if (!type.groups) continue
-    for (const group of type.groups) {
-      group.children = members.filter((member) => group.children.includes(member) && !isDeprecated(member))
-    }
-    const deprecated = createGroup(type, DEPRECATED, members.filter(isDeprecated))
-    type.groups = [...type.groups, deprecated].filter(({ children }) => children.length > 0)
+    const members = (type.children ?? []).sort((a, b) => Number(a.flags.isInherited) - Number(b.flags.isInherited))
+    for (const group of type.groups ?? []) group.children = members.filter((member) => group.children.includes(member))
   }
 }
 

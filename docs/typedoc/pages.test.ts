@@ -1,5 +1,5 @@
 // Checks the pages that `pnpm reference` has written.
-import { deepEqual, equal, match, ok } from 'node:assert/strict'
+import { deepEqual, match, ok } from 'node:assert/strict'
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { test } from 'node:test'
@@ -12,7 +12,6 @@ const pages = globSync('**/*.md', { cwd: folder })
 const navigation = JSON.parse(read('navigation.json')) as { title: string; path: string }[]
 const overviewOf = (entry: string): string => read(navigation.find(({ title }) => title === entry)!.path)
 const pageOf = (name: string): string => read(pages.find((page) => page.endsWith(`/${name}.md`))!)
-const headingsOf = (text: string): string[] => text.match(/(?<=^## ).+/gm) ?? []
 
 test('each entry point lists all its exports', () => {
   const missing = entryPoints.flatMap(({ name: entry, source }) => {
@@ -24,10 +23,11 @@ test('each entry point lists all its exports', () => {
   deepEqual(missing, [])
 })
 
-test('deprecated names and members come last', () => {
-  const misordered = pages.filter((page) => headingsOf(read(page)).slice(0, -1).includes('Deprecated'))
-  deepEqual(misordered, [])
-  equal(headingsOf(overviewOf('@freshread/core')).at(-1), 'Deprecated')
+test('an internal entry point has no page', () => {
+  deepEqual(
+    navigation.filter(({ title }) => title === '@freshread/core/apiserver'),
+    [],
+  )
 })
 
 test("each symbol's page names its source file", () => {

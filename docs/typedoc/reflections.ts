@@ -12,14 +12,6 @@ export function commentOf(symbol: DeclarationReflection): Comment | undefined {
   return symbol.comment ?? (signatures.find((each) => !each.isDeprecated()) ?? signatures[0])?.comment
 }
 
-export function isDeprecated(symbol: DeclarationReflection): boolean {
-  const declaration = declarationOf(symbol)
-  const accessor = declaration.getSignature ?? declaration.setSignature
-  // `Partial` turns a method into a property, whose comment stays with its function type.
-  const functionType = declaration.type?.type === 'reflection' ? declaration.type.declaration : undefined
-  return [symbol, declaration, accessor, functionType].some((each) => each?.isDeprecated())
-}
-
 export function isType(symbol: DeclarationReflection): boolean {
   return declarationOf(symbol).kindOf([ReflectionKind.Interface, ReflectionKind.TypeAlias])
 }

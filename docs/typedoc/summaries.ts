@@ -9,16 +9,14 @@ import {
   ReflectionKind,
   type SomeType,
 } from 'typedoc'
-import { commentOf, declarationOf, isDeprecated } from './reflections.ts'
+import { commentOf, declarationOf } from './reflections.ts'
 
 const SENTENCE_END = /(?<!\be\.g|\bi\.e)\.(?=\s|$)|:?\n\n|:\n(?=- )/
 const MAX_USERS = 3
 
-/** Returns the first sentence of a symbol's doc comment, or its deprecation notice. */
+/** Returns the first sentence of a symbol's doc comment. */
 export function summaryOf(symbol: DeclarationReflection): CommentDisplayPart[] {
   const comment = commentOf(declarationOf(symbol))
-  const notice = isDeprecated(symbol) ? comment?.getTag('@deprecated')?.content : undefined
-  if (notice) return notice
   const sentence: CommentDisplayPart[] = []
   for (const part of comment?.summary ?? []) {
     const end = part.kind === 'text' ? part.text.search(SENTENCE_END) : -1
@@ -48,7 +46,7 @@ function usersBySymbol(project: ProjectReflection): Map<Reflection, Set<Reflecti
   const users = new Map<Reflection, Set<Reflection>>()
   for (const reflection of Object.values(project.reflections)) {
     const user = userOf(reflection)
-    if (!user || user.isDeprecated() || user.flags.isInherited) continue
+    if (!user || user.flags.isInherited) continue
     const visitor = makeRecursiveVisitor({
       reference({ reflection: used }) {
         if (used && used !== user && used !== user.parent) users.set(used, (users.get(used) ?? new Set()).add(user))

@@ -1,11 +1,8 @@
 /**
- * Helpers for an API server on top of `@freshread/core`: kube-apiserver's errors, list options, and Go-compatible JSON
- * and YAML.
+ * This entry point is internal. It exists so that the client and the mock server can share code with core, and any
+ * release may change or remove its exports.
  *
- * Create error responses with constructors such as {@link newNotFound}, and report invalid fields with {@link invalid}.
- * {@link listOptionsFromQuery} parses the query of a list or watch request.
- *
- * @see [The package's README](../README.md)
+ * It has kube-apiserver's errors, list options, timers, and Go-compatible JSON and YAML.
  *
  * @module
  */
@@ -34,6 +31,14 @@ export {
   newUnsupportedMediaType,
   type GroupKind,
 } from './apimachinery/api-errors.ts'
+export { isAlreadyExists, isConflict, isNotFound } from './apimachinery/guards.ts'
+export {
+  interpretCreateError,
+  interpretDeleteError,
+  interpretGetError,
+  interpretListError,
+  interpretUpdateError,
+} from './storage/interpret.ts'
 
 // Field errors.
 export {
@@ -61,7 +66,7 @@ export { deepEqual, withPartsOf } from './apimachinery/deep-equal.ts'
 export { goFloat, goNumber, goQuote } from './apimachinery/go-text.ts'
 export { LETTER_ESCAPES } from './apimachinery/escapes.ts'
 export { parseYAML, readDocuments, YAMLSyntaxError, type ParsedYAML } from './apimachinery/yaml/index.ts'
-export { readManifestDocuments, scanManifestDocuments } from './apimachinery/manifest-documents.ts'
+export { scanManifestDocuments } from './apimachinery/manifest-documents.ts'
 export {
   copyJSON,
   copyMap,
@@ -81,18 +86,15 @@ export {
   untypedNumber,
 } from './apimachinery/json.ts'
 
-// API errors.
-export { isAlreadyExists, isConflict, isNotFound } from './apimachinery/guards.ts'
-
-// Timers and cancellation.
-export { untilAborted } from './storage/etcd/until-aborted.ts'
-
-// Storage: keys, size limits and errors.
+// Storage: keys, indexes, compaction, size limits and errors.
+export { Compactor, ensureCompacted } from './storage/compactor.ts'
+export { fieldIndex } from './storage/selection-predicate.ts'
 export { prefixEnd } from './storage/key.ts'
-export { exceeds, fitsInto } from './storage/value.ts'
+export { fitsInto } from './storage/value.ts'
 export { maxSendBytes } from './storage/request-size.ts'
 export { CorruptObjectCollector, CorruptObjectError } from './storage/corrupt-objects.ts'
 export {
+  isStorageError,
   newCorruptObjectError,
   newInvalidObjectError,
   newKeyExistsError,
@@ -106,6 +108,7 @@ export {
   listOptionsFromQuery,
   type RequestListOptions,
 } from './apimachinery/list-options.ts'
+export { hexLess, ShardSelector, type ShardKey, type ShardRange } from './apimachinery/shard-selector.ts'
 
 // Timers and cancellation.
 export {
@@ -118,21 +121,18 @@ export {
   startTimer,
   yieldMacrotask,
 } from './clock.ts'
+export { untilAborted } from './storage/etcd/until-aborted.ts'
 
 // Names and strings.
 export { isLabelKey, isLabelValue, regexError, utf8Length } from './apimachinery/names.ts'
+export { compareUtf8 } from './apimachinery/utf8-order.ts'
+export { parseInt64, parseUint64 } from './apimachinery/parse-int.ts'
 
 // Thrown values.
 export { isError, isErrorNamed, isStackOverflow, messageOf, toError } from './apimachinery/thrown.ts'
 
-// Names and strings.
-export { compareUtf8 } from './apimachinery/utf8-order.ts'
-
-// List options.
-export { hexLess, ShardSelector, type ShardKey, type ShardRange } from './apimachinery/shard-selector.ts'
-
-// Names and strings.
-export { parseInt64, parseUint64 } from './apimachinery/parse-int.ts'
+// Feature gates.
+export { parseFeatureGates } from './features/feature-gates.ts'
 
 // Metrics.
 export {
@@ -142,4 +142,3 @@ export {
   type RequestMetrics,
   type WatchMetrics,
 } from './metrics/apiserver.ts'
-export type { CounterSeries, GaugeSeries, HistogramSeries, Metric, Series } from './metrics/registry.ts'

@@ -14,31 +14,21 @@ export { delay, systemClock, type Clock, type TimerHandle } from './clock.ts'
 
 // Errors.
 export { isResourceExpired, isTooLargeResourceVersion, isTooManyRequests } from './apimachinery/guards.ts'
-export {
-  errorToStatus,
-  interpretCreateError,
-  interpretDeleteError,
-  interpretGetError,
-  interpretListError,
-  interpretUpdateError,
-} from './storage/interpret.ts'
+export { errorToStatus } from './storage/interpret.ts'
 export { StatusError, type Status, type StatusCause, type StatusDetails } from './apimachinery/status.ts'
-export { isStorageError, StorageError, type StorageErrorCode } from './storage/storage-error.ts'
+export { StorageError, type StorageErrorCode } from './storage/storage-error.ts'
 
 // Selectors.
 export { FieldSelector, type FieldRequirement, type FieldSet } from './apimachinery/field-selector.ts'
 export { LabelRequirement, LabelSelector, type LabelOperator, type LabelSet } from './apimachinery/label-selector.ts'
 export {
-  defaultClusterScopedAttributes,
-  defaultNamespaceScopedAttributes,
-  fieldIndex,
-  labelIndex,
   SelectionPredicate,
   type GetAttributes,
   type MatchValue,
   type ObjectAttributes,
   type SelectionPredicateOptions,
 } from './storage/selection-predicate.ts'
+export type { ShardKey, ShardRange, ShardSelector } from './apimachinery/shard-selector.ts'
 
 // Object types.
 export {
@@ -50,7 +40,6 @@ export {
 } from './apimachinery/types.ts'
 
 // Key-value store: the interface of etcd, and an implementation in memory.
-export { Compactor, ensureCompacted, type CompactorOptions } from './storage/compactor.ts'
 export {
   KVError,
   type GetResult,
@@ -92,13 +81,25 @@ export type { ObjectDecoder } from './storage/store-context.ts'
 export { StoredValue } from './storage/value.ts'
 
 // Versions and feature gates.
-export { defaultEmulatedVersion, FeatureGates, emulatedVersions, parseFeatureGates } from './features/feature-gates.ts'
+export { defaultEmulatedVersion, FeatureGates, emulatedVersions } from './features/feature-gates.ts'
 export type { EmulatedVersion, FeatureGatesOptions, FeatureState } from './features/feature-gates.ts'
 export type { FeatureName, FeatureStage } from './features/known-features.ts'
 
 // Metrics.
-export { Counter, Gauge, Histogram, MetricsRegistry } from './metrics/registry.ts'
-export type { HistogramOptions, MetricOptions, StabilityLevel } from './metrics/registry.ts'
+export { MetricsRegistry } from './metrics/registry.ts'
+export type {
+  Counter,
+  CounterSeries,
+  Gauge,
+  GaugeSeries,
+  Histogram,
+  HistogramOptions,
+  HistogramSeries,
+  Metric,
+  MetricOptions,
+  Series,
+  StabilityLevel,
+} from './metrics/registry.ts'
 
 // Watch cache.
 export { Cacher } from './cacher/cacher.ts'
@@ -111,8 +112,3 @@ export type { WatchTrigger } from './cacher/watchers.ts'
 export { CacheDelegator, type CacheDelegatorOptions } from './delegator/delegator.ts'
 export { createResourceStorage } from './delegator/resource-storage.ts'
 export type { ResourceStorage, ResourceStorageOptions, StorageBeginning } from './delegator/resource-storage.ts'
-
-// Deprecated: names from earlier releases. Each doc comment gives the replacement.
-export * from './deprecated/helpers.ts'
-export * from './deprecated/internals.ts'
-export * from './deprecated/moved.ts'

@@ -12,10 +12,10 @@ export const SENDS_NO_REQUEST: readonly string[] = [
     LeaderElector ResourceClient RetryBudget
     EditConflictError mergeEdit
     admissionWebhook annotationsChanged attachCacheMetrics attachControllerMetrics attachDebugLog attachOpenTelemetry
-    builtIn checkConversions compareResourceVersions connect controllerOf controllerReference
+    builtIn checkConversions connect controllerOf controllerReference
     defineResource findCondition formatManifests formatQuantity freshReadToken generationChanged hasFinalizer
     isAlreadyExists isForbidden
-    isApplyError isComparable isConditionTrue isConflict isGone isJobFailedError isKubeError isNotFound labelsChanged
+    isApplyError isConditionTrue isConflict isGone isJobFailedError isKubeError isNotFound labelsChanged
     listContexts makeKubeClient matchFields matchLabels matchSelector mayHaveBeenApplied microTime nextCondition
     operatorManifests parseManifests parseQuantity parseRequest readinessOf removeCondition resourceKey setCondition
     setControllerReference setOwnerReference systemClock triesOf`),

@@ -75,7 +75,6 @@ const SAMPLES: Readonly<Record<string, string>> = {
   '@freshread/mock-server/playwright': FIXTURE_SAMPLE,
 }
 
-const DEPRECATED_EXPORT = /@deprecated(?:(?!\*\/).)*\*\/\s*export declare (?:const|function|class) (\w+)/gs
 /** Matches errors about types that a peer dependency does not export. The check ignores them. */
 const PEER_INTERNAL = /error TS(?:2742|2883|4023):(?!.*'(?:handlers|combined)').*\/node_modules\/(?:msw|playwright)\//
 const CHUNK_IMPORT = /import\("[^"]*freshread[^"]*\/dist\/[^"]*"\)/g
@@ -91,12 +90,9 @@ export function verifyLibraries(project: string, tsc: string): void {
   const problems = PUBLIC_PACKAGES.map(packageDirectory).flatMap((directory) => {
     const installed = join(project, 'node_modules', readManifest(directory).name)
     const { name, exports } = readManifest(installed)
-    // The main entry point of core still has the internals of earlier releases, whose types are not public.
-    const main = readFileSync(join(installed, 'dist/index.d.mts'), 'utf8')
-    const deprecated = [...main.matchAll(DEPRECATED_EXPORT)].map(([, symbol]) => symbol!)
     return Object.keys(exports)
       .filter((subpath) => !subpath.endsWith('.json'))
-      .flatMap((subpath) => compile(project, tsc, posix.join(name, subpath), subpath === '.' ? deprecated : []))
+      .flatMap((subpath) => compile(project, tsc, posix.join(name, subpath)))
   })
   if (problems.length > 0) throw new Error(`Libraries cannot name these types:\n${problems.join('\n')}`)
 }
@@ -115,11 +111,11 @@ function linkPeers(project: string, name: string): void {
 }
 
 /** Returns the compiler's errors, and the imports of chunks in its output. */
-function compile(project: string, tsc: string, specifier: string, skipped: readonly string[]): string[] {
+function compile(project: string, tsc: string, specifier: string): string[] {
   const stem = specifier.replaceAll(/\W/g, '-').slice(1)
   const source = [
     `import * as entry from '${specifier}'`,
-    `declare const current: Omit<typeof entry, '${['default', ...skipped].join("' | '")}'>`,
+    `declare const current: Omit<typeof entry, 'default'>`,
     INFERRED_EXPORTS,
     SAMPLES[specifier] ?? '',
   ]

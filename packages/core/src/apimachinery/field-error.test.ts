@@ -12,11 +12,9 @@ import {
   notSupported,
   omitValue,
   required,
-  tooFew,
   tooLong,
   tooLongCharacters,
   tooMany,
-  tooShort,
   typeInvalid,
   type FieldError,
 } from './field-error.ts'
@@ -47,10 +45,8 @@ describe('field errors', () => {
     [tooLong('a', 1), 'FieldValueTooLong', 'a: Too long: may not be more than 1 byte'],
     [tooLong('a', -1), 'FieldValueTooLong', 'a: Too long: value is too long'],
     [tooLongCharacters('a', 2), 'FieldValueTooLong', 'a: Too long: may not be more than 2 characters'],
-    [tooShort('a', 1), 'FieldValueTooShort', 'a: Too short: must be at least 1 character'],
     [tooMany('a', 5, 1), 'FieldValueTooMany', 'a: Too many: 5: must have at most 1 item'],
     [tooMany('a', -1, -1), 'FieldValueTooMany', 'a: Too many: has too many items'],
-    [tooFew('a', 0, 2), 'FieldValueTooFew', 'a: Too few: 0: must have at least 2 items'],
     [internalFieldError('a', new Error('broken')), 'InternalError', 'a: Internal error: broken'],
   ] as const)('sets the type and message of %o', (error, type, message) => {
     expect(error).toMatchObject({ type, message })

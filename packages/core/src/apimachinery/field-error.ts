@@ -14,9 +14,7 @@ export type FieldErrorType =
   | 'FieldValueDuplicate'
   | 'FieldValueNotFound'
   | 'FieldValueTooLong'
-  | 'FieldValueTooShort'
   | 'FieldValueTooMany'
-  | 'FieldValueTooFew'
   | 'FieldValueTypeInvalid'
   | 'InternalError'
 
@@ -38,9 +36,7 @@ const typeText: Readonly<Record<FieldErrorType, string>> = {
   FieldValueDuplicate: 'Duplicate value',
   FieldValueNotFound: 'Not found',
   FieldValueTooLong: 'Too long',
-  FieldValueTooShort: 'Too short',
   FieldValueTooMany: 'Too many',
-  FieldValueTooFew: 'Too few',
   FieldValueTypeInvalid: 'Invalid value',
   InternalError: 'Internal error',
 }
@@ -214,16 +210,6 @@ function atMost(length: number, unit: string): string {
 }
 
 /**
- * Creates the error for a value shorter than `minLength` characters. If `minLength` is negative, the message gives no
- * limit.
- */
-export function tooShort(field: string, minLength: number): FieldError {
-  const detail =
-    minLength < 0 ? 'value is too short' : `must be at least ${minLength} ${plural(minLength, 'character')}`
-  return fieldError('FieldValueTooShort', field, omitValue, detail)
-}
-
-/**
  * Creates the error for a list with more than `maxQuantity` items. Pass a negative number for either quantity to leave
  * it out of the message.
  */
@@ -231,16 +217,6 @@ export function tooMany(field: string, actualQuantity: number, maxQuantity: numb
   const detail =
     maxQuantity < 0 ? 'has too many items' : `must have at most ${maxQuantity} ${plural(maxQuantity, 'item')}`
   return fieldError('FieldValueTooMany', field, actualQuantity < 0 ? omitValue : actualQuantity, detail)
-}
-
-/**
- * Creates the error for a list with fewer than `minQuantity` items. If `minQuantity` is negative, the message gives no
- * limit.
- */
-export function tooFew(field: string, actualQuantity: number, minQuantity: number): FieldError {
-  const detail =
-    minQuantity < 0 ? 'has too few items' : `must have at least ${minQuantity} ${plural(minQuantity, 'item')}`
-  return fieldError('FieldValueTooFew', field, actualQuantity, detail)
 }
 
 function plural(count: number, unit: string): string {

@@ -93,25 +93,14 @@ interface Frame {
  * Parses JSON of any depth, with callbacks for numbers and duplicate keys. `text` must be valid JSON.
  *
  * @param toNumber converts a number literal
- * @param again receives the earlier and the later value of a duplicate key, and returns the value to keep. By default,
- * the later value wins
+ * @param again is called for a duplicate key, with the enclosing object, the key, the later value and the key's 1-based
+ * line. It returns the value to keep. By default, the later value wins
  */
 export function readJSON(
   text: string,
   toNumber: (literal: string) => unknown,
-  again: (before: unknown, value: unknown) => unknown = (_before, value) => value,
-): unknown {
-  return scanJSON(text, toNumber, (map, key, value) => again(map[key], value))
-}
-
-/**
- * Like {@link readJSON}, but the duplicate key callback `again` receives the enclosing object, the key, the new
- * value and the key's 1-based line.
- */
-export function scanJSON(
-  text: string,
-  toNumber: (literal: string) => unknown,
-  again: (map: Record<string, unknown>, key: string, value: unknown, line: number) => unknown,
+  again: (map: Record<string, unknown>, key: string, value: unknown, line: number) => unknown = (_map, _key, value) =>
+    value,
 ): unknown {
   const open: Frame[] = []
   let line = 1

@@ -215,13 +215,6 @@ export class LabelSelector {
     return new LabelSelector(new Parser(text).parse())
   }
 
-  /** @deprecated Use {@link LabelSelector.parse}, or the constructor with {@link LabelRequirement.of}. */
-  static fromSet(labels: LabelSet): LabelSelector {
-    return new LabelSelector(
-      Object.entries(labels).map(([key, value]) => LabelRequirement.unchecked(key, '=', [value])),
-    )
-  }
-
   /** Whether the selector matches everything. */
   get empty(): boolean {
     return this.requirements.length === 0

@@ -1,24 +1,17 @@
-import { parseJSON, scanJSON, untypedNumber } from './json.ts'
+import { parseJSON, readJSON, untypedNumber } from './json.ts'
 import type { OnDuplicate } from './yaml/decode.ts'
-import { scanDocuments, YAMLSyntaxError } from './yaml/index.ts'
+import { readDocuments, YAMLSyntaxError } from './yaml/index.ts'
 
 /**
  * Reads the documents of a manifest as kubectl does (apimachinery's `YAMLOrJSONDecoder`). The manifest holds either
  * concatenated JSON objects, or YAML documents separated by `---`. A YAML document without content yields either
  * nothing or `null`, so callers should ignore `null`.
  *
- * @throws SyntaxError or YAMLSyntaxError when the iteration reaches an invalid document
- */
-export function* readManifestDocuments(manifest: string): Generator<unknown, void> {
-  yield* scanManifestDocuments(manifest)
-}
-
-/**
- * Like {@link readManifestDocuments}, but reports each key that is written twice in one map.
- *
- * @param onDuplicate receives the map, the key and its 1-based line, before the key's earlier value is overwritten
+ * @param onDuplicate is called for each key that is written twice in one map. It receives the map, the key and its 1-based
+ * line, before the key's earlier value is overwritten
  * @param onStart receives the 1-based line on which each document starts. For a YAML document, `onStart` is then called
  * again with the first line of the content, after any leading comments
+ * @throws SyntaxError or YAMLSyntaxError when the iteration reaches an invalid document
  */
 export function* scanManifestDocuments(
   manifest: string,
@@ -52,7 +45,8 @@ export function* scanManifestDocuments(
     const onDuplicateInPart: OnDuplicate = (map, key, line) => onDuplicate?.(map, key, linesBefore + line)
     onStartInPart(1)
     try {
-      for (const { value } of scanDocuments(part, false, true, onDuplicateInPart, onStartInPart)) yield value
+      const options = { allowOverrides: true, onDuplicate: onDuplicateInPart, onStart: onStartInPart }
+      for (const { value } of readDocuments(part, false, options)) yield value
     } catch (error) {
       if (!(error instanceof YAMLSyntaxError)) throw error
       const message = error.message.replace(/(?<=^yaml: line )\d+/, (line) => String(Number(line) + linesBefore))
@@ -89,7 +83,7 @@ function reportDuplicates(json: string, linesBefore: number, onDuplicate: OnDupl
     onDuplicate(map, key, linesBefore + line)
     return value
   }
-  const document = scanJSON(json, (literal) => untypedNumber(literal) ?? Infinity, keepLast)
+  const document = readJSON(json, (literal) => untypedNumber(literal) ?? Infinity, keepLast)
   return hasDuplicates ? document : undefined
 }
 

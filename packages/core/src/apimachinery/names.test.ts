@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { isDNS1123Label, isDNS1123Subdomain, isLabelKey, isLabelValue } from './names.ts'
+import { isDNS1123Subdomain, isLabelKey, isLabelValue } from './names.ts'
 
 const nameError =
   "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
@@ -30,15 +30,6 @@ describe('names', () => {
       '-',
       [
         "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')",
-      ],
-    ],
-    [isDNS1123Label, 'a-1', []],
-    [isDNS1123Label, 'a.b', ['must not contain dots']],
-    [
-      isDNS1123Label,
-      'A',
-      [
-        "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character (e.g. 'my-name',  or '123-abc', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?')",
       ],
     ],
     [isDNS1123Subdomain, 'a.b-c', []],

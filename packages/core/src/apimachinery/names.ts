@@ -48,24 +48,8 @@ function isShortName(value: string): boolean {
 }
 
 const dns1123LabelFormat = '[a-z0-9]([-a-z0-9]*[a-z0-9])?'
-const dns1123Label = new RegExp(`^${dns1123LabelFormat}$`)
 const dns1123SubdomainFormat = `${dns1123LabelFormat}(\\.${dns1123LabelFormat})*`
 const dns1123Subdomain = new RegExp(`^${dns1123SubdomainFormat}$`)
-
-/** Validates a lowercase RFC 1123 label, the format of most names that become host names, and returns the errors. */
-export function isDNS1123Label(value: string): string[] {
-  const errors: string[] = []
-  if (utf8Length(value) > 63) errors.push(maxLengthError(63))
-  if (!dns1123Label.test(value)) {
-    if (dns1123Subdomain.test(value)) errors.push('must not contain dots')
-    else {
-      const message =
-        "a lowercase RFC 1123 label must consist of lower case alphanumeric characters or '-', and must start and end with an alphanumeric character"
-      errors.push(regexError(message, dns1123LabelFormat, 'my-name', '123-abc'))
-    }
-  }
-  return errors
-}
 
 /** Validates a lowercase RFC 1123 subdomain, the format of most object names, and returns the errors. */
 export function isDNS1123Subdomain(value: string): string[] {

@@ -1,3 +1,5 @@
+import { checkOptionNames } from './options.ts'
+
 /** One entry of a Status's `details.causes`. Its `reason` is the field that the Go struct calls `Type`. */
 export interface StatusCause {
   reason?: string
@@ -41,6 +43,7 @@ export class StatusError extends Error {
   // The type of `options` is written out, because the built-in `ErrorOptions` type is missing in programs that target
   // ES2020.
   constructor(status: Status, options?: { cause?: unknown }) {
+    checkOptionNames('StatusError', options, { cause: true })
     super(status.message ?? '', options)
     this.status = status
   }

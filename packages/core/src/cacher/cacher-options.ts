@@ -76,7 +76,8 @@ export interface CacherOptions<T extends KubeObject = KubeObject> {
   readonly groupResource: GroupResource
   /** The resource's key prefix, such as `/configmaps`. */
   readonly resourcePrefix: string
-  readonly getAttributes: GetAttributes<T>
+  /** Default: the labels, `metadata.name` and `metadata.namespace`. */
+  readonly getAttributes?: GetAttributes<T> | undefined
   /** Whether storage supports watch progress requests. Consistent reads from the cache need them. Default true. */
   readonly supportsProgress?: (() => boolean) | undefined
   readonly indexers?: Indexers<T> | undefined

@@ -1,3 +1,5 @@
+import { checkOptionNames } from '../apimachinery/options.ts'
+import { checkCallOptions } from '../storage/call-options.ts'
 import { delay, monotonicNow, onAbort, pause, systemClock, type Clock, type TimerHandle } from '../clock.ts'
 import { newTooManyRequests } from '../apimachinery/api-errors.ts'
 import { goJSON } from '../apimachinery/json.ts'
@@ -30,7 +32,7 @@ import { Dispatcher } from './dispatcher.ts'
 import { defaultEventFreshDuration } from './history.ts'
 import { ImmediateWatch } from './immediate-watch.ts'
 import { ListerWatcher } from './lister-watcher.ts'
-import { warnIgnoredTuning, warnMisplacedOptions } from './misplaced-options.ts'
+import { checkCacheOptions } from './check-options.ts'
 import { newUnreadyError, Ready, type ReadyState } from './ready.ts'
 import { Reflector } from './reflector.ts'
 import { WatchCache, type ElementRange } from './watch-cache.ts'
@@ -89,10 +91,9 @@ export class Cacher<T extends KubeObject = KubeObject> {
 
   /** Starts filling the cache. Throws a TypeError for invalid options. */
   constructor(options: CacherOptions<T>) {
+    checkCacheOptions('Cacher', options)
     const { storage, tuning = {}, clock = systemClock } = options
     const gates = featureGatesOption(options.featureGates)
-    warnMisplacedOptions('the watch cache', options)
-    warnIgnoredTuning(tuning)
     const window = tuning.eventsHistoryWindow ?? defaultEventFreshDuration
     if (!(window >= defaultEventFreshDuration)) {
       throw new TypeError(`tuning.eventsHistoryWindow (${window} ms) must not be below ${defaultEventFreshDuration} ms`)
@@ -212,6 +213,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
    * @param options `delayMs` delays the reload by that many milliseconds, during which the cache is not ready
    */
   restart(options?: { readonly delayMs?: number }): void {
+    checkOptionNames('restart', options, { delayMs: true })
     if (this.#closed) return
     this.#startDelay = options?.delayMs ?? 0
     this.#run.abort(new Error('the cache is restarting'))
@@ -247,6 +249,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
 
   /** Reads one object at the requested version or later. The caller must check that the cache is ready. */
   async get(key: string, options: GetOptions): Promise<StoredObject<T> | undefined> {
+    checkCallOptions('storage.get', options)
     const prepared = prepareKey(this.#prefix, key, false)
     const requested = parseResourceVersion(options.resourceVersion ?? '')
     const { element, resourceVersion } = await this.#traced(options.trace, () =>
@@ -259,6 +262,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
 
   /** Lists objects at an exact or a minimum resourceVersion, as requested. Throws 429 while the cache is not ready. */
   async getList(key: string, options: ListOptions): Promise<ListResult<T>> {
+    checkCallOptions('storage.getList', options)
     const prepared = prepareKey(this.#prefix, key, options.recursive)
     parseResourceVersion(options.resourceVersion)
     this.#requireReady()
@@ -291,6 +295,7 @@ export class Cacher<T extends KubeObject = KubeObject> {
    * Starts a watch (`pkg/storage/cacher/cacher.go: Watch`). Throws if it cannot start; later failures are ERROR events.
    */
   async watch(key: string, options: WatchOptions): Promise<Watch<T>> {
+    checkCallOptions('storage.watch', options)
     const prepared = prepareKey(this.#prefix, key, options.recursive)
     const requested = parseResourceVersion(options.resourceVersion)
     const state = this.#requireReady()

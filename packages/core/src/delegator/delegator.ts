@@ -1,5 +1,6 @@
 import { Cacher, isBacklogged } from '../cacher/cacher.ts'
-import type { CacherOptions, CacherState } from '../cacher/cacher-options.ts'
+import type { CacherOptions } from '../cacher/cacher-options.ts'
+import { checkCacheOptions } from '../cacher/check-options.ts'
 import { resourceVersionTooHighRetrySeconds } from '../cacher/freshness.ts'
 import { systemClock, yieldMacrotask } from '../clock.ts'
 import { messageOf } from '../apimachinery/thrown.ts'
@@ -45,6 +46,7 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
   readonly #prefix: string
 
   constructor(options: CacheDelegatorOptions<T>) {
+    checkCacheOptions('CacheDelegator', options)
     const metrics = options.metrics ?? new MetricsRegistry()
     this.#storage = options.storage
     this.#gates = featureGatesOption(options.featureGates)
@@ -155,21 +157,6 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
     await this.#storage.close()
   }
 
-  /** @deprecated Use `cacher.ready.wait()`. */
-  ready(signal?: AbortSignal): Promise<void> {
-    return this.cacher.ready.wait(signal)
-  }
-
-  /** @deprecated Use `cacher.restart()`. */
-  restart(): void {
-    this.cacher.restart()
-  }
-
-  /** @deprecated Use `cacher.state()`. */
-  state(): CacherState {
-    return this.cacher.state()
-  }
-
   #helper(): DelegateHelper {
     const { watchCache, supportsProgress } = this.cacher
     return {
@@ -207,7 +194,8 @@ export class CacheDelegator<T extends KubeObject = KubeObject> implements Storag
    * storage's current revision.
    */
   async #getFromCache(key: string, options: GetOptions): Promise<StoredObject<T> | undefined> {
-    const resourceVersion = options.resourceVersion || String(await this.#storage.currentResourceVersion(options))
+    const { signal } = options
+    const resourceVersion = options.resourceVersion || String(await this.#storage.currentResourceVersion({ signal }))
     return await this.cacher.get(key, { ...options, resourceVersion })
   }
 

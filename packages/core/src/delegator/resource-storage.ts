@@ -1,6 +1,7 @@
+import { checkOptionNames, type OptionNames } from '../apimachinery/options.ts'
 import type { CacheBeginning, CacherState, CacherTuning } from '../cacher/cacher-options.ts'
 import type { Indexers } from '../cacher/indexer.ts'
-import { warnMisplacedOptions } from '../cacher/misplaced-options.ts'
+import { checkCacheOptions } from '../cacher/check-options.ts'
 import type { WatchTrigger } from '../cacher/watchers.ts'
 import { systemClock, type Clock } from '../clock.ts'
 import { featureGatesOption, type FeatureGates } from '../features/feature-gates.ts'
@@ -68,6 +69,28 @@ export interface ResourceStorageOptions<T extends KubeObject = KubeObject> {
   readonly onError?: ((error: unknown) => void) | undefined
 }
 
+const optionNames: OptionNames<ResourceStorageOptions> = {
+  kv: true,
+  groupResource: true,
+  resourcePrefix: true,
+  decode: true,
+  rewriteDecoded: true,
+  namespaced: true,
+  getAttributes: true,
+  indexers: true,
+  trigger: true,
+  watchCache: true,
+  compactor: true,
+  clock: true,
+  housekeepingClock: true,
+  metrics: true,
+  featureGates: true,
+  tuning: true,
+  beginning: true,
+  random: true,
+  onError: true,
+}
+
 /** The storage of one resource, with an optional watch cache. */
 export interface ResourceStorage<T extends KubeObject = KubeObject> {
   readonly storage: Storage<T>
@@ -91,6 +114,7 @@ export interface ResourceStorage<T extends KubeObject = KubeObject> {
 export function createResourceStorage<T extends KubeObject = KubeObject>(
   options: ResourceStorageOptions<T>,
 ): ResourceStorage<T> {
+  checkCacheOptions('createResourceStorage', options, optionNames)
   const { kv, groupResource, resourcePrefix, compactor } = options
   if (typeof kv?.watch !== 'function') throw new TypeError('createResourceStorage: option kv must be a KV')
   if (typeof groupResource?.resource !== 'string') {
@@ -99,7 +123,6 @@ export function createResourceStorage<T extends KubeObject = KubeObject>(
   if (typeof resourcePrefix !== 'string') {
     throw new TypeError('createResourceStorage: option resourcePrefix must be a string such as /pods')
   }
-  warnMisplacedOptions('createResourceStorage', options)
   const clock = options.clock ?? systemClock
   const metrics = options.metrics ?? new MetricsRegistry()
   const featureGates = featureGatesOption(options.featureGates)
@@ -119,7 +142,7 @@ export function createResourceStorage<T extends KubeObject = KubeObject>(
     return {
       storage: store,
       ready: async () => {},
-      restart: () => {},
+      restart: (restartOptions) => checkOptionNames('restart', restartOptions, { delayMs: true }),
       followCompaction: () => {},
       state: () => undefined,
       close: () => store.close(),

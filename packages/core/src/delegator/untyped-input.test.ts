@@ -1,6 +1,5 @@
 // Inputs that TypeScript rejects, but that are easy to write in JavaScript.
-import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { expectWarning } from '../../../../test/setup/warnings.ts'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import {
   CacheDelegator,
   Cacher,
@@ -28,8 +27,11 @@ function closeLater<T extends { close(): Promise<void> }>(value: T): T {
 }
 
 function optionsWith(changes: object): never {
-  const kv = closeLater(new MemoryKV())
-  return { ...pods, kv, storage: new Store({ ...pods, kv }), ...changes } as never
+  return { ...pods, kv: closeLater(new MemoryKV()), ...changes } as never
+}
+
+function cacherOptionsWith(changes: object): never {
+  return { ...pods, storage: new Store(optionsWith({})), ...changes } as never
 }
 
 async function readyStorage(changes: object = {}) {
@@ -47,47 +49,38 @@ describe('clocks', () => {
     expect((await storage.getList('/pods/', listOptions({}))).items).toHaveLength(1)
   })
 
-  it('LaggedKV warns if it is given { clock } instead of a clock', async () => {
-    expectWarning('new LaggedKV(kv, clock)')
-    const kv = closeLater(new LaggedKV(new MemoryKV(), { clock: new FakeClock() } as never))
-    const storage = await readyStorage({ kv })
-    kv.freeze()
-    await storage.create('/pods/a', pod('a'))
-    await expect.poll(() => kv.pending).toBe(1)
+  it('LaggedKV throws if it is given { clock } instead of a clock', () => {
+    const kv = closeLater(new MemoryKV())
+    expect(() => new LaggedKV(kv, { clock: new FakeClock() } as never)).toThrow('write new LaggedKV(kv, clock)')
   })
 
-  it('MemoryKV warns if it is given a clock instead of { clock }', () => {
-    expectWarning('new MemoryKV({ clock })')
-    closeLater(new MemoryKV(new FakeClock() as never))
+  it('MemoryKV throws if it is given a clock instead of { clock }', () => {
+    expect(() => new MemoryKV(new FakeClock() as never)).toThrow('write new MemoryKV({ clock })')
   })
 })
 
 it.each([
-  [{ WatchList: false }, 'new FeatureGates({ overrides: { WatchList: … } })'],
-  [{ featureGates: { WatchList: false } }, 'featureGates. Its options are emulatedVersion and overrides'],
-  ['WatchList=false', 'ignores its argument'],
-])('FeatureGates warns about the invalid options %j, and keeps its defaults', (options, warning) => {
-  expectWarning(warning)
-  expect(new FeatureGates(options as never).enabled('WatchList')).toBe(true)
+  [{ WatchList: false }, 'write new FeatureGates({ overrides: { WatchList: … } })'],
+  [new FeatureGates(), 'the options are emulatedVersion, overrides'],
+  ['WatchList=false', 'options must be an object; the options are emulatedVersion, overrides'],
+])('FeatureGates throws for the invalid options %j', (options, remedy) => {
+  expect(() => new FeatureGates(options as never)).toThrow(remedy)
 })
 
 describe.each([
   ['createResourceStorage', (changes: object) => closeLater(createResourceStorage(optionsWith(changes)))],
-  ['CacheDelegator', (changes: object) => closeLater(new CacheDelegator(optionsWith(changes)))],
-  ['Cacher', (changes: object) => closeLater(new Cacher(optionsWith(changes)))],
+  ['CacheDelegator', (changes: object) => closeLater(new CacheDelegator(cacherOptionsWith(changes)))],
+  ['Cacher', (changes: object) => closeLater(new Cacher(cacherOptionsWith(changes)))],
 ])('%s', (_name, create) => {
   it.each([
-    [{ blockTimeout: 20 }, 'Set tuning.blockTimeout'],
-    [{ tuning: { capacity: 200 } }, 'Set tuning.history.capacity'],
-    [{ tuning: { history: { pageSize: 5 } } }, 'Set tuning.pageSize'],
-    [{ tuning: { blockTimeoutMs: 20 } }, 'blockTimeoutMs. Its options are blockTimeout, '],
+    [{ blockTimeout: 20 }, 'set tuning.blockTimeout'],
+    [{ tuning: { capacity: 200 } }, 'set tuning.history.capacity'],
+    [{ tuning: { history: { pageSize: 5 } } }, 'set tuning.pageSize'],
+    [{ tuning: { blockTimeoutMs: 20 } }, '"blockTimeoutMs"; the options are blockTimeout, '],
     [{ emulatedVersion: '1.30' }, 'new FeatureGates({ emulatedVersion: … })'],
     [{ WatchList: false }, 'overrides: { WatchList: … }'],
-  ])('warns once about the unknown or misplaced option in %j', (options, warning) => {
-    const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
-    onTestFinished(() => warn.mockRestore())
-    create(options)
-    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining(warning))
+  ])('throws for the unknown or misplaced option in %j', (options, remedy) => {
+    expect(() => create(options)).toThrow(remedy)
   })
 
   it.each([{ WatchList: false }, 'WatchList=false'])(
@@ -99,7 +92,7 @@ describe.each([
 })
 
 it('CacheDelegator works without getAttributes', async () => {
-  const storage = closeLater(new CacheDelegator(optionsWith({})))
+  const storage = closeLater(new CacheDelegator(cacherOptionsWith({})))
   await storage.cacher.ready.wait()
   const resourceVersion = String((await storage.create('/pods/a', pod('a'))).resourceVersion)
   expect((await storage.getList('/pods/', listOptions({ resourceVersion }))).items).toHaveLength(1)
@@ -109,12 +102,13 @@ describe.each([true, false])('with watchCache: %s', (watchCache) => {
   it('rejects a numeric resourceVersion, and suggests String(resourceVersion)', async () => {
     const storage = await readyStorage({ watchCache })
     const { resourceVersion } = await storage.create('/pods/a', pod('a'))
-    const options = listOptions({ resourceVersion })
+    const numeric = { resourceVersion } as never
+    const options = listOptions(numeric)
     const remedy = 'String(resourceVersion)'
     await expect(storage.getList('/pods/', options)).rejects.toThrow(remedy)
     await expect(storage.watch('/pods/', options)).rejects.toThrow(remedy)
-    await expect(storage.get('/pods/a', options)).rejects.toThrow(remedy)
-    await expect(storage.delete('/pods/a', { preconditions: options })).rejects.toThrow(remedy)
+    await expect(storage.get('/pods/a', numeric)).rejects.toThrow(remedy)
+    await expect(storage.delete('/pods/a', { preconditions: numeric })).rejects.toThrow(remedy)
   })
 
   it.each([undefined, { resourceVersion: '0' }])(
@@ -134,9 +128,4 @@ describe.each([true, false])('with watchCache: %s', (watchCache) => {
       expect((await storage.getList('/pods/', listOptions({ predicate }))).items).toMatchObject([{ key: '/pods/b' }])
     },
   )
-})
-
-it.each(['label', 'field'])('SelectionPredicate warns about the option %sSelector', (name) => {
-  expectWarning(`Name it ${name}.`)
-  expect(new SelectionPredicate({ [`${name}Selector`]: 'a=b' }).empty).toBe(true)
 })

@@ -1,5 +1,5 @@
 import { goQuote } from '../apimachinery/go-text.ts'
-import { warnIgnored, warnIgnoredOptions } from '../apimachinery/ignored-options.ts'
+import { checkOptionNames, type OptionNames } from '../apimachinery/options.ts'
 import {
   inertFeatures,
   knownFeatures,
@@ -70,7 +70,7 @@ export type EmulatedVersion = (typeof emulatedVersions)[number]
 /**
  * The Kubernetes version that is emulated by default. The mock server's built-in kinds and validation rules come from
  * this version. Most of the kube-apiserver responses that the mock server is tested against were also recorded from
- * this version.
+ * this version. A release can move to a newer one, so set `emulatedVersion` if a test depends on a version's behaviour.
  */
 export const defaultEmulatedVersion: EmulatedVersion = '1.37'
 
@@ -81,6 +81,8 @@ export interface FeatureGatesOptions {
   /** Gate values that override the defaults. */
   readonly overrides?: Readonly<Record<string, boolean>> | undefined
 }
+
+const optionNames: OptionNames<FeatureGatesOptions> = { emulatedVersion: true, overrides: true }
 
 /** A feature gate's current state. */
 export interface FeatureState {
@@ -99,12 +101,9 @@ export class FeatureGates {
   readonly withoutEffect: readonly FeatureName[]
   readonly #states = new Map<string, FeatureState>()
 
-  /** Throws a TypeError if the version is unsupported, or if `overrides` names an unknown gate or changes a locked gate. */
+  /** Throws a TypeError for an unknown option or an unsupported version, or if `overrides` names an unknown gate or changes a locked gate. */
   constructor(options: FeatureGatesOptions = {}) {
-    if (options instanceof FeatureGates)
-      warnIgnored('FeatureGates', "another instance's gates", 'Pass them as overrides.')
-    else if (typeof options === 'object') warnIgnoredOptions('FeatureGates', options, remedyForOption)
-    else warnIgnored('FeatureGates', 'its argument', 'Pass an object: { emulatedVersion, overrides }.')
+    checkOptionNames('FeatureGates', options, optionNames, remedyForOption)
     this.emulatedVersion = checkVersion(options.emulatedVersion ?? defaultEmulatedVersion)
     const specs = new Map<string, VersionedFeature | undefined>()
     for (const [name, versions] of Object.entries(knownFeatures)) {
@@ -174,10 +173,7 @@ export function featureGatesOption(given: FeatureGates | undefined): FeatureGate
 }
 
 function remedyForOption(name: string): string | undefined {
-  if (name === 'emulatedVersion' || name === 'overrides') return undefined
-  return /^[A-Z]/.test(name)
-    ? `Write new FeatureGates({ overrides: { ${name}: … } }).`
-    : 'Its options are emulatedVersion and overrides.'
+  return /^[A-Z]/.test(name) ? `write new FeatureGates({ overrides: { ${name}: … } })` : undefined
 }
 
 /** Parses `Name=true,Other=false`. Throws a TypeError with upstream's message for invalid input. */

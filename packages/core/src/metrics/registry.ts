@@ -1,3 +1,4 @@
+import { checkOptionNames, type OptionNames } from '../apimachinery/options.ts'
 import { formatFloat, formatLabels, escapeHelp } from './text.ts'
 
 /** A metric's stability level, shown in its help text. */
@@ -18,6 +19,9 @@ export interface HistogramOptions extends MetricOptions {
   readonly buckets: readonly number[]
 }
 
+const metricNames: OptionNames<MetricOptions> = { name: true, help: true, labelNames: true, stability: true }
+const histogramNames: OptionNames<HistogramOptions> = { ...metricNames, buckets: true }
+
 /** The metrics of one server (`component-base: metrics/registry.go`). */
 export class MetricsRegistry {
   readonly #metrics = new Map<string, Metric<Series>>()
@@ -26,14 +30,17 @@ export class MetricsRegistry {
 
   /** Creates a counter, or returns the existing one with that name. */
   counter(options: MetricOptions): Counter {
+    checkOptionNames('metrics.counter', options, metricNames)
     return this.#register(options.name, () => new Counter(options), Counter)
   }
 
   gauge(options: MetricOptions): Gauge {
+    checkOptionNames('metrics.gauge', options, metricNames)
     return this.#register(options.name, () => new Gauge(options), Gauge)
   }
 
   histogram(options: HistogramOptions): Histogram {
+    checkOptionNames('metrics.histogram', options, histogramNames)
     return this.#register(options.name, () => new Histogram(options), Histogram)
   }
 

@@ -15,9 +15,8 @@ import {
   newInvalidObjectError,
   newKeyExistsError,
   newKeyNotFoundError,
-  newResourceVersionConflictsError,
   newStorageTimeoutError,
-  newUnreachableError,
+  StorageError,
 } from './storage-error.ts'
 
 const pods = { group: '', resource: 'pods' }
@@ -42,7 +41,7 @@ const errors = {
     { get: same, list: same, create: 'AlreadyExists', update: 'Conflict', delete: 'Conflict' },
   ],
   conflict: [
-    newResourceVersionConflictsError(key, 5),
+    new StorageError('resource version conflicts', key, { resourceVersion: 5 }),
     { get: same, list: same, create: same, update: 'Conflict', delete: 'Conflict' },
   ],
   'invalid object': [
@@ -50,7 +49,7 @@ const errors = {
     { get: same, list: same, create: same, update: 'Conflict', delete: 'Conflict' },
   ],
   unreachable: [
-    newUnreachableError(key, 0),
+    new StorageError('server unreachable', key, { resourceVersion: 0 }),
     {
       get: 'ServerTimeout',
       list: 'ServerTimeout',

@@ -1,3 +1,4 @@
+import { checkOptionNames } from '../apimachinery/options.ts'
 import type { StoredValue } from './value.ts'
 
 /** One version of one key (etcd: `mvccpb.KeyValue`). */
@@ -146,6 +147,7 @@ export class KVError extends Error {
 
   // `options` does not use the built-in `ErrorOptions` type, because programs that target ES2020 lack that type.
   constructor(code: KVErrorCode, message: string, options?: { cause?: unknown }) {
+    checkOptionNames('KVError', options, { cause: true })
     super(message, options)
     this.code = code
   }

@@ -1,5 +1,5 @@
 import { FieldSelector, type FieldSet } from '../apimachinery/field-selector.ts'
-import { warnIgnoredOptions } from '../apimachinery/ignored-options.ts'
+import { checkOptionNames, type OptionNames } from '../apimachinery/options.ts'
 import { LabelSelector, type LabelSet } from '../apimachinery/label-selector.ts'
 import type { ShardSelector } from '../apimachinery/shard-selector.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
@@ -57,6 +57,18 @@ export interface SelectionPredicateOptions {
   readonly shard?: ShardSelector | undefined
 }
 
+const optionNames: OptionNames<SelectionPredicateOptions> = {
+  label: true,
+  field: true,
+  getAttributes: true,
+  indexLabels: true,
+  indexFields: true,
+  limit: true,
+  continue: true,
+  allowWatchBookmarks: true,
+  shard: true,
+}
+
 /** The selectors and pagination of a list or watch (`pkg/storage/selection_predicate.go: SelectionPredicate`). */
 export class SelectionPredicate {
   readonly label: LabelSelector
@@ -72,10 +84,8 @@ export class SelectionPredicate {
   readonly empty: boolean
 
   constructor(options: SelectionPredicateOptions = {}) {
+    checkOptionNames('SelectionPredicate', options, optionNames)
     const { label, field } = options
-    const { labelSelector, fieldSelector } = options as Record<string, unknown>
-    const misnamed = { ...(!label && { labelSelector }), ...(!field && { fieldSelector }) }
-    warnIgnoredOptions('SelectionPredicate', misnamed, (name) => `Name it ${name.replace('Selector', '')}.`)
     // A JavaScript caller can pass a selector as a string.
     this.label = typeof label === 'string' ? LabelSelector.parse(label) : (label ?? LabelSelector.everything)
     this.field = typeof field === 'string' ? FieldSelector.parse(field) : (field ?? FieldSelector.everything)
@@ -93,7 +103,8 @@ export class SelectionPredicate {
 
   /** Returns a copy of this predicate with the given options replaced. */
   with(changes: SelectionPredicateOptions): SelectionPredicate {
-    return new SelectionPredicate({ ...this, ...changes })
+    const { empty: _empty, ...options } = this
+    return new SelectionPredicate({ ...options, ...changes })
   }
 
   matches(object: KubeObject): boolean {

@@ -1,3 +1,4 @@
+import { checkOptionNames } from '../apimachinery/options.ts'
 import type { FieldError } from '../apimachinery/field-error.ts'
 import { aggregateMessage } from '../apimachinery/field-error.ts'
 
@@ -34,6 +35,7 @@ export class StorageError extends Error {
     key: string,
     options: { readonly resourceVersion?: number; readonly cause?: Error } = {},
   ) {
+    checkOptionNames('StorageError', options, { resourceVersion: true, cause: true })
     const { resourceVersion = 0, cause } = options
     super(
       `StorageError: ${code}, Code: ${codeNumbers[code]}, Key: ${key}, ResourceVersion: ${resourceVersion}, AdditionalErrorMsg: ${cause === undefined ? '<nil>' : cause.message}`,
@@ -53,16 +55,6 @@ export function newKeyNotFoundError(key: string, resourceVersion: number): Stora
 /** Creates the error for an attempt to create a key that already exists. */
 export function newKeyExistsError(key: string, resourceVersion: number): StorageError {
   return new StorageError('key exists', key, { resourceVersion })
-}
-
-/** Creates the error for a write that expected a different revision of the key. */
-export function newResourceVersionConflictsError(key: string, resourceVersion: number): StorageError {
-  return new StorageError('resource version conflicts', key, { resourceVersion })
-}
-
-/** Creates the error for a store that cannot be reached. */
-export function newUnreachableError(key: string, resourceVersion: number): StorageError {
-  return new StorageError('server unreachable', key, { resourceVersion })
 }
 
 /** Creates the error for a storage request that timed out. `message` describes the timeout. */

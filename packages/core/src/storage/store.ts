@@ -1,3 +1,5 @@
+import { checkCallOptions } from './call-options.ts'
+import { checkOptionNames, type OptionNames } from '../apimachinery/options.ts'
 import { systemClock, type Clock } from '../clock.ts'
 import { newCorruptObjectError, newKeyExistsError, newKeyNotFoundError } from './storage-error.ts'
 import { prefixEnd } from './key.ts'
@@ -59,6 +61,20 @@ export interface StoreOptions<T extends KubeObject = KubeObject> {
   readonly observer?: StorageObserver
 }
 
+const optionNames: OptionNames<StoreOptions> = {
+  kv: true,
+  groupResource: true,
+  resourcePrefix: true,
+  pathPrefix: true,
+  clock: true,
+  decode: true,
+  rewriteDecoded: true,
+  watchList: true,
+  rawFutureRevisionError: true,
+  compactor: true,
+  observer: true,
+}
+
 /** A resource's storage statistics. */
 export interface StorageStats {
   readonly objectCount: number
@@ -73,6 +89,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
   #closed = false
 
   constructor(options: StoreOptions<T>) {
+    checkOptionNames('Store', options, optionNames)
     const { kv, groupResource, resourcePrefix, pathPrefix = '/registry', clock = systemClock } = options
     const { watchList = true, rawFutureRevisionError = false, observer = {}, decode, rewriteDecoded } = options
     const shared = {
@@ -107,6 +124,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
     object: T,
     options: CallOptions & { readonly ttlSeconds?: number } = {},
   ): Promise<StoredObject<T>> {
+    checkCallOptions('storage.create', options)
     const fullKey = this.#context.fullKey(key, false)
     if (hasResourceVersion(object)) throw new Error('resourceVersion should not be set on objects to be created')
     const put = StoredValue.fromObject(prepareObjectForStorage(object))
@@ -122,6 +140,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
   get(key: string, options: GetOptions & { readonly ignoreNotFound: true }): Promise<StoredObject<T> | undefined>
   get(key: string, options?: GetOptions): Promise<StoredObject<T>>
   async get(key: string, options: GetOptions = {}): Promise<StoredObject<T> | undefined> {
+    checkCallOptions('storage.get', options)
     const { resourceVersion = '', ignoreNotFound = false, signal, trace } = options
     if (trace !== undefined) trace.source = 'storage'
     const fullKey = this.#context.fullKey(key, false)
@@ -139,6 +158,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
   }
 
   async getList(key: string, options: ListOptions): Promise<ListResult<T>> {
+    checkCallOptions('storage.getList', options)
     requirePredicate(options)
     if (options.trace !== undefined) options.trace.source = 'storage'
     return listFromStore(this.#context, key, options)
@@ -149,6 +169,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
    * events.
    */
   async watch(key: string, options: WatchOptions): Promise<Watch<T>> {
+    checkCallOptions('storage.watch', options)
     const fullKey = this.#context.fullKey(key, options.recursive)
     const resourceVersion = parseResourceVersion(options.resourceVersion)
     const watch = await watchStore(this.#context, fullKey, resourceVersion, options, (ended) => {
@@ -160,6 +181,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
   }
 
   async delete(key: string, options: DeleteOptions<T> = {}): Promise<StoredObject<T>> {
+    checkCallOptions('storage.delete', options)
     return new ObjectWriter(this.#context, this.#context.fullKey(key, false), {
       signal: options.signal,
       readCurrent: options.readCurrent,
@@ -167,10 +189,12 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
   }
 
   async guaranteedUpdate(key: string, options: GuaranteedUpdateOptions<T>): Promise<StoredObject<T>> {
+    checkCallOptions('storage.guaranteedUpdate', options)
     return new ObjectWriter(this.#context, this.#context.fullKey(key, false), options).update(options, this.#leases)
   }
 
   async currentResourceVersion(options: CallOptions = {}): Promise<number> {
+    checkCallOptions('storage.currentResourceVersion', options)
     return this.#context.currentRevision(options.signal)
   }
 
@@ -189,6 +213,7 @@ export class Store<T extends KubeObject = KubeObject> implements Storage<T> {
 
   /** Counts the resource's objects. */
   async stats(options: CallOptions = {}): Promise<StorageStats> {
+    checkCallOptions('storage.stats', options)
     const start = `${this.#context.resourceKey}/`
     const range = { start, end: prefixEnd(start), countOnly: true, signal: options.signal }
     const { count } = await this.#context.request('listWithCount', () => this.#context.kv.range(range))

@@ -1,4 +1,3 @@
-import { stringifyJSON } from '../apimachinery/json.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 
 /**
@@ -6,19 +5,6 @@ import type { KubeObject } from '../apimachinery/types.ts'
  * memory.
  */
 const maxForms = 64
-
-/**
- * Caches the results of StoredObject's deprecated getters. They are kept in a WeakMap rather than in fields, so that
- * instances that never use those getters need no extra memory.
- */
-const deprecatedValues = new WeakMap<object, Map<string, unknown>>()
-
-function deprecatedValue<V>(owner: object, name: string, create: () => V): V {
-  const values = deprecatedValues.get(owner) ?? new Map<string, unknown>()
-  deprecatedValues.set(owner, values)
-  if (!values.has(name)) values.set(name, create())
-  return values.get(name) as V
-}
 
 /**
  * One version of an object, with its storage key and resource version. All readers share the same instance and its
@@ -89,20 +75,5 @@ export class StoredObject<T extends KubeObject = KubeObject> {
     }
     this.#otherForms?.delete(key)
     if (this.#otherForms?.size === 0) this.#otherForms = undefined
-  }
-
-  /** @deprecated Encode `object` yourself, and cache the result with {@link StoredObject.keepForm}. */
-  get json(): Uint8Array {
-    return deprecatedValue(this, 'json', () => this.jsonLine.subarray(0, -1))
-  }
-
-  /** @deprecated Encode `object` yourself, and cache the result with {@link StoredObject.keepForm}. */
-  get jsonLine(): Uint8Array {
-    return deprecatedValue(this, 'jsonLine', () => new TextEncoder().encode(`${stringifyJSON(this.object)}\n`))
-  }
-
-  /** @deprecated Use {@link StoredObject.form} and {@link StoredObject.keepForm}. */
-  get forms(): Map<unknown, unknown> {
-    return deprecatedValue(this, 'forms', () => new Map())
   }
 }

@@ -85,14 +85,6 @@ export function fitsInto(limit: number, value: unknown): boolean {
   return sizeUpTo(limit, value, upperBounds) <= limit
 }
 
-/**
- * Checks that a value's JSON exceeds `limit` bytes, without serializing it. It uses a lower bound of the size, so it
- * may return false for a value that is too large.
- */
-export function exceeds(limit: number, value: unknown): boolean {
-  return sizeUpTo(limit, value, lowerBounds) > limit
-}
-
 /** A lower bound of the length of a value's JSON. */
 export function estimateBytes(value: unknown): number {
   return sizeUpTo(Infinity, value, lowerBounds)

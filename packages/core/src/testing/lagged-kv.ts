@@ -1,4 +1,3 @@
-import { warnIgnored } from '../apimachinery/ignored-options.ts'
 import { monotonicNow, systemClock, type Clock, type TimerHandle } from '../clock.ts'
 import type {
   GetResult,
@@ -42,10 +41,10 @@ export class LaggedKV implements KV {
 
   /** @param clock times the delays of `lag`; default: the system clock */
   constructor(kv: KV, clock: Clock = systemClock) {
-    const isClock = typeof clock?.now === 'function'
-    if (!isClock) warnIgnored('LaggedKV', 'its second argument, which is not a clock', 'Write new LaggedKV(kv, clock).')
+    if (typeof clock?.now !== 'function')
+      throw new TypeError('LaggedKV: the second argument must be a clock; write new LaggedKV(kv, clock)')
     this.#kv = kv
-    this.#clock = isClock ? clock : systemClock
+    this.#clock = clock
   }
 
   get supportsProgress(): boolean {

@@ -1,5 +1,5 @@
-import { emulatedVersions, parseFeatureGates, type CacherTuning } from '@freshread/core'
-import { messageOf } from '@freshread/core/apiserver'
+import { emulatedVersions, type CacherTuning } from '@freshread/core'
+import { messageOf, parseFeatureGates } from '@freshread/core/apiserver'
 import { type Command, InvalidArgumentError, Option } from 'commander'
 import { OFF_BY_DEFAULT } from '../apiserver/resources/admission-plugins.ts'
 import type { ServeOptions } from '../hosts/http.ts'

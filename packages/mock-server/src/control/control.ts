@@ -1,11 +1,5 @@
-import {
-  ensureCompacted,
-  MemoryKV,
-  type CacherState,
-  type Clock,
-  type KV,
-  type MemoryKVSnapshot,
-} from '@freshread/core'
+import { MemoryKV, type CacherState, type Clock, type KV, type MemoryKVSnapshot } from '@freshread/core'
+import { ensureCompacted } from '@freshread/core/apiserver'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { cacheStatusOf, qualifiedName, storagePrefixOf, type CacheStatus } from './cache-status.ts'
 import { type FaultResponder, type Faults } from './faults/faults.ts'

@@ -1,5 +1,4 @@
 import {
-  Compactor,
   delay,
   KVError,
   MemoryKV,
@@ -15,11 +14,12 @@ import {
   type StorageBeginning,
 } from '@freshread/core'
 import {
+  Compactor,
   messageOf,
   prefixEnd,
   requestMetrics,
-  watchMetrics,
   type RequestMetrics,
+  watchMetrics,
   type WatchMetrics,
 } from '@freshread/core/apiserver'
 import { LaggedKV } from '@freshread/core/testing'

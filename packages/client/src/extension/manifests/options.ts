@@ -45,8 +45,8 @@ export interface OperatorManifestsOptions {
    */
   readonly webhooks?: readonly Webhook[] | undefined
   /**
-   * The names of admission webhooks that an earlier release of your operator had, or that its next release adds. The name of an active
-   * webhook is ignored.
+   * The names of admission webhooks that an earlier release of your operator had, or that its next release adds. The
+   * name of an active webhook is ignored.
    *
    * Each name gets a placeholder entry, without rules, in the webhook configuration. For a future webhook, this lets
    * cert-manager inject its CA before the first call. A removed webhook needs a placeholder because server-side apply

@@ -1,5 +1,6 @@
 // How a wait ends if some of its requests never succeed.
-import { isNotFound, isTooManyRequests } from '@freshread/core'
+import { isTooManyRequests } from '@freshread/core'
+import { isNotFound } from '@freshread/core/apiserver'
 import { expect, it } from 'vitest'
 import { track } from '../../../test/support/stubs/manual-server.ts'
 import { statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'

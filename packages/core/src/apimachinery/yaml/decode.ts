@@ -75,7 +75,7 @@ export class Decoder {
   readonly #allowOverrides: boolean
   readonly #onDuplicate: OnDuplicate | undefined
 
-  /** The parameters are documented in index.ts, on `parseYAML`, `readDocuments` and `scanDocuments`. */
+  /** The parameters are documented in index.ts, on `parseYAML` and `ReadOptions`. */
   constructor(exact: boolean, allowOverrides: boolean, onDuplicate?: OnDuplicate) {
     this.#onDuplicate = onDuplicate
     this.#exact = exact

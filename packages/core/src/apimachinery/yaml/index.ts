@@ -25,33 +25,24 @@ export function parseYAML(input: string | Uint8Array, exact = false): ParsedYAML
   return { value: null, duplicates: [] }
 }
 
-/**
- * Parses each YAML document in turn. Throws {@link YAMLSyntaxError} for invalid input.
- *
- * @param options `allowOverrides` controls which keys the result lists in `duplicates`, and does not affect the parsed
- * values. By default, a key that is set both directly and by a merge key (`<<`) is a duplicate, as in the API server's
- * field validation. With `allowOverrides`, only a key that is written twice in one map is a duplicate.
- */
+interface ReadOptions {
+  /**
+   * Controls which keys count as duplicates, and does not affect the parsed values. By default, a key that is set both
+   * directly and by a merge key (`<<`) is a duplicate, as in the API server's field validation. With this option, only a
+   * key that is written twice in one map is a duplicate.
+   */
+  readonly allowOverrides?: boolean
+  /** Called for each duplicate key, before the key's earlier value is overwritten. */
+  readonly onDuplicate?: OnDuplicate
+  /** Receives the 1-based line on which each document's content starts, before the document is decoded. */
+  readonly onStart?: (line: number) => void
+}
+
+/** Parses each YAML document in turn. Throws {@link YAMLSyntaxError} for invalid input. */
 export function* readDocuments(
   input: string | Uint8Array,
   exact = false,
-  options: { readonly allowOverrides?: boolean } = {},
-): Generator<ParsedYAML> {
-  yield* scanDocuments(input, exact, options.allowOverrides ?? false)
-}
-
-/**
- * Like {@link readDocuments}, but calls `onDuplicate` for each duplicate key, before the key's earlier value is
- * overwritten.
- *
- * @param onStart receives the 1-based line on which each document's content starts, before the document is decoded
- */
-export function* scanDocuments(
-  input: string | Uint8Array,
-  exact: boolean,
-  allowOverrides: boolean,
-  onDuplicate?: OnDuplicate,
-  onStart?: (line: number) => void,
+  { allowOverrides = false, onDuplicate, onStart }: ReadOptions = {},
 ): Generator<ParsedYAML> {
   const events = new EventReader(new Scanner(openText(input)))
   for (let root = readNodes(events); root !== undefined; root = readNodes(events)) {

@@ -1,3 +1,4 @@
+import { checkOptionNames } from '../../apimachinery/options.ts'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { interpretDeleteError, interpretUpdateError } from '../interpret.ts'
 import { isResourceExpired, isTooLargeResourceVersion } from '../../apimachinery/guards.ts'
@@ -28,13 +29,15 @@ const groupResource = { group: '', resource: 'widgets' }
 /**
  * Registers the vitest contract tests that every Storage must pass.
  *
- * @param cached whether the Storage has a watch cache. If so, the tests that apply only to uncached storage are skipped
+ * @param options set `cached` if the Storage has a watch cache, to skip the tests that apply only to uncached storage
  */
 export function describeStorage(
   name: string,
   open: (resourcePrefix: string) => Promise<StorageUnderTest>,
-  { cached = false }: { readonly cached?: boolean } = {},
+  options: { readonly cached?: boolean } = {},
 ): void {
+  checkOptionNames('describeStorage', options, { cached: true })
+  const { cached = false } = options
   const itAtStorage = cached ? it.skip : it
 
   describe(`Storage: ${name}`, () => {

@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { KVError, type KV, type KVWatchResponse } from '../kv.ts'
 import { StoredValue } from '../value.ts'
 import { EtcdConnection } from './connection.ts'
@@ -67,6 +67,17 @@ describe.skipIf(binary === undefined)('EtcdKV on a real etcd (skipped without on
     expect(kv.version).toMatch(/^3\.\d+\.\d+/)
     expect(kv.supportsProgress).toBe(true)
     await kv.close()
+  })
+
+  it.each<[string, (kv: KV, extra: object) => unknown]>([
+    ['get', (kv, extra) => kv.get('a', extra)],
+    ['range', (kv, extra) => kv.range({ start: 'a', end: 'b', ...extra })],
+    ['txn', (kv, extra) => kv.txn({ key: 'a', expectedRevision: 0, put: undefined, ...extra })],
+    ['watch', (kv, extra) => kv.watch({ key: 'a', startRevision: 1, onResponse() {}, ...extra })],
+  ])('throws for an unknown option of %s', async (method, call) => {
+    const kv = await EtcdKV.connect({ endpoints: etcd.endpoint })
+    onTestFinished(() => kv.close())
+    await expect(async () => call(kv, { nonsense: 1 })).rejects.toThrow(`kv.${method}: unknown option "nonsense"`)
   })
 
   it('connects even if its first request times out', async () => {

@@ -1,3 +1,5 @@
+import { checkCallOptions } from '../call-options.ts'
+import { checkOptionNames, type OptionNames } from '../../apimachinery/options.ts'
 import { systemClock, type Clock } from '../../clock.ts'
 import {
   KVError,
@@ -38,6 +40,17 @@ export interface EtcdKVOptions {
   readonly clock?: Clock
 }
 
+const optionNames: OptionNames<EtcdKVOptions> = {
+  endpoints: true,
+  tls: true,
+  user: true,
+  connectTimeout: true,
+  timeout: true,
+  clock: true,
+}
+const tlsNames: OptionNames<EtcdTlsOptions> = { ca: true, cert: true, key: true }
+const userNames: OptionNames<EtcdUser> = { name: true, password: true }
+
 /**
  * A KV backed by etcd 3.4 or later. Node only.
  *
@@ -75,6 +88,9 @@ export class EtcdKV implements KV {
    * @throws TypeError for invalid endpoints or certificates
    */
   static async connect(options: EtcdKVOptions): Promise<EtcdKV> {
+    checkOptionNames('EtcdKV.connect', options, optionNames)
+    checkOptionNames('EtcdKV.connect: tls', options.tls, tlsNames)
+    checkOptionNames('EtcdKV.connect: user', options.user, userNames)
     const { endpoints, tls = {}, user, connectTimeout = 3_000, timeout = 60_000, clock = systemClock } = options
     const list = typeof endpoints === 'string' ? endpoints.split(',') : endpoints
     const { Connection, Watches } = await loadGrpc()
@@ -101,6 +117,7 @@ export class EtcdKV implements KV {
     key: string,
     options: { readonly revision?: number; readonly signal?: AbortSignal | undefined } = {},
   ): Promise<GetResult> {
+    checkCallOptions('kv.get', options)
     const { revision = 0, signal } = options
     const found = await this.#range({ key: keyBytes(key), revision }, signal)
     const [kv] = found.kvs
@@ -108,6 +125,7 @@ export class EtcdKV implements KV {
   }
 
   async range(options: RangeOptions): Promise<RangeResult> {
+    checkCallOptions('kv.range', options)
     const { start, end, revision = 0, limit = 0, countOnly = false, signal } = options
     const request = { key: keyBytes(start), range_end: keyBytes(end), revision, limit, count_only: countOnly }
     const found = await this.#range(request, signal)
@@ -126,6 +144,7 @@ export class EtcdKV implements KV {
   }
 
   async txn(request: TxnRequest): Promise<TxnResult> {
+    checkCallOptions('kv.txn', request)
     const { expectedRevision, put, lease = 0, signal } = request
     // `Infinity` skips the check of the server's size limit, which etcd enforces itself (`--max-request-bytes`). Only
     // the client's send limit is checked here.
@@ -151,6 +170,7 @@ export class EtcdKV implements KV {
   }
 
   watch(options: KVWatchOptions): KVWatch {
+    checkCallOptions('kv.watch', options)
     return { cancel: this.#watches.watch(options, this.#revision) }
   }
 

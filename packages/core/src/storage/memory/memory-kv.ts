@@ -1,4 +1,5 @@
-import { warnIgnored } from '../../apimachinery/ignored-options.ts'
+import { checkCallOptions } from '../call-options.ts'
+import { checkOptionNames, type OptionNames } from '../../apimachinery/options.ts'
 import { setBackgroundTimer, systemClock, type Clock, type TimerHandle } from '../../clock.ts'
 import {
   KVError,
@@ -36,6 +37,15 @@ export interface MemoryKVOptions {
    * deleted values exceed this size. Default: no limit.
    */
   readonly maxHistoryBytes?: number
+}
+
+const optionNames: OptionNames<MemoryKVOptions> = {
+  clock: true,
+  supportsProgress: true,
+  progressNotifyInterval: true,
+  maxRequestBytes: true,
+  initialRevision: true,
+  maxHistoryBytes: true,
 }
 
 /** A copy of a {@link MemoryKV}'s contents. */
@@ -79,7 +89,9 @@ export class MemoryKV implements KV {
   #closed = false
 
   constructor(options: MemoryKVOptions = {}) {
-    if ('setTimeout' in Object(options)) warnIgnored('MemoryKV', 'this clock', 'Write new MemoryKV({ clock }).')
+    if ('setTimeout' in Object(options))
+      throw new TypeError('MemoryKV: the argument is a clock; write new MemoryKV({ clock })')
+    checkOptionNames('MemoryKV', options, optionNames)
     this.#clock = options.clock ?? systemClock
     this.supportsProgress = options.supportsProgress ?? true
     const progressNotifyInterval = options.progressNotifyInterval ?? 600_000
@@ -119,6 +131,7 @@ export class MemoryKV implements KV {
     key: string,
     options: { readonly revision?: number; readonly signal?: AbortSignal | undefined } = {},
   ): Promise<GetResult> {
+    checkCallOptions('kv.get', options)
     this.#check(options.signal)
     return { revision: this.#mvcc.revision, kv: this.#mvcc.get(key, options.revision) }
   }
@@ -129,6 +142,7 @@ export class MemoryKV implements KV {
 
   /** A synchronous {@link MemoryKV.range}. */
   read(options: RangeOptions): RangeResult {
+    checkCallOptions('kv.range', options)
     this.#check(options.signal)
     const { start, end, revision = 0, limit = 0, countOnly = false } = options
     const { kvs, count } = this.#mvcc.range(start, end, revision, limit, countOnly)
@@ -136,6 +150,7 @@ export class MemoryKV implements KV {
   }
 
   async txn(request: TxnRequest): Promise<TxnResult> {
+    checkCallOptions('kv.txn', request)
     this.#check(request.signal)
     const { key, lease = 0 } = request
     checkRequestSize(request, this.#maxRequestBytes)
@@ -178,6 +193,7 @@ export class MemoryKV implements KV {
   }
 
   watch(options: KVWatchOptions): KVWatch {
+    checkCallOptions('kv.watch', options)
     const watcher = new Watcher(options)
     const cancel = (): void => this.#end(watcher)
     if (this.#closed) {

@@ -1,7 +1,6 @@
 import {
   CacheDelegator,
   createResourceStorage,
-  fieldIndex,
   type CacherState,
   type CacherTuning,
   type Clock,
@@ -14,6 +13,7 @@ import {
   type Storage,
   type StorageBeginning,
 } from '@freshread/core'
+import { fieldIndex } from '@freshread/core/apiserver'
 import { attributesOf } from './selectable-attributes.ts'
 import type { Resource } from './resource.ts'
 

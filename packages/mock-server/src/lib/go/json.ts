@@ -50,7 +50,11 @@ export function readGoJson(text: string, purpose: ReadFor): GoJson {
       // for an int64 field, but accepts `1000`. A quantity also preserves the notation.
       return purpose === 'no type' || String(number) === literal ? number : new JSONNumber(literal)
     }
-    value = readJSON(text, toNumber, purpose === 'types' ? mergeMembers : undefined)
+    value = readJSON(
+      text,
+      toNumber,
+      purpose === 'types' ? (map, key, later) => mergeMembers(map[key], later) : undefined,
+    )
   }
   return { value, hasDuplicates, tooLarge }
 }

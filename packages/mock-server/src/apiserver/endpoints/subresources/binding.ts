@@ -1,19 +1,15 @@
+import { StatusError, type KubeObject, type StoredObject } from '@freshread/core'
 import {
+  aggregateMessage,
+  copyJSON,
+  type FieldError,
+  goQuote,
   interpretGetError,
   interpretUpdateError,
-  StatusError,
-  type KubeObject,
-  type StoredObject,
-} from '@freshread/core'
-import {
-  copyJSON,
-  aggregateMessage,
-  goQuote,
   newBadRequest,
   newConflict,
   notSupported,
   required,
-  type FieldError,
 } from '@freshread/core/apiserver'
 import { noteUpdate } from '../../patch/field-owners.ts'
 import { managerOrUserAgent } from '../../patch/managed-fields/manager-name.ts'

@@ -1,5 +1,5 @@
-import { interpretGetError, StatusError, type KubeObject } from '@freshread/core'
-import { copyJSON, newBadRequest, newForbidden, newTooManyRequests } from '@freshread/core/apiserver'
+import { StatusError, type KubeObject } from '@freshread/core'
+import { copyJSON, interpretGetError, newBadRequest, newForbidden, newTooManyRequests } from '@freshread/core/apiserver'
 import { matchesSelector, type LabelSelectorFields } from '../../resources/label-selector.ts'
 import { keyOf } from '../../resources/storage-key.ts'
 import type { FieldValidation } from '../../../lib/go/decode-object.ts'

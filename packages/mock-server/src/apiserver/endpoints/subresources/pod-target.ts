@@ -1,5 +1,5 @@
-import { interpretGetError, type KubeObject } from '@freshread/core'
-import { newBadRequest, newNotFound } from '@freshread/core/apiserver'
+import type { KubeObject } from '@freshread/core'
+import { interpretGetError, newBadRequest, newNotFound } from '@freshread/core/apiserver'
 import type { ContainerRef, PodRef } from '../../node-runtime.ts'
 import { fieldsAt, listAt, stringAt } from '../../resources/fields.ts'
 import { keyOf } from '../../resources/storage-key.ts'

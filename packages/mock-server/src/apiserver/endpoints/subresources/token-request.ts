@@ -1,12 +1,13 @@
-import { interpretGetError, type KubeObject } from '@freshread/core'
+import type { KubeObject } from '@freshread/core'
 import {
+  type FieldError,
   goQuote,
+  interpretGetError,
   invalid,
   newBadRequest,
   newConflict,
   newInvalid,
   newNotFound,
-  type FieldError,
 } from '@freshread/core/apiserver'
 import { formatTime } from '../../../lib/format-time.ts'
 import { admitPosted, validatePosted } from '../../admission/chain.ts'

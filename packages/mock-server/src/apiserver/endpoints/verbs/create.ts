@@ -1,5 +1,11 @@
-import { interpretCreateError, StatusError, StoredObject, type KubeObject, type Storage } from '@freshread/core'
-import { copyJSON, isAlreadyExists, newGenerateNameConflict, newKeyExistsError } from '@freshread/core/apiserver'
+import { StatusError, StoredObject, type KubeObject, type Storage } from '@freshread/core'
+import {
+  copyJSON,
+  interpretCreateError,
+  isAlreadyExists,
+  newGenerateNameConflict,
+  newKeyExistsError,
+} from '@freshread/core/apiserver'
 import { limitedBody } from '../../wire/decode-body.ts'
 import { allCodecs, negotiateInput } from '../../wire/negotiation.ts'
 import { managerOrUserAgent } from '../../patch/managed-fields/manager-name.ts'

@@ -1,7 +1,4 @@
 import {
-  interpretDeleteError,
-  interpretUpdateError,
-  isStorageError,
   StoredObject,
   type KubeObject,
   type ObjectMeta,
@@ -9,7 +6,14 @@ import {
   type Status,
   type Storage,
 } from '@freshread/core'
-import { copyJSON, newForbidden, newInvalidObjectError } from '@freshread/core/apiserver'
+import {
+  copyJSON,
+  interpretDeleteError,
+  interpretUpdateError,
+  isStorageError,
+  newForbidden,
+  newInvalidObjectError,
+} from '@freshread/core/apiserver'
 import { admit, validateAdmission } from '../../admission/chain.ts'
 import type { Resource } from '../../resources/resource.ts'
 import { keyOf } from '../../resources/storage-key.ts'

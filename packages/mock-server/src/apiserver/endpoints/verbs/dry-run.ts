@@ -1,11 +1,5 @@
-import {
-  isStorageError,
-  type GuaranteedUpdateOptions,
-  type KubeObject,
-  type Preconditions,
-  type Storage,
-} from '@freshread/core'
-import { newInvalidObjectError, newKeyNotFoundError } from '@freshread/core/apiserver'
+import type { GuaranteedUpdateOptions, KubeObject, Preconditions, Storage } from '@freshread/core'
+import { isStorageError, newInvalidObjectError, newKeyNotFoundError } from '@freshread/core/apiserver'
 import type { RequestScope } from '../../request/scope.ts'
 import { groupVersion } from '../../resources/group-version.ts'
 import { convertObject } from '../../storage/convert-object.ts'

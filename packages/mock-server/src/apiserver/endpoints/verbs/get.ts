@@ -1,5 +1,4 @@
-import { interpretGetError } from '@freshread/core'
-import { invalid, isNotFound, newInvalid, parseUint64 } from '@freshread/core/apiserver'
+import { interpretGetError, invalid, isNotFound, newInvalid, parseUint64 } from '@freshread/core/apiserver'
 import { firstValue } from '../../wire/query.ts'
 import { keyOf } from '../../resources/storage-key.ts'
 import type { RequestScope, VerbResult } from '../../request/scope.ts'

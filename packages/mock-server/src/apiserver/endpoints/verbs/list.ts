@@ -1,5 +1,4 @@
-import { interpretListError } from '@freshread/core'
-import { newMethodNotSupported, type RequestListOptions } from '@freshread/core/apiserver'
+import { interpretListError, newMethodNotSupported, type RequestListOptions } from '@freshread/core/apiserver'
 import { requestListOptions } from './list-options.ts'
 import { predicateOf, rangeOf } from './predicate.ts'
 import { selectingStorage } from '../../storage/version-selection.ts'

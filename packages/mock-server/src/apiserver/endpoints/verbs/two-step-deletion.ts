@@ -1,5 +1,11 @@
-import { interpretGetError, interpretUpdateError, StatusError, StoredObject, type KubeObject } from '@freshread/core'
-import { copyJSON, newConflict, newInternalError } from '@freshread/core/apiserver'
+import { StatusError, StoredObject, type KubeObject } from '@freshread/core'
+import {
+  copyJSON,
+  interpretGetError,
+  interpretUpdateError,
+  newConflict,
+  newInternalError,
+} from '@freshread/core/apiserver'
 import { keyOf } from '../../resources/storage-key.ts'
 import type { TwoStepDeletion } from '../../resources/strategy.ts'
 import { timestamp } from '../../resources/system-fields.ts'

@@ -1,12 +1,14 @@
+import { StoredObject, type GuaranteedUpdateOptions, type KubeObject, type Preconditions } from '@freshread/core'
 import {
+  copyJSON,
   interpretCreateError,
   interpretUpdateError,
-  StoredObject,
-  type GuaranteedUpdateOptions,
-  type KubeObject,
-  type Preconditions,
-} from '@freshread/core'
-import { copyJSON, invalid, newConflict, newInvalid, newNotFound, parseUint64 } from '@freshread/core/apiserver'
+  invalid,
+  newConflict,
+  newInvalid,
+  newNotFound,
+  parseUint64,
+} from '@freshread/core/apiserver'
 import { limitedBody } from '../../wire/decode-body.ts'
 import { managerOrUserAgent } from '../../patch/managed-fields/manager-name.ts'
 import { keyOf } from '../../resources/storage-key.ts'
