@@ -191,7 +191,9 @@ class Run implements AsyncDisposable {
     } else if (step.do === 'import token') this.#importToken(step.replica)
     else {
       const copies = step.do === 'write' ? 1 : step.copies
-      const mayFail = step.interruption !== undefined
+      // No cache reaches a forged version, so with `fallback: 'error'` a live read fails with the 504.
+      const isRefused = 'forgery' in step && step.do.startsWith('live') && this.#script.options.fallback === 'error'
+      const mayFail = step.interruption !== undefined || isRefused
       for (let copy = 0; copy < copies; copy++) this.#start(step.do, () => this.#call(step), mayFail)
     }
     await this.#cluster.pass(0)

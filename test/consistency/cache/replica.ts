@@ -66,7 +66,8 @@ export class Replica {
     const { cluster, script } = this.#context
     const limit = cluster.hasFakeTime || script.profile === 'faults' ? {} : { waitMs: REAL_WAIT_MS }
     // A long script would unload a view before its final contents are checked.
-    const cache = new KubeCache({ ...limit, ...(script.hasCrowds && { idleMs: Infinity }) })
+    const isLong = script.hasCrowds || script.steadyLagMs !== undefined
+    const cache = new KubeCache({ ...limit, ...(isLong && { idleMs: Infinity }) })
     this.#caches.push({ cache, resource: this.#resource(this.caller.session, this.name, this.#caches.length) })
   }
 

@@ -1,4 +1,5 @@
 // Runs one client through outages. It uses real sockets, because only a socket error proves that a write was not sent.
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { type Clock, FreshReadSession } from '@freshread/client'
 import fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
@@ -7,6 +8,8 @@ import { FailingServer, GATEWAY_PHASES, PHASES, type Phase, isGateway } from './
 import { TIMED_STACKS, playTimed } from './timed.ts'
 import { type CallResult, OPERATIONS, type Operation, call, counterFor, violationsOf } from './workload.ts'
 
+/** The turns of the event loop in which a client notices that the server has closed a loopback connection. */
+const CLOSE_TURNS = 3
 const SPEED = 100
 /** An accelerated clock that shortens the session's delays. No result depends on how long a step takes. */
 const clock: Clock = {
@@ -76,6 +79,8 @@ export async function playOverSockets(
     const down = server.failAt(METHODS[first], phase)
     const calls = early.map((operation) => start(operation, true))
     await down
+    // Let the client see that its spare connections have closed. A write that was sent on one would be in doubt.
+    for (let turn = 0; turn < CLOSE_TURNS; turn++) await nextTurn()
     if (mustHold) {
       // Send a read first, so that its 502 shows the session that the server is down. The session must then hold the
       // create back, and probe the server through the same HTTP client.
