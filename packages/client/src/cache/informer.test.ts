@@ -765,7 +765,7 @@ describe('an informer without an error listener', () => {
       expect(warnings).toEqual([])
       await cluster.clock.step(50)
     }
-    await cluster.clock.step(600_000)
+    await cluster.clock.step(130_000)
     expect(warnings).toEqual([expect.stringMatching(/Informer of secrets \(v1\) fails.*no way/)])
     informer.stop()
   })
