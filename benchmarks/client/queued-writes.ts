@@ -1,10 +1,9 @@
-// Checks that memory and CPU time grow linearly with the length of one object's queue, for the writes of `orderWrites`
+// Checks that memory and CPU time grow linearly with the length of one object's queue, for ordered writes
 // and for the retries of `retryOnConflict`. Exits with 1 if they do not.
 //   node --expose-gc --conditions=@freshread/source benchmarks/client/queued-writes.ts
 import { setImmediate, setTimeout as sleep } from 'node:timers/promises'
 import { FreshReadSession, KubeError, retryOnConflict, wrapFetch } from '@freshread/client'
 import { readOptions } from '../../scripts/options.ts'
-import { RECOMMENDED } from '../../test/consistency/wiring/recommended.ts'
 import { median } from '../statistics.ts'
 
 const [FEW, MANY] = [500, 5000]
@@ -31,7 +30,7 @@ function orderedWrites(opened: Promise<void>): () => Promise<unknown> {
     await opened
     return Response.json({ metadata: { name: 'a', namespace: 'default', resourceVersion: String(++version) } })
   }
-  const send = wrapFetch(respond as typeof fetch, new FreshReadSession(RECOMMENDED))
+  const send = wrapFetch(respond as typeof fetch, new FreshReadSession())
   return () => send(OBJECT, { method: 'PUT', body: '{}' }).then((response) => response.json())
 }
 

@@ -1,8 +1,7 @@
 // Counts the objects that etcd returns while waits look for obstacles. The program plays the controllers and the kubelet.
 //   pnpm oracle build && node --conditions=@freshread/source benchmarks/client/waits.ts
 import { setTimeout as sleep } from 'node:timers/promises'
-import { FreshReadSession, KubeClient, type KubeObject, waitForJob, waitForRollout } from '@freshread/client'
-import { RECOMMENDED } from '../../test/consistency/wiring/recommended.ts'
+import { KubeClient, type KubeObject, waitForJob, waitForRollout } from '@freshread/client'
 import { deployment, pod } from '../../test/support/objects.ts'
 import { RealServer } from '../../test/support/real-server/real-server.ts'
 import { fetchedObjects } from './stall/measure.ts'
@@ -17,7 +16,7 @@ const PULLING = {
 type Wait = (signal: AbortSignal) => Promise<unknown>
 
 const server = new RealServer()
-const kube = new KubeClient({ baseURL: server.base, session: new FreshReadSession(RECOMMENDED) })
+const kube = new KubeClient({ baseURL: server.base })
 const resource = (apiVersion: string, name: string) => kube.resource<object>(apiVersion, name, { namespace: 'default' })
 const [pods, events] = [resource('v1', 'pods'), resource('v1', 'events')]
 const [jobs, deployments] = [resource('batch/v1', 'jobs'), resource('apps/v1', 'deployments')]

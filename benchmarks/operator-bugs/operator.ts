@@ -97,13 +97,10 @@ export interface OperatorOptions {
 export function operator(options: OperatorOptions): (context: RunContext) => Promise<void> {
   const { reconcile, onDeleted, watchesChildren = true, electsLeader = false } = options
   const control = (api: Api, signal: AbortSignal): Promise<void> => {
-    const informer = new Informer(api.databases)
     const controller = new Controller({
-      informer,
-      reconcile: async () => {
-        const database = informer.store.get('db', 'default')
-        return database ? reconcile(database, api) : onDeleted?.(api)
-      },
+      for: new Informer(api.databases),
+      reconcile: (database) => reconcile(database, api),
+      reconcileMissing: async () => onDeleted?.(api),
     })
     if (watchesChildren) controller.owns(new Informer(api.children))
     return controller.run({ signal })

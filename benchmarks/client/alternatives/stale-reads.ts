@@ -21,7 +21,7 @@ export async function measureStaleReads(target: Target, client: Client): Promise
 }
 
 /** Counts the GETs that miss the write with which another client has overwritten the reader's own. */
-export async function countMissedWrites(target: Target, { replace, get }: Client): Promise<string> {
+async function countMissedWrites(target: Target, { replace, get }: Client): Promise<string> {
   const other = await CONTENDERS['axios-retry']!(target)
   const replaceByBoth = async (body: ConfigMap): Promise<ConfigMap> => {
     await replace(nextConfigMap())

@@ -48,7 +48,7 @@ export async function measureUndoneWrites(
 }
 
 /** Fills the priority level with dry runs, whose bodies end only when you call the returned function. */
-export async function occupySeats({ url, ca, token }: Target): Promise<() => void> {
+async function occupySeats({ url, ca, token }: Target): Promise<() => void> {
   const options = {
     method: 'POST',
     ca,

@@ -2,13 +2,12 @@
 import { subscribe } from 'node:diagnostics_channel'
 import type { IncomingMessage } from 'node:http'
 import type { Target } from '../../../test/consistency/restarts/clients.ts'
-import { CONTENDERS, type Contender, RESILIENT, freshRead } from '../../../test/consistency/restarts/contenders.ts'
+import { CONTENDERS, type Contender, FRESHREAD, freshRead } from '../../../test/consistency/restarts/contenders.ts'
 import { call } from '../../../test/consistency/restarts/workload.ts'
-import { RECOMMENDED } from '../../../test/consistency/wiring/recommended.ts'
 
 export const CALLS = 500
 const SEATS = 5
-const COMPARED = [RESILIENT, 'client-node', 'axios-retry, also 5xx', 'axios-retry']
+const COMPARED = [FRESHREAD, 'client-node', 'axios-retry, also 5xx', 'axios-retry']
 
 export interface Counts {
   readonly failures: number
@@ -19,8 +18,8 @@ export interface Counts {
 type Burst = () => Promise<Counts>
 
 export const CLIENTS: Readonly<Record<string, (target: Target) => Burst>> = {
-  'five at a time': (target) => burstOf(freshRead(target, RECOMMENDED), SEATS),
-  'FreshRead, maxConcurrentWrites': (target) => burstOf(freshRead(target, { ...RECOMMENDED, maxConcurrentWrites: 50 })),
+  'five at a time': (target) => burstOf(freshRead(target), SEATS),
+  'FreshRead, maxConcurrentWrites': (target) => burstOf(freshRead(target, { maxConcurrentWrites: 50 })),
   ...Object.fromEntries(COMPARED.map((title) => [title, (target) => burstOf(CONTENDERS[title]!(target))])),
 }
 

@@ -6,7 +6,6 @@ import { readOptions } from '../../../scripts/options.ts'
 import type { Cluster } from '../../../test/consistency/crowds/cluster.ts'
 import { MockCluster } from '../../../test/consistency/crowds/mock-cluster.ts'
 import { FEW, configMaps, mapsOf } from '../../../test/consistency/crowds/place.ts'
-import { RECOMMENDED } from '../../../test/consistency/wiring/recommended.ts'
 import { realCluster } from './real-cluster.ts'
 import { CPU_SCENES, FREEZE_SCENES, type Scene } from './scenes.ts'
 
@@ -38,7 +37,7 @@ async function measure<Server extends Cluster>(
 
 function play<Server extends Cluster>(cluster: Server, scene: Scene<Server>): Promise<string> {
   return cluster.run(async () => {
-    const session = new FreshReadSession({ ...RECOMMENDED, clock: cluster.clock, warn() {} })
+    const session = new FreshReadSession({ clock: cluster.clock, warn() {} })
     const kube = new KubeClient({ ...cluster.connection, session })
     const cache = new KubeCache()
     try {

@@ -20,7 +20,7 @@ export interface Setup {
   /** The checkout whose `connect()` or adapter to use. Default: the plain library. */
   readonly checkout?: string
   /** Passed to `connect()` or the session. */
-  readonly options?: { readonly defaults: '2027-01' } | { readonly resilient: true }
+  readonly options?: { readonly defaults: '2027-01' } | undefined
 }
 
 export interface Batch {

@@ -77,9 +77,9 @@ function writeCaFile(ca: string): string {
 }
 
 function startFreshRead(name: string, checkout: string): Promise<Contender> {
-  // An earlier checkout rejects the date.
-  const hasDate = existsSync(join(checkout, 'packages/client/src/session/dated-defaults.ts'))
-  return startClient(name, checkout, hasDate ? { defaults: '2027-01' } : { resilient: true })
+  // A checkout with this file needs the date for the behaviour that is the default here.
+  const needsDate = existsSync(join(checkout, 'packages/client/src/session/dated-defaults.ts'))
+  return startClient(name, checkout, needsDate ? { defaults: '2027-01' } : undefined)
 }
 
 /** Forks a client process. Without `checkout`, it runs the library called `name` without FreshRead. */

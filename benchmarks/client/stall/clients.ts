@@ -1,4 +1,4 @@
-import { FreshReadSession, type SessionOptions } from '@freshread/client'
+import { FreshReadSession } from '@freshread/client'
 import { attachFreshRead } from '@freshread/client/axios'
 import { CoreV1Api, KubeConfig, type V1ConfigMap, type V1ConfigMapList } from '@kubernetes/client-node'
 import { type AxiosInstance, create } from 'axios'
@@ -13,23 +13,20 @@ export interface Client {
 }
 
 /** The README's set-up. */
-const RECOMMENDED = {
-  session: { defaults: '2027-01' },
-  attemptTimeoutMs: 10_000,
-} as const
+const WITH_SESSION = { hasSession: true, attemptTimeoutMs: 10_000 } as const
 
 /** Factories of new clients, by title. */
 export const clients: Readonly<Record<string, (baseURL: string) => Client>> = {
   axios: (baseURL) => axiosClient(baseURL, {}),
   'axios, pinned by hand': (baseURL) => axiosClient(baseURL, { pinsByHand: true }),
-  'recommended, plain read': (baseURL) => axiosClient(baseURL, RECOMMENDED),
-  'recommended, cached read': (baseURL) => axiosClient(baseURL, { ...RECOMMENDED, resourceVersion: '0' }),
+  'FreshRead, plain read': (baseURL) => axiosClient(baseURL, WITH_SESSION),
+  'FreshRead, cached read': (baseURL) => axiosClient(baseURL, { ...WITH_SESSION, resourceVersion: '0' }),
 }
 
 /** The clients of the pollers' scene. Without a session, only a list without a version includes the write. */
 export const pollingClients: Readonly<Record<string, (baseURL: string, token: string) => Client>> = {
   'plain axios': (baseURL, token) => axiosClient(baseURL, { token }),
-  recommended: (baseURL, token) => axiosClient(baseURL, { token, session: RECOMMENDED.session, resourceVersion: '0' }),
+  FreshRead: (baseURL, token) => axiosClient(baseURL, { token, hasSession: true, resourceVersion: '0' }),
 }
 
 /** Without a token, the server's proxy authenticates the requests as the cluster admin, whom flow control exempts. */
@@ -37,11 +34,11 @@ export function httpOf(baseURL: string, token?: string): AxiosInstance {
   return create({ baseURL, proxy: false, headers: token ? { authorization: `Bearer ${token}` } : {} })
 }
 
-export function axiosClient(
+function axiosClient(
   baseURL: string,
   options: {
     pinsByHand?: boolean
-    session?: SessionOptions
+    hasSession?: boolean
     attemptTimeoutMs?: number
     token?: string
     resourceVersion?: string
@@ -49,7 +46,7 @@ export function axiosClient(
 ): Client {
   const http = httpOf(baseURL, options.token)
   http.defaults.timeout = options.attemptTimeoutMs ?? 0
-  if (options.session) attachFreshRead(http, new FreshReadSession(options.session))
+  if (options.hasSession) attachFreshRead(http, new FreshReadSession())
   let { resourceVersion } = options
   return {
     async create(name) {

@@ -1,8 +1,7 @@
 // Counts the collections that a controller and a view download from etcd while the watch cache lags by eight seconds.
 //   pnpm oracle build && node --conditions=@freshread/source benchmarks/client/stall/lag.ts
-import { FreshReadSession, KubeCache, KubeClient, type SessionOptions } from '@freshread/client'
+import { FreshReadSession, KubeCache, KubeClient } from '@freshread/client'
 import { LATE_EVENT_PROGRAMS, type LateEventProgram } from '../../../test/consistency/stalls/late-events.ts'
-import { RECOMMENDED, THREE_FLAGS } from '../../../test/consistency/wiring/recommended.ts'
 import { RealServer } from '../../../test/support/real-server/real-server.ts'
 import { fetchedObjects, fillCollection } from './measure.ts'
 
@@ -12,11 +11,9 @@ const OBJECTS = 200
 
 const { controller, view } = LATE_EVENT_PROGRAMS
 /** The programs run at the same time. Each has its own resource, because the server counts by resource. */
-const RUNS: readonly (readonly [title: string, resource: string, LateEventProgram, SessionOptions])[] = [
-  ['controller, the date', 'configmaps', controller, RECOMMENDED],
-  ['controller, the three flags', 'secrets', controller, THREE_FLAGS],
-  ['view, the date', 'serviceaccounts', view, RECOMMENDED],
-  ['view, the three flags', 'limitranges', view, THREE_FLAGS],
+const RUNS: readonly (readonly [title: string, resource: string, LateEventProgram])[] = [
+  ['controller', 'configmaps', controller],
+  ['view', 'serviceaccounts', view],
 ]
 
 const server = new RealServer()
@@ -31,9 +28,9 @@ try {
   await server.stop()
 }
 
-async function prepare(...[title, resource, program, options]: (typeof RUNS)[number]): Promise<() => Promise<object>> {
+async function prepare(...[title, resource, program]: (typeof RUNS)[number]): Promise<() => Promise<object>> {
   await fillCollection(server, resource, OBJECTS)
-  const kube = new KubeClient({ baseURL: server.base, session: new FreshReadSession({ ...options, warn() {} }) })
+  const kube = new KubeClient({ baseURL: server.base, session: new FreshReadSession({ warn() {} }) })
   const objects = kube.resource('v1', resource, { namespace: 'default' })
   const loaded = cache.of(objects)
   await loaded.waitForSession()

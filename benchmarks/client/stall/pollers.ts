@@ -1,7 +1,7 @@
 // Measures how twenty polling users delay writes and another user while kube-apiserver's watch cache is stalled.
 //   pnpm oracle build && node --conditions=@freshread/source benchmarks/client/stall/pollers.ts
 //     --apiserver BINARY  another kube-apiserver
-//     --only TITLE        only the clients whose titles contain this: 'plain axios' or 'recommended'
+//     --only TITLE        only the clients whose titles contain this: 'plain axios' or 'FreshRead'
 //     --shares 22         the priority level's nominalConcurrencyShares. 22 give 50 seats, and 28 give 62
 // ORACLE_PORT sets the first of the server's six ports.
 import { resolve } from 'node:path'

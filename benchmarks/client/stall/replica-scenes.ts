@@ -15,7 +15,6 @@ import { type Send, axiosSender, kubeClientSender } from '../../../packages/clie
 import { axiosFor, connectTo } from '../../../test/consistency/restarts/clients.ts'
 import { GATEWAY_URL } from '../../../test/consistency/restarts/gateways.ts'
 import { LATE_EVENT_PROGRAMS, type LateEventProgram } from '../../../test/consistency/stalls/late-events.ts'
-import { RECOMMENDED } from '../../../test/consistency/wiring/recommended.ts'
 import type { RealServer } from '../../../test/support/real-server/real-server.ts'
 import { adminToken } from '../../../test/support/real-server/users.ts'
 import { quantile } from '../../statistics.ts'
@@ -86,7 +85,7 @@ function senderOf(library: Exclude<Library, 'client-node'>): Send {
     axiosRetry(http, { retries: 9, retryDelay: exponentialDelay })
     return axiosSender(http)
   }
-  const session = new FreshReadSession(RECOMMENDED)
+  const session = new FreshReadSession()
   return library === 'axios' ? axiosSender(axiosFor(TARGET, session)) : kubeClientSender(connectTo(TARGET, session))
 }
 
@@ -128,7 +127,7 @@ function crowd(library: Library, lateMs: number): Scene['measure'] {
 /** Measures a program that waits for its own writes. Only probes of one object may reach etcd. */
 function lateEvents(program: LateEventProgram): Scene['measure'] {
   return async (freeze) => {
-    const kube = connectTo(TARGET, new FreshReadSession(RECOMMENDED))
+    const kube = connectTo(TARGET, new FreshReadSession())
     const objects = kube.resource<KubeObject>('v1', 'configmaps', { namespace: 'default' })
     const cache = new KubeCache()
     const view = cache.of(objects)
@@ -157,7 +156,7 @@ type Program = (maps: ResourceClient<KubeObject>, view: CacheView<KubeObject>, s
 /** Measures when a program that reads from a view first sees the object of another client. */
 function watcher(program: Program): Scene['measure'] {
   return async (freeze) => {
-    const kube = connectTo(TARGET, new FreshReadSession(RECOMMENDED))
+    const kube = connectTo(TARGET, new FreshReadSession())
     const maps = kube.resource<KubeObject>('v1', 'configmaps', { namespace: 'default' })
     const cache = new KubeCache()
     const view = cache.of(maps)

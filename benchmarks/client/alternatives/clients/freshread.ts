@@ -1,12 +1,9 @@
-import { FreshReadSession } from '@freshread/client/fetch'
-import type { SessionOptions } from '@freshread/client'
 import { connect } from '@freshread/client/node'
 import type { Target } from '../../target.ts'
 import { type Client, name, namespace } from '../client.ts'
 
-export function createClient({ kubeconfig }: Target, options: SessionOptions): Client {
-  const session = new FreshReadSession(options)
-  const configMaps = connect({ config: kubeconfig, session }).resource('v1', 'configmaps', { namespace })
+export function createClient({ kubeconfig }: Target): Client {
+  const configMaps = connect({ config: kubeconfig }).resource('v1', 'configmaps', { namespace })
   return {
     replace: (body) => configMaps.update(body),
     patch: (object, body) => configMaps.patch(object, body),
