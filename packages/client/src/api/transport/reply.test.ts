@@ -1,7 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { RawResponse, rawTransport } from '../../adapters/http-transport.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import type { Answered, Exchange } from '../../session/exchange.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { KubeClient, type KubeClientOptions } from '../kube-client.ts'
 import type { KubeError } from '../kube-error.ts'
