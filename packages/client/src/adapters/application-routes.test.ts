@@ -1,12 +1,12 @@
 import { beforeEach, expect, it, onTestFinished, vi } from 'vitest'
 import { BASE, CONFIG_MAPS, settle, startCluster } from '../../test/support/clusters/cluster.ts'
-import { instantSession } from '../../test/support/instant-session.ts'
 import {
   PODS,
   type RecordingServer,
   reply,
   startRecordingServer,
   throttled,
+  instantSession,
 } from '../../test/support/stubs/recording-server.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { FreshReadSession } from '../session/fresh-read-session.ts'

@@ -2,12 +2,12 @@ import { type HttpMethod, IsomorphicFetchHttpLibrary, RequestContext } from '@ku
 import { create } from 'axios'
 import * as undici from 'undici'
 import { beforeEach, describe, expect, it } from 'vitest'
-import { instantSession } from '../../test/support/instant-session.ts'
 import {
   PODS,
   type RecordingServer,
   startRecordingServer,
   throttled,
+  instantSession,
 } from '../../test/support/stubs/recording-server.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import { standardSignal } from '../lib/signal.ts'

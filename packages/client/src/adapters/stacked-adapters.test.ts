@@ -4,7 +4,6 @@ import { create } from 'axios'
 import * as undici from 'undici'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WAIT_TIMEOUT_MS } from '../../../../test/support/time-limits.ts'
-import { instantSession, pinnedSession } from '../../test/support/instant-session.ts'
 import {
   POD,
   PODS,
@@ -12,6 +11,8 @@ import {
   reply,
   startRecordingServer,
   throttled,
+  instantSession,
+  pinnedSession,
 } from '../../test/support/stubs/recording-server.ts'
 import { KubeClient } from '../api/kube-client.ts'
 import type { KubeError } from '../api/kube-error.ts'

@@ -123,11 +123,11 @@ export function suggest(unknown: string, names: readonly string[]): string {
   return closest ? `did you mean "${closest}"?` : `the options are ${names.join(', ')}`
 }
 
-/** The most similar name, unless it differs in more than half of its letters. */
+/** The most similar name, unless it differs in half of its letters. */
 export function closestName(unknown: string, names: readonly string[]): string | undefined {
   const distanceTo = (name: string): number => editDistance(unknown.toLowerCase(), name.toLowerCase())
   return names
-    .filter((name) => distanceTo(name) <= Math.max(unknown.length, name.length) / 2)
+    .filter((name) => distanceTo(name) < Math.max(unknown.length, name.length) / 2)
     .sort((a, b) => distanceTo(a) - distanceTo(b))[0]
 }
 

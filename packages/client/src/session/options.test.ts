@@ -47,3 +47,10 @@ describe('options', () => {
     ])
   })
 })
+
+it.each([
+  ['pinTimeoutMs', "use fallback: 'unpin'"],
+  ['resilient', 'the options are'],
+])('suggests no option with another meaning for %s', (name, remedy) => {
+  expect(() => new FreshReadSession({ [name]: 250 })).toThrow(remedy)
+})

@@ -6,8 +6,7 @@ import { makeCertificate } from '../../../mock-server/src/hosts/node/certificate
 import { makeKubeClient } from '../../src/client-node.ts'
 import type { KubeClient } from '../../src/index.ts'
 import { connect } from '../../src/node.ts'
-import { instantSession } from '../support/instant-session.ts'
-import { POD, POD_LIST } from '../support/stubs/recording-server.ts'
+import { POD, POD_LIST, instantSession } from '../support/stubs/recording-server.ts'
 import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 const certificate = await makeCertificate(['127.0.0.1'])

@@ -21,7 +21,7 @@ import {
 } from '../../src/index.ts'
 import { connect } from '../../src/node.ts'
 import { BASE, CONFIG_MAPS, settle, startCluster } from '../support/clusters/cluster.ts'
-import { instantSession } from '../support/instant-session.ts'
+import { instantSession } from '../support/stubs/recording-server.ts'
 import { listenOnLoopback } from '../../../../test/support/net/listen.ts'
 
 const POST = { method: 'POST', path: CONFIG_MAPS, body: {} }

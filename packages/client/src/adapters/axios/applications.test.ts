@@ -3,7 +3,6 @@ import { text } from 'node:stream/consumers'
 import newest, { type AxiosError, type AxiosInstance, type AxiosStatic } from 'axios'
 import axiosRetry from 'axios-retry'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { instantSession } from '../../../test/support/instant-session.ts'
 import {
   POD,
   PODS,
@@ -13,6 +12,7 @@ import {
   reply,
   startRecordingServer,
   throttled,
+  instantSession,
 } from '../../../test/support/stubs/recording-server.ts'
 import { attachFreshRead } from './axios.ts'
 

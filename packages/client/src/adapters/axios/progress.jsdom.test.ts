@@ -1,13 +1,13 @@
 // @vitest-environment jsdom
 import { type AxiosProgressEvent, create } from 'axios'
 import { beforeEach, expect, it } from 'vitest'
-import { pinnedSession } from '../../../test/support/instant-session.ts'
 import {
   PODS,
   type RecordingServer,
   type Reply,
   reply,
   startRecordingServer,
+  pinnedSession,
 } from '../../../test/support/stubs/recording-server.ts'
 import { attachFreshRead } from './axios.ts'
 

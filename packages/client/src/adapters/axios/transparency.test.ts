@@ -10,7 +10,6 @@ import {
   create,
 } from 'axios'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { instantSession, pinnedSession } from '../../../test/support/instant-session.ts'
 import {
   POD,
   PODS,
@@ -22,6 +21,8 @@ import {
   startRecordingServer,
   throttled,
   truncated,
+  instantSession,
+  pinnedSession,
 } from '../../../test/support/stubs/recording-server.ts'
 import { KubeClient } from '../../api/kube-client.ts'
 import { attachFreshRead } from './axios.ts'

@@ -1,7 +1,6 @@
 import { Readable } from 'node:stream'
 import * as undici from 'undici'
 import { beforeEach, describe, expect, it, vi } from 'vitest'
-import { instantSession, pinnedSession } from '../../../test/support/instant-session.ts'
 import {
   POD,
   PODS,
@@ -14,6 +13,8 @@ import {
   startRecordingServer,
   throttled,
   truncated,
+  instantSession,
+  pinnedSession,
 } from '../../../test/support/stubs/recording-server.ts'
 import type { FreshReadSession } from '../../session/fresh-read-session.ts'
 import { wrapFetch } from './fetch.ts'

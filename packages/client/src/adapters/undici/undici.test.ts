@@ -2,7 +2,6 @@ import { Readable } from 'node:stream'
 import * as undici8 from 'undici'
 import * as undici7 from 'undici-7'
 import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
-import { instantSession, pinnedSession } from '../../../test/support/instant-session.ts'
 import {
   POD,
   PODS,
@@ -10,6 +9,8 @@ import {
   record,
   startRecordingServer,
   throttled,
+  instantSession,
+  pinnedSession,
 } from '../../../test/support/stubs/recording-server.ts'
 import { wrapFetch } from '../fetch/fetch.ts'
 import { freshReadInterceptor } from './undici.ts'

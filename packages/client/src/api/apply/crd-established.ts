@@ -1,7 +1,7 @@
 import { type CallLimits, withDeadline } from '../../lib/deadline.ts'
 import type { Condition, KubeObject } from '../../protocol/kube-types.ts'
 import { retryAfterOf } from '../../retry/classify.ts'
-import { SINGLE_ATTEMPT } from '../../session/options.ts'
+import { SINGLE_ATTEMPT } from '../../session/request-marks.ts'
 import type { ResourceClient } from '../resource/resource-client.ts'
 import { matchFields } from '../resource/selectors.ts'
 import { clientDelay, outlast } from '../transport/outlast.ts'

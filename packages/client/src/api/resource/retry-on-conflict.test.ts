@@ -1,6 +1,6 @@
 import { runInNewContext } from 'node:vm'
 import { expect, it, onTestFinished, vi } from 'vitest'
-import { instantSession } from '../../../test/support/instant-session.ts'
+import { instantSession } from '../../../test/support/stubs/recording-server.ts'
 import { retryOnConflict } from './retry-on-conflict.ts'
 
 const { clock } = instantSession().options

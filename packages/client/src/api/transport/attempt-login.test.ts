@@ -4,8 +4,13 @@ import { idToken } from '../../../test/kubeconfig/identity-provider.ts'
 import { settle } from '../../../test/support/clusters/cluster.ts'
 import { queueRefresh, read, temporaryServer, tokensOf } from '../../../test/support/credential-setup.ts'
 import { kubeconfigFile } from '../../../test/support/kubeconfig-file.ts'
-import { instantSession } from '../../../test/support/instant-session.ts'
-import { PODS, type RecordingServer, type Reply, reply } from '../../../test/support/stubs/recording-server.ts'
+import {
+  PODS,
+  type RecordingServer,
+  type Reply,
+  reply,
+  instantSession,
+} from '../../../test/support/stubs/recording-server.ts'
 import { connect } from '../../node/connect.ts'
 import { FreshReadSession } from '../../session/fresh-read-session.ts'
 import type { SessionOptions } from '../../session/options.ts'

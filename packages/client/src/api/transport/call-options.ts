@@ -1,6 +1,7 @@
 import { ownError } from '../../lib/caller-stack.ts'
 import { type WarningSession, logWarning } from '../../lib/warnings.ts'
-import { type RequestOptions, checkRequestOptions, isRequestOption } from '../../session/options.ts'
+import type { RequestOptions } from '../../session/options.ts'
+import { checkRequestOptions, isRequestOption } from '../../session/settings.ts'
 import { callOptionRemedy, optionRemedy } from '../explain/options.ts'
 import { type CallOptions, type KubeRequest, requestInfo } from './kube-request.ts'
 

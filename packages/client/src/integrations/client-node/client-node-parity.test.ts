@@ -1,7 +1,6 @@
 import type { CoreV1Api, KubeConfig, KubernetesObjectApi } from '@kubernetes/client-node'
 import { beforeEach, describe, expect, it } from 'vitest'
 import { clientNodeVersions } from '../../../test/support/client-node-versions.ts'
-import { instantSession, pinnedSession } from '../../../test/support/instant-session.ts'
 import {
   POD,
   PODS,
@@ -14,6 +13,8 @@ import {
   startRecordingServer,
   throttled,
   truncated,
+  instantSession,
+  pinnedSession,
 } from '../../../test/support/stubs/recording-server.ts'
 import { attachKubeConfig, makeApi, makeInformer, makeKubeClient } from '../../client-node.ts'
 

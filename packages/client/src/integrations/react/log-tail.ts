@@ -8,7 +8,7 @@ import { startTimer } from '../../lib/clock.ts'
 import { withoutNewline } from '../../protocol/json-lines.ts'
 import type { Backoff } from '../../retry/backoff.ts'
 import { retryAfterOf } from '../../retry/classify.ts'
-import { SINGLE_ATTEMPT } from '../../session/options.ts'
+import { SINGLE_ATTEMPT } from '../../session/request-marks.ts'
 import { subscribePerFrame } from '../live/frames.ts'
 import { type AnyView, backoffOf, clockOf, findObject } from '../live/view.ts'
 

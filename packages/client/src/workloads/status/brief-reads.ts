@@ -11,7 +11,7 @@ import { startRealTimer } from '../../lib/real-timer.ts'
 import type { KubeList } from '../../protocol/kube-types.ts'
 import { MAX_EXTRA_DELAY_MS } from '../../retry/call-time.ts'
 import { waitFor } from '../../retry/policy.ts'
-import { SINGLE_ATTEMPT } from '../../session/options.ts'
+import { SINGLE_ATTEMPT } from '../../session/request-marks.ts'
 
 /** The total time for all reads of one diagnosis. It is well below the 5 s default timeout of test runners. */
 export const TIME_LIMIT_MS = 2000

@@ -57,7 +57,10 @@ export async function startRecordingServer(): Promise<RecordingServer> {
   return { url, requests, replies, close: () => server.close().closeAllConnections() }
 }
 
-/** A session whose waits end immediately. */
+/**
+ * A session whose waits end immediately. It lifts a `KubeClient`'s default timeout, which would end every call. The
+ * timers of a held write's probes fire at once too, so a test that writes after a failure needs `waitForServerMs: 0`.
+ */
 export function instantSession(options: SessionOptions = {}): FreshReadSession {
   let now = 0
   const clock: Clock = {
@@ -65,12 +68,12 @@ export function instantSession(options: SessionOptions = {}): FreshReadSession {
     setTimeout: (callback, ms) => setImmediate(() => ((now += ms), callback())),
     clearTimeout: (handle) => clearImmediate(handle as NodeJS.Immediate),
   }
-  return new FreshReadSession({ clock, warn: () => {}, ...options })
+  return new FreshReadSession({ clock, warn: () => {}, timeoutMs: Infinity, ...options })
 }
 
-/** A session that has created the Pod, so that its reads are pinned at version 7. */
+/** A session that has created the Pod, and adds the pin 7 to every read, whatever its URL. */
 export async function pinnedSession(server: RecordingServer): Promise<FreshReadSession> {
-  const session = instantSession()
+  const session = instantSession({ plainReads: 'pin' })
   await session.fetch(server.url + PODS, { method: 'POST', body: '{}' })
   server.requests.length = 0
   return session
