@@ -1,5 +1,5 @@
 /** Looks up a header by its lower-case name. `Headers`, `AxiosHeaders` and `Map` fit. */
-export interface HeaderLookup {
+export type HeaderLookup = {
   get(name: string): unknown
 }
 
