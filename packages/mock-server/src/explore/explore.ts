@@ -9,7 +9,6 @@
  */
 
 import { defaultFaults, faultPoints, type Fault } from '../control/faults/fault-points.ts'
-import { warnIfOptional } from '../control/faults/optional-reads.ts'
 import { splitEvent, type Schedule } from '../control/faults/schedule.ts'
 import { inExploration } from './world/async-context.ts'
 import { CachedWorld } from './world/cached-world.ts'
@@ -28,7 +27,6 @@ import { printWarning } from '../lib/terminal.ts'
 import { Run } from './run.ts'
 import { NondeterminismError, type Replay, type RunResult, type Scenario } from './scenario.ts'
 import { Search, unqueued, type Candidate } from './search/search.ts'
-import { isBetweenRequests } from './search/search-cursor.ts'
 import { shrink } from './search/shrink.ts'
 import { VirtualTime } from './world/virtual-time.ts'
 import { World } from './world/world.ts'
@@ -152,10 +150,6 @@ class Explorer {
 
   async runOnly(schedule: Schedule): Promise<Exploration> {
     const result = await this.#replay(schedule)
-    for (const event of schedule) {
-      const request = result.requests[event.request - 1]
-      if (request !== undefined && !isBetweenRequests(event)) warnIfOptional(event, request)
-    }
     if (result.failure !== undefined) throw await report(this.#options, schedule, result)
     if (result.isCutOffAtHeartbeat) {
       // The run stopped early because the program was sending only periodic writes (heartbeats). A fault or a failure

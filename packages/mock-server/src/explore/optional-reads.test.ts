@@ -1,5 +1,4 @@
 import { expect, it } from 'vitest'
-import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { explore } from './explore.ts'
 
 const EVENTS = '/api/v1/namespaces/default/events'
@@ -15,15 +14,6 @@ function replay(only: string, marker: string): Promise<unknown> {
   })
 }
 
-it('a replay warns if a fault applies to a read that the client marks as optional', async () => {
-  expectWarning(`'1 unavailable' lands on GET ${EVENTS}`)
-  await expect(replay('1 unavailable', 'optional')).resolves.toMatchObject({ requests: 2 })
-})
-
-it('a replay includes reads marked as optional when it numbers requests', async () => {
-  await expect(replay('2 unavailable', 'optional')).rejects.toThrow("'2 unavailable'")
-})
-
-it("a replay skips a watch's probe when it numbers requests, because 0.2.0 sent no probes", async () => {
-  await expect(replay('1 unavailable', 'probe')).rejects.toThrow("'1 unavailable'")
+it.each(['optional', 'probe'])('a replay does not number a read with freshread=%s', async (marker) => {
+  await expect(replay('1 unavailable', marker)).rejects.toThrow("'1 unavailable'")
 })

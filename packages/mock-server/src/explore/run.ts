@@ -10,7 +10,7 @@ import {
   type Outcome,
 } from '../control/faults/fault-points.ts'
 import { connectionLost } from '../control/faults/lost-response.ts'
-import { isProbe } from '../control/faults/optional-reads.ts'
+import { isOwnRead } from '../control/faults/optional-reads.ts'
 import { actorOf, splitEvent, type Event, type Schedule } from '../control/faults/schedule.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
 import { callCode } from './world/call-code.ts'
@@ -387,7 +387,7 @@ export class Run {
     // this request, and consume seeded random numbers that are meant for the server.
     if (this.#world.openWatches > 0 || this.#hasConcurrentRequests) await this.#time.rest()
     this.#hasConcurrentRequests ||= this.#queue.length > 0
-    if (isProbe(request)) return this.#serveProbe(incoming)
+    if (isOwnRead(request)) return this.#serveOwnRead(incoming)
     const number = this.#requests.push(request)
     // The initial fault-free runs wait briefly for real I/O before each advance of virtual time. Over thousands of
     // requests, those waits would add up to minutes, so turn them off. A run gets this far only with a long
@@ -430,10 +430,10 @@ export class Run {
   }
 
   /**
-   * Serves a probe: a request that the client library sends by itself, for example to detect a lagging cache. Probes
-   * are not numbered, so a schedule cannot inject faults into them.
+   * Serves a read that the client library sends by itself, for example to detect a lagging cache. It is not numbered,
+   * so a schedule cannot inject faults into it.
    */
-  async #serveProbe(incoming: IncomingRequest): Promise<void> {
+  async #serveOwnRead(incoming: IncomingRequest): Promise<void> {
     const { process, request } = incoming
     const requestKey = hashOf(request)
     process.hash.count(requestKey)
@@ -578,7 +578,7 @@ export class Run {
       ['get', 'update', 'patch'].includes(info.verb) &&
       response.status === 200 &&
       outcome === SERVED
-    this.#note(isProbe(request) ? undefined : number, label, {
+    this.#note(isOwnRead(request) ? undefined : number, label, {
       response: describeFate(outcome, summary, hasWritten),
       shown,
       isRenewal,

@@ -112,7 +112,7 @@ describe('on the mock server', () => {
   it("the reads follow the objects of a new CRD, so that they take none of a stub's queued responses", async () => {
     const { kube, sent } = await start()
     await kube.apply(CHANGES.kind)
-    expect(sent.findIndex((request) => request.includes('freshread=probe'))).toBeGreaterThan(
+    expect(sent.findIndex((request) => request.includes('freshread=optional'))).toBeGreaterThan(
       sent.findIndex((request) => request.includes('/gadgets/w')),
     )
   })
@@ -179,7 +179,7 @@ describe('on a stub', () => {
       await stub.clock.step(5000)
       return result
     }
-    const probes = () => stub.requests.map(({ url }) => url).filter((url) => url.includes('freshread=probe'))
+    const probes = () => stub.requests.map(({ url }) => url).filter((url) => url.includes('freshread=optional'))
     return { ...stub, apply, probes }
   }
 

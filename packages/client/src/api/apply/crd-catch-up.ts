@@ -11,7 +11,7 @@ import { Backoff } from '../../retry/backoff.ts'
 import { SINGLE_ATTEMPT } from '../../session/request-marks.ts'
 import { KubeError, isNotFound } from '../kube-error.ts'
 import { withDefaultTimeout } from '../transport/default-timeout.ts'
-import { OPTIONAL_READ, asProbe } from '../transport/optional-read.ts'
+import { OPTIONAL_READ } from '../transport/optional-read.ts'
 import { apiVersionPath, objectPath } from '../transport/paths.ts'
 import { bindToClient } from '../transport/transport.ts'
 import { CRDS } from './crd-checks.ts'
@@ -129,7 +129,7 @@ export class CrdCatchUp {
   async #read<T>(path: string, resourceVersion?: string): Promise<T> {
     this.#signal.throwIfAborted()
     return this.#context.client.request<T>(
-      { method: 'GET', path: asProbe(path), query: { resourceVersion, ...OPTIONAL_READ } },
+      { method: 'GET', path, query: { resourceVersion, ...OPTIONAL_READ } },
       { ...SINGLE_ATTEMPT, signal: this.#signal, timeoutMs: Infinity, background: true },
     )
   }

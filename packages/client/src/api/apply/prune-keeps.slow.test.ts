@@ -414,7 +414,7 @@ describe('after a kind without a CRD has failed', () => {
 
   it('the Namespaces stay if the client may not list CRDs', async () => {
     const { deploy, before, warnings } = await setUpFailed('example.com/v1', 'Gadget')
-    before(/customresourcedefinitions\?freshread=probe/, () => statusResponse(403), Infinity)
+    before(/customresourcedefinitions\?.*freshread=optional/, () => statusResponse(403), Infinity)
     expect(await deploy([A])).toEqual(['b'])
     expect(warnings[0]).toContain('allow list and get for customresourcedefinitions')
   })
@@ -422,7 +422,7 @@ describe('after a kind without a CRD has failed', () => {
 
 describe('an omitted CRD', () => {
   const theirs = { ...widget(), metadata: { name: 'theirs', namespace: 'kube-public' } }
-  const CHECK = /widgets\?freshread=probe/
+  const CHECK = /widgets\?.*freshread=optional/
 
   it.each([
     ['no set', {}],

@@ -104,7 +104,7 @@ export async function discover(
   allVersions: boolean,
   options: CallOptions,
 ): Promise<DiscoveryResult> {
-  const getRoot = (path: string): Promise<Root> => getNonResource(client, path, options, acceptAggregated())
+  const getRoot = (path: string): Promise<Root> => getNonResource(client, path, options, { accept: acceptAggregated() })
   const roots = await Promise.all([
     // Tolerate a 404, because an extension API server has no core group.
     getRoot('/api').catch((error: unknown): Root | Promise<never> => (isNotFound(error) ? {} : Promise.reject(error))),

@@ -5,7 +5,7 @@ import { parseRequest } from '../../protocol/request-path.ts'
 import { KubeError, isNotFound, isUnknownPath } from '../kube-error.ts'
 import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-request.ts'
 import { getNonResource } from '../transport/non-resource.ts'
-import { OPTIONAL_ACCEPT } from '../transport/optional-read.ts'
+import { PROBE } from '../transport/optional-read.ts'
 import { apiVersionPath } from '../transport/paths.ts'
 import { findTransport } from '../transport/transport.ts'
 import { withRemedy } from '../explain/remedy.ts'
@@ -67,12 +67,12 @@ export class Discovery {
     apiVersion: string,
     name: string,
     limits: CallOptions,
-    { maxMs, accept }: { readonly maxMs: number; readonly accept?: string },
+    { maxMs, query }: { readonly maxMs: number; readonly query?: typeof PROBE },
   ): Promise<{ readonly served: readonly DiscoveredResource[] | undefined; readonly isCutOff?: boolean }> {
     const known = this.#known.get(apiVersion)
     if (known?.some((resource) => resource.name === name)) return { served: known }
     return withDeadline(this.#client.session.options.clock, { signal: limits.signal, timeoutMs: maxMs }, (signal) =>
-      this.#refresh(apiVersion, { ...limits, signal }, accept).then(
+      this.#refresh(apiVersion, { ...limits, signal }, query).then(
         (served = []) => ({ served }),
         () => ({ served: known, isCutOff: signal!.aborted && !limits.signal?.aborted }),
       ),
@@ -85,7 +85,7 @@ export class Discovery {
    */
   async lacksSubresource(apiVersion: string, name: string, subresource: string, limits: CallOptions): Promise<boolean> {
     if (this.cached(apiVersion, name)?.subresources?.includes(subresource)) return false
-    const current = await this.#refresh(apiVersion, limits, OPTIONAL_ACCEPT).catch(() => undefined)
+    const current = await this.#refresh(apiVersion, limits, PROBE).catch(() => undefined)
     return current?.find((resource) => resource.name === name)?.subresources?.includes(subresource) === false
   }
 
@@ -125,9 +125,9 @@ export class Discovery {
   async #refresh(
     apiVersion: string,
     options: CallOptions,
-    accept?: string,
+    query?: typeof PROBE,
   ): Promise<readonly DiscoveredResource[] | undefined> {
-    const resources = await this.#fetch(apiVersion, options, accept)
+    const resources = await this.#fetch(apiVersion, options, query)
     // Cache only versions that exist. `apiVersion` may be user input, which must not grow the cache without limit.
     if (resources?.length) this.#known.set(apiVersion, resources)
     else this.#known.delete(apiVersion)
@@ -138,7 +138,7 @@ export class Discovery {
   async #fetch(
     apiVersion: string,
     options: CallOptions,
-    accept?: string,
+    query?: typeof PROBE,
   ): Promise<readonly DiscoveredResource[] | undefined> {
     const path = apiVersionPath(apiVersion)
     try {
@@ -146,7 +146,7 @@ export class Discovery {
         this.#client,
         path,
         options,
-        accept,
+        query && { query },
       )
       const subresourcesOf = (parent: string): string[] =>
         resources!.flatMap(({ name }) => (name.startsWith(`${parent}/`) ? name.slice(parent.length + 1) : []))

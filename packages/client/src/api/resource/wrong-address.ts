@@ -6,7 +6,7 @@ import { withRemedy } from '../explain/remedy.ts'
 import { isBuiltIn, resourceMeant, unknownResourceRemedy } from '../explain/unknown-resource.ts'
 import { KubeError, badRequest, isNotFound, wrongScopeError } from '../kube-error.ts'
 import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-request.ts'
-import { OPTIONAL_ACCEPT } from '../transport/optional-read.ts'
+import { PROBE } from '../transport/optional-read.ts'
 import { type DiscoveredResource, Discovery } from './discovery.ts'
 import { explanationMs } from './explanation-limits.ts'
 import { namespaceRequired } from './missing-namespace.ts'
@@ -60,7 +60,7 @@ export async function explainAddress(
   // 404 would double its requests.
   if (!mayHaveWrongScope(request, error) || (namespace && background)) return explainUnknown(error, request, client)
   const isNeeded = [...(scopeSeekers.get(client) ?? [])].some(({ path }) => sent.path.startsWith(path))
-  const lookup = isNeeded ? { maxMs: MAX_LOOKUP_MS } : { maxMs: explanationMs(client, error), accept: OPTIONAL_ACCEPT }
+  const lookup = isNeeded ? { maxMs: MAX_LOOKUP_MS } : { maxMs: explanationMs(client, error), query: PROBE }
   const { served, isCutOff } = await Discovery.of(client).tryResources(
     apiVersion,
     resource,

@@ -2,7 +2,7 @@ import { discard } from '../../protocol/json-lines.ts'
 import { mayBeStartUpDenial } from '../../retry/refusals.ts'
 import { KubeError } from '../kube-error.ts'
 import type { KubeSender } from './kube-request.ts'
-import { OPTIONAL_ACCEPT } from './optional-read.ts'
+import { PROBE } from './optional-read.ts'
 
 const TIMEOUT_MS = 5000
 
@@ -15,12 +15,7 @@ export async function isStarting(
   signal: AbortSignal | undefined,
 ): Promise<boolean> {
   try {
-    discard(
-      await client.stream(
-        { method: 'GET', path: '/readyz', accept: OPTIONAL_ACCEPT },
-        { signal, timeoutMs: TIMEOUT_MS },
-      ),
-    )
+    discard(await client.stream({ method: 'GET', path: '/readyz', query: PROBE }, { signal, timeoutMs: TIMEOUT_MS }))
     return false
   } catch (error) {
     return (

@@ -92,7 +92,7 @@ async function* follow(resource: ResourceClient, name: string, options: FollowLo
     yield* context.lines.read()
   } catch (error) {
     if (timeout && error === timeout && follower.object) {
-      const { text } = await findCause(resource, follower.object, call.signal, { isProbe: true })
+      const { text } = await findCause(resource, follower.object, call.signal, {})
       if (text) setMessage(timeout, `${timeout.message}. ${text}`)
     }
     throw error

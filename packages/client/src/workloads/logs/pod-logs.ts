@@ -178,7 +178,7 @@ async function* followToEnd(
     signal,
     reopen: ({ signal: until, ...changes }, follow) => {
       const again = { ...whole, ...changes, waitForStart: false }
-      return streamPodLogs(pods, name, again, { follow, signal: until, isProbe: !follow })
+      return streamPodLogs(pods, name, again, { follow, signal: until, isProbe: true })
     },
   })
   // `partialTimestamp` is trailing text that looked like a truncated timestamp. If the server sent no timestamps at

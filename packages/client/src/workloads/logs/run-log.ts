@@ -32,7 +32,6 @@ export interface LogQuery {
   readonly since: number
   readonly tailLines?: number
   readonly limitBytes?: number
-  readonly isProbe?: boolean
 }
 
 interface OpenStream {
@@ -76,7 +75,9 @@ export class RunLog {
 
   /** Yields timestamped lines with their newlines. The first batch is empty, and arrives when the stream has opened. */
   async *request(query: LogQuery): AsyncGenerator<string[]> {
-    const { previous, follow = false, since, isProbe = false, ...range } = query
+    const { previous, follow = false, since, ...range } = query
+    // A request for a few records only checks where the log begins or ends.
+    const isProbe = !follow && (range.tailLines ?? range.limitBytes) !== undefined
     const { context, pod, container } = this
     const options: LogOptions = {
       ...ONE_ATTEMPT,
@@ -106,8 +107,8 @@ export class RunLog {
     }
   }
 
-  tailOf(previous: boolean, isProbe = false): TailRequest {
-    return (tailLines) => this.request({ previous, since: this.context.since, tailLines, isProbe })
+  tailOf(previous: boolean): TailRequest {
+    return (tailLines) => this.request({ previous, since: this.context.since, tailLines })
   }
 
   /** Whether the log begins with this line. */

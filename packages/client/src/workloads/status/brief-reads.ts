@@ -1,6 +1,6 @@
 import { KubeError } from '../../api/kube-error.ts'
 import type { CallOptions, KubeSender } from '../../api/transport/kube-request.ts'
-import { OPTIONAL_READ, asProbe } from '../../api/transport/optional-read.ts'
+import { OPTIONAL_READ } from '../../api/transport/optional-read.ts'
 import { type Operation, outlast } from '../../api/transport/outlast.ts'
 import { collectionPath } from '../../api/transport/paths.ts'
 import type { BoundCall } from '../../api/transport/lifetime.ts'
@@ -41,13 +41,11 @@ interface Search<T> {
   /** Broader selectors, for a list that the diagnoses of several objects can share. */
   readonly sharedSelectors: Selectors | undefined
   readonly matches: (item: T) => boolean
-  readonly isProbe?: boolean | undefined
 }
 
 export interface BriefReadsOptions {
   /** Lets several diagnoses reuse the same lists. */
   readonly shared?: SharedLists | undefined
-  readonly isProbe?: boolean
   /** Lists from the watch cache, which may be outdated. The session does not record the results. */
   readonly isCached?: boolean
   /** The resources that earlier diagnoses could not list. They are skipped, and each further 403 is added. */
@@ -105,7 +103,7 @@ export class BriefReads {
     const { shared } = this.#options
     if (shared && sharedSelectors) {
       const key = JSON.stringify([name, sharedSelectors])
-      if (!shared.has(key)) shared.set(key, this.#list(apiVersion, name, sharedSelectors, search))
+      if (!shared.has(key)) shared.set(key, this.#list(apiVersion, name, sharedSelectors))
       const page = (await shared.get(key)) as T[] | undefined
       if (!page) return undefined
       const found = page.filter(matches)
@@ -114,21 +112,15 @@ export class BriefReads {
       // match.
       if (page.length < limitOf(sharedSelectors) || (found.length > 0 && found.at(-1) !== page.at(-1))) return found
     }
-    return (await this.#list<T>(apiVersion, name, selectors, search))?.filter(matches)
+    return (await this.#list<T>(apiVersion, name, selectors))?.filter(matches)
   }
 
   /** Returns the first page, or `undefined` if the read fails. The session's events report the failure. */
-  async #list<T>(
-    apiVersion: string,
-    name: string,
-    selectors: Selectors,
-    { isProbe = this.#options.isProbe }: Search<T>,
-  ): Promise<T[] | undefined> {
+  async #list<T>(apiVersion: string, name: string, selectors: Selectors): Promise<T[] | undefined> {
     const { signal } = this.#call
     const { isCached = false, maySend } = this.#options
     if (signal.aborted || this.forbidden.has(name) || maySend?.() === false) return undefined
-    const collection = collectionPath({ apiVersion, name }, this.#namespace)
-    const path = isProbe ? asProbe(collection) : collection
+    const path = collectionPath({ apiVersion, name }, this.#namespace)
     const query = { ...selectors, ...(isCached && FROM_CACHE), limit: limitOf(selectors), ...OPTIONAL_READ }
     const freshness = isCached ? { pin: false } : { consistent: true }
     const send = (attempt: CallOptions): Promise<KubeList<T>> => {

@@ -71,7 +71,6 @@ export async function podsOf(
     selectors: { labelSelector: matchSelector(object.spec?.selector), ...phases, ...earlier },
     sharedSelectors: { fieldSelector, ...earlier },
     matches: (pod) => isOwnedBy(pod, object),
-    isProbe: earlier && true,
   })
 }
 

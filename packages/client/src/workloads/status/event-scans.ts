@@ -108,7 +108,7 @@ export class EventScans {
   #send(kind: ScanKind, selector: string): Promise<ScanResult> {
     const sentAt = this.#now
     this.#sentAt.set(`${kind} ${this.#namespace}`, sentAt)
-    const reads = new BriefReads(this.#client, this.#namespace, this.#released.signal, { isProbe: true })
+    const reads = new BriefReads(this.#client, this.#namespace, this.#released.signal)
     const selectors = { fieldSelector: [selector, withoutRoutineEvents()].filter(Boolean).join(','), limit: MAX_EVENTS }
     const result = reads
       .find<Event>('v1', 'events', { selectors, sharedSelectors: undefined, matches: () => true })

@@ -193,7 +193,7 @@ async function explainDeletedPod(
   const hasFailed = conditionsOf(job).some(({ type }) => type === 'Failed')
   const name = cause?.failure.pod ?? nameIn('SuccessfulDelete') ?? (hasFailed ? nameIn('SuccessfulCreate') : undefined)
   if (!name) return { sentences: [], failure: cause?.failure }
-  const events = await eventsOf(search, { kind: 'Pod', name }, { isProbe: !nameIn('SuccessfulDelete') })
+  const events = await eventsOf(search, { kind: 'Pod', name }, {})
   const removal = cause ? undefined : events.find(({ reason }) => REMOVALS.includes(reason))
   const detail = removal?.type === 'Normal' ? quote(removal.reason, removal.message) : cause?.text
   const metadata = { name, namespace: job.metadata!.namespace! }

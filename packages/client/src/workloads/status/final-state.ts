@@ -38,7 +38,6 @@ export async function describeFinalState(
   }
   const { text } = await findCause(resource, object, signal, {
     check: WITHOUT_EVENTS,
-    isProbe: true,
     hidesOutput: true,
   })
   return [`(${describeState(object)})`, text, 'Use waitForJob(), which ends with either result']

@@ -49,7 +49,7 @@ export async function findObstacle(
   { scan, ...lists }: CheckLists,
 ): Promise<Obstacle> {
   const check = { scan, isStalled: stalledMs >= SHORT_MS }
-  const options = { ...lists, check, isProbe: true, isCached: true, hidesOutput: true }
+  const options = { ...lists, check, isCached: true, hidesOutput: true }
   const { text, isIncomplete, pod, warning, rejectedIn } = await findCause(resource, object, signal, options)
   const { spec, status } = object as Deployment
   // A paused Deployment can still finish if all of its new pods exist.

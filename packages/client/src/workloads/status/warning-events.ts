@@ -14,7 +14,7 @@ import type { Check, Search } from './search.ts'
 export async function eventsOf(
   search: Search,
   object: { readonly uid: string } | { readonly kind: string; readonly name?: string },
-  { isProbe, among, limit }: { readonly isProbe?: boolean; readonly among?: string; readonly limit?: number },
+  { among, limit }: { readonly among?: string; readonly limit?: number },
 ): Promise<Event[]> {
   const { reads, check, hidesOutput } = search
   const fields = Object.entries(object) as ['uid' | 'kind' | 'name', string][]
@@ -24,7 +24,7 @@ export async function eventsOf(
   const sharedSelectors = among ? { fieldSelector: among, ...(limit && { limit }) } : undefined
   const events = check
     ? (await scannedEvents(search, check, fieldSelector))?.filter(matches)
-    : await reads.find<Event>('v1', 'events', { selectors: { fieldSelector }, sharedSelectors, matches, isProbe })
+    : await reads.find<Event>('v1', 'events', { selectors: { fieldSelector }, sharedSelectors, matches })
   return (events ?? [])
     .map((event) => (hidesOutput ? eventWithoutOutput(event) : event))
     .sort(

@@ -20,6 +20,9 @@ const pod = (status: object) => ({ metadata: { name: 'p', uid: 'pod', ownerRefer
 const BLOCKED = pod({ containerStatuses: [{ name: 'c', state: { waiting: { reason: 'ErrImagePull' } } }] })
 const list = (items: unknown[]) => Response.json({ metadata: { resourceVersion: '1' }, items })
 const healthy = ({ pathname }: URL) => list(pathname.endsWith('/pods') ? [BLOCKED] : [])
+/** A check lists from the watch cache, or scans Events with a larger page than the final error's. */
+const isCheck = ({ searchParams: query }: URL) =>
+  query.get('freshread') === 'optional' && (query.has('resourceVersion') || query.get('limit') === '5000')
 const hang = () => new Promise<never>(() => {})
 
 /** Serves one Job, whose pod cannot pull its image. `onCheck` responds to the monitor's lists. */
@@ -28,7 +31,7 @@ function start(onCheck: (url: URL) => Response | Promise<Response>, options?: Ku
   const watches: ReadableStreamDefaultController[] = []
   const line = (type: string, object: object) => new TextEncoder().encode(`${JSON.stringify({ type, object })}\n`)
   const stub = stubClient((url, request) => {
-    if (url.searchParams.getAll('freshread').length === 2) return onCheck(url)
+    if (isCheck(url)) return onCheck(url)
     if (url.searchParams.has('watch')) {
       if (!url.pathname.endsWith('/jobs')) return openResponse(request)
       const metadata = { resourceVersion: '1', annotations: { 'k8s.io/initial-events-end': 'true' } }
@@ -48,7 +51,7 @@ function start(onCheck: (url: URL) => Response | Promise<Response>, options?: Ku
     current = job(status, '2')
     for (const watch of watches) watch.enqueue(line('MODIFIED', current))
   }
-  const checks = () => stub.requests.filter(({ url }) => url.includes('freshread=probe&'))
+  const checks = () => stub.requests.filter(({ url }) => isCheck(new URL(url)))
   return { ...stub, jobs: stub.kube.resource('batch/v1', 'jobs').in('default'), setStatus, checks }
 }
 

@@ -62,7 +62,7 @@ export class ProgressDeadline {
     const { clock } = this.#client.session.options
     const forMs = this.#retriesEndAt === undefined ? undefined : Math.max(0, this.#retriesEndAt - monotonicNow(clock))
     const result = { resource: 'replicasets', forMs }
-    const reads = new BriefReads(this.#client, deployment.metadata!.namespace!, signal, { isProbe: true, result })
+    const reads = new BriefReads(this.#client, deployment.metadata!.namespace!, signal, { result })
     const sets = await replicaSetsOf(reads, deployment).finally(reads.end)
     if (reads.forbidden.size > 0) return delay(clock, MIN_WAIT_MS, signal)
     const isCurrent = sets?.some((set) => set.metadata?.name === name && hasCurrentTemplate(set, deployment))

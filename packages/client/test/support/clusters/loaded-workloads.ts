@@ -85,7 +85,7 @@ export function startLoadedWorkloads(): LoadedWorkloads {
   const faults: LoadedWorkloads['faults'] = {}
   const fetch = async (url: string, init: RequestInit) => {
     const { pathname, searchParams: query } = new URL(url)
-    if (!query.getAll('freshread').includes('optional')) return server.fetch(url, init)
+    if (query.get('freshread') !== 'optional') return server.fetch(url, init)
     const resource = pathname.split('/').at(-1)!
     lists.push({ at: seconds(), resource, query, signal: init.signal! })
     return (await faults.list?.(resource)) ?? server.fetch(url, init)

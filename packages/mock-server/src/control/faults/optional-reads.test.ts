@@ -1,7 +1,6 @@
 import { FreshReadSession, KubeClient, podLogs, waitForRollout } from '@freshread/client'
 import { FakeClock } from '@freshread/core/testing'
 import { describe, expect, it, onTestFinished } from 'vitest'
-import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { createKubeServer, type KubeServer } from '../../server/kube-server.ts'
 import type { FaultMatch } from './request-fault.ts'
 import { rbacRules } from '../journal/rbac-rules.ts'
@@ -49,27 +48,11 @@ it('fail() also fails reads that the client marks as optional', async () => {
   expect((await server.fetch(OPTIONAL)).status).toBe(500)
 })
 
-describe('a schedule', () => {
-  it('includes reads marked as optional when it numbers requests', async () => {
-    const server = start()
-    server.control.schedule('2 unavailable')
-    await server.fetch(OPTIONAL)
-    expect((await server.fetch(EVENTS)).status).toBe(503)
-  })
-
-  it('warns if a fault applies to a read that the client marks as optional', async () => {
-    expectWarning(`'1 unavailable' lands on GET ${EVENTS}`)
-    const server = start()
-    server.control.schedule('1 unavailable')
-    expect((await server.fetch(OPTIONAL)).status).toBe(503)
-  })
-
-  it("skips a watch's probe when it numbers requests, because 0.2.0 sent no probes", async () => {
-    const server = start()
-    server.control.schedule('1 unavailable')
-    expect((await server.fetch(`${EVENTS}?limit=1&freshread=probe`)).status).toBe(200)
-    expect((await server.fetch(EVENTS)).status).toBe(503)
-  })
+it.each(['optional', 'probe'])('a schedule does not number a read with freshread=%s', async (mark) => {
+  const server = start()
+  server.control.schedule('1 unavailable')
+  expect((await server.fetch(`${EVENTS}?limit=1&freshread=${mark}`)).status).toBe(200)
+  expect((await server.fetch(EVENTS)).status).toBe(503)
 })
 
 describe("connect()'s check of a replica", () => {

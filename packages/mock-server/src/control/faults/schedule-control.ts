@@ -1,7 +1,6 @@
 import type { KubeRequest, KubeResponse } from '../../apiserver/wire/message.ts'
 import type { Faults, Interceptor } from './faults.ts'
 import { checkVariant, faultPoints, isOptIn, replicaFormError, type Outcome, type Stage } from './fault-points.ts'
-import { warnIfOptional } from './optional-reads.ts'
 import { parseSchedule, splitEvent } from './schedule.ts'
 
 /** A second server on the same storage, whose caches can fall behind. */
@@ -44,7 +43,7 @@ export function applySchedule(text: string, target: ScheduleTarget, actors: Sche
       throw new TypeError(`schedule: ${requirements[kind]!}; replay this schedule with explore()`)
     }
     if (kind === 'stale' && variant !== '') target.checkResource(variant)
-    return { request, name, kind, variant, point: faultPoints[kind]! }
+    return { request, kind, variant, point: faultPoints[kind]! }
   })
   const replicaFrozenAt = Number(events.find(({ kind }) => kind === 'replica')?.variant ?? 0)
   const replica = replicaFrozenAt > 0 ? target.replica() : undefined
@@ -55,8 +54,7 @@ export function applySchedule(text: string, target: ScheduleTarget, actors: Sche
     number++
     if (number === replicaFrozenAt) await replica!.freezeAsReplica()
     let outcome: Outcome | undefined
-    for (const { name, kind, point, variant } of events.filter((event) => event.request === number)) {
-      warnIfOptional({ request: number, name }, request)
+    for (const { kind, point, variant } of events.filter((event) => event.request === number)) {
       const at = { request, info, world: stage, before: number - 1, others }
       if (kind === 'arrive') await faults.applyDelayedWrites()
       await point.apply?.(at, variant)

@@ -41,8 +41,8 @@ export class CodeTimers {
     const { setTimeout, setInterval, clearTimeout, clearInterval } = clock
     this.#original = { setTimeout, setInterval, clearTimeout, clearInterval }
     clock.setTimeout = (callback: (...args: unknown[]) => void, ms?: number, ...args: unknown[]) => {
-      // Cancel the client's watchdog timer at once. It detects a stuck proxy, which `explore` never simulates. Fault
-      // schedules refer to timers by number, so tracking this timer would break the schedules that users have saved.
+      // Cancel the client's watchdog timer at once. It detects a stuck proxy, which `explore` never simulates, and
+      // schedules number only the program's timers.
       if (Symbol.for('freshread.watchdog') in Object(callback)) {
         const unused = setTimeout(callback, ms)
         clearTimeout(unused)
