@@ -20,9 +20,6 @@ import { statusResponse } from '../support/stubs/stub-client.ts'
 const SIX_MEGABYTES = "seq -f '%099g' 60000"
 const textOf = (lines: { line: string }[]) => lines.map(({ line }) => line)
 
-const followPodLogsOnce: typeof followPodLogs = (pods, name, options) =>
-  followPodLogs(pods, name, { ...options, downloadOnce: true })
-
 describeRealNode(({ node, kube, pods, jobs, warnings }) => {
   /** A client on the server's plain port, which counts the bytes of logs. */
   function observedClient(intercept: (url: string) => Response | undefined = () => undefined) {
@@ -56,7 +53,7 @@ describeRealNode(({ node, kube, pods, jobs, warnings }) => {
     const name = await createPod(specOf(SIX_MEGABYTES))
     await untilFinished(name)
     const { length } = await podLogs(pods(), name, { ...options, timestamps: true })
-    for (const follow of [followPodLogsOnce, followLogs]) {
+    for (const follow of [followPodLogs, followLogs]) {
       const { received, observedPods } = observedClient()
       expect(await consume<unknown>(follow(observedPods, name, options)).done).toHaveLength(options.tailLines ?? 60_000)
       await annotate(`${follow.name}: ${received.bytes} bytes, against ${length}`)
@@ -78,7 +75,7 @@ describeRealNode(({ node, kube, pods, jobs, warnings }) => {
     const own = 'Error: failed to open log file "/var/log/app.log": denied'
     const name = await createPod(specOf(`echo a; printf '${own}'`))
     expect(textOf(await consume(followLogs(pods(), name)).done)).toEqual(['a', own])
-    expect(await consume(followPodLogsOnce(pods(), name)).done).toEqual(['a', own])
+    expect(await consume(followPodLogs(pods(), name)).done).toEqual(['a', own])
   })
 
   it('followLogs reaches a running container whose previous log is unreadable', async () => {

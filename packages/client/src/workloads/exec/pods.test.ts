@@ -21,7 +21,10 @@ describe('logs', () => {
     const lines = []
     for await (const line of followPodLogs(kube.resource('v1', 'pods').in('n'), 'p')) if (lines.push(line) === 3) break
     expect(lines).toEqual(['a', '', 'b'])
-    expect([new URL(requests[0]!.url).search, requests[0]!.signal.aborted]).toEqual(['?follow=true', true])
+    expect([new URL(requests[0]!.url).search, requests[0]!.signal.aborted]).toEqual([
+      '?timestamps=true&follow=true',
+      true,
+    ])
   })
 
   it('times out on a body that never ends', async () => {

@@ -16,7 +16,7 @@ it('ends normally only if the cut has lost nothing [slow]', async () => {
     const offset = seed % (log.length + 1)
     const bytes = isAtLineEnd ? log.indexOf('\n', offset) + 1 || log.length : offset
     node.cuts.push({ bytes, how: 'end' })
-    const { values, done } = consume(followPodLogs(node.pods, 'p', { downloadOnce: true }))
+    const { values, done } = consume(followPodLogs(node.pods, 'p'))
     const outcome = await settle(node.clock, done).then(
       () => 'ends',
       ({ code }) => code,
@@ -35,30 +35,28 @@ it.each([
 ])('with %j, a line matches %s', async (options, pattern) => {
   const { node } = await startContainer(['a\n'])
   await node.finish()
-  expect(await consume(followPodLogs(node.pods, 'p', { ...options, downloadOnce: true })).done).toEqual([
-    expect.stringMatching(pattern),
-  ])
+  expect(await consume(followPodLogs(node.pods, 'p', options)).done).toEqual([expect.stringMatching(pattern)])
 })
 
 it("keeps a line's own timestamp", async () => {
   const line = '2026-01-31T12:00:00.123456789Z own'
   const { node } = await startContainer([`${line}\n`])
   await node.finish()
-  expect(await consume(followPodLogs(node.pods, 'p', { downloadOnce: true })).done).toEqual([line])
+  expect(await consume(followPodLogs(node.pods, 'p')).done).toEqual([line])
 })
 
 it.each([{}, { tailLines: 1 }])('ends after a last line that the runtime has split (%j)', async (options) => {
   const { node, follow } = await startContainer(['a\n', 'long '])
   node.write(['line\n'])
   await node.finish()
-  expect(await (await follow({ ...options, downloadOnce: true }))()).toBe('ends')
+  expect(await (await follow(options))()).toBe('ends')
   expect(node.warnings).toEqual([])
 })
 
 it("ends after a last line that looks like the kubelet's error", async () => {
   const { node, follow } = await startContainer(['Error: failed to open log file "/var/log/app.log": denied'])
   await node.finish()
-  expect(await (await follow({ downloadOnce: true }))()).toBe('ends')
+  expect(await (await follow())()).toBe('ends')
 })
 
 it.each([
@@ -68,5 +66,5 @@ it.each([
   const { node, follow } = await startContainer([])
   await node.finish()
   node.refuse = () => new Response(response)
-  expect(await (await follow({ downloadOnce: true }))()).toBe(INTERRUPTED)
+  expect(await (await follow())()).toBe(INTERRUPTED)
 })

@@ -5,8 +5,6 @@ import { consume, startLogNode } from '../../../test/support/clusters/log-node.t
 import { followLogs } from './follow-logs.ts'
 import { followPodLogs, podLogs } from './pod-logs.ts'
 
-const followPodLogsOnce: typeof followPodLogs = (pods, name, options) =>
-  followPodLogs(pods, name, { ...options, downloadOnce: true })
 const ALLOWANCE = 10_000
 const TEXTS = Array.from({ length: 1000 }, (_, index) => `${String(index).padEnd(100, '.')}\n`)
 
@@ -26,7 +24,7 @@ async function startContainer(texts: string[], isCoarse = false) {
 
 describe.each([
   ['followLogs', followLogs],
-  ['followPodLogs with downloadOnce', followPodLogsOnce],
+  ['followPodLogs', followPodLogs],
 ])('%s', (_, follow) => {
   describe.each([{}, { tailLines: 5000 }, { tailLines: 10 }, { tailLines: 1 }, { tailLines: 0 }])(
     'with %j',

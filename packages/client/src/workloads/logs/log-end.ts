@@ -17,7 +17,6 @@ import { bindToClient } from '../../api/transport/transport.ts'
 import type { ContainerStatus, Pod } from '../../api/types/objects.generated.ts'
 import { containerStatusOf, isUnstarted, mayRestart, startTimeOf } from '../status/container-status.ts'
 import { defaultContainerOf } from '../default-container.ts'
-import { type Comparison, LogSummary } from './log-comparison.ts'
 import { LogPosition, endsWithRecord, positionOf } from './log-position.ts'
 import { quote } from '../status/pod-problem.ts'
 import { type PodResource, readPod } from '../pod-request.ts'
@@ -36,8 +35,7 @@ interface EndedLog {
   readonly isFromStart: boolean
   readonly wasReadLate: boolean
   readonly opened: LogOpening
-  /** Describes the lines received: a `LogPosition` with `downloadOnce`, and otherwise a `LogSummary`. */
-  readonly received: LogSummary | LogPosition
+  readonly received: LogPosition
   readonly signal: AbortSignal
   /** Requests the log again, without `tailLines` and `sinceSeconds`. The lines include their newlines. */
   reopen(
@@ -45,6 +43,13 @@ interface EndedLog {
     follow: boolean,
   ): AsyncIterable<string[]>
 }
+
+/**
+ * The result of comparing the received lines with the log on the node.
+ * - `ambiguous`: the node has further lines, but the stream may have skipped them at its start.
+ * - `unrelated`: the log has been rotated, or is from another run of the container.
+ */
+type Comparison = 'complete' | 'cut' | 'ambiguous' | 'unrelated' | 'removed'
 
 type RangeRequest = (range: { tailLines?: number; sinceTime?: Date }) => AsyncIterable<string[]>
 
@@ -200,9 +205,7 @@ class LogEndCheck {
     try {
       return await withDeadline(clock, { signal, timeoutMs: COPY_TIMEOUT_MS }, (limited) => {
         const request: RangeRequest = (range) => this.#log.reopen({ ...run, ...range, signal: limited! }, false)
-        return received instanceof LogSummary
-          ? received.compare(request({}), isFromStart)
-          : compareWithNode(received, request, isFromStart)
+        return compareWithNode(received, request, isFromStart)
       })
     } catch (error) {
       signal.throwIfAborted()

@@ -13,7 +13,6 @@ import { PROBE } from '../../api/transport/optional-read.ts'
 import { logLines, logText, responseOf } from '../../api/transport/reply.ts'
 import { findTransport } from '../../api/transport/transport.ts'
 import type { CallOptions, KubeRequest, KubeSender } from '../../api/transport/kube-request.ts'
-import { LogSummary } from './log-comparison.ts'
 import { LogPosition } from './log-position.ts'
 import { type LogOpening, confirmLogEnd } from './log-end.ts'
 import { requireNamespace } from '../../api/resource/missing-namespace.ts'
@@ -56,13 +55,6 @@ export interface LogOptions extends CallOptions {
   /** Prefixes each line with its RFC 3339 timestamp. */
   readonly timestamps?: boolean
   readonly limitBytes?: number
-  /**
-   * Lets `followPodLogs` confirm the log's end from its last records, instead of downloading it again. The request then asks
-   * for timestamps, which are removed unless you pass `timestamps`.
-   *
-   * @default false
-   */
-  readonly downloadOnce?: boolean
   /**
    * Waits until the container has started. Without this option, the log is empty until the pod has a node, and the
    * server responds with 400 while the container is being created.
@@ -114,7 +106,7 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
  * use {@link followLogs}.
  *
  * If the node cuts a log stream short, the API server still ends it normally. To detect this, the loop reads the pod
- * and its log again at the end, and warns if it cannot. The check is skipped with `previous` or `limitBytes`.
+ * and the log's last lines at the end, and warns if it cannot. The check is skipped with `previous` or `limitBytes`.
  *
  * @throws a network error if the connection is lost, or an error with the code `ERR_STREAM_INTERRUPTED` in these cases:
  * - The container is still running 5 s after the stream ended (30 s if its node does not respond).
@@ -136,14 +128,14 @@ async function* followToEnd(
 ): AsyncGenerator<string> {
   // Called only to validate the arguments.
   logRequest(pods, name, options, true)
-  const { container, previous, limitBytes, downloadOnce } = options
-  // `downloadOnce` needs timestamps to distinguish identical lines. Do not add them if `limitBytes` is set, because
-  // they would count toward that limit.
-  const addsTimestamps = downloadOnce && !options.timestamps && !previous && limitBytes === undefined
+  const { container, previous, limitBytes } = options
+  // The check of the log's end needs timestamps to distinguish identical lines. Do not add them if `limitBytes` is set,
+  // because they would count toward that limit.
+  const addsTimestamps = !options.timestamps && !previous && limitBytes === undefined
   const requested = addsTimestamps ? { ...options, timestamps: true } : options
   const { tailLines, sinceSeconds, ...whole } = requested
   const lag = new ReaderLag(pods.client.session.options.clock)
-  const received = downloadOnce ? new LogPosition(!sinceSeconds && tailLines === undefined) : new LogSummary()
+  const received = new LogPosition(!sinceSeconds && tailLines === undefined)
   let opened!: LogOpening
   let partialTimestamp: string | undefined
   let hasTimestamps = false
@@ -238,12 +230,13 @@ function logRequest(
   follow: boolean,
 ): { request: KubeRequest; call: CallOptions } {
   if (typeof options === 'string') throw new TypeError(`The options must be an object, not a string. ${LOG_ARGUMENTS}`)
+  const owner = follow ? 'followPodLogs' : 'podLogs'
   if ('follow' in options)
     throw new TypeError('Unknown option "follow"; followPodLogs() follows, and podLogs() does not')
-  const { waitForStart, downloadOnce, sinceTime: since, ...others } = options
+  const path = podPath(pods, name, 'log')
+  const { waitForStart, sinceTime: since, ...others } = options
   const { container, previous, tailLines, sinceSeconds, timestamps, limitBytes, ...call } = others
-  checkOption(follow ? 'followPodLogs' : 'podLogs', 'waitForStart', waitForStart, ofType('boolean'))
-  checkOption(follow ? 'followPodLogs' : 'podLogs', 'downloadOnce', downloadOnce, ofType('boolean'))
+  checkOption(owner, 'waitForStart', waitForStart, ofType('boolean'))
   const sinceTime = typeof since === 'object' ? since.toISOString() : since
   const query = {
     container,
@@ -256,5 +249,5 @@ function logRequest(
     ...(follow && { follow }),
   }
   // Do not ask for text/plain, which the server refuses. The Accept header selects only the format of errors.
-  return { request: { method: 'GET', path: podPath(pods, name, 'log'), query, accept: 'application/json, */*' }, call }
+  return { request: { method: 'GET', path, query, accept: 'application/json, */*' }, call }
 }

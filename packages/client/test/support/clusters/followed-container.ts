@@ -6,12 +6,11 @@ import { type LogNode, consume, startLogNode } from './log-node.ts'
 export const INTERRUPTED = 'ERR_STREAM_INTERRUPTED'
 
 /**
- * Starts a container that has logged `texts`. `follow` starts `followPodLogs` with `defaults`, and returns a function
+ * Starts a container that has logged `texts`. `follow` starts `followPodLogs`, and returns a function
  * that waits for the outcome: `'ends'`, or the error's code.
  */
 export async function startContainer(
   texts: string[],
-  defaults: LogOptions = {},
   skewMs = 0,
 ): Promise<{ node: LogNode; follow: (options?: LogOptions) => Promise<() => Promise<unknown>> }> {
   const node = await startLogNode({ skewMs })
@@ -20,7 +19,7 @@ export async function startContainer(
   node.write(texts)
   await node.report()
   const follow = async (options?: LogOptions) => {
-    const { done } = consume(followPodLogs(node.pods, 'p', { ...defaults, ...options }))
+    const { done } = consume(followPodLogs(node.pods, 'p', options))
     await node.clock.step(0)
     return () =>
       settle(node.clock, done).then(

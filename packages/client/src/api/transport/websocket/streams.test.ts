@@ -117,7 +117,10 @@ describe.each<[string, WebSocketFactory]>([
     const { pods, connected } = await setUp()
     const lines = collect(followPodLogs(pods, 'p'))
     const { peer, request } = await connected
-    expect([request.url, peer.protocol]).toEqual(['/api/v1/namespaces/n/pods/p/log?follow=true', 'binary.k8s.io'])
+    expect([request.url, peer.protocol]).toEqual([
+      '/api/v1/namespaces/n/pods/p/log?timestamps=true&follow=true',
+      'binary.k8s.io',
+    ])
     peer.send(Buffer.alloc(0))
     for (const byte of Buffer.from('café\n\nend')) peer.send(Uint8Array.of(byte))
     peer.close(1000)
