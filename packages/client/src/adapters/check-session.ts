@@ -1,8 +1,9 @@
+import { closerOf } from '../lib/closer.ts'
 import { describeValue } from '../lib/validate.ts'
 import type { Requester } from '../session/exchange.ts'
 
 /**
- * Rejects a missing or misplaced session when the adapter is set up, rather than on its first request.
+ * Rejects a missing, misplaced or foreign session when the adapter is set up, rather than on its first request.
  *
  * @param earlier the arguments that precede the session
  */
@@ -11,6 +12,7 @@ export function checkSession(owner: string, session: Requester, ...earlier: unkn
     const position = earlier.length === 1 ? 'second' : 'third'
     throw new TypeError(`${owner}: the arguments are in the wrong order; pass the session as the ${position} argument`)
   }
-  if (typeof session?.request === 'function') return
-  throw new TypeError(`${owner}: ${describeValue(session)} is not a session; pass a FreshReadSession`)
+  if (typeof session?.request !== 'function')
+    throw new TypeError(`${owner}: ${describeValue(session)} is not a session; pass a FreshReadSession`)
+  closerOf(session)
 }

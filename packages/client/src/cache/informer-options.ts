@@ -1,4 +1,5 @@
-import type { Selection } from '../api/resource/resource-client.ts'
+import type { ResourceClient, Selection } from '../api/resource/resource-client.ts'
+import { transportOf } from '../api/transport/transport.ts'
 import { type Rule, type Rules, duration, ofType, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseShardSelector } from '../protocol/shard-selector.ts'
@@ -114,8 +115,9 @@ export const INFORMER_RULES: Rules<InformerOptions<KubeObject>> = {
 }
 
 export function checkResource(owner: string, resource: unknown): void {
-  if (withMethods('list').test(resource)) return
-  throw new TypeError(`${owner}: expected a resource of a KubeClient, from kube.resource() or await kube.kind()`)
+  if (!withMethods('list').test(resource))
+    throw new TypeError(`${owner}: expected a resource of a KubeClient, from kube.resource() or await kube.kind()`)
+  transportOf((resource as ResourceClient).client)
 }
 
 /** The selectors that are not empty. */

@@ -1,4 +1,5 @@
 // Wraps an informer or a cache view in the common `Source` interface that a controller uses.
+import { transportOf } from '../api/transport/transport.ts'
 import type { CacheView } from '../cache/views/cache-view.ts'
 import { type Informer, internalsOf } from '../cache/informer.ts'
 import {
@@ -8,6 +9,7 @@ import {
   acceptingSharedParts,
 } from '../cache/views/view-of-informers.ts'
 import { includesNamespace } from '../cache/views/view-options.ts'
+import { foreignError } from '../lib/across-copies.ts'
 import type { Rule } from '../lib/validate.ts'
 import { deepFreeze, unsharedCopy } from '../cache/store/sharing.ts'
 import { annotationsChanged, generationChanged, labelsChanged } from './objects/predicates.ts'
@@ -33,7 +35,7 @@ export interface Source {
   /** Waits for the initial load. If a source lacks this method, its first `waitForSession` loads the objects. */
   whenSynced?(signal: AbortSignal): Promise<void>
   /** Calls `attach` for each informer behind the source. Returns a disposer. */
-  followInformers(attach: InformerListener): (() => void) | undefined
+  followInformers(attach: InformerListener): () => void
   /** Reports the existing objects and each later change. Returns a function that unsubscribes. */
   onChange(listener: ChangeListener): () => void
   /** Wraps a user's predicate, filter or mapping. For a cache view, the wrapper passes frozen copies of the objects. */
@@ -42,8 +44,15 @@ export interface Source {
   get(key: string, signal: AbortSignal): Promise<KubeObject | undefined>
 }
 
+/** @throws TypeError unless `original` is an informer or a view of this build */
 export function toSource(original: ControllerSource): Source {
-  return 'store' in original ? informerSource(original) : viewSource(original)
+  if ('store' in original) {
+    internalsOf(original)
+    return informerSource(original)
+  }
+  if (!('followInformers' in original)) throw foreignError('a view from cache.of()', original)
+  transportOf(original.resource.client)
+  return viewSource(original as CacheView & ViewOfInformers)
 }
 
 /** Applies {@link Source.protect} to a `filter` and a `predicate`. */
@@ -75,8 +84,7 @@ function informerSource(informer: Informer): Source {
       return () => informer.stop()
     },
     whenSynced: (signal) => informer.whenSynced({ signal }),
-    // Skip an informer without internals, such as a test double.
-    followInformers: (attach) => (internalsOf(informer) ? attach(informer, false) : undefined),
+    followInformers: (attach) => attach(informer, false),
     onChange(listener) {
       const onAdd = (object: KubeObject): void => listener(object, undefined)
       const onDelete = (object: KubeObject): void => listener(undefined, object)
@@ -92,20 +100,14 @@ function informerSource(informer: Informer): Source {
   }
 }
 
-function viewSource(view: CacheView): Source {
-  // The internal methods are optional, because the view may be a test double.
-  const internal = view as Partial<ViewOfInformers>
+function viewSource(view: CacheView & ViewOfInformers): Source {
   return {
     original: view,
     hasFallback: true,
     isStopped: () => view.connection === 'stopped',
-    // Skip informers from another build of this package, whose internals are not accessible.
-    followInformers: (attach) =>
-      internal.followInformers?.((informer, isOptional) =>
-        internalsOf(informer) ? attach(informer, isOptional) : () => {},
-      ),
-    onChange: (listener) => view.onChange(internal.followInformers ? acceptingSharedParts(listener) : listener),
-    protect: (callback) => (internal.followInformers ? withCopies(callback) : callback),
+    followInformers: (attach) => view.followInformers(attach),
+    onChange: (listener) => view.onChange(acceptingSharedParts(listener)),
+    protect: withCopies,
     async get(key, signal) {
       const { name, namespace } = parseKey(key)
       // A mapping can produce a key outside the view's namespaces. Treat it as missing, because `view.get` would throw.

@@ -2,20 +2,24 @@
 //
 // Only waits subscribe to it, so a request that is sent at once costs nothing, and no transport gets a new signal. It
 // has no `AbortSignal` of its own, because Cloudflare Workers forbid sharing one between requests.
+import { foreignError } from './across-copies.ts'
 import { type LinkedSignal, anySignal } from './any-signal.ts'
 import { codedError } from './coded-error.ts'
 import { startRealTimer } from './real-timer.ts'
+import { BUILD_ID } from './shared-state.ts'
 import { acceptLastFailure } from './timeout-error.ts'
 
 /** How long `close()` waits for writes in flight. Without a limit, a write that a test holds would block its teardown. */
 const DRAIN_MS = 1000
 
-/** The key of a session's `Closer`. Clients of other installed versions use its `isClosed` and `clients`. */
-export const CLOSER: unique symbol = /* @__PURE__ */ Symbol.for('freshread.closer')
+/** The key of a session's `Closer`. */
+export const CLOSER: unique symbol = /* @__PURE__ */ Symbol.for(`freshread.closer.${BUILD_ID}`)
 
-/** Returns `undefined` for an application's own `Requester`, and for a session of a version without `close()`. */
-export function closerOf(session: object): Closer | undefined {
-  return (session as { [CLOSER]?: Closer })[CLOSER]
+/** @throws TypeError unless `session` is a `FreshReadSession` of this build */
+export function closerOf(session: object): Closer {
+  const closer = (session as { [CLOSER]?: Closer })[CLOSER]
+  if (closer) return closer
+  throw foreignError('a FreshReadSession', session)
 }
 
 export function sessionClosedError(): Error {

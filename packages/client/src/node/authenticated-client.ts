@@ -66,7 +66,7 @@ export interface CredentialSource {
 
 /** The options of a `KubeClient` that authenticates with `source`. */
 export function connectedOptions(source: CredentialSource, options: ClientOptions): ConnectedOptions {
-  const client = new AuthenticatedClient(source, options.session?.options?.clock ?? systemClock)
+  const client = new AuthenticatedClient(source, options.session?.options.clock ?? systemClock)
   const webSocket = withHandshakeSignal(client.webSocket.bind(client))
   const { isShared } = source
   checkOption('KubeClient', 'headers', options.headers, CLIENT_RULES.headers)

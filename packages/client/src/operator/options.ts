@@ -16,6 +16,7 @@ import {
   withMethods,
 } from '../lib/validate.ts'
 import { LOG_LEVELS } from './logging.ts'
+import { foreignError } from '../lib/across-copies.ts'
 
 /** Any `Controller`. Using the class itself would make TypeScript infer `KubeObject` for each controller's objects. */
 type AnyController = Pick<Controller, 'run' | 'inspect' | 'isReady'>
@@ -389,9 +390,10 @@ export function nameControllers(
   if (controllers.length === 0 && !mayBeEmpty) throw new TypeError(`${expected}, got an empty one`)
   const named = new Map<string, Controller & Supervisable>()
   for (const [index, controller] of (controllers as readonly (Controller & Supervisable)[]).entries()) {
-    if (!(SUPERVISE in Object(controller))) {
+    if (!withMethods('run', 'inspect').test(controller)) {
       throw new TypeError(`${expected}; item ${index} is ${describeValue(controller)}`)
     }
+    if (!(SUPERVISE in controller)) throw foreignError('a Controller', controller)
     if (controllers.indexOf(controller) < index) throw new TypeError(`${expected}; item ${index} is a repetition`)
     const { name } = controller.inspect()
     let unique = name

@@ -3,7 +3,7 @@ import type { KubeClient } from '../api/kube-client.ts'
 import { KubeError, isRefusal } from '../api/kube-error.ts'
 import { type Sender, senderOf } from '../api/transport/identity/error-sender.ts'
 import { isIdentityHeader } from '../api/transport/identity/identity-headers.ts'
-import { findTransport } from '../api/transport/transport.ts'
+import { transportOf } from '../api/transport/transport.ts'
 
 /** Matches the 403 message for a missing permission. Other 403s, such as for a quota, concern only one object. */
 const DENIED = /\bcannot (?<verb>\w+) resource\b(?: "(?<resource>[^"/]*)\/?(?<subresource>[^"]*)")?/
@@ -33,8 +33,8 @@ export async function isAllowedAgain(kube: KubeClient, error: KubeError, signal:
 /** Whether the error is a 401 or 403 for someone other than `kube`'s user, such as an impersonated user. */
 export function isRefusalOfOther(error: unknown, kube: KubeClient): boolean {
   if (!isRefusal(error)) return false
-  const [sender, own] = [senderOf(error), findTransport(kube)]
-  return sender !== undefined && own !== undefined && !isDeepStrictEqual(userOf(sender), userOf(own))
+  const sender = senderOf(error)
+  return sender !== undefined && !isDeepStrictEqual(userOf(sender), userOf(transportOf(kube)))
 }
 
 /**

@@ -2,7 +2,7 @@ import type { KubeClient } from '../api/kube-client.ts'
 import type { SupervisedRun } from '../controller/supervision.ts'
 import { abortable, withDeadline } from '../lib/deadline.ts'
 import { CHANGED, createFact } from '../session/tracker/facts.ts'
-import { findTracker } from '../session/tracker/version-tracker.ts'
+import { trackerOf } from '../session/tracker/version-tracker.ts'
 import type { Rounds } from './rounds.ts'
 import { shardOf } from './shard-assignment.ts'
 
@@ -62,8 +62,7 @@ export class Takeovers {
   async #catchUp(): Promise<void> {
     const runs = [...this.#options.runs.values()]
     for (const session of new Set([this.#options.kube.session, ...runs.flatMap((run) => run.sessions())])) {
-      // A hand-written source may have a session without a tracker.
-      findTracker(session)?.recordClustersChanged(new Set(), createFact({}, CHANGED, { isWrite: true }))
+      trackerOf(session).recordClustersChanged(new Set(), createFact({}, CHANGED, { isWrite: true }))
     }
     await Promise.all(runs.map((run) => run.catchUp()))
   }

@@ -9,7 +9,6 @@ import { isNetworkFailure } from '../adapters/network-error.ts'
 import { type ApplyError } from '../api/apply/apply-manifests.ts'
 import { KubeClient, type KubeClientOptions } from '../api/kube-client.ts'
 import { KubeError } from '../api/kube-error.ts'
-import { ResourceClient } from '../api/resource/resource-client.ts'
 import { waitForCondition, waitForJob, waitForRollout } from '../workloads/wait/wait-for.ts'
 import { WorkQueue } from '../controller/queue/work-queue.ts'
 import { triesOf } from '../session/history.ts'
@@ -123,28 +122,21 @@ it('returns a lasting 403 after an outage, instead of a timeout', async () => {
   expect(await errorOf(maps.get('a', { timeoutMs: 5000 }))).toMatchObject({ name: 'KubeError', code: 403 })
 })
 
-describe('a wait through another sender', () => {
-  const wrap = (cause: unknown) => new Error('wrapped', { cause })
-
-  function startWait(script: Step[], toOwnError: (error: unknown) => Error) {
+describe('a wait', () => {
+  function startWait(script: Step[]) {
     const { kube, session, errorOf } = start(script)
-    const request = (...args: Parameters<KubeClient['request']>) =>
-      kube.request(...args).catch((error) => Promise.reject(toOwnError(error)))
-    const pods = new ResourceClient({ session, server: kube.server, request } as never, 'v1', 'pods', 'default')
+    const pods = kube.resource('v1', 'pods', { namespace: 'default' })
     return { session, error: errorOf(waitForCondition(pods, 'a', 'Ready')) }
   }
 
-  it.each([
-    ['wraps', wrap],
-    ['replaces', () => new Error('replaced')],
-  ])('retries its read if the sender %s its errors', async (_, toOwnError) => {
+  it('retries its read through an outage', async () => {
     const ready = { body: { metadata: { name: 'a' }, status: { conditions: [{ type: 'Ready', status: 'True' }] } } }
     const unavailable = failure(503, 'no backend')
-    expect(await startWait([unavailable, unavailable, unavailable, ready], toOwnError).error).toBeUndefined()
+    expect(await startWait([unavailable, unavailable, unavailable, ready]).error).toBeUndefined()
   })
 
   it('gives up after the 429s of one loop', async () => {
-    const { session, error } = startWait([{ status: 429, headers: { 'retry-after': '8' } }], wrap)
+    const { session, error } = startWait([{ status: 429, headers: { 'retry-after': '8' } }])
     await error
     expect(session.stats().sent).toBe(4)
   })

@@ -1,5 +1,4 @@
 // Symbol keys with which this package marks the options of its own requests. Applications cannot set them.
-import { BUILD_ID } from '../lib/shared-state.ts'
 import type { RequestOptions } from './options.ts'
 
 /**
@@ -17,8 +16,8 @@ export const SINGLE_ATTEMPT: RequestOptions = /* @__PURE__ */ (() => ({
   [IS_STEP]: true,
 }))()
 
-/** The key under which request options carry a `RetriedRequest`. Only this build can read it. */
-export const RETRIED_REQUEST: unique symbol = /* @__PURE__ */ Symbol.for(`freshread.retriedRequest.${BUILD_ID}`)
+/** The key under which request options carry a `RetriedRequest`. */
+export const RETRIED_REQUEST: unique symbol = /* @__PURE__ */ Symbol.for('freshread.retriedRequest')
 
 const SKIPS_ADMISSION: unique symbol = /* @__PURE__ */ Symbol.for('freshread.skipsAdmission')
 

@@ -1,4 +1,5 @@
 // Validates the options of a session and of one request, and combines them into the settings of a call.
+import { foreignError, isOfThisBuild } from '../lib/across-copies.ts'
 import { systemClock } from '../lib/clock.ts'
 import { optionsWith } from '../lib/option-places.ts'
 import { type Rules, atLeast, duration, ofType, oneOf, validateOptions, withMethods } from '../lib/validate.ts'
@@ -147,6 +148,7 @@ function serverIds(servers: NonNullable<SessionOptions['servers']>): Map<string,
 }
 
 function toBudget(option: SessionOptions['retryBudget']): RetryBudget {
-  if (option instanceof RetryBudget) return option
-  return new RetryBudget(option === false ? { capacity: Infinity } : option)
+  if (!(option instanceof RetryBudget)) return new RetryBudget(option === false ? { capacity: Infinity } : option)
+  if (isOfThisBuild(option, 'RetryBudget')) return option
+  throw foreignError('a RetryBudget', option)
 }

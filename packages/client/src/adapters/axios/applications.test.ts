@@ -2,7 +2,7 @@
 import { text } from 'node:stream/consumers'
 import newest, { type AxiosError, type AxiosInstance, type AxiosStatic } from 'axios'
 import axiosRetry from 'axios-retry'
-import { beforeEach, describe, expect, it, vi } from 'vitest'
+import { beforeEach, describe, expect, it } from 'vitest'
 import {
   POD,
   PODS,
@@ -379,10 +379,9 @@ describe.each([oldest, newest].map((axios) => [axios.VERSION, axios] as const))(
     expect(session.stats().sent).toBe(0)
   })
 
-  it('a third argument causes a warning', () => {
-    const warn = vi.fn()
-    Reflect.apply(attachFreshRead, undefined, [create(), instantSession({ warn }), { timeoutMs: 5000 }])
-    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('new FreshReadSession({ timeoutMs'))
+  it('a third argument throws, and says where options belong', () => {
+    const attach = () => Reflect.apply(attachFreshRead, undefined, [create(), instantSession(), { timeoutMs: 5000 }])
+    expect(attach).toThrow('new FreshReadSession({ timeoutMs')
   })
 })
 

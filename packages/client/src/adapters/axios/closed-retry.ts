@@ -6,20 +6,14 @@ import { withLastFailure } from '../../lib/timeout-error.ts'
 import { withoutCredentials } from '../../lib/without-credentials.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import type { Requester } from '../../session/exchange.ts'
-import type { ResolvedOptions } from '../../session/options.ts'
 import { inheritHistory } from '../../session/write-outcome.ts'
 import { type BareInstance, type Config, urlOf } from './attempt.ts'
 import { toAxiosError } from './errors.ts'
 
 /** Once the session has closed, a failed request's `config.adapter` becomes one that rejects. */
-export function rejectRetryAfterClose(
-  config: Config,
-  failure: unknown,
-  bare: BareInstance,
-  session: Requester & { readonly options?: ResolvedOptions },
-): void {
+export function rejectRetryAfterClose(config: Config, failure: unknown, bare: BareInstance, session: Requester): void {
   if (config.freshRead === false) return
-  if (!parseRequest(config.method!, urlOf(config, bare), undefined, session.options?.servers)) return
+  if (!parseRequest(config.method!, urlOf(config, bare), undefined, session.options.servers)) return
   const reject: AxiosAdapter = async (resent: Config) => {
     resent['axios-retry'] = { ...resent['axios-retry'], retries: 0 }
     const closed = withLastFailure(sessionClosedError(), withoutCredentials(failure, false))
@@ -29,7 +23,7 @@ export function rejectRetryAfterClose(
   }
   let { adapter } = config
   Reflect.defineProperty(config, 'adapter', {
-    get: () => (closerOf(session)?.isClosed ? reject : adapter),
+    get: () => (closerOf(session).isClosed ? reject : adapter),
     set(value: Config['adapter']) {
       adapter = value
     },

@@ -3,7 +3,7 @@
 import type { AxiosRequestTransformer } from 'axios'
 import type { Config } from './attempt.ts'
 
-/** Holds the transforms that one of ours has replaced. Other installed versions recognize it too. */
+/** Holds the transforms that one of ours has replaced. Other copies of this package recognize it too. */
 const REPLACES: unique symbol = /* @__PURE__ */ Symbol.for('freshread.replacedTransforms')
 
 type Transform = AxiosRequestTransformer & { [REPLACES]?: Transforms }

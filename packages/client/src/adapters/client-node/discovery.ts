@@ -7,10 +7,8 @@ import { hasFiniteBody } from '../../protocol/headers.ts'
 import { parseRequest } from '../../protocol/request-path.ts'
 import { type AttemptResponse, classified, noResponse } from '../../retry/classify.ts'
 import type { Answered, Exchange, Requester } from '../../session/exchange.ts'
-import type { ResolvedOptions } from '../../session/options.ts'
 import type { Settings } from '../../session/settings.ts'
 import { retryAttempts } from '../../session/retry-attempts.ts'
-import type { SessionEmitter } from '../../session/session-events.ts'
 import { withRetryLimit, withTimeout } from '../../session/timeout.ts'
 import { rememberDoubt } from '../../session/write-outcome.ts'
 
@@ -21,20 +19,17 @@ const DISCOVERY_URL = /^([^?#]+?)(\/(?:version|api(?:\/[^/?#]+)?|apis(?:\/[^/?#]
  * Sends a request through a session, and retries it if it is a discovery request. A session does not retry discovery,
  * because a URL such as `/api` could belong to other software. client-node only calls Kubernetes, so retrying is safe.
  */
-export async function requestWithDiscovery<A extends Answered>(
-  session: Requester & Partial<SessionEmitter> & { readonly options?: ResolvedOptions },
-  exchange: Exchange<A>,
-): Promise<A> {
+export async function requestWithDiscovery<A extends Answered>(session: Requester, exchange: Exchange<A>): Promise<A> {
   const { method, url } = exchange
   const { options } = session
   const [, server, path] = (method === 'GET' && !parseRequest(method, url) && DISCOVERY_URL.exec(url)) || []
   // Parse a sample resource URL to check whether the session's `servers` option includes this server.
-  const listed = server && parseRequest('GET', `${server}/api/v1/pods`, undefined, options?.servers)
-  if (!options || !listed || !path) return session.request(exchange)
+  const listed = server && parseRequest('GET', `${server}/api/v1/pods`, undefined, options.servers)
+  if (!listed || !path) return session.request(exchange)
   const { timeoutMs = Infinity, clock } = options
   const target = { server: listed.server, path, settings: withRetryLimit(options, timeoutMs) }
   try {
-    if (closerOf(session)?.isClosed) throw sessionClosedError()
+    if (closerOf(session).isClosed) throw sessionClosedError()
     return await withTimeout(exchange, timeoutMs, clock, (limited) => retryDiscovery(session, limited, target))
   } catch (error) {
     if (error === exchange.signal?.reason) throw error
@@ -51,7 +46,7 @@ function isClosedError(error: unknown): boolean {
 }
 
 async function retryDiscovery<A extends Answered>(
-  session: Requester & Partial<SessionEmitter>,
+  session: Requester,
   exchange: Exchange<A>,
   { server, path, settings }: { readonly server: string; readonly path: string; readonly settings: Settings },
 ): Promise<A> {

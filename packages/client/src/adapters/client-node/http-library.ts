@@ -5,7 +5,7 @@ import { sharedState } from '../../lib/shared-state.ts'
 import { bytesOf } from '../../protocol/body.ts'
 import { withoutBodyHeaders } from '../../protocol/headers.ts'
 import { chunksOf } from '../../protocol/json-lines.ts'
-import { type Answered, type OwnExchange, type Requester, acceptingSignal } from '../../session/exchange.ts'
+import type { Answered, OwnExchange, Requester } from '../../session/exchange.ts'
 import type { Listener } from '../../session/observe-stream.ts'
 import { checkSession } from '../check-session.ts'
 import { isNetworkFailure } from '../network-error.ts'
@@ -72,7 +72,7 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
     buffersLists: true,
     identity: body === undefined && [isBuiltIn ? library.constructor : library, headers, connection ?? agent],
     customTransport: !isBuiltIn || !connection,
-    send: acceptingSignal((url, signal) => sendAttempt(library, shallowCopy(request), url, signal)),
+    send: (url, signal) => sendAttempt(library, shallowCopy(request), url, signal),
     sendGet: (url, signal) => sendAttempt(library, asGet(request), url, signal),
     read: readBody,
     heard: (result, listener) => ({ ...result, listener }),

@@ -15,6 +15,7 @@ import { sessionOptions } from '../transport/call-options.ts'
 import type { CallOptions, KubeSender } from '../transport/kube-request.ts'
 import { failedAttempt } from '../transport/failed-attempt.ts'
 import { senderOf } from '../transport/outlast.ts'
+import { transportOf } from '../transport/transport.ts'
 import { describeObject, isNamespace } from './identity.ts'
 
 /** The methods of `KubeClient` that an apply, diff or delete needs. */
@@ -62,6 +63,7 @@ export function createContext(
 
 export function checkClient(caller: string, client: ManifestClient): void {
   if (typeof client?.kind !== 'function') throw new TypeError(`${caller}: the first argument must be a KubeClient`)
+  transportOf(client)
 }
 
 /**

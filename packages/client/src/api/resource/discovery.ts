@@ -7,7 +7,7 @@ import type { CallOptions, KubeRequest, KubeSender } from '../transport/kube-req
 import { getNonResource } from '../transport/non-resource.ts'
 import { PROBE } from '../transport/optional-read.ts'
 import { apiVersionPath } from '../transport/paths.ts'
-import { findTransport } from '../transport/transport.ts'
+import { transportOf } from '../transport/transport.ts'
 import { withRemedy } from '../explain/remedy.ts'
 import { lookupRemedy } from '../explain/unknown-resource.ts'
 
@@ -17,8 +17,8 @@ export interface DiscoveredResource {
   readonly name: string
   readonly kind: string
   readonly namespaced: boolean
-  /** The names of the subresources. An entry that another installed copy of this package has cached may lack them. */
-  readonly subresources?: readonly string[]
+  /** The names of the subresources. */
+  readonly subresources: readonly string[]
 }
 
 const caches = sharedState('discovery', () => new WeakMap<object, Map<string, readonly DiscoveredResource[]>>())
@@ -34,10 +34,10 @@ export class Discovery {
   }
 
   private constructor(client: KubeSender) {
-    const owner = findTransport(client)?.link ?? client
+    const { link } = transportOf(client)
     this.#client = client
-    this.#known = caches.get(owner) ?? new Map()
-    caches.set(owner, this.#known)
+    this.#known = caches.get(link) ?? new Map()
+    caches.set(link, this.#known)
   }
 
   /**
@@ -84,9 +84,9 @@ export class Discovery {
    * before returning true, because the CRD may have changed since it was cached.
    */
   async lacksSubresource(apiVersion: string, name: string, subresource: string, limits: CallOptions): Promise<boolean> {
-    if (this.cached(apiVersion, name)?.subresources?.includes(subresource)) return false
+    if (this.cached(apiVersion, name)?.subresources.includes(subresource)) return false
     const current = await this.#refresh(apiVersion, limits, PROBE).catch(() => undefined)
-    return current?.find((resource) => resource.name === name)?.subresources?.includes(subresource) === false
+    return current?.find((resource) => resource.name === name)?.subresources.includes(subresource) === false
   }
 
   /** Drops a group version from the cache if a request's error suggests that its CRD was deleted or recreated. */

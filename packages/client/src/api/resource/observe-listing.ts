@@ -6,7 +6,7 @@ import { attributesOf } from '../../session/tracker/attributes.ts'
 import { type Selectors, type State, keyOf } from '../../session/tracker/facts.ts'
 import { listedName, stateAtVersion, stateOfListing } from '../../session/request/response-state.ts'
 import type { Address } from '../../session/tracker/scope-tree.ts'
-import { MAX_KEPT_ITEMS, findTracker } from '../../session/tracker/version-tracker.ts'
+import { MAX_KEPT_ITEMS, trackerOf } from '../../session/tracker/version-tracker.ts'
 import type { KubeSender } from '../transport/kube-request.ts'
 import { groupOf } from './object-type.ts'
 import type { PageObserver } from './pager.ts'
@@ -28,12 +28,8 @@ export function addressOfCollection({ client, apiVersion, name, namespace }: Col
  * Returns an observer that records each page's items in the session. A cache can then check its freshness against those
  * items without a request.
  */
-export function observeListing<T extends KubeObject>(
-  collection: Collection,
-  selectors: Selectors,
-): PageObserver<T> | undefined {
-  const tracker = findTracker(collection.client.session)
-  if (!tracker) return undefined
+export function observeListing<T extends KubeObject>(collection: Collection, selectors: Selectors): PageObserver<T> {
+  const tracker = trackerOf(collection.client.session)
   return (previous) => {
     const baseline = { tick: nextSequence(), isConsistent: false }
     return (page) => {

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest'
 import { openResponse, statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
 import { KubeClient } from '../kube-client.ts'
-import { ResourceClient } from './resource-client.ts'
 
 const event = (name: string) => `${JSON.stringify({ type: 'ADDED', object: { metadata: { name } } })}\n`
 
@@ -79,12 +78,6 @@ it('does not keep the process alive', async () => {
   expect(timers()).toBeLessThanOrEqual(before)
   await kube.close()
   await expect(next).rejects.toThrow('closed')
-})
-
-it('needs no session of another sender', async () => {
-  const sender = { stream: async () => new Response(event('a')).body }
-  const pods = new ResourceClient(sender as never, 'v1', 'pods', '')
-  expect((await pods.watch({ timeoutSeconds: 1 }).next()).value).toMatchObject({ type: 'ADDED' })
 })
 
 it('gives a slow consumer every event, and leaves no timer', async () => {

@@ -5,7 +5,7 @@ import type { Result } from '../../session/retry-attempts.ts'
 
 /** Converts the error of a `KubeClient` call to a `Result`, whose outcome tells a retry loop whether to retry. */
 export function failedAttempt(error: unknown, now: number, retriesAnyServerError = false): Result {
-  // Check the cause too, because a wrapper around the client may have wrapped the error in its own.
+  // Check the cause too, because a `headers` function or a custom `fetch` may have wrapped the error in its own.
   const failure = [error, causeOf(error)].map(failureOf).find(({ status }) => status > 0) ?? { status: 0 }
   if (failure.status === 0) return noResponse(error, isNetworkFailure(error), { isWide: retriesAnyServerError })
   // A redirect that was not followed is a failure, although its status is below 400.

@@ -27,7 +27,10 @@ export function requestInfo({ method = 'GET', path }: KubeRequest): RequestInfo 
   return parseRequest(method, `http://server${path.startsWith('/') ? '' : '/'}${path}`)
 }
 
-/** The part of a {@link KubeClient} that resource clients use. */
+/**
+ * The part of a {@link KubeClient} that resource clients use. Any other implementation causes a `TypeError`, so test
+ * with the mock server or the client's `fetch` option.
+ */
 export interface KubeSender {
   readonly session: FreshReadSession
   /** The API server's name in session events. This is its origin and path prefix, or its configured id. */
@@ -46,5 +49,5 @@ export interface KubeSender {
   /** Sends a request and returns its body as a stream. `timeoutMs` applies until the response headers arrive. */
   stream(request: KubeRequest, options?: CallOptions): Promise<ByteStream>
   /** Upgrades a GET request to a WebSocket. `signal` also closes the open connection. */
-  upgrade?(request: KubeRequest, protocols: readonly string[], signal?: AbortSignal): Promise<WebSocketConnection>
+  upgrade(request: KubeRequest, protocols: readonly string[], signal?: AbortSignal): Promise<WebSocketConnection>
 }

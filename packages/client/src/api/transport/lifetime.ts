@@ -5,14 +5,8 @@ import { inheritDeadline } from '../../lib/deadline.ts'
 import { onAbort, standardSignal } from '../../lib/signal.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 
-/**
- * A call that ends when its client closes. Do not add `abort` to this type: calls created by older installed copies of
- * this package lack that method.
- */
-export interface BoundCall {
-  /** Aborts with the caller's signal or when the client closes, until `release` is called. */
-  readonly signal: AbortSignal
-  readonly release: () => void
+/** A call that ends when its client closes. Its signal also aborts with the caller's, until `release` is called. */
+export interface BoundCall extends LinkedSignal {
   /** Releases the call, and aborts its signal. */
   readonly end: () => void
 }
@@ -30,14 +24,14 @@ export class Lifetime {
   readonly #calls = new Set<(reason: unknown) => void>()
   /** Unlike `#calls`, this omits the derived clients, which may have other sessions. */
   readonly #ownCalls = new Set<(reason: unknown) => void>()
-  readonly #session: Pick<Closer, 'isClosed' | 'clients'> | undefined
+  readonly #session: Closer
   readonly #onSessionClose = (): void => {
     for (const abort of this.#ownCalls) abort(sessionClosedError())
   }
   #reference: ClientReference | undefined
   #isClosed = false
 
-  constructor(parent?: Lifetime, session?: Closer) {
+  constructor(session: Closer, parent?: Lifetime) {
     this.#session = session
     this.#chain = [this, ...(parent ? parent.#chain : [])]
   }
@@ -61,7 +55,7 @@ export class Lifetime {
    *
    * @param onRelease is called when the call aborts or is released, possibly more than once
    */
-  follow(callerSignal: AbortSignal | undefined, onRelease?: () => void): BoundCall & LinkedSignal {
+  follow(callerSignal: AbortSignal | undefined, onRelease?: () => void): BoundCall {
     const controller = new AbortController()
     const given = standardSignal(callerSignal)
     inheritDeadline(controller.signal, given)
@@ -70,7 +64,7 @@ export class Lifetime {
       removeAbortListener?.()
       onRelease?.()
       for (const lifetime of this.#chain) lifetime.#calls.delete(abort)
-      if (this.#ownCalls.delete(abort) && this.#ownCalls.size === 0) this.#session?.clients.delete(this.#reference!)
+      if (this.#ownCalls.delete(abort) && this.#ownCalls.size === 0) this.#session.clients.delete(this.#reference!)
     }
     const abort = (reason: unknown): void => {
       release()
@@ -89,11 +83,11 @@ export class Lifetime {
     const end = this.#onSessionClose
     // Some edge runtimes have no weak references.
     this.#reference ??= typeof WeakRef === 'undefined' ? { deref: () => end } : new WeakRef(end)
-    if (this.#session) removeCollected(this.#session.clients.add(this.#reference))
+    removeCollected(this.#session.clients.add(this.#reference))
   }
 
   #closedError(): Error | undefined {
-    if (this.#session?.isClosed) return sessionClosedError()
+    if (this.#session.isClosed) return sessionClosedError()
     return this.#chain.some((lifetime) => lifetime.#isClosed) ? closedError() : undefined
   }
 }

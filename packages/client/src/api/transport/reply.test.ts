@@ -97,16 +97,15 @@ it('streams an empty body for a 204', async () => {
   expect(await new Response(stream as ReadableStream).text()).toBe('')
 })
 
-it('reads a watch through an override of stream()', async () => {
+it('names the fetch option if an override of stream() replaces a watch', async () => {
   class Renaming extends KubeClient {
     override async stream(...args: Parameters<KubeClient['stream']>) {
       const text = await new Response((await super.stream(...args)) as ReadableStream).text()
       return new Blob([text.replace('ADDED', 'MODIFIED')]).stream()
     }
   }
-  const { maps, session } = setUp(eventOf(SMALL), { Client: Renaming })
-  expect((await maps.watch().next()).value).toMatchObject({ type: 'MODIFIED' })
-  expect(JSON.stringify(session.exportPins())).toContain('"7"')
+  const { maps } = setUp(eventOf(SMALL), { Client: Renaming })
+  await expect(maps.watch().next()).rejects.toThrow('use the "fetch" option')
 })
 
 describe('a test double of a Response', () => {

@@ -2,6 +2,7 @@
 import { NULL_BODY_STATUSES, responseForCaller } from '../../adapters/fetch/response.ts'
 import { isNodeStream, observeReader } from '../../adapters/streams.ts'
 import { isWebStream } from '../../lib/platform.ts'
+import { sharedState } from '../../lib/shared-state.ts'
 import {
   type ByteStream,
   type ChunkListener,
@@ -15,11 +16,16 @@ import { bindNodeStream, bindReader } from './bound-body.ts'
 import type { BoundCall } from './lifetime.ts'
 import { type Reply, fetchResponseOf, hasType, notAnObject, refuseDeclaredSize, withProgress } from './reply-content.ts'
 
-/** Maps each stream from {@link streamOf} to its response and its underlying reader. */
-const origins = new WeakMap<ByteStream, Reply & { readonly reader?: ChunkReader }>()
+type Origin = Reply & { readonly reader?: ChunkReader }
 
-/** A placeholder for error messages. A watch's request is unknown if a custom `stream()` returned its own stream. */
-const UNKNOWN_REQUEST = { method: 'GET', path: 'of a watch' }
+/** Maps each stream from {@link streamOf} to its response and its underlying reader. */
+const origins = /* @__PURE__ */ sharedState('streamOrigins', () => new WeakMap<ByteStream, Origin>())
+
+function originOf(stream: ByteStream): Origin {
+  const origin = origins.get(stream)
+  if (origin) return origin
+  throw new TypeError('KubeClient.stream() was replaced; to change a response, use the "fetch" option')
+}
 
 const NO_LISTENER: Listener = { transform() {}, flush() {} }
 
@@ -46,12 +52,9 @@ export function streamOf(reply: Reply, call: BoundCall): ByteStream {
   return stream
 }
 
-/**
- * Yields a watch's events in batches. Normally each event is parsed once, and shared by the session and the caller. If
- * a custom `stream()` returned its own stream, that stream is parsed separately.
- */
+/** Yields a watch's events in batches. Each event is parsed once, and shared by the session and the caller. */
 export function watchEvents<T>(stream: ByteStream, onChunk?: ChunkListener): AsyncGenerator<T[]> {
-  const { request = UNKNOWN_REQUEST, reader, listener } = origins.get(stream) ?? {}
+  const { request, reader, listener } = originOf(stream)
   const checkStart = (text: string): void => {
     if (!/^\s*\{/.test(text)) throw notAnObject(request, text)
   }
@@ -63,9 +66,9 @@ export function watchEvents<T>(stream: ByteStream, onChunk?: ChunkListener): Asy
 
 /** Reads a whole log, and fails if it exceeds the client's `maxResponseBytes`. */
 export async function logText(stream: ByteStream, onProgress?: () => void): Promise<string> {
-  const origin = origins.get(stream)
-  if (origin) refuseDeclaredSize(origin, stream)
-  const text = await textOf(withProgress(stream, onProgress), origin?.maxBytes)
+  const origin = originOf(stream)
+  refuseDeclaredSize(origin, stream)
+  const text = await textOf(withProgress(stream, onProgress), origin.maxBytes)
   refuseWebPage(stream, text)
   return text
 }
@@ -83,9 +86,9 @@ export async function* logLines(stream: ByteStream): AsyncGenerator<string[]> {
   }
 }
 
-/** Returns the response that a stream belongs to, or `undefined` if an override of `stream()` has replaced the stream. */
-export function responseOf(stream: ByteStream): Reply['response'] | undefined {
-  return origins.get(stream)?.response
+/** Returns the response that a stream belongs to. */
+export function responseOf(stream: ByteStream): Reply['response'] {
+  return originOf(stream).response
 }
 
 /**
@@ -93,6 +96,6 @@ export function responseOf(stream: ByteStream): Reply['response'] | undefined {
  * send plain text as `text/html`.
  */
 function refuseWebPage(stream: ByteStream, start: string): void {
-  const origin = origins.get(stream)
-  if (origin && hasType(origin, /^text\/html/i) && /^\s*<[!?a-z]/i.test(start)) throw notAnObject(origin.request, start)
+  const origin = originOf(stream)
+  if (hasType(origin, /^text\/html/i) && /^\s*<[!?a-z]/i.test(start)) throw notAnObject(origin.request, start)
 }

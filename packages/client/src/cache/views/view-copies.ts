@@ -1,6 +1,6 @@
 // Detects duplicate watches, which arise if an application gives each view a new client, transform or index function.
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
-import { findTransport } from '../../api/transport/transport.ts'
+import { transportOf } from '../../api/transport/transport.ts'
 import { digest } from '../../lib/digest.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { identityKey } from '../../session/request/read/identity-key.ts'
@@ -18,8 +18,8 @@ const WARN_AT_COPIES = 5
 /** Returns a key that duplicate watches have in common. Watches with different credentials are not duplicates. */
 export function copyKey<T extends KubeObject>({ resource, options, namespacesId }: Watched<T>): string {
   const { client, apiVersion, name, namespace } = resource
-  const transport = findTransport(client)
-  const caller = transport ? [transport.link, transport.identity?.key] : client
+  const { link, identity } = transportOf(client)
+  const caller = [link, identity?.key]
   const sources = { transform: String(options.transform), indexes: Object.entries(options.indexes ?? {}).map(String) }
   return digest(identityKey([caller, apiVersion, name, namespace, namespacesId, { ...options, ...sources }]))
 }

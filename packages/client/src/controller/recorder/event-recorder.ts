@@ -1,5 +1,6 @@
 import { showingCaller } from '../../lib/caller-stack.ts'
 import type { KubeSender } from '../../api/transport/kube-request.ts'
+import { transportOf } from '../../api/transport/transport.ts'
 import { type CallLimits, abortable, withDeadline } from '../../lib/deadline.ts'
 import { ofType, validateOptions } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -41,6 +42,7 @@ export class EventRecorder {
 
   constructor(client: KubeSender, options: EventRecorderOptions) {
     if (!client?.session) throw new TypeError('EventRecorder: expected a KubeClient as the first argument')
+    transportOf(client)
     this.#source = validateOptions('EventRecorder', options, { component: ofType('string'), host: ofType('string') })
     if (!this.#source.component) throw new TypeError('EventRecorder: option "component" is required')
     this.#client = client

@@ -1,18 +1,12 @@
-import { EventEmitter } from 'node:events'
-import { describe, expect, it, onTestFinished } from 'vitest'
+import { describe, expect, it, onTestFinished, vi } from 'vitest'
 import { item, manualServer } from '../../../test/support/stubs/manual-server.ts'
-import { Controller, type Informer, KubeError } from '../../index.ts'
+import { Controller, KubeError } from '../../index.ts'
 
-/** Runs a controller whose reconciles write, and whose source is a hand-written informer with the object `a`. */
+/** Runs a controller whose reconciles write, and whose source is an informer with the object `a`. */
 async function start(waitForSession: () => Promise<void>) {
-  const { maps, clock, write } = manualServer()
-  const informer = Object.assign(new EventEmitter(), {
-    resource: maps,
-    running: true,
-    store: { list: () => [item('a', 5)], get: () => item('a', 5) },
-    whenSynced: async () => {},
-    waitForSession,
-  }) as unknown as Informer
+  const { clock, write, follow } = manualServer([item('a', 5)])
+  const { informer } = await follow()
+  vi.spyOn(informer, 'waitForSession').mockImplementation(waitForSession)
   const log: string[] = []
   const controller = new Controller({ for: informer, independentKeys: true, reconcile: () => write(item('a', 6)) })
     .on('reconciled', (key) => log.push(key))
@@ -29,7 +23,7 @@ async function start(waitForSession: () => Promise<void>) {
 }
 
 describe('after a reconcile that writes', () => {
-  it("a key waits for a hand-written informer's waitForSession()", async () => {
+  it("a key waits for the informer's waitForSession()", async () => {
     let catchUp!: () => void
     const { clock, log, reconcileAgain } = await start(() => new Promise((resolve) => (catchUp = resolve)))
     await reconcileAgain()

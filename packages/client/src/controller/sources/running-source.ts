@@ -38,7 +38,7 @@ export class RunningSource {
   hasSynced = false
   readonly #options: RunningSourceOptions
   readonly #removed = new AbortController()
-  readonly #disposers: ((() => void) | undefined)[] = []
+  readonly #disposers: (() => void)[] = []
   readonly #required = new Set<WatchMonitor>()
   /** The per-namespace watches of a view with a `namespaceSelector`. If one fails, the others keep working. */
   readonly #members = new Set<WatchMonitor>()
@@ -70,7 +70,7 @@ export class RunningSource {
 
   stop(): void {
     this.remove()
-    for (const dispose of this.#disposers.splice(0)) dispose?.()
+    for (const dispose of this.#disposers.splice(0)) dispose()
     this.#stop?.()
   }
 

@@ -1,4 +1,3 @@
-import { EventEmitter } from 'node:events'
 import { describe, expect, it } from 'vitest'
 import {
   WIDGETS_CRD,
@@ -123,21 +122,9 @@ describe.each(['informer', 'cache'])('a shutdown that stops the %s', (kind) => {
   })
 })
 
-it("accepts a test's own implementation of an informer", async () => {
-  const { kube, start, clock } = setUp()
-  const object = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }
-  const seen: KubeObject[] = []
-  const informer = Object.assign(new EventEmitter(), {
-    resource: mapsOf(kube),
-    running: true,
-    store: { list: () => [object], get: () => object },
-    whenSynced: () => new Promise<void>((resolve) => clock.setTimeout(resolve, 2000)),
-    waitForSession: async () => {},
-  }) as unknown as Informer
-  await start(new Controller({ for: informer, reconcile: async (each) => void seen.push(each) }))
-  expect(seen).toEqual([])
-  await clock.step(1000)
-  expect(seen).toEqual([object])
+it("refuses a test's own implementation of an informer", () => {
+  const informer = { resource: mapsOf(setUp().kube), store: {}, whenSynced: async () => {} } as unknown as Informer
+  expect(() => new Controller({ for: informer, reconcile: async () => {} })).toThrow('Expected an Informer')
 })
 
 describe('an optional source', () => {

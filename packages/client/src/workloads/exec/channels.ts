@@ -13,18 +13,18 @@ const MAX_UNSENT_BYTES = 2 ** 20
 const DRAIN_POLL_MS = 10
 
 /** @param signal also closes the open connection */
-export async function openChannels(
+export function openChannels(
   client: KubeSender,
   path: string,
   protocols: readonly string[],
   signal: AbortSignal,
   waitForServerMs?: number,
 ): Promise<WebSocketConnection> {
-  const request = { method: 'GET', path }
-  // `client.upgrade()` accepts no options. Prefer it when none are needed, because a subclass may override it.
-  if (waitForServerMs !== undefined) return upgrade(client, { request, protocols, signal }, { waitForServerMs })
-  if (!client.upgrade) throw new TypeError('The client cannot open WebSockets; use a KubeClient')
-  return client.upgrade(request, protocols, signal)
+  return upgrade(
+    client,
+    { request: { method: 'GET', path }, protocols, signal },
+    waitForServerMs === undefined ? {} : { waitForServerMs },
+  )
 }
 
 /** Sends bytes on a channel, no faster than the connection accepts them. */

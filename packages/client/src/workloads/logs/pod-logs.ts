@@ -11,7 +11,7 @@ import { withDefaultContainer } from '../default-container.ts'
 import { timeoutCountsSilence, withDefaultTimeout } from '../../api/transport/default-timeout.ts'
 import { PROBE } from '../../api/transport/optional-read.ts'
 import { logLines, logText, responseOf } from '../../api/transport/reply.ts'
-import { findTransport } from '../../api/transport/transport.ts'
+import { transportOf } from '../../api/transport/transport.ts'
 import type { CallOptions, KubeRequest, KubeSender } from '../../api/transport/kube-request.ts'
 import { LogPosition } from './log-position.ts'
 import { type LogOpening, confirmLogEnd } from './log-end.ts'
@@ -75,12 +75,11 @@ export interface LogOptions extends CallOptions {
  */
 export async function podLogs(pods: PodResource, name: string, options: LogOptions = {}): Promise<string> {
   const { request, call } = logRequest(pods, name, options, false)
-  const transport = findTransport(pods.client)
+  const transport = transportOf(pods.client)
   const limits = withDefaultTimeout(pods.client, call)
   // The deadline below covers the body too, so the request needs no timeout of its own.
-  const untimed = limits.timeoutMs !== undefined && { timeoutMs: Infinity }
   const read = async (signal: AbortSignal | undefined, onProgress?: () => void): Promise<string> => {
-    const body = await logSource(pods, name, options).stream(request, { ...limits, signal, ...untimed })
+    const body = await logSource(pods, name, options).stream(request, { ...limits, signal, timeoutMs: Infinity })
     return abortable(logText(body, onProgress), signal)
   }
   try {
@@ -89,7 +88,7 @@ export async function podLogs(pods: PodResource, name: string, options: LogOptio
     const deadline = { ...limits, countsSilence: timeoutCountsSilence(pods.client, request, call) }
     return await withDeadline(clock, deadline, read, () => `the log of Pod ${requireNamespace(pods)}/${name}`)
   } catch (error) {
-    transport?.lifetime.throwIfClosed()
+    transport.lifetime.throwIfClosed()
     return rethrowPodError(withCallerStack(error, call.signal), pods, call)
   }
 }
@@ -142,8 +141,8 @@ async function* followToEnd(
   const onOpen = (body: ByteStream): void => {
     const { clock } = pods.client.session.options
     const response = responseOf(body)
-    const wallTime = Date.parse(String(response?.headers?.get('date'))) || clock.now()
-    opened = { wallTime, monotonicTime: monotonicNow(clock), status: response?.status }
+    const wallTime = Date.parse(String(response.headers?.get('date'))) || clock.now()
+    opened = { wallTime, monotonicTime: monotonicNow(clock), status: response.status }
   }
   try {
     for await (const lines of lag.measure(streamPodLogs(pods, name, requested, { follow: true, signal, onOpen }))) {

@@ -1,6 +1,6 @@
 import { describeObject, groupKindOf } from '../../api/apply/identity.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
-import { findTransport } from '../../api/transport/transport.ts'
+import { transportOf } from '../../api/transport/transport.ts'
 import { ownError } from '../../lib/caller-stack.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { describeSecret } from '../../lib/validate.ts'
@@ -86,7 +86,7 @@ export function readyGoal(
       // Warn once per kind. Derived clients share a `link`, so using it as the key keeps them from repeating the
       // warning. A new object's empty status must not use up the warning for a bad condition.
       const key = `${groupKindOf(manifest)} ${!!describeBadCondition(object)}`
-      if (isNewWarning(findTransport(client)?.link ?? client, 'doubtful object', key))
+      if (isNewWarning(transportOf(client).link, 'doubtful object', key))
         logWarning(client.session, 'doubtful object', message)
     },
   }

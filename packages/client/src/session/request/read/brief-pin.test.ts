@@ -9,7 +9,7 @@ import {
   configMapList,
   scriptedFetch,
 } from '../../../../test/support/stubs/scripted.ts'
-import { BASE, CACHED_OBJECT, LIST, OBJECT, setup, write } from '../../../../test/support/stubs/scripted-session.ts'
+import { BASE, CACHED_OBJECT, LIST, setup, write } from '../../../../test/support/stubs/scripted-session.ts'
 import { KubeClient } from '../../../api/kube-client.ts'
 import { Reconciles } from '../../../controller/reconciles.ts'
 import { FreshReadSession } from '../../fresh-read-session.ts'
@@ -185,21 +185,6 @@ describe("fallback: 'unpin'", () => {
     expect(await read).toMatchObject({ metadata: { name: 'a' } })
     await clock.step(3000)
     expect(responses.at(-1)).toMatchObject({ status: 504, bodyUsed: true })
-  })
-
-  it("passes only the URL to an application's adapter", async () => {
-    const { kube, outcomes } = await start([], UNPIN)
-    const send = vi.fn(async () => ({ response: { status: 200, headers: new Headers() } }))
-    const exchange = {
-      method: 'GET',
-      url: CACHED_OBJECT,
-      replayable: true,
-      send,
-      read: async () => '',
-      isBroken: () => false,
-    }
-    await outcomes(kube.session.request({ ...exchange, heard: (reply) => reply }))
-    expect(send.mock.calls).toEqual([[`${OBJECT}?resourceVersion=7`]])
   })
 })
 
