@@ -1,4 +1,5 @@
 import { requireNamespace } from '../api/resource/missing-namespace.ts'
+import { refuseBareLimit } from './limits.ts'
 import { type PodResource, podPath, rethrowPodError } from './pod-request.ts'
 import { type DeleteOptions, splitDeleteOptions } from '../api/resource/resource-client.ts'
 
@@ -13,6 +14,7 @@ import { type DeleteOptions, splitDeleteOptions } from '../api/resource/resource
  * ```
  */
 export async function evictPod(pods: PodResource, name: string, options: DeleteOptions = {}): Promise<void> {
+  refuseBareLimit('evictPod', options)
   const path = podPath(pods, name, 'eviction')
   const { body: deleteOptions, call } = splitDeleteOptions(options)
   const body = {

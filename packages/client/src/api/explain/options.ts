@@ -81,7 +81,7 @@ export function callOptionRemedy(name: string, value: unknown, request: RequestI
 }
 
 /** The remedy for an unknown option. `names` lists the options that the function accepts. */
-export function optionRemedy(name: string, value: unknown, names: readonly string[]): string {
+function optionRemedy(name: string, value: unknown, names: readonly string[]): string {
   if (name === 'namespace') return namespaceOptionRemedy(value)
   if (Object.hasOwn(OPTION_REMEDIES, name)) return OPTION_REMEDIES[name]!
   const others = names.filter((each) => each !== name)

@@ -1,5 +1,5 @@
 import { runInNewContext } from 'node:vm'
-import { expect, it, onTestFinished, vi } from 'vitest'
+import { expect, it, vi } from 'vitest'
 import { instantSession } from '../../../test/support/stubs/recording-server.ts'
 import { retryOnConflict } from './retry-on-conflict.ts'
 
@@ -18,11 +18,10 @@ it.each([
   expect(update).toHaveBeenCalledTimes(attempts)
 })
 
-it('warns of an unknown option', async () => {
-  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
-  onTestFinished(() => warn.mockRestore())
-  await retryOnConflict(async () => {}, { retries: 3 } as object)
-  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('did you mean "tries"?'))
+it('throws for an unknown option before the first attempt', () => {
+  const update = vi.fn()
+  expect(() => retryOnConflict(update, { retries: 3 } as object)).toThrow('"retries"; did you mean "tries"?')
+  expect(update).not.toHaveBeenCalled()
 })
 
 it('returns a success that races with an abort', async () => {

@@ -1,8 +1,7 @@
 import { ownError } from '../../lib/caller-stack.ts'
-import { type WarningSession, logWarning } from '../../lib/warnings.ts'
 import type { RequestOptions } from '../../session/options.ts'
 import { checkRequestOptions, isRequestOption } from '../../session/settings.ts'
-import { callOptionRemedy, optionRemedy } from '../explain/options.ts'
+import { callOptionRemedy } from '../explain/options.ts'
 import { type CallOptions, type KubeRequest, requestInfo } from './kube-request.ts'
 
 /** The options of a call that concern the session. Throws a TypeError for an unknown or invalid one. */
@@ -20,23 +19,4 @@ export function sessionOptions(options: CallOptions, request?: KubeRequest): Req
     ...(typeof timeoutMs === 'number' && timeoutMs >= 0 && { maxWaitMs: timeoutMs }),
     ...rest,
   })
-}
-
-/**
- * Warns of unknown options. This is for functions that have always ignored them, where throwing would break programs.
- */
-export function warnOfUnknownOptions(
-  owner: string,
-  options: object,
-  names: readonly string[],
-  session: WarningSession,
-): void {
-  for (const [name, value] of Object.entries(options)) {
-    if (value !== undefined && !names.includes(name))
-      logWarning(
-        session,
-        'ignored option',
-        `${owner}: ignoring unknown option "${name}"; ${optionRemedy(name, value, names)}`,
-      )
-  }
 }

@@ -1,8 +1,9 @@
 import { isStream } from '../../adapters/streams.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
 import { isBytes, isWebStream } from '../../lib/platform.ts'
-import { type Rules, duration, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
+import { type Rules, duration, ofType, withMethods } from '../../lib/validate.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
+import { validateLimits } from '../limits.ts'
 
 /**
  * Options of {@link execInPod} and {@link attachToPod}. `timeoutMs` covers the whole command.
@@ -84,6 +85,6 @@ const RULES: Rules<ExecOptions> = {
 }
 
 export function validateExecOptions(owner: string, options: ExecOptions): void {
-  const { tty, resize } = validateOptions(owner, options, RULES)
+  const { tty, resize } = validateLimits(owner, options, RULES)
   if (resize && !tty) throw new TypeError(`${owner}: option "resize" needs a terminal; pass { tty: true }`)
 }

@@ -13,10 +13,10 @@ import type { CallLimits } from '../../lib/deadline.ts'
 import { interruptible } from '../../lib/interruptible.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { setMessage, timeoutError, withLastFailure } from '../../lib/timeout-error.ts'
-import { type Rules, ofType, validateOptions, wholeNumber, withMethods } from '../../lib/validate.ts'
+import { type Rules, ofType, wholeNumber, withMethods } from '../../lib/validate.ts'
 import { checkResource } from '../../cache/informer-options.ts'
+import { LIMIT_RULES, validateLimits } from '../limits.ts'
 import { findCause, isPods, isWorkloads } from '../status/failure-cause.ts'
-import { LIMIT_RULES } from '../wait/wait-for.ts'
 import { FollowContext } from './follow-context.ts'
 import type { FollowLogsOptions, LogLine } from './types.ts'
 import { WorkloadFollower } from './workload-follower.ts'
@@ -60,7 +60,7 @@ export function followLogs(
       )
     }
     pathSegment('name', name)
-    const checked = validateOptions('followLogs', options, { ...RULES, ...LIMIT_RULES })
+    const checked = validateLimits('followLogs', options, { ...RULES, ...LIMIT_RULES })
     if (checked.endWithContainer && !(isPods(resource) && checked.container)) {
       throw new TypeError(
         'followLogs: option "endWithContainer" needs a client for pods and the option "container", as in followLogs(pods, name, { container: "main", endWithContainer: true })',

@@ -9,6 +9,7 @@ import { type ByteStream, withoutNewline } from '../../protocol/json-lines.ts'
 import { waitForContainer } from './container-start.ts'
 import { withDefaultContainer } from '../default-container.ts'
 import { timeoutCountsSilence, withDefaultTimeout } from '../../api/transport/default-timeout.ts'
+import { sessionOptions } from '../../api/transport/call-options.ts'
 import { PROBE } from '../../api/transport/optional-read.ts'
 import { logLines, logText, responseOf } from '../../api/transport/reply.ts'
 import { transportOf } from '../../api/transport/transport.ts'
@@ -17,6 +18,7 @@ import { LogPosition } from './log-position.ts'
 import { type LogOpening, confirmLogEnd } from './log-end.ts'
 import { requireNamespace } from '../../api/resource/missing-namespace.ts'
 import { type PodResource, podPath, rethrowPodError } from '../pod-request.ts'
+import { refuseBareLimit } from '../limits.ts'
 import { ReaderLag } from './reader-lag.ts'
 import { readStream } from '../../api/transport/read-stream.ts'
 import { LOG_ARGUMENTS } from '../../api/explain/arguments.ts'
@@ -230,12 +232,15 @@ function logRequest(
 ): { request: KubeRequest; call: CallOptions } {
   if (typeof options === 'string') throw new TypeError(`The options must be an object, not a string. ${LOG_ARGUMENTS}`)
   const owner = follow ? 'followPodLogs' : 'podLogs'
+  refuseBareLimit(owner, options)
   if ('follow' in options)
     throw new TypeError('Unknown option "follow"; followPodLogs() follows, and podLogs() does not')
   const path = podPath(pods, name, 'log')
   const { waitForStart, sinceTime: since, ...others } = options
   const { container, previous, tailLines, sinceSeconds, timestamps, limitBytes, ...call } = others
   checkOption(owner, 'waitForStart', waitForStart, ofType('boolean'))
+  // Throw before the wait for the container's start, and before the read of its pod.
+  sessionOptions(call, { method: 'GET', path })
   const sinceTime = typeof since === 'object' ? since.toISOString() : since
   const query = {
     container,

@@ -2,8 +2,9 @@ import { groupKindOf } from '../../api/apply/identity.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
 import type { StatefulSet } from '../../api/types/objects.generated.ts'
-import { describeSecret, isRecord, validateOptions, withMethods } from '../../lib/validate.ts'
+import { describeSecret, isRecord } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { LIMIT_RULES, validateLimits } from '../limits.ts'
 import { findCause, hasCauses } from './failure-cause.ts'
 import { describeJob, hasCondition } from './object-state.ts'
 import { NO_RULE, readinessRule } from './readiness.ts'
@@ -73,7 +74,7 @@ export async function explainReadiness<T extends KubeObject>(
   if (!resource?.client || !resource.name)
     throw new TypeError('explainReadiness: the first argument must be a resource of a KubeClient, from kube.resource()')
   checkObject('explainReadiness', object)
-  const { signal } = validateOptions('explainReadiness', options, { signal: withMethods('addEventListener') })
+  const { signal } = validateLimits('explainReadiness', options, { signal: LIMIT_RULES.signal })
   if (hasCauses(resource) && resource.name !== `${object.kind}s`.toLowerCase())
     throw new TypeError(`explainReadiness: expected the client for the kind ${object.kind}, got ${resource.name}`)
   const call = bindToClient(resource.client, signal)

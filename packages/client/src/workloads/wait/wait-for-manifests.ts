@@ -17,11 +17,11 @@ import { standardSignal } from '../../lib/signal.ts'
 import { setMessage } from '../../lib/timeout-error.ts'
 import { ofType } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { LIMIT_RULES, validateLimits } from '../limits.ts'
 import { type SharedLists, startTimeLimit } from '../status/brief-reads.ts'
 import { ManifestCollection, type ManifestObject } from './manifest-collection.ts'
 import { obstacleMonitor } from './obstacle-monitor.ts'
 import type { ObjectWithStatus } from './ready-goal.ts'
-import { LIMIT_RULES, validateLimits } from './wait-for.ts'
 
 /**
  * Options of {@link waitForManifests}. `timeoutMs` applies to the whole wait, and has no default. After a timeout, the
@@ -101,7 +101,7 @@ export async function waitForManifests<T extends KubeObject>(
     isReady: ofType('function'),
     onProgress: ofType('function'),
   }
-  const checked = validateLimits(CALLER, { client: kube }, options, rules)
+  const checked = validateLimits(CALLER, options, rules)
   const manifests = (await readManifests(input, CALLER)).manifests.map(({ object }) => object)
   return showingCaller(new ManifestWait(kube, manifests, checked).run(), checked.signal)
 }

@@ -123,12 +123,11 @@ describe('against a server', () => {
     expect(warn).toHaveBeenCalledTimes(expected ? 1 : 0)
   })
 
-  it('warns of an unknown option, and needs no namespace for a cluster-scoped object', async () => {
+  it('needs no namespace for a cluster-scoped object', async () => {
     const warn = vi.fn()
-    await run(
-      waitFor(clientOf(cluster, { warn }).resource('v1', 'namespaces'), 'default', Boolean, { timeout: 5 } as object),
-    )
-    expect(warn.mock.calls).toEqual([['waitFor: ignoring unknown option "timeout"; did you mean "timeoutMs"?']])
+    const found = await run(waitFor(clientOf(cluster, { warn }).resource('v1', 'namespaces'), 'default', Boolean))
+    expect(found).toHaveProperty('metadata.name', 'default')
+    expect(warn).not.toHaveBeenCalled()
   })
 
   it.each([
