@@ -16,7 +16,7 @@ import { setMessage, timeoutError, withLastFailure } from '../../lib/timeout-err
 import { type Rules, ofType, wholeNumber, withMethods } from '../../lib/validate.ts'
 import { checkResource } from '../../cache/informer-options.ts'
 import { LIMIT_RULES, validateLimits } from '../limits.ts'
-import { findCause, isPods, isWorkloads } from '../status/failure-cause.ts'
+import { FINAL_SEARCH, findCause, isPods, isWorkloads } from '../status/cause/find-cause.ts'
 import { FollowContext } from './follow-context.ts'
 import type { FollowLogsOptions, LogLine } from './types.ts'
 import { WorkloadFollower } from './workload-follower.ts'
@@ -92,7 +92,7 @@ async function* follow(resource: ResourceClient, name: string, options: FollowLo
     yield* context.lines.read()
   } catch (error) {
     if (timeout && error === timeout && follower.object) {
-      const { text } = await findCause(resource, follower.object, call.signal, {})
+      const { text } = await findCause(resource, follower.object, call.signal, FINAL_SEARCH)
       if (text) setMessage(timeout, `${timeout.message}. ${text}`)
     }
     throw error

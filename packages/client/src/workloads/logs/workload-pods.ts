@@ -5,7 +5,7 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { hasFinished, isUnstarted } from '../status/container-status.ts'
 import { hasJobFinished } from '../status/final-state.ts'
 import { conditionOf } from '../status/object-state.ts'
-import type { Workload } from '../status/current-pods.ts'
+import type { Workload } from '../status/cause/current-pods.ts'
 
 const MAX_NAME_LENGTH = 253
 

@@ -4,9 +4,8 @@ import { podProblem } from './pod-problem.ts'
 import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { Pod } from '../../api/types/objects.generated.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import { findCause, isPods } from './failure-cause.ts'
+import { findCause, isPods } from './cause/find-cause.ts'
 import { describeState, hasCondition } from './object-state.ts'
-import { WITHOUT_EVENTS } from './search.ts'
 
 /** The conditions that Kubernetes itself sets. Custom conditions can still change after an object has finished. */
 const POD_CONDITIONS = /^(Ready|ContainersReady|Initialized|PodReadyToStartContainers|PodScheduled)$/i
@@ -36,10 +35,7 @@ export async function describeFinalState(
     const pod = podWithoutOutput(object as Pod)
     return `(phase: ${pod.status?.phase}; ${podProblem(pod).text}). Use waitFor() with a predicate that also accepts a finished pod`
   }
-  const { text } = await findCause(resource, object, signal, {
-    check: WITHOUT_EVENTS,
-    hidesOutput: true,
-  })
+  const { text } = await findCause(resource, object, signal, { seeks: 'obstacle' })
   return [`(${describeState(object)})`, text, 'Use waitForJob(), which ends with either result']
     .filter(Boolean)
     .join('. ')

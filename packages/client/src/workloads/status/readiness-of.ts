@@ -5,11 +5,10 @@ import type { StatefulSet } from '../../api/types/objects.generated.ts'
 import { describeSecret, isRecord } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { LIMIT_RULES, validateLimits } from '../limits.ts'
-import { findCause, hasCauses } from './failure-cause.ts'
+import { FINAL_SEARCH, type Search, findCause, hasCauses } from './cause/find-cause.ts'
 import { describeJob, hasCondition } from './object-state.ts'
 import { NO_RULE, readinessRule } from './readiness.ts'
 import { COMPLETE, type RolloutStatus } from './rollout-status.ts'
-import { WITHOUT_EVENTS } from './search.ts'
 
 /** The result of {@link readinessOf}. */
 export interface Readiness {
@@ -87,9 +86,10 @@ export async function explainReadiness<T extends KubeObject>(
 /** A consistent list waits for a lagging cache, which may have had the cause for a long time. */
 async function findCauseDespiteLag(resource: ResourceClient, object: KubeObject, signal: AbortSignal): Promise<string> {
   const forbidden = new Set<string>()
-  const { text, pod, isIncomplete } = await findCause(resource, object, signal, { forbidden })
+  const { text, pod, isIncomplete } = await findCause(resource, object, signal, { ...FINAL_SEARCH, forbidden })
   if (pod || !isIncomplete) return text
-  const cached = await findCause(resource, object, signal, { forbidden, check: WITHOUT_EVENTS, isCached: true })
+  const search: Search = { seeks: 'obstacle', freshness: 'cached', quotesOutput: true, forbidden }
+  const cached = await findCause(resource, object, signal, search)
   return cached.pod ? cached.text : text || cached.text
 }
 

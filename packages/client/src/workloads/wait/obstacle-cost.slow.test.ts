@@ -115,6 +115,19 @@ describe('Events', () => {
     expect(scans()[2]!.signal.aborted).toBe(true)
   })
 
+  it('are not read by a search whose wait ends during its list of pods', async () => {
+    const { addJob, jobs, stepTo, scans, faults } = startLoadedWorkloads()
+    await addJob('a', [])
+    const ended = new AbortController()
+    faults.list = () => new Promise(() => {})
+    track(waitForJob(jobs, 'a', { signal: ended.signal }))
+    await stepTo(75)
+    expect(scans()).toEqual([])
+    ended.abort()
+    await stepTo(80)
+    expect(scans()).toEqual([])
+  })
+
   it("are read twice for a large manifest's timeout, however many pods have pulled an image", async () => {
     const { load, kube, jobs, run, scans } = await startBlocked(20)
     for (const name of namesOf(600))

@@ -8,8 +8,9 @@ import type { Deployment } from '../../api/types/objects.generated.ts'
 import { delay, monotonicNow } from '../../lib/clock.ts'
 import type { BoundCall } from '../../api/transport/lifetime.ts'
 import { bindToClient } from '../../api/transport/transport.ts'
-import { BriefReads, TIME_LIMIT_MS } from '../status/brief-reads.ts'
-import { hasCurrentTemplate, replicaSetsOf } from '../status/current-pods.ts'
+import { BriefReads, TIME_LIMIT_MS } from '../status/cause/brief-reads.ts'
+import { replicaSetsOf } from '../status/cause/collect.ts'
+import { hasCurrentTemplate } from '../status/cause/current-pods.ts'
 
 const DEFAULT_DEADLINE_SECONDS = 600
 /** The minimum time that the controller gets to replace a condition left over from an earlier rollout. */

@@ -2,10 +2,10 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import { settingsOf } from '../../api/transport/transport.ts'
 import { setMessage } from '../../lib/timeout-error.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
-import type { SharedLists } from '../status/brief-reads.ts'
-import { findCause } from '../status/failure-cause.ts'
+import type { SharedLists } from '../status/cause/brief-reads.ts'
+import { FINAL_SEARCH, findCause } from '../status/cause/find-cause.ts'
 import { describeState } from '../status/object-state.ts'
-import type { FailureHistory } from '../status/job-failure.ts'
+import type { FailureHistory } from '../status/cause/job-failure.ts'
 import type { ObstacleRecord } from './obstacle-record.ts'
 import type { WaitProgress } from './wait-progress.ts'
 
@@ -99,6 +99,7 @@ export class WaitDiagnosis<T extends KubeObject> {
     const history = error === this.#failure ? this.#options.history : undefined
     const limitMs = Math.max(EXIT_CODE_MS, settingsOf(this.#resource.client).waitForServerMs)
     const { text, failure, isIncomplete } = await findCause(this.#resource, object, signal, {
+      ...FINAL_SEARCH,
       history,
       shared,
       // Retry the pod lists of a failed Job, because callers rely on its exit code.

@@ -18,7 +18,7 @@ import { setMessage } from '../../lib/timeout-error.ts'
 import { ofType } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { LIMIT_RULES, validateLimits } from '../limits.ts'
-import { type SharedLists, startTimeLimit } from '../status/brief-reads.ts'
+import { type SharedLists, startTimeLimit } from '../status/cause/brief-reads.ts'
 import { ManifestCollection, type ManifestObject } from './manifest-collection.ts'
 import { obstacleMonitor } from './obstacle-monitor.ts'
 import type { ObjectWithStatus } from './ready-goal.ts'
@@ -274,13 +274,10 @@ class ManifestWait {
     for (const each of others) errors.set(each, new Error(`Also waiting for ${each.diagnosis.onTimeout()}`))
     // If there are too many objects to diagnose concurrently, let them share namespace-wide list requests. Avoid that
     // for a few objects, because those lists also return unrelated items.
-    const sharing = errors.size > MAX_CONCURRENT_READS ? [...errors.keys()] : []
-    const shared = new Map<string, SharedLists>(sharing.map(({ resource }) => [resource.namespace, new Map()]))
+    const shared: SharedLists | undefined = errors.size > MAX_CONCURRENT_READS ? new Map() : undefined
     const call = bindToClient(this.#client, signal)
     const stopTimers = startTimeLimit(this.#client, call.end)
-    await readEach([...errors], ([{ diagnosis, resource }, each]) =>
-      diagnosis.withCause(each, call.signal, 0, shared.get(resource.namespace)),
-    )
+    await readEach([...errors], ([{ diagnosis }, each]) => diagnosis.withCause(each, call.signal, 0, shared))
     stopTimers()
     call.end()
     const lines = [...errors.values()].map(({ message }) => message).join('\n')

@@ -1,8 +1,8 @@
 // The reads that explain a failed wait must never replace its error, or hold it back for long.
 import { describe, expect, it } from 'vitest'
-import { track } from '../../../test/support/stubs/manual-server.ts'
-import { openResponse, statusResponse, stubClient } from '../../../test/support/stubs/stub-client.ts'
-import { waitFor, waitForCondition, waitForDeletion, waitForJob, waitForRollout } from '../wait/wait-for.ts'
+import { track } from '../../../../test/support/stubs/manual-server.ts'
+import { openResponse, statusResponse, stubClient } from '../../../../test/support/stubs/stub-client.ts'
+import { waitFor, waitForCondition, waitForDeletion, waitForJob, waitForRollout } from '../../wait/wait-for.ts'
 
 type Respond = (request: Request) => Response | Promise<Response>
 

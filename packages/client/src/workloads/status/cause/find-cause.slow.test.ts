@@ -2,10 +2,10 @@
 import { FakeClock } from '@freshread/core/testing'
 import { createKubeServer } from '@freshread/mock-server'
 import { describe, expect, it, onTestFinished, vi } from 'vitest'
-import { allowWarning } from '../../../../../test/setup/warnings.ts'
-import { KubeClient } from '../../api/kube-client.ts'
-import { FreshReadSession } from '../../session/fresh-read-session.ts'
-import { JobFailedError, waitFor, waitForCondition, waitForJob, waitForRollout } from '../wait/wait-for.ts'
+import { allowWarning } from '../../../../../../test/setup/warnings.ts'
+import { KubeClient } from '../../../api/kube-client.ts'
+import { FreshReadSession } from '../../../session/fresh-read-session.ts'
+import { JobFailedError, waitFor, waitForCondition, waitForJob, waitForRollout } from '../../wait/wait-for.ts'
 
 const images = { app: {}, missing: { pullError: 'not found' }, absent: { pullError: 'not found' } }
 const limits = { timeoutMs: 20_000 }

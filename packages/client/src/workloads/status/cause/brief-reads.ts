@@ -1,22 +1,22 @@
-import { KubeError } from '../../api/kube-error.ts'
-import type { CallOptions, KubeSender } from '../../api/transport/kube-request.ts'
-import { OPTIONAL_READ } from '../../api/transport/optional-read.ts'
-import { type Operation, outlast } from '../../api/transport/outlast.ts'
-import { collectionPath } from '../../api/transport/paths.ts'
-import type { BoundCall } from '../../api/transport/lifetime.ts'
-import { bindToClient } from '../../api/transport/transport.ts'
-import { startTimer } from '../../lib/clock.ts'
-import { abortable } from '../../lib/deadline.ts'
-import { startRealTimer } from '../../lib/real-timer.ts'
-import type { KubeList } from '../../protocol/kube-types.ts'
-import { MAX_EXTRA_DELAY_MS } from '../../retry/call-time.ts'
-import { waitFor } from '../../retry/policy.ts'
-import { SINGLE_ATTEMPT } from '../../session/request-marks.ts'
+import { KubeError } from '../../../api/kube-error.ts'
+import type { CallOptions, KubeSender } from '../../../api/transport/kube-request.ts'
+import { OPTIONAL_READ } from '../../../api/transport/optional-read.ts'
+import { type Operation, outlast } from '../../../api/transport/outlast.ts'
+import { collectionPath } from '../../../api/transport/paths.ts'
+import type { BoundCall } from '../../../api/transport/lifetime.ts'
+import { bindToClient } from '../../../api/transport/transport.ts'
+import { startTimer } from '../../../lib/clock.ts'
+import { abortable } from '../../../lib/deadline.ts'
+import { startRealTimer } from '../../../lib/real-timer.ts'
+import type { KubeList } from '../../../protocol/kube-types.ts'
+import { MAX_EXTRA_DELAY_MS } from '../../../retry/call-time.ts'
+import { waitFor } from '../../../retry/policy.ts'
+import { SINGLE_ATTEMPT } from '../../../session/request-marks.ts'
 
 /** The total time for all reads of one diagnosis. It is well below the 5 s default timeout of test runners. */
 export const TIME_LIMIT_MS = 2000
 /** Only one page is read, so a list of this length may be incomplete. */
-export const MAX_ITEMS = 500
+const MAX_ITEMS = 500
 
 /**
  * A separate retry budget has its own record of outages. Without it, a failure of an optional list would make the
@@ -31,23 +31,23 @@ const ISOLATED_ATTEMPT: CallOptions = /* @__PURE__ */ (() => ({ ...SINGLE_ATTEMP
 const FROM_CACHE = { resourceVersion: '1', resourceVersionMatch: 'NotOlderThan' }
 
 /** A list's query. It may replace the `limit`. */
-type Selectors = Readonly<Record<string, string | number>>
+export type Selectors = Readonly<Record<string, string | number>>
 
-/** Caches one namespace's list results while several objects are diagnosed. The key is the resource and selectors. */
+/** Caches list results while several objects are diagnosed. The key is the namespace, the resource and the selectors. */
 export type SharedLists = Map<string, Promise<unknown[] | undefined>>
 
-interface Search<T> {
+export interface ListQuery<T> {
   readonly selectors: Selectors
   /** Broader selectors, for a list that the diagnoses of several objects can share. */
-  readonly sharedSelectors: Selectors | undefined
+  readonly sharedSelectors?: Selectors | undefined
   readonly matches: (item: T) => boolean
 }
 
 export interface BriefReadsOptions {
   /** Lets several diagnoses reuse the same lists. */
   readonly shared?: SharedLists | undefined
-  /** Lists from the watch cache, which may be outdated. The session does not record the results. */
-  readonly isCached?: boolean
+  /** A `cached` list may be outdated, and the session does not record it. Default: `consistent`. */
+  readonly freshness?: 'consistent' | 'cached'
   /** The resources that earlier diagnoses could not list. They are skipped, and each further 403 is added. */
   readonly forbidden?: Set<string> | undefined
   /** Is called before each request. If it returns false, the list counts as failed. */
@@ -92,40 +92,34 @@ export class BriefReads {
   }
 
   /** Returns `undefined` if the read fails. */
-  async find<T>(apiVersion: string, name: string, search: Search<T>): Promise<T[] | undefined> {
-    const found = await this.#search(apiVersion, name, search)
-    this.isIncomplete ||= !found
-    return found
-  }
-
-  async #search<T>(apiVersion: string, name: string, search: Search<T>): Promise<T[] | undefined> {
-    const { selectors, sharedSelectors, matches } = search
+  async find<T>(apiVersion: string, name: string, query: ListQuery<T>): Promise<T[] | undefined> {
+    const { selectors, sharedSelectors, matches } = query
     const { shared } = this.#options
+    let items: T[] | undefined
     if (shared && sharedSelectors) {
-      const key = JSON.stringify([name, sharedSelectors])
+      const key = JSON.stringify([this.#namespace, name, sharedSelectors])
       if (!shared.has(key)) shared.set(key, this.#list(apiVersion, name, sharedSelectors))
-      const page = (await shared.get(key)) as T[] | undefined
-      if (!page) return undefined
-      const found = page.filter(matches)
+      items = (await shared.get(key)) as T[] | undefined
       // Use the shared page only if no match can be on a later page. Matches are adjacent, because they share a name
-      // prefix and lists are sorted by name. Even a full page therefore suffices if another item follows the last
-      // match.
-      if (page.length < limitOf(sharedSelectors) || (found.length > 0 && found.at(-1) !== page.at(-1))) return found
-    }
-    return (await this.#list<T>(apiVersion, name, selectors))?.filter(matches)
+      // prefix and lists are sorted by name. Even a full page therefore suffices if another item follows the last match.
+      if (items && items.length >= limitOf(sharedSelectors) && (!items.some(matches) || matches(items.at(-1)!)))
+        items = await this.#list(apiVersion, name, selectors)
+    } else items = await this.#list(apiVersion, name, selectors)
+    this.isIncomplete ||= !items
+    return items?.filter(matches)
   }
 
   /** Returns the first page, or `undefined` if the read fails. The session's events report the failure. */
   async #list<T>(apiVersion: string, name: string, selectors: Selectors): Promise<T[] | undefined> {
     const { signal } = this.#call
-    const { isCached = false, maySend } = this.#options
+    const { freshness, maySend } = this.#options
     if (signal.aborted || this.forbidden.has(name) || maySend?.() === false) return undefined
     const path = collectionPath({ apiVersion, name }, this.#namespace)
-    const query = { ...selectors, ...(isCached && FROM_CACHE), limit: limitOf(selectors), ...OPTIONAL_READ }
-    const freshness = isCached ? { pin: false } : { consistent: true }
+    const [version, pinning] = freshness === 'cached' ? [FROM_CACHE, { pin: false }] : [{}, { consistent: true }]
+    const query = { ...selectors, ...version, limit: limitOf(selectors), ...OPTIONAL_READ }
     const send = (attempt: CallOptions): Promise<KubeList<T>> => {
       this.#stopTimers ??= startTimeLimit(this.#client, this.#call.end)
-      const options = { ...attempt, ...freshness, signal, timeoutMs: Infinity, background: true }
+      const options = { ...attempt, ...pinning, signal, timeoutMs: Infinity, background: true }
       return abortable(this.#client.request<KubeList<T>>({ method: 'GET', path, query }, options), signal)
     }
     const onDelay = (): undefined => (this.#stopTimers = void this.#stopTimers?.())

@@ -1,8 +1,8 @@
 import { FakeClock } from '@freshread/core/testing'
 import { expect, it } from 'vitest'
-import { BASE, settle } from '../../../test/support/clusters/cluster.ts'
-import { FreshReadSession, KubeClient, waitForManifests } from '../../index.ts'
-import { delay } from '../../lib/clock.ts'
+import { BASE, settle } from '../../../../test/support/clusters/cluster.ts'
+import { FreshReadSession, KubeClient, waitForManifests } from '../../../index.ts'
+import { delay } from '../../../lib/clock.ts'
 
 const JOBS = 40
 

@@ -1,5 +1,4 @@
 // Finds the pods of a workload's current revision. During a rollout, the selector also matches older pods.
-import { matchSelector } from '../../api/resource/selectors.ts'
 import type {
   DaemonSet,
   Deployment,
@@ -8,10 +7,10 @@ import type {
   PodTemplateSpec,
   ReplicaSet,
   StatefulSet,
-} from '../../api/types/objects.generated.ts'
-import { isEqualJson } from '../../protocol/json.ts'
-import type { KubeObject } from '../../protocol/kube-types.ts'
-import type { BriefReads } from './brief-reads.ts'
+} from '../../../api/types/objects.generated.ts'
+import { isEqualJson } from '../../../protocol/json.ts'
+import type { Condition, KubeObject } from '../../../protocol/kube-types.ts'
+import type { Evidence } from './evidence.ts'
 
 export type Workload = Deployment | StatefulSet | DaemonSet | Job
 
@@ -25,16 +24,13 @@ export interface PodOwner {
   readonly isPrevious?: boolean
 }
 
-/** Finds the owner of the pods that the rollout waits for, or `undefined` if that is unknown or does not exist yet. */
-export async function findPodOwner(
-  reads: BriefReads,
-  resource: string,
-  workload: Workload,
-): Promise<PodOwner | undefined> {
+/** Returns the owner of the pods that the rollout waits for, or `undefined` if that is unknown or does not exist yet. */
+export function podOwnerOf({ resource, object, replicaSets = [] }: Evidence): PodOwner | undefined {
+  const workload = object as Workload
   const hasLabel = (key: string, value: string | undefined) => (pod: Pod) => pod.metadata?.labels?.[key] === value
   switch (resource) {
     case 'deployments':
-      return findReplicaSet(reads, workload as Deployment)
+      return replicaSetOf(workload as Deployment, replicaSets)
     case 'replicasets':
       return { kind: 'ReplicaSet', object: workload, isCurrent: () => true }
     case 'statefulsets': {
@@ -50,32 +46,11 @@ export async function findPodOwner(
       return { kind: 'DaemonSet', object: workload, isCurrent: hasLabel('pod-template-generation', generation) }
     }
     default:
-      return { kind: 'Job', object: workload, isCurrent: () => true }
+      return resource === 'jobs' ? { kind: 'Job', object: workload, isCurrent: () => true } : undefined
   }
 }
 
-/**
- * Lists the pods that `object` owns, usually without Succeeded pods, of which a Job can have thousands. With
- * `resourceVersion`, lists them as of that version.
- */
-export async function podsOf(
-  reads: BriefReads,
-  { kind, object }: Pick<PodOwner, 'kind' | 'object'>,
-  resourceVersion?: string,
-): Promise<Pod[] | undefined> {
-  const fieldSelector = 'status.phase!=Succeeded'
-  const earlier = resourceVersion ? { resourceVersion, resourceVersionMatch: 'Exact' } : undefined
-  // These controllers replace a pod only once it is gone, even if its containers have exited with 0.
-  const phases = kind === 'StatefulSet' || kind === 'DaemonSet' ? {} : { fieldSelector }
-  return reads.find<Pod>('v1', 'pods', {
-    selectors: { labelSelector: matchSelector(object.spec?.selector), ...phases, ...earlier },
-    sharedSelectors: { fieldSelector, ...earlier },
-    matches: (pod) => isOwnedBy(pod, object),
-  })
-}
-
-async function findReplicaSet(reads: BriefReads, deployment: Deployment): Promise<PodOwner | undefined> {
-  const sets = (await replicaSetsOf(reads, deployment)) ?? []
+function replicaSetOf(deployment: Deployment, sets: readonly ReplicaSet[]): PodOwner | undefined {
   const matching = sets.filter((set) => hasCurrentTemplate(set, deployment))
   const current = matching.find(({ spec }) => spec?.replicas) ?? matching[0]
   // `Recreate` starts the new revision only once the previous one's pods are gone.
@@ -91,14 +66,6 @@ function byLatestRevision(a: ReplicaSet, b: ReplicaSet): number {
   return revisionOf(b) - revisionOf(a)
 }
 
-export async function replicaSetsOf(reads: BriefReads, deployment: Deployment): Promise<ReplicaSet[] | undefined> {
-  return reads.find<ReplicaSet>('apps/v1', 'replicasets', {
-    selectors: { labelSelector: matchSelector(deployment.spec?.selector) },
-    sharedSelectors: {},
-    matches: (set) => isOwnedBy(set, deployment),
-  })
-}
-
 /**
  * Whether the ReplicaSet has the Deployment's current template. Like the controller, this compares templates, because
  * the ReplicaSet with the highest revision number may belong to the previous rollout.
@@ -112,8 +79,12 @@ function withoutHash(template: PodTemplateSpec | undefined): object {
   return { ...template, metadata: { ...template?.metadata, labels } }
 }
 
-function isOwnedBy({ metadata }: KubeObject, owner: KubeObject): boolean {
-  return metadata?.ownerReferences?.some(({ uid }) => uid === owner.metadata?.uid) ?? false
+export function conditionsOf(object: KubeObject): readonly Condition[] {
+  return (object as Workload).status?.conditions ?? []
+}
+
+export function creationTimeOf({ metadata }: Pod): number {
+  return Date.parse(metadata?.creationTimestamp ?? '') || 0
 }
 
 /**
