@@ -13,6 +13,7 @@ const packages: readonly LayeredPackage[] = [
       ['metrics/', 'features/'],
       ['apimachinery/'],
       ['clock.ts'],
+      ['lib/'],
     ],
   },
   {

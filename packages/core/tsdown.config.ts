@@ -16,8 +16,9 @@ const esm = defineConfig({
   fixedExtension: true,
   dts: true,
   sourcemap: true,
-  // Matches package names and `node:` modules, but not a Windows path such as `c:\src`.
-  deps: { neverBundle: [/^[a-z@][^:]/] },
+  // Matches package names and `node:` modules, but not a Windows path such as `c:\src`. Two packages are inlined, because
+  // core needs only a few lines of each.
+  deps: { neverBundle: [/^(?!@bufbuild\/|@exodus\/)[a-z@][^:]/], onlyBundle: false },
   plugins: [
     inlinedLicenses,
     checkWebGlobals,

@@ -128,6 +128,10 @@ export { isLabelKey, isLabelValue, regexError, utf8Length } from './apimachinery
 export { compareUtf8 } from './apimachinery/utf8-order.ts'
 export { parseInt64, parseUint64 } from './apimachinery/parse-int.ts'
 
+// Text from files, and text for terminals.
+export { decodeLossyText, decodeText, getBOMEncoding } from './lib/decode-text.ts'
+export { escapeControls } from './lib/escape-controls.ts'
+
 // Thrown values.
 export { isError, isErrorNamed, isStackOverflow, messageOf, toError } from './apimachinery/thrown.ts'
 

@@ -1,5 +1,8 @@
 // Makes untrusted text safe to log. Text from a server, a manifest or a container can have any length, and can contain
 // terminal control sequences.
+import { escapeControls } from '@freshread/core/apiserver'
+
+export { escapeControls }
 
 const MAX_QUOTED_LENGTH = 300
 const MAX_LINE_LENGTH = 2000
@@ -20,12 +23,4 @@ function shorten(text: string, maxLength: number): string {
   if (text.length <= maxLength) return text
   const tail = Math.floor(maxLength / 3)
   return `${text.slice(0, maxLength - tail - 1)}…${text.slice(-tail)}`
-}
-
-/** Also breaks up `##[`, which GitHub's runner obeys as a command anywhere in a line. */
-export function escapeControls(text: string): string {
-  return text.replaceAll(
-    /[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Bidi_Control}]|#(?=#\[)/gu,
-    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )
 }

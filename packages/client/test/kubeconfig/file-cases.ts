@@ -41,7 +41,15 @@ export function fileCases(setup: Setup): Cases {
     'several documents': accepts(`---\n${yaml()}---\n${other}`),
     'a repeated key': accepts(`current-context: missing\n${yaml()}`),
     'anchors and merge keys': accepts(`base: &base { token: t }\n${yaml().replace('token: t', '<<: *base')}`),
-    'an unindented continuation line': accepts(yaml().replace('token: t', '{\ntoken: t\n}')),
+    'an unindented continuation line': {
+      files: { config: yaml().replace('token: t', '{\ntoken: t\n}') },
+      expected: { error: /invalid YAML at line \d+/ },
+      kubectl: works,
+    },
+    'Windows-1252': {
+      files: { config: Buffer.from(yaml({ user: { token: 't', as: 'rené' } }), 'latin1') },
+      expected: { error: /config: line \d+ is not valid UTF-8/ },
+    },
     'yes as a boolean': accepts(insecure.replace('true', 'yes')),
     'a string as a boolean': { files: { config: insecure.replace('true', '"false"') }, expected: REJECTED },
     'the first file wins': {

@@ -62,6 +62,12 @@ describe('authentication, authorization and audit flags', () => {
     await expect(accessOptions(paths)).rejects.toThrow(why)
   })
 
+  it('refuse a token file in Windows-1252', async () => {
+    const tokenAuthFile = join(folder, 'ansi.csv')
+    await writeFile(tokenAuthFile, 'secret,rené,1', 'latin1')
+    await expect(accessOptions({ tokenAuthFile })).rejects.toThrow('ansi.csv: line 1 is not valid UTF-8')
+  })
+
   it('write one audit event per line', async () => {
     const log = new MemoryAuditLog(10)
     const end = writeAuditLog(log, join(folder, 'audit.log'))

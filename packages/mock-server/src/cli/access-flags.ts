@@ -1,12 +1,12 @@
 import { createWriteStream } from 'node:fs'
-import { messageOf, stringifyJSON, parseYAML } from '@freshread/core/apiserver'
+import { decodeLossyText, messageOf, stringifyJSON, parseYAML } from '@freshread/core/apiserver'
 import type { AuditLog } from '../apiserver/audit/audit-log.ts'
 import type { AuditPolicy } from '../apiserver/audit/policy.ts'
 import { EXPECTED_SIGNING_KEY, parseSigningKey } from '../apiserver/authentication/signed-tokens.ts'
 import type { KubeServerOptions } from '../server/options.ts'
 import type { UserInfo } from '../lib/auth/users.ts'
 import { escapeControls, printError, printWarning } from '../lib/terminal.ts'
-import { csvFields, readFlagFile } from './flag-values.ts'
+import { csvFields, readFlagFile, readFlagText } from './flag-values.ts'
 
 /** The flags for authentication, authorization and auditing. Most have the same names as kube-apiserver's flags. */
 export interface AccessFlags {
@@ -62,7 +62,7 @@ export async function accessOptions(flags: AccessFlags): Promise<AccessOptions> 
 
 /** Reads the CA bundle for verifying client certificates. */
 export async function readClientCa({ clientCaFile }: AccessFlags): Promise<string | undefined> {
-  return clientCaFile === undefined ? undefined : (await readFlagFile('--client-ca-file', clientCaFile)).toString()
+  return clientCaFile === undefined ? undefined : decodeLossyText(await readFlagFile('--client-ca-file', clientCaFile))
 }
 
 /**
@@ -82,7 +82,7 @@ export function writeAuditLog(log: AuditLog, path: string): () => Promise<void> 
 
 async function readSigningKey(file: string): Promise<string> {
   const flag = '--service-account-signing-key-file'
-  const pem = new TextDecoder().decode(await readFlagFile(flag, file))
+  const pem = decodeLossyText(await readFlagFile(flag, file))
   if (parseSigningKey(pem)) return pem
   throw new Error(`${flag}: ${file} must contain ${EXPECTED_SIGNING_KEY}; create one with "openssl genrsa -out sa.key"`)
 }
@@ -99,7 +99,7 @@ async function readPolicy(file: string): Promise<AuditPolicy> {
 }
 
 async function readTokens(file: string): Promise<Record<string, UserInfo>> {
-  const text = new TextDecoder().decode(await readFlagFile('--token-auth-file', file))
+  const text = await readFlagText('--token-auth-file', file)
   if (text.includes('\0')) throw new Error(`--token-auth-file: ${file} is not UTF-8; save it with that encoding`)
   const owners = new Map<string, UserInfo>()
   for (const [i, line] of text.split(/\r\n?|\n/).entries()) {

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises'
-import { messageOf } from '@freshread/core/apiserver'
+import { decodeText, messageOf } from '@freshread/core/apiserver'
 import { InvalidArgumentError } from 'commander'
 
 /** Returns a parser for a decimal integer from `least` to `most`. */
@@ -46,6 +46,16 @@ export async function readFlagFile(flag: string, file: string): Promise<Buffer> 
     return await readFile(file)
   } catch (cause) {
     throw new Error(`${flag}: ${messageOf(cause)}`, { cause })
+  }
+}
+
+/** Like {@link readFlagFile}, but decodes the file. */
+export async function readFlagText(flag: string, file: string): Promise<string> {
+  const bytes = await readFlagFile(flag, file)
+  try {
+    return decodeText(bytes)
+  } catch (cause) {
+    throw new Error(`${flag}: ${file}: ${messageOf(cause)}`, { cause })
   }
 }
 

@@ -1,18 +1,8 @@
 // Everything that the server prints passes through this module, which escapes terminal control characters. Messages quote
 // manifests, requests and flags, any of which may contain such characters.
+import { escapeControls } from '@freshread/core/apiserver'
 
-/** Matches C0 and C1 control characters (except tab), Unicode line and paragraph separators, and bidirectional controls. */
-const CONTROLS = /(?!\t)[\p{Cc}\p{Zl}\p{Zp}\p{Bidi_Control}]/gu
-
-/**
- * Replaces terminal control characters with escapes such as `\u001b`. The escapes are also valid in JSON, so if `text`
- * is one line of JSON, the result still parses to the same value.
- */
-export function escapeControls(text: string): string {
-  return text.replaceAll(CONTROLS, (character) =>
-    character === '\n' ? '\\n' : `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  )
-}
+export { escapeControls }
 
 /** Like {@link escapeControls}, but keeps line breaks. Use it for multi-line text, such as a stack trace. */
 export function escapeLines(text: string): string {

@@ -61,7 +61,7 @@ it.each([
   [json(String.raw`"\ud83d\ude00",`), 'invalid JSON at position'],
   [`${json('1')}${json('2')}{"a"`, 'document 3'],
   [HEAD.replace('name: a', 'name: a, namespace: no'), 'metadata.namespace must be a string, got false; quote it'],
-  [Uint8Array.of(0x61, 0xe9), 'save it as UTF-8'],
+  [Uint8Array.of(0x61, 0xe9), 'line 1 is not valid UTF-8'],
 ])('locates the problem in %j', async (input, message) => {
   await expect(read(input)).rejects.toThrow(message)
 })

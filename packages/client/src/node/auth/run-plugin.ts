@@ -2,10 +2,10 @@ import type { ChildProcess, SpawnOptions } from 'node:child_process'
 import { once } from 'node:events'
 import type { Socket } from 'node:net'
 import type { Readable } from 'node:stream'
+import { decodeLossyText } from '@freshread/core/apiserver'
 import { codedError } from '../../lib/coded-error.ts'
 import { abortable } from '../../lib/deadline.ts'
 import { pollNetwork } from '../http/event-loop.ts'
-import { decodeText } from '../kubeconfig/yaml.ts'
 import { EndedRuns } from './ended-runs.ts'
 
 const MAX_OUTPUT_BYTES = 16 * 2 ** 20
@@ -95,5 +95,5 @@ async function readOutput(stdout: Readable): Promise<string> {
     if (size > MAX_OUTPUT_BYTES) throw new RangeError('its output exceeds 16 MiB')
     chunks.push(chunk)
   }
-  return decodeText(Buffer.concat(chunks))
+  return decodeLossyText(Buffer.concat(chunks))
 }

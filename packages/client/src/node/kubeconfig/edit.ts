@@ -1,4 +1,5 @@
 // Edits a kubeconfig as text. Parsing and printing it would corrupt other values, turning `12e4567` into `.inf`.
+import { decodeText, getBOMEncoding } from '@freshread/core/apiserver'
 import { type Document, type Node, type Pair, type YAMLMap, isAlias, isMap, isScalar, isSeq } from 'yaml'
 import { parseYamlDocument } from './yaml.ts'
 
@@ -7,19 +8,23 @@ const PLAIN_STRING = /^(?!(y|n|yes|no|on|off|true|false|null)$)[a-z][\w.-]*$/i
 
 /** Sets a key of the map at `path` to a string, and keeps every other byte. Returns the input if there is no such map. */
 export function setValue(bytes: Buffer, path: readonly (string | number)[], key: string, value: string): Buffer {
-  const mark = bytes.toString('hex', 0, 2)
-  if (mark === 'feff') return setValue(Buffer.from(bytes).swap16(), path, key, value).swap16()
-  // Latin-1 preserves any byte, and YAML's syntax is ASCII.
-  const encoding = mark === 'fffe' ? 'utf16le' : 'latin1'
-  const text = bytes.toString(encoding)
-  // Replace the byte order mark and lone CRs with text of the same length, so that the parser's offsets stay valid.
-  const document = parseYamlDocument(text.replace(/^\xef\xbb\xbf/, '  \n').replaceAll(/\r(?!\n)/g, '\n'))
+  const text = decodeText(bytes)
+  // Keep CRLF, so that the parser's offsets stay valid.
+  const document = parseYamlDocument(text.replaceAll(/\r(?!\n)/g, '\n'))
   const map = path.reduce<unknown>((parent, step) => childOf(parent, step, document), document.contents)
   if (!isMap(map)) return bytes
   const old = findPair(map, key)?.value as Node | null | undefined
   const isQuoted = map.flow || (isScalar(old) && old.type?.startsWith('QUOTE'))
   const literal = !isQuoted && PLAIN_STRING.test(value) ? value : quote(value)
-  return Buffer.from(old ? replace(text, old, literal) : append(text, map, key, literal), encoding)
+  return encodeLike(bytes, old ? replace(text, old, literal) : append(text, map, key, literal))
+}
+
+/** Encodes text with the encoding and the byte order mark of `original`. */
+function encodeLike(original: Buffer, text: string): Buffer {
+  const marked = getBOMEncoding(original)
+  if (!marked) return Buffer.from(text)
+  const bytes = Buffer.from(`\ufeff${text}`, marked === 'utf-8' ? 'utf8' : 'utf16le')
+  return marked === 'utf-16be' ? bytes.swap16() : bytes
 }
 
 /** Returns a YAML node's child by key or index, following aliases and merge keys. */

@@ -1,12 +1,13 @@
 // A kubeconfig that the application passes as a value. It often comes from a tenant, so it is untrusted by default.
 import { isUint8Array } from 'node:util/types'
+import { decodeText } from '@freshread/core/apiserver'
 import { codedError } from '../../lib/coded-error.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { type Rule, isRecord } from '../../lib/validate.ts'
 import { describeProblem } from './problems.ts'
 import { kubeconfigOf } from './read.ts'
 import type { Cluster, Entry, Kubeconfig, ResolvedContext, User } from './types.ts'
-import { decodeText, parseYaml } from './yaml.ts'
+import { parseYaml } from './yaml.ts'
 
 /** Names an inline kubeconfig in messages. */
 export const INLINE_SOURCE = 'the option "config"'

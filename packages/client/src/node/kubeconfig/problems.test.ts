@@ -46,10 +46,15 @@ it.each([
 it.each([
   ['empty', ''],
   ['DER', new X509Certificate(serving.cert).raw],
-  ['UTF-16', Buffer.from(`\uFEFF${serving.cert}`, 'utf16le')],
 ])('names a certificate-authority file that is %s', async (_, content) => {
   const kube = clientWith({ 'certificate-authority': temporaryFile('ca.crt', content) }, {})
   await expect(read(kube)).rejects.toMatchObject(invalid(/"certificate-authority" \(.*ca.crt\).*PEM format/))
+})
+
+it('reads a CA file and a token file that PowerShell has written', async () => {
+  const utf16 = (name: string, text: string) => temporaryFile(name, Buffer.from(`\uFEFF${text}\r\n`, 'utf16le'))
+  const cluster = { 'certificate-authority-data': undefined, 'certificate-authority': utf16('ca.crt', serving.cert) }
+  expect(await read(clientWith(cluster, { tokenFile: utf16('token', 't') }))).toMatchObject({ data: { token: 't' } })
 })
 
 it('ignores an invalid CA that is not used, and does not blame a valid one', async () => {

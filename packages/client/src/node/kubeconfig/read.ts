@@ -1,11 +1,12 @@
 import { readFileSync } from 'node:fs'
 import { basename, dirname, resolve } from 'node:path'
+import { decodeLossyText, decodeText } from '@freshread/core/apiserver'
 import { findMistake } from '../../api/apply/manifest-text.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { tildeRemedy } from './tilde.ts'
 import type { Entry, Kubeconfig, User } from './types.ts'
-import { decodeText, parseYaml } from './yaml.ts'
+import { parseYaml } from './yaml.ts'
 
 type Fields = Record<string, unknown>
 type Origin = Pick<Entry<unknown>, 'file' | 'isInline'>
@@ -97,10 +98,10 @@ function withAbsolutePaths(entry: object, directory: string): Fields {
   return fields
 }
 
-/** Reads a file that a kubeconfig refers to. */
+/** Reads a token, certificate or key file. If it is not text, the checks of its content say what it should be. */
 export function readReferencedFile(field: string, path: string): string {
   try {
-    return readFile(path).toString()
+    return decodeLossyText(readFile(path))
   } catch (cause) {
     const { code = 'UNKNOWN' } = cause as NodeJS.ErrnoException
     const remedy = tildeRemedy(path) ?? 'restore the file or correct the kubeconfig'

@@ -21,7 +21,7 @@ users:
     token: hunter2
 `
 const FENCE = '```'
-const GENERAL = /; check the indentation and quotes there$/
+const GENERAL = /; check the indentation and quotes there, and join any wrapped value$/
 
 const SYNTAX_ERRORS = [
   ['a tab', VALID.replace('    token', '\ttoken'), /line 13, column 1; indent with spaces instead of tabs$/],

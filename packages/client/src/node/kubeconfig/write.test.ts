@@ -61,7 +61,6 @@ it.each([
 ])('changes only the token in %s, in any encoding', async (_, before, after) => {
   const encodings = [
     (text: string) => Buffer.from(text),
-    (text: string) => Buffer.from(text, 'latin1'),
     (text: string) => Buffer.from(text.replaceAll('\n', '\r')),
     (text: string) => Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`),
     (text: string) => Buffer.from(`\uFEFF${text.replaceAll('\n', '\r\n')}`, 'utf16le'),
@@ -116,11 +115,11 @@ it.skipIf(process.platform === 'win32')('keeps the inode, the mode and a symboli
 })
 
 it.each([
-  ['another field is an alias of the token', withTokens('id-token: &a old\nextra-scopes: *a')],
-  ['only Go accepts its indentation', withUser('{ auth-provider: {\nconfig: { id-token: old }\n} }')],
-])('leaves the file alone if %s', async (_, text) => {
+  ['another field is an alias of the token', withTokens('id-token: &a old\nextra-scopes: *a'), 'other fields'],
+  ['only Go accepts its indentation', withUser('{ auth-provider: {\nconfig: { id-token: old }\n} }'), 'invalid YAML'],
+])('leaves the file alone if %s', async (_, text, problem) => {
   const { directory, file, save } = create(text)
-  await expect(save()).rejects.toThrow('other fields')
+  await expect(save()).rejects.toThrow(problem)
   expect([readFileSync(file, 'utf8'), readdirSync(directory)]).toEqual([text, ['config']])
 })
 

@@ -1,9 +1,10 @@
 import { closeSync, ftruncateSync, openSync, readFileSync, rmSync, writeFileSync, writeSync } from 'node:fs'
+import { decodeText } from '@freshread/core/apiserver'
 import pRetry from 'p-retry'
 import { setValue } from './edit.ts'
 import { parseKubeconfig } from './read.ts'
 import type { Entry, ProviderConfig, User } from './types.ts'
-import { decodeText, parseYaml } from './yaml.ts'
+import { parseYaml } from './yaml.ts'
 
 /**
  * If creating the lock file fails with one of these codes, the kubeconfig is written without a lock. The file may be

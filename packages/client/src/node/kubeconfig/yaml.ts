@@ -1,39 +1,31 @@
 import { type Document, isCollection, isPair, isScalar, parseDocument, visit } from 'yaml'
-import { findMistake, parseManifestText, remedyAt } from '../../api/apply/manifest-text.ts'
+import { findMistake, remedyAt } from '../../api/apply/manifest-text.ts'
 
 const TAG_PREFIX = 'tag:yaml.org,2002:'
 const MAX_UNTRUSTED_ALIASES = 100
 const BOOLEAN_FIELDS = new Set<unknown>(['insecure-skip-tls-verify', 'disable-compression', 'provideClusterInfo'])
-
-/** Decodes text and normalizes its line endings. Like kubectl, it accepts the UTF-16 that Windows PowerShell writes. */
-export function decodeText(bytes: Buffer): string {
-  const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)]
-  return new TextDecoder(encoding).decode(bytes).replaceAll(/\r\n?/g, '\n')
-}
 
 export function parseYamlDocument(text: string): Document {
   return parseDocument(text, { uniqueKeys: false, merge: true, logLevel: 'error' })
 }
 
 /** Parses the first YAML or JSON document. Errors do not quote the text, which holds credentials. */
-export function parseYaml(text: string, isTrusted = true): unknown {
+export function parseYaml(source: string, isTrusted = true): unknown {
+  const text = source.replaceAll(/\r\n?/g, '\n')
   const document = parseYamlDocument(text)
   const error = document.errors.find(({ code }) => code !== 'MULTIPLE_DOCS')
-  if (!isTrusted) limitAliases(document)
-  if (!error) return withKubectlScalars(document, text).toJS({ maxAliasCount: 10_000 })
-  try {
-    // Retry with the lenient manifest parser. kubectl accepts some invalid YAML, such as unindented continuation lines.
-    return parseManifestText(text)[0]?.value
-  } catch {
+  if (error) {
     const { line, col } = error.linePos![0]
     throw new SyntaxError(`invalid YAML at line ${line}, column ${col}; ${remedyAt(text, line) ?? distantRemedy(text)}`)
   }
+  if (!isTrusted) limitAliases(document)
+  return withKubectlScalars(document, text).toJS({ maxAliasCount: 10_000 })
 }
 
 /** The parser can report a mistake far from its line. A distant suspect may be harmless, so it is only an alternative. */
 function distantRemedy(text: string): string {
   const mistake = findMistake(text)
-  return `check the indentation and quotes there${mistake ? `, or ${mistake.remedy} at line ${mistake.line}` : ''}`
+  return `check the indentation and quotes there, and join any wrapped value${mistake ? `, or ${mistake.remedy} at line ${mistake.line}` : ''}`
 }
 
 /** Rejects nested or too many YAML aliases, whose expansion would let a small text exhaust the memory. */

@@ -4,7 +4,7 @@ import { existsSync, statSync } from 'node:fs'
 import { readFile } from 'node:fs/promises'
 import { basename, delimiter, dirname, resolve } from 'node:path'
 import type { KubeconfigOptions } from '@freshread/client/node'
-import { messageOf } from '@freshread/core/apiserver'
+import { decodeText, messageOf } from '@freshread/core/apiserver'
 import { parseDocuments } from '../../server/load/documents.ts'
 
 const PATH_FIELDS = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile']
@@ -42,15 +42,17 @@ function isPipe(path: string): boolean {
   return /^\/dev\/(stdin|fd\/\d+)$/.test(path) || statSync(path).isFIFO()
 }
 
-async function read(path: string): Promise<Buffer> {
-  return readFile(path).catch((cause: unknown) => {
+async function read(path: string): Promise<string> {
+  try {
+    return decodeText(await readFile(path))
+  } catch (cause) {
     throw new Error(`cannot load the kubeconfig ${path}: ${messageOf(cause)}`, { cause })
-  })
+  }
 }
 
-function parse(path: string, bytes: Buffer): Fields {
+function parse(path: string, text: string): Fields {
   try {
-    return Object(parseDocuments(bytes, 'kubeconfig')[0]?.value) as Fields
+    return Object(parseDocuments(text, 'kubeconfig')[0]?.value) as Fields
   } catch {
     // The parser's message could quote a credential.
     throw new Error(`cannot load the kubeconfig ${path}: invalid YAML; check its indentation and quotes`)

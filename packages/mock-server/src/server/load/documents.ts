@@ -1,4 +1,4 @@
-import { parseJSON, readDocuments, YAMLSyntaxError } from '@freshread/core/apiserver'
+import { decodeText, parseJSON, readDocuments, YAMLSyntaxError } from '@freshread/core/apiserver'
 import { strictErrorsOf } from '../../lib/go/json.ts'
 import { RENDER_CHART } from './files.ts'
 
@@ -33,14 +33,14 @@ const HINTS: readonly (readonly [pattern: RegExp, hint: string])[] = [
  * @param type kubectl adds a missing final newline to a manifest, but not to a kubeconfig. A block scalar includes it
  */
 export function parseDocuments(input: string | Uint8Array, type: 'manifest' | 'kubeconfig'): Document[] {
-  const text = typeof input === 'string' ? input : decode(input)
-  const yaml = type === 'manifest' && typeof text === 'string' && !text.endsWith('\n') ? `${text}\n` : text
+  const text = typeof input === 'string' ? input : decodeText(input)
+  const yaml = type === 'manifest' && !text.endsWith('\n') ? `${text}\n` : text
   try {
     return parseJSONStream(text) ?? [...readDocuments(yaml, false, { allowOverrides: true })]
   } catch (cause) {
     if (!(cause instanceof YAMLSyntaxError)) throw cause
     const message = typeof input === 'string' ? cause.message : withoutContents(cause.message)
-    const hint = HINTS.find(([pattern]) => typeof text === 'string' && pattern.test(text))?.[1]
+    const hint = HINTS.find(([pattern]) => pattern.test(text))?.[1]
     throw new TypeError(hint === undefined ? message : `${message}; ${hint}`, { cause })
   }
 }
@@ -50,24 +50,12 @@ function withoutContents(message: string): string {
 }
 
 /** A fast path for JSON, because the YAML parser is slow on a large dump. Returns `undefined` if the text is not JSON. */
-function parseJSONStream(text: string | Uint8Array): Document[] | undefined {
-  if (typeof text !== 'string' || !/^\s*[{[]/.test(text)) return undefined
+function parseJSONStream(text: string): Document[] | undefined {
+  if (!/^\s*[{[]/.test(text)) return undefined
   try {
     const parts = text.trimStart().split(NEXT_JSON)
     return parts.map((part) => ({ value: parseJSON(part), duplicates: strictErrorsOf(part, new Set()) }))
   } catch {
     return undefined
-  }
-}
-
-/** Decodes UTF-8 or UTF-16. Invalid input is returned as bytes, so that the YAML parser reports what is wrong with it. */
-function decode(bytes: Uint8Array): string | Uint8Array {
-  let encoding = 'utf-8'
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) encoding = 'utf-16le'
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) encoding = 'utf-16be'
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes)
-  } catch {
-    return bytes
   }
 }

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import type { V1Pod } from '@kubernetes/client-node'
-import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { widgetDefinition } from '../../../../../test/support/widgets.ts'
 import { isLoadError } from './errors.ts'
 import type { LoadOptions } from './load.ts'
@@ -77,7 +77,7 @@ describe('files', () => {
     const utf16 = await write('a.yaml', Buffer.from(`\ufeff${data}`, 'utf16le'))
     expect(await kube.load(utf16)).toMatchObject([{ data: { a: 'é' } }])
     const latin1 = await write('b.yaml', Buffer.from(data, 'latin1'))
-    await expect(kube.load(latin1)).rejects.toThrow(/b\.yaml: yaml: .*UTF-8/)
+    await expect(kube.load(latin1)).rejects.toThrow(/b\.yaml: line \d+ is not valid UTF-8, .*Windows-1252/)
   })
 
   test('files, text and objects load together, in their order', async () => {
@@ -363,6 +363,13 @@ describe('problems', () => {
       (field) => `load ConfigMap default/a in ${file.href}: unknown field "${field}"`,
     )
     expect(warnings.toSorted()).toEqual(expected)
+  })
+
+  test("a field's name cannot command GitHub's runner through a warning", async () => {
+    const warn = vi.spyOn(console, 'warn').mockReturnValue()
+    onTestFinished(() => warn.mockRestore())
+    await kube.load(`${configMap('b')}"##[error]forged": 1`)
+    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('"\\u0023#[error]forged"'))
   })
 
   test.each([

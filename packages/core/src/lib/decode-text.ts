@@ -1,0 +1,31 @@
+import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
+
+export { getBOMEncoding }
+
+/**
+ * Decodes a file as UTF-8. Like kubectl, it also accepts UTF-16 with a byte order mark, which Windows PowerShell writes.
+ * Invalid bytes become U+FFFD, so use it only if a later check rejects those.
+ */
+export function decodeLossyText(bytes: Uint8Array): string {
+  return new TextDecoder(getBOMEncoding(bytes) ?? 'utf-8').decode(bytes)
+}
+
+/**
+ * Decodes a file in UTF-8, or in UTF-16 with a byte order mark.
+ *
+ * @throws TypeError for any other encoding. The message names the line, and quotes nothing
+ */
+export function decodeText(bytes: Uint8Array): string {
+  const marked = getBOMEncoding(bytes)
+  const decoder = new TextDecoder(marked ?? 'utf-8', { fatal: true })
+  try {
+    return decoder.decode(bytes)
+  } catch (cause) {
+    const [valid = ''] = decodeLossyText(bytes).split('\ufffd', 1)
+    const line = valid.split(/\r\n?|\n/).length
+    const guess = marked ? '' : ', and may be in Windows-1252 ("ANSI")'
+    throw new TypeError(`line ${line} is not valid ${decoder.encoding.toUpperCase()}${guess}; save the file as UTF-8`, {
+      cause,
+    })
+  }
+}
