@@ -538,6 +538,9 @@ importers:
 
   packages/page:
     devDependencies:
+      '@bufbuild/protobuf':
+        specifier: ^2.17.0
+        version: 2.17.0
       '@codemirror/commands':
         specifier: ^6.11.2
         version: 6.11.2

@@ -12,7 +12,6 @@ const packages: readonly LayeredPackage[] = [
       ['storage/'],
       ['metrics/', 'features/'],
       ['apimachinery/'],
-      ['clock.ts'],
       ['lib/'],
     ],
   },

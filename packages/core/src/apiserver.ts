@@ -112,15 +112,16 @@ export { hexLess, ShardSelector, type ShardKey, type ShardRange } from './apimac
 
 // Timers and cancellation.
 export {
-  monotonicNow,
-  onAbort,
-  pause,
+  isDateFaked,
+  isFakeTimer,
+  nextTask,
   pauseRealTime,
+  realClock,
   realTimeoutSignal,
-  setBackgroundTimer,
-  startTimer,
   yieldMacrotask,
-} from './clock.ts'
+} from './lib/real-time.ts'
+export { anySignal, onAbort, type LinkedSignal } from './lib/signal.ts'
+export { delay, MAX_TIMER_MS, monotonicNow, pause, setBackgroundTimer, startTimer } from './lib/timers.ts'
 export { untilAborted } from './storage/etcd/until-aborted.ts'
 
 // Names and strings.

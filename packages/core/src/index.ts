@@ -10,7 +10,8 @@
  */
 
 // Clock.
-export { delay, systemClock, type Clock, type TimerHandle } from './clock.ts'
+export { systemClock } from './lib/system-clock.ts'
+export { delay, type Clock, type TimerHandle } from './lib/timers.ts'
 
 // Errors.
 export { isResourceExpired, isTooLargeResourceVersion, isTooManyRequests } from './apimachinery/guards.ts'

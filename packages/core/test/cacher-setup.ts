@@ -1,4 +1,4 @@
-import type { Clock } from '../src/clock.ts'
+import type { Clock } from '../src/lib/timers.ts'
 import {
   createResourceStorage,
   type ResourceStorage,

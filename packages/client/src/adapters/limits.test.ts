@@ -10,7 +10,6 @@ import {
   instantSession,
 } from '../../test/support/stubs/recording-server.ts'
 import { KubeClient } from '../api/kube-client.ts'
-import { standardSignal } from '../lib/signal.ts'
 import { attachFreshRead } from './axios/axios.ts'
 import { freshReadHttpLibrary } from './client-node/http-library.ts'
 import { wrapFetch } from './fetch/fetch.ts'
@@ -25,27 +24,12 @@ beforeEach(async () => {
 /** Like that of the abort-controller package, it has no `reason` or `throwIfAborted`. */
 class PolyfilledSignal extends EventTarget {
   aborted = false
-
-  abort(): void {
-    this.aborted = true
-    this.dispatchEvent(new Event('abort'))
-  }
-}
-
-/** Stands in for node-fetch and the fetch of Node 20, which accept a polyfill. undici 7 rejects one. */
-const tolerantFetch: typeof fetch = (url, init) => fetch(url, { ...init, signal: standardSignal(init?.signal)! })
-
-class TolerantLibrary extends IsomorphicFetchHttpLibrary {
-  override send(request: RequestContext) {
-    request.setSignal(standardSignal(request.getSignal())!)
-    return super.send(request)
-  }
 }
 
 const path = `${PODS}/a`
 
 describe.each<[string, (signal: AbortSignal) => Promise<unknown>]>([
-  ['fetch', (signal) => wrapFetch(tolerantFetch, instantSession())(server.url + path, { signal })],
+  ['fetch', (signal) => wrapFetch(fetch, instantSession())(server.url + path, { signal })],
   [
     'KubeClient',
     (signal) =>
@@ -75,15 +59,13 @@ describe.each<[string, (signal: AbortSignal) => Promise<unknown>]>([
     (signal) => {
       const request = new RequestContext(server.url + path, 'GET' as HttpMethod)
       request.setSignal(signal)
-      return freshReadHttpLibrary(instantSession(), new TolerantLibrary()).send(request).toPromise()
+      return freshReadHttpLibrary(instantSession(), new IsomorphicFetchHttpLibrary()).send(request).toPromise()
     },
   ],
 ])('%s', (_, get) => {
-  it('retries and aborts with a polyfilled signal', async () => {
-    const signal = new PolyfilledSignal()
-    server.replies.push(throttled, () => signal.abort())
-    await expect(get(signal as never)).rejects.toHaveProperty('name', expect.stringMatching(/^(Abort|Canceled)Error$/))
-    expect(server.requests).toHaveLength(2)
+  it('refuses a polyfilled signal before it sends anything', async () => {
+    await expect(get(new PolyfilledSignal() as never)).rejects.toThrow('from the global AbortController')
+    expect(server.requests).toHaveLength(0)
   })
 
   it.each([200, 503])('disconnects from a %i response of 700 MiB without retrying', async (status) => {

@@ -1,5 +1,6 @@
 import type { ResourceClient, Selection } from '../api/resource/resource-client.ts'
 import { transportOf } from '../api/transport/transport.ts'
+import { SIGNAL } from '../lib/signal.ts'
 import { type Rule, type Rules, duration, ofType, withMethods } from '../lib/validate.ts'
 import type { KubeObject } from '../protocol/kube-types.ts'
 import { parseShardSelector } from '../protocol/shard-selector.ts'
@@ -111,7 +112,7 @@ export const COLLECTION_RULES: Rules<Omit<InformerOptions<KubeObject>, 'signal'>
 
 export const INFORMER_RULES: Rules<InformerOptions<KubeObject>> = {
   ...COLLECTION_RULES,
-  signal: withMethods('addEventListener'),
+  signal: SIGNAL,
 }
 
 export function checkResource(owner: string, resource: unknown): void {

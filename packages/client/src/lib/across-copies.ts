@@ -28,7 +28,7 @@ export function isOfThisBuild(instance: object, name: string): boolean {
 export function foreignError(expected: string, value: unknown): TypeError {
   const remedy =
     value === Object(value)
-      ? '. If it comes from another version of @freshread/client, install only one version. In a test, create a real one, and use the mock server or the "fetch" option'
+      ? '. If it comes from another version of @freshread/client, install only one version. In a test, use the mock server or the "fetch" option'
       : ''
   return ownError(new TypeError(`Expected ${expected}, got ${describeSecret(value)}${remedy}`))
 }

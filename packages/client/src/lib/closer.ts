@@ -5,7 +5,7 @@
 import { foreignError } from './across-copies.ts'
 import { type LinkedSignal, anySignal } from './any-signal.ts'
 import { codedError } from './coded-error.ts'
-import { startRealTimer } from './real-timer.ts'
+import { startRealTimer } from './clock.ts'
 import { BUILD_ID } from './shared-state.ts'
 import { acceptLastFailure } from './timeout-error.ts'
 

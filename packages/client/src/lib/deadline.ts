@@ -1,6 +1,6 @@
 import { type Clock, monotonicNow, startTimer } from './clock.ts'
 import { sharedState } from './shared-state.ts'
-import { onAbort, standardSignal } from './signal.ts'
+import { onAbort, checkedSignal } from './signal.ts'
 import { checkOption, duration } from './validate.ts'
 import { type LinkedSignal, anySignal } from './any-signal.ts'
 import { timeoutError, withLastFailure } from './timeout-error.ts'
@@ -94,7 +94,7 @@ export async function withDeadline<T>(
   call: (signal: AbortSignal | undefined, onProgress?: () => void) => Promise<T>,
   waitingFor?: () => string,
 ): Promise<T> {
-  const signal = linkedSignal?.signal ?? standardSignal(given)
+  const signal = linkedSignal?.signal ?? checkedSignal(given)
   if (timeoutMs === undefined || (timeoutMs === Infinity && signal)) return call(signal)
   // Accept a negative timeout, which results when a caller computes it from a deadline that has passed.
   checkOption('FreshRead', 'timeoutMs', timeoutMs < 0 ? 0 : timeoutMs, duration)

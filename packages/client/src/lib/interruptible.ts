@@ -1,5 +1,5 @@
 import { inheritDeadline } from './deadline.ts'
-import { onAbort, standardSignal } from './signal.ts'
+import { onAbort, checkedSignal } from './signal.ts'
 import { type LinkedSignal, anySignal } from './any-signal.ts'
 import { withCallerStack } from './caller-stack.ts'
 
@@ -51,7 +51,7 @@ export function endedBy<T>(readerDone: AbortSignal, source: AsyncIterable<T>): A
 
 /** Combines two signals into one that aborts when either does. The result inherits the deadline of `callerSignal`. */
 export function linkSignals(callerSignal: AbortSignal | undefined, own: AbortSignal): LinkedSignal {
-  const caller = standardSignal(callerSignal)
+  const caller = checkedSignal(callerSignal)
   const linked = anySignal([caller, own])
   inheritDeadline(linked.signal, caller)
   return linked

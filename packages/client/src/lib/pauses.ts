@@ -1,7 +1,6 @@
 // Detects that the process was frozen or its machine slept. The only sign of that is a frequent timer firing late.
-import { type Clock, nextTask, startWatchdog, systemClock } from './clock.ts'
+import { type Clock, isDateFaked, nextTask, realClock, startWatchdog, systemClock } from './clock.ts'
 import { type Instant, elapsedMs, instantNow } from './instant.ts'
-import { nodeModule } from './platform.ts'
 
 const TICK_MS = 1000
 const MIN_PAUSE_MS = 10_000
@@ -9,10 +8,7 @@ const MIN_PAUSE_MS = 10_000
 const MIN_HIDDEN_PAUSE_MS = 120_000
 
 type PauseListener = (pausedMs: number) => void
-type Timers = Pick<Clock, 'setTimeout' | 'clearTimeout'>
 
-/** The real timers, captured on import so that a test's fake timers neither stop nor count the detector's ticks. */
-const realClock = /* @__PURE__ */ captureClock()
 const detectors = /* @__PURE__ */ new WeakMap<Clock, PauseDetector>()
 
 /**
@@ -21,6 +17,7 @@ const detectors = /* @__PURE__ */ new WeakMap<Clock, PauseDetector>()
  */
 export function pauseDetectorOf(clock: Clock): PauseDetector | undefined {
   if (!clock.monotonic) return undefined
+  // A test's fake timers must neither stop nor count the detector's ticks.
   if (!detectors.has(clock)) detectors.set(clock, new PauseDetector(clock === systemClock ? realClock : clock))
   return detectors.get(clock)
 }
@@ -83,25 +80,6 @@ export class PauseDetector {
     if (pausedMs === 0) return
     for (const listener of Array.from(this.#listeners)) if (this.#listeners.has(listener)) listener(pausedMs)
   }
-}
-
-/**
- * Returns a clock that uses the current timer functions and `Date.now`, even if they are replaced later. It needs no
- * monotonic time, because the wall clock advances during every pause.
- */
-function captureClock(): Clock {
-  const { setTimeout, clearTimeout } = nodeModule<Timers>('node:timers') ?? (globalThis as Timers)
-  // Wrap the timer functions, because browsers throw if they are called as methods of another object.
-  return {
-    now: Date.now,
-    setTimeout: (callback, ms) => setTimeout(callback, ms),
-    clearTimeout: (handle) => clearTimeout(handle),
-  }
-}
-
-/** Whether Jest, Vitest or node:test has faked `Date`. Pauses are then ignored, to keep the test deterministic. */
-function isDateFaked(): boolean {
-  return Date.now !== realClock.now || 'clock' in Date || 'isMock' in Date
 }
 
 function isHidden(): boolean {

@@ -10,8 +10,8 @@ import { type WebSocketLike, failIfTruncated } from '../api/transport/websocket/
 import { delay, systemClock } from '../lib/clock.ts'
 import { type CallLimits, withDeadline } from '../lib/deadline.ts'
 import { messageOf } from '../lib/platform.ts'
-import { onAbort, standardSignal } from '../lib/signal.ts'
-import { type Rules, describeValue, duration, ofType, validateOptions, withMethods } from '../lib/validate.ts'
+import { SIGNAL, onAbort, checkedSignal } from '../lib/signal.ts'
+import { type Rules, describeValue, duration, ofType, validateOptions } from '../lib/validate.ts'
 import { logWarning } from '../lib/warnings.ts'
 import { withRemedy } from '../api/explain/remedy.ts'
 
@@ -42,7 +42,7 @@ const RULES: Rules<PortForwardOptions> = {
   // Reject an empty string, with which Node would listen on every interface.
   address: { expected: 'an IP address or a host name', test: (value) => typeof value === 'string' && value !== '' },
   onError: ofType('function'),
-  signal: withMethods('addEventListener'),
+  signal: SIGNAL,
   timeoutMs: duration,
 }
 
@@ -108,7 +108,7 @@ export async function portForward(
     options.signal,
   )
 
-  return listen(address, localPort, standardSignal(options.signal), async (local, closed) => {
+  return listen(address, localPort, checkedSignal(options.signal), async (local, closed) => {
     let isOpen = false
     try {
       const path = resource.name === 'pods' ? firstPath : await resolvePath(closed)

@@ -4,6 +4,7 @@ import type { Controller } from '../controller/controller.ts'
 import { DEFAULT_DURATIONS, DURATION_RULES, type Durations, checkDurations } from '../controller/election/durations.ts'
 import { SUPERVISE, type Supervisable } from '../controller/supervision.ts'
 import type { Logger } from '../lib/logger.ts'
+import { SIGNAL } from '../lib/signal.ts'
 import {
   type Rules,
   describeValue,
@@ -307,7 +308,7 @@ const RULES: Rules<OperatorOptions> = {
   leaderElection: { expected: 'an object or false', test: (value) => value === false || isRecord(value) },
   onLeader: ofType('function'),
   client: { ...withMethods('resource', 'request'), expected: 'a KubeClient' },
-  signal: withMethods('addEventListener'),
+  signal: SIGNAL,
   syncTimeoutMs: duration,
   gracePeriodMs: duration,
   shards: wholeNumber(1, MAX_SHARDS),

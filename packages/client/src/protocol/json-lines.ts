@@ -2,7 +2,6 @@ import { ownError } from '../lib/caller-stack.ts'
 import { textOfBytes } from '../lib/platform.ts'
 import { MAX_BODY_SIZE, bytesOf } from './body.ts'
 import { parseJson } from './json.ts'
-import { Utf8Decoder } from './utf8.ts'
 
 /** A streamed body: a web stream, or a Node stream. */
 export type ByteStream = ReadableStream<Uint8Array> | AsyncIterable<Uint8Array | string>
@@ -50,10 +49,14 @@ export function discard(body: ByteStream | ChunkSource | null | undefined): void
   else destroy?.call(body)
 }
 
+function textOfChunk(decoder: InstanceType<typeof TextDecoder>, chunk: Uint8Array | string): string {
+  return typeof chunk === 'string' ? chunk : decoder.decode(chunk, { stream: true })
+}
+
 async function* decodeUtf8(stream: ByteStream): AsyncGenerator<string> {
-  const decoder = new Utf8Decoder()
-  for await (const chunk of chunksOf(stream)) yield decoder.write(chunk)
-  yield decoder.end()
+  const decoder = new TextDecoder()
+  for await (const chunk of chunksOf(stream)) yield textOfChunk(decoder, chunk)
+  yield decoder.decode()
 }
 
 /** Splits streamed text into lines in linear time. */
@@ -104,9 +107,9 @@ export async function* jsonLines<T>(
   onChunk?: ChunkListener,
 ): AsyncGenerator<T[]> {
   const splitter = new LineSplitter()
-  const decoder = new Utf8Decoder()
+  const decoder = new TextDecoder()
   for await (const chunk of chunksOf(stream)) {
-    const text = decoder.write(chunk)
+    const text = textOfChunk(decoder, chunk)
     if (checkStart && text.trim()) {
       checkStart(text)
       checkStart = undefined
@@ -119,7 +122,7 @@ export async function* jsonLines<T>(
   }
   let last: T
   try {
-    last = parseJson(splitter.rest + decoder.end()) as T
+    last = parseJson(splitter.rest + decoder.decode()) as T
   } catch {
     // No complete value is left: the stream ended after a newline, or in the middle of a value.
     return

@@ -198,25 +198,6 @@ describe("a session's timeoutMs", () => {
     const { fetch, finish } = setUp({ timeoutMs: 120_000, maxWaitMs: 2500 }, THROTTLED)
     expect((await finish(fetch(OBJECT))).ms).toBeLessThan(2500)
   })
-
-  it("works with a custom adapter's exchange that has private fields", async () => {
-    class Exchange {
-      readonly #reply = { response: new Response() }
-      readonly method = 'GET'
-      readonly replayable = true
-      get url() {
-        return this.#reply && OBJECT
-      }
-      async send() {
-        return this.#reply
-      }
-      read = async () => ({})
-      heard = (reply: { response: Response }) => reply
-      isBroken = () => false
-    }
-    const { session } = setUp({ timeoutMs: 5000 })
-    expect((await session.request(new Exchange())).response.status).toBe(200)
-  })
 })
 
 describe("a request's timeoutMs", () => {

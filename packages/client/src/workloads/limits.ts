@@ -3,10 +3,11 @@ import { namespaceOptionRemedy } from '../api/explain/namespaces.ts'
 import { explaining } from '../api/explain/remedy.ts'
 import { ownError } from '../lib/caller-stack.ts'
 import type { CallLimits } from '../lib/deadline.ts'
-import { type Rules, atLeast, validateOptions, withMethods } from '../lib/validate.ts'
+import { SIGNAL } from '../lib/signal.ts'
+import { type Rules, atLeast, validateOptions } from '../lib/validate.ts'
 
 export const LIMIT_RULES: Rules<CallLimits> = {
-  signal: withMethods('addEventListener'),
+  signal: SIGNAL,
   timeoutMs: { ...atLeast(-Infinity), expected: 'a number of milliseconds' },
 }
 

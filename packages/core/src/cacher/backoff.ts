@@ -1,4 +1,4 @@
-import { monotonicNow, type Clock } from '../clock.ts'
+import { monotonicNow, type Clock } from '../lib/timers.ts'
 
 /** Options of {@link Backoff}, in milliseconds. */
 export interface BackoffOptions {

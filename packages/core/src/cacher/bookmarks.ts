@@ -1,4 +1,4 @@
-import { monotonicNow, type Clock } from '../clock.ts'
+import { monotonicNow, type Clock } from '../lib/timers.ts'
 
 /** How often an idle watcher gets a bookmark, in milliseconds (`pkg/storage/cacher/cacher.go: defaultBookmarkFrequency`). */
 const defaultBookmarkFrequency = 60_000

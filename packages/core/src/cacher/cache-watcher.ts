@@ -1,4 +1,4 @@
-import { monotonicNow, type Clock } from '../clock.ts'
+import { monotonicNow, type Clock } from '../lib/timers.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 import type { CacherMetrics } from './metrics.ts'
 import type { Watch, WatchEvent } from '../storage/storage.ts'

@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts'
+import type { Clock } from '../lib/timers.ts'
 import type { FeatureGates } from '../features/feature-gates.ts'
 import type { GetAttributes } from '../storage/selection-predicate.ts'
 import type { GroupResource, KubeObject } from '../apimachinery/types.ts'

@@ -1,4 +1,4 @@
-import { setBackgroundTimer, type Clock, type TimerHandle } from '../clock.ts'
+import { setBackgroundTimer, type Clock, type TimerHandle } from '../lib/timers.ts'
 
 /** How often to poll storage for its compacted revision, in milliseconds (`pkg/storage/cacher/compactor.go`). */
 const compactorPollPeriod = 15_000

@@ -7,7 +7,7 @@ import { Dispatcher } from './dispatcher.ts'
 import { WatchCacheEvent } from './event.ts'
 import { brief, configMap, element, keyOf, setup, watchOptions, type Setup } from '../../test/cacher-setup.ts'
 import { IndexedWatchers } from './watchers.ts'
-import { yieldMacrotask } from '../clock.ts'
+import { yieldMacrotask } from '../lib/real-time.ts'
 
 let at: Setup
 afterEach(() => at?.close())

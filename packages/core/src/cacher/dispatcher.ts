@@ -1,4 +1,5 @@
-import { monotonicNow, yieldMacrotask, type Clock } from '../clock.ts'
+import { yieldMacrotask } from '../lib/real-time.ts'
+import { monotonicNow, type Clock } from '../lib/timers.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 import type { CacherMetrics } from './metrics.ts'
 import { observeDispatch, type CacheWatcher } from './cache-watcher.ts'

@@ -3,7 +3,7 @@ import { isTooLargeResourceVersion } from '../apimachinery/guards.ts'
 import type { StatusError } from '../apimachinery/status.ts'
 import { FakeClock } from '../testing/fake-clock.ts'
 import { Freshness } from './freshness.ts'
-import { yieldMacrotask } from '../clock.ts'
+import { yieldMacrotask } from '../lib/real-time.ts'
 
 function newFreshness(clock = new FakeClock()) {
   const samples: (number | undefined)[] = []

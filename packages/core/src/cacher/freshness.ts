@@ -1,4 +1,5 @@
-import { monotonicNow, yieldMacrotask, type Clock, type TimerHandle } from '../clock.ts'
+import { yieldMacrotask } from '../lib/real-time.ts'
+import { monotonicNow, type Clock, type TimerHandle } from '../lib/timers.ts'
 import { newTooLargeResourceVersionError } from '../apimachinery/api-errors.ts'
 import type { StatusError } from '../apimachinery/status.ts'
 

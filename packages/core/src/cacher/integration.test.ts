@@ -1,7 +1,7 @@
 import { getEventListeners } from 'node:events'
 import { afterEach, describe, expect, it, vi } from 'vitest'
 import { ShardSelector } from '../apimachinery/shard-selector.ts'
-import { delay } from '../clock.ts'
+import { delay } from '../lib/timers.ts'
 import { createResourceStorage } from '../delegator/resource-storage.ts'
 import { FeatureGates } from '../features/feature-gates.ts'
 import type { ReadTrace } from '../storage/storage.ts'

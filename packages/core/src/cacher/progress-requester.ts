@@ -1,4 +1,4 @@
-import { monotonicNow, type Clock, type TimerHandle } from '../clock.ts'
+import { monotonicNow, type Clock, type TimerHandle } from '../lib/timers.ts'
 
 /**
  * Minimum interval between progress requests, in milliseconds

@@ -1,4 +1,4 @@
-import { monotonicNow, type Clock } from '../clock.ts'
+import { monotonicNow, type Clock } from '../lib/timers.ts'
 import { newTooManyRequests } from '../apimachinery/api-errors.ts'
 import type { StatusError } from '../apimachinery/status.ts'
 

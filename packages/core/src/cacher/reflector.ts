@@ -1,4 +1,4 @@
-import { monotonicNow, pause, type Clock } from '../clock.ts'
+import { monotonicNow, pause, type Clock } from '../lib/timers.ts'
 import { isResourceExpired, isTooLargeResourceVersion, isTooManyRequests } from '../apimachinery/guards.ts'
 import { StatusError, type Status } from '../apimachinery/status.ts'
 import { isError, messageOf } from '../apimachinery/thrown.ts'

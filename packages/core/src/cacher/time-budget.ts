@@ -1,4 +1,4 @@
-import { monotonicNow, type Clock } from '../clock.ts'
+import { monotonicNow, type Clock } from '../lib/timers.ts'
 
 /** How many milliseconds the {@link TimeBudget} gains per second (`pkg/storage/cacher/time_budget.go`). */
 const refreshPerSecond = 50

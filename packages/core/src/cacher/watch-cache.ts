@@ -1,4 +1,4 @@
-import type { Clock } from '../clock.ts'
+import type { Clock } from '../lib/timers.ts'
 import { newBadRequest } from '../apimachinery/api-errors.ts'
 import { decodeContinue } from '../storage/continue-token.ts'
 import { parseResourceVersion } from '../storage/resource-version.ts'

@@ -1,4 +1,4 @@
-import { setBackgroundTimer, type Clock, type TimerHandle } from '../clock.ts'
+import { setBackgroundTimer, type Clock, type TimerHandle } from '../lib/timers.ts'
 import { SelectionPredicate } from '../storage/selection-predicate.ts'
 import type { KubeObject } from '../apimachinery/types.ts'
 import type { CacherMetrics } from '../cacher/metrics.ts'

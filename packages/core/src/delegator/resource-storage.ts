@@ -3,7 +3,8 @@ import type { CacheBeginning, CacherState, CacherTuning } from '../cacher/cacher
 import type { Indexers } from '../cacher/indexer.ts'
 import { checkCacheOptions } from '../cacher/check-options.ts'
 import type { WatchTrigger } from '../cacher/watchers.ts'
-import { systemClock, type Clock } from '../clock.ts'
+import { systemClock } from '../lib/system-clock.ts'
+import type { Clock } from '../lib/timers.ts'
 import { featureGatesOption, type FeatureGates } from '../features/feature-gates.ts'
 import {
   defaultClusterScopedAttributes,

@@ -1,4 +1,5 @@
-import { pause, setBackgroundTimer, systemClock, type Clock, type TimerHandle } from '../clock.ts'
+import { systemClock } from '../lib/system-clock.ts'
+import { pause, setBackgroundTimer, type Clock, type TimerHandle } from '../lib/timers.ts'
 import { KVError, type KV } from './kv.ts'
 import { StoredValue } from './value.ts'
 

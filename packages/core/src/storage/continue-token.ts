@@ -1,3 +1,4 @@
+import { base64Decode, base64Encode } from '@bufbuild/protobuf/wire'
 import { goQuote } from '../apimachinery/go-text.ts'
 
 /*
@@ -28,7 +29,7 @@ export function encodeContinue(key: string, keyPrefix: string, resourceVersion: 
     throw new Error('unable to encode next field: the key and key prefix do not match')
   }
   const start = goJSONString(key.slice(keyPrefix.length))
-  return encodeBase64Url(encoder.encode(`{"v":"${version}","rv":${resourceVersion},"start":${start}}`))
+  return base64Encode(encoder.encode(`{"v":"${version}","rv":${resourceVersion},"start":${start}}`), 'url')
 }
 
 /** Encodes a string like Go's `json.Marshal`. */
@@ -167,18 +168,13 @@ function goJsonError(bytes: Uint8Array): string {
   return `invalid character '${shown}' looking for beginning of value`
 }
 
-function encodeBase64Url(bytes: Uint8Array): string {
-  const binary = Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
-}
-
 /** Decodes unpadded base64url, ignoring line breaks. Throws Go's error, which names the offset of the invalid byte. */
 function decodeBase64Url(text: string): Uint8Array {
   const illegal = text.search(/[^\w\r\n-]/)
   if (illegal >= 0) throw illegalBase64(illegal)
   const digits = text.replaceAll(/[\r\n]/g, '')
   if (digits.length % 4 === 1) throw illegalBase64(text.length - 1)
-  return Uint8Array.from(atob(digits.replaceAll('-', '+').replaceAll('_', '/')), (char) => char.charCodeAt(0))
+  return base64Decode(digits)
 }
 
 function illegalBase64(at: number): SyntaxError {

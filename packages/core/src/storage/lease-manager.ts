@@ -1,4 +1,4 @@
-import { monotonicNow, type Clock } from '../clock.ts'
+import { monotonicNow, type Clock } from '../lib/timers.ts'
 import { KVError, type KV } from './kv.ts'
 
 /** The maximum number of seconds that are added to a TTL so that later writes can reuse the lease. */

@@ -1,4 +1,4 @@
-import { monotonicNow, type Clock } from '../clock.ts'
+import { monotonicNow, type Clock } from '../lib/timers.ts'
 import { prepareKey } from './key.ts'
 import type { GroupResource, KubeObject } from '../apimachinery/types.ts'
 import { checkNotEncrypted, CorruptObjectError } from './corrupt-objects.ts'

@@ -1,6 +1,7 @@
 import { checkCallOptions } from './call-options.ts'
 import { checkOptionNames, type OptionNames } from '../apimachinery/options.ts'
-import { systemClock, type Clock } from '../clock.ts'
+import { systemClock } from '../lib/system-clock.ts'
+import type { Clock } from '../lib/timers.ts'
 import { newCorruptObjectError, newKeyExistsError, newKeyNotFoundError } from './storage-error.ts'
 import { prefixEnd } from './key.ts'
 import { parseResourceVersion } from './resource-version.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { delay } from '../clock.ts'
+import { delay } from '../lib/timers.ts'
 import { FakeClock } from './fake-clock.ts'
 
 describe('FakeClock.step', () => {

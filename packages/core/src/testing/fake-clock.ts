@@ -1,4 +1,5 @@
-import { flushTasks, type Clock } from '../clock.ts'
+import { flushTasks } from '../lib/real-time.ts'
+import type { Clock } from '../lib/timers.ts'
 
 interface FakeTimer {
   readonly at: number

@@ -1,4 +1,5 @@
-import { monotonicNow, systemClock, type Clock, type TimerHandle } from '../clock.ts'
+import { systemClock } from '../lib/system-clock.ts'
+import { monotonicNow, type Clock, type TimerHandle } from '../lib/timers.ts'
 import type {
   GetResult,
   KV,

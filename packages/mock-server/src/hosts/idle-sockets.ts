@@ -1,4 +1,5 @@
 import type { Socket } from 'node:net'
+import { isFakeTimer } from '@freshread/core/apiserver'
 import { subscribeAll } from './diagnostics.ts'
 
 interface UndiciMessage {
@@ -6,7 +7,6 @@ interface UndiciMessage {
   readonly socket: Socket
 }
 
-const realSetImmediate = globalThis.setImmediate
 let users = 0
 let unsubscribe: (() => void) | undefined
 
@@ -59,7 +59,6 @@ function subscribe(): () => void {
 }
 
 function areTimersFaked(): boolean {
-  // Comparing with `realSetImmediate` misses timers that were faked before this module loaded. So also check for the
-  // `clock` property, which Jest and vitest add to their fake functions.
-  return globalThis.setImmediate !== realSetImmediate || 'clock' in Object(globalThis.setImmediate)
+  // Jest's jsdom environment has no `setImmediate`.
+  return globalThis.setImmediate !== undefined && isFakeTimer(globalThis.setImmediate)
 }

@@ -1,3 +1,4 @@
+/** The `concatBytes` of `@noble/hashes` takes its parts as arguments, so a body of many chunks would overflow the stack. */
 export function concatBytes(parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   let length = 0
   for (const part of parts) length += part.length

@@ -1,3 +1,5 @@
+import { base64Decode } from '@bufbuild/protobuf/wire'
+
 /** A request or response body, as the control API returns it. */
 export interface RecordedBody {
   readonly base64: string
@@ -7,7 +9,7 @@ export interface RecordedBody {
 
 /** Formats a body for display: decompresses gzip, indents JSON, and replaces unprintable protobuf bytes with dots. */
 export async function readable(body: RecordedBody, headers: Readonly<Record<string, unknown>>): Promise<string> {
-  const packed = Uint8Array.from(atob(body.base64), (letter) => letter.charCodeAt(0))
+  const packed = base64Decode(body.base64)
   const bytes = headers['content-encoding'] === 'gzip' ? await gunzip(packed) : packed
   const text = new TextDecoder().decode(bytes)
   if (String(headers['content-type']).includes('protobuf')) return text.replaceAll(/[^\x20-\x7E\n]+/g, '·')

@@ -1,6 +1,6 @@
 import { closerOf, sessionClosedError } from '../../lib/closer.ts'
 import { jsonOf } from '../../lib/platform.ts'
-import { standardSignal } from '../../lib/signal.ts'
+import { checkedSignal } from '../../lib/signal.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 import { setMessage, withLastFailure } from '../../lib/timeout-error.ts'
 import { hasFiniteBody } from '../../protocol/headers.ts'
@@ -50,7 +50,7 @@ async function retryDiscovery<A extends Answered>(
   exchange: Exchange<A>,
   { server, path, settings }: { readonly server: string; readonly path: string; readonly settings: Settings },
 ): Promise<A> {
-  const signal = standardSignal(exchange.signal)
+  const signal = checkedSignal(exchange.signal)
   let lastStatus: number | undefined
   const attempt = async (): Promise<AttemptResponse<A>> => {
     try {

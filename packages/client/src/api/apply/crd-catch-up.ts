@@ -1,8 +1,7 @@
 // The server learns of a CRD through its own watch cache, so it serves a new kind, version or field shortly after the
 // write. `Established` does not show when: that condition precedes discovery, and an updated CRD already has it.
-import { monotonicNow, startWatchdog } from '../../lib/clock.ts'
+import { startRealTimer, monotonicNow, startWatchdog } from '../../lib/clock.ts'
 import { deadlineOf } from '../../lib/deadline.ts'
-import { startRealTimer } from '../../lib/real-timer.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isNewer } from '../../protocol/resource-version.ts'

@@ -1,4 +1,4 @@
-import { standardSignal } from '../../lib/signal.ts'
+import { checkedSignal } from '../../lib/signal.ts'
 import { warnOnce } from '../../lib/warnings.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { lastFailureOf } from '../../lib/timeout-error.ts'
@@ -50,7 +50,7 @@ export function createContext(
   call: CallOptions,
   namespace: string | undefined,
 ): ManifestContext {
-  const signal = standardSignal(call.signal)
+  const signal = checkedSignal(call.signal)
   return {
     caller,
     client,

@@ -2,7 +2,7 @@ import type { LinkedSignal } from '../../lib/any-signal.ts'
 import { type ClientReference, type Closer, sessionClosedError } from '../../lib/closer.ts'
 import { codedError } from '../../lib/coded-error.ts'
 import { inheritDeadline } from '../../lib/deadline.ts'
-import { onAbort, standardSignal } from '../../lib/signal.ts'
+import { onAbort, checkedSignal } from '../../lib/signal.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 
 /** A call that ends when its client closes. Its signal also aborts with the caller's, until `release` is called. */
@@ -57,7 +57,7 @@ export class Lifetime {
    */
   follow(callerSignal: AbortSignal | undefined, onRelease?: () => void): BoundCall {
     const controller = new AbortController()
-    const given = standardSignal(callerSignal)
+    const given = checkedSignal(callerSignal)
     inheritDeadline(controller.signal, given)
     let removeAbortListener: (() => void) | undefined
     const release = (): void => {

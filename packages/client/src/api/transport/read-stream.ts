@@ -1,5 +1,5 @@
 import { hasHiddenDeadline, ownSignal } from '../../lib/deadline.ts'
-import { onAbort, standardSignal } from '../../lib/signal.ts'
+import { onAbort, checkedSignal } from '../../lib/signal.ts'
 import type { ByteStream } from '../../protocol/json-lines.ts'
 import type { CallOptions, KubeRequest, KubeSender } from './kube-request.ts'
 
@@ -16,7 +16,7 @@ export async function* readStream<T>(
   limit: <R>(pending: Promise<R>) => Promise<R> = (pending) => pending,
 ): AsyncGenerator<T, void, undefined> {
   const connection = new AbortController()
-  const signal = standardSignal(options.signal)
+  const signal = checkedSignal(options.signal)
   signal?.throwIfAborted()
   if (!hasHiddenDeadline(signal)) ownSignal(connection.signal)
   const removeListener = onAbort(signal, () => connection.abort(signal?.reason))

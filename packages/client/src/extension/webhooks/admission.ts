@@ -1,3 +1,4 @@
+import { base64OfText } from '../../lib/platform.ts'
 import { copyJSON, deepEqual, parseJSON, stringifyJSON } from '@freshread/core/apiserver'
 import type { KubeObject, Status } from '../../index.ts'
 import { abortable } from '../../lib/deadline.ts'
@@ -117,7 +118,7 @@ async function respond(review: Review): Promise<object> {
   return {
     allowed: true,
     warnings,
-    ...(patch.length > 0 && { patchType: 'JSONPatch', patch: base64(stringifyJSON(patch)) }),
+    ...(patch.length > 0 && { patchType: 'JSONPatch', patch: base64OfText(stringifyJSON(patch)) }),
   }
 }
 
@@ -221,8 +222,4 @@ function denial(problems: readonly AdmissionProblem[], kind: string | undefined,
     message: problem.message,
   }))
   return { code: 422, reason: 'Invalid', message, details: { kind: kind ?? '', name, causes } }
-}
-
-function base64(text: string): string {
-  return btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(''))
 }

@@ -7,8 +7,8 @@ import { codedError } from '../../lib/coded-error.ts'
 import { type CallLimits, abortable, inheritDeadline, withDeadline } from '../../lib/deadline.ts'
 import { withAnySignal } from '../../lib/any-signal.ts'
 import { escapeControls } from '../../lib/log-text.ts'
-import { onAbort } from '../../lib/signal.ts'
-import { describeValue, duration, ofType, validateOptions, withMethods } from '../../lib/validate.ts'
+import { SIGNAL, onAbort } from '../../lib/signal.ts'
+import { describeValue, duration, ofType, validateOptions } from '../../lib/validate.ts'
 import { logWarning } from '../../lib/warnings.ts'
 import { networkClock } from '../http/event-loop.ts'
 
@@ -95,7 +95,7 @@ export async function runCopy(
   transfer: (container: Container) => Promise<SkippedEntry[]>,
 ): Promise<CopyResult> {
   const { pods, name, from, to, options } = request
-  const rules = { container: ofType('string'), signal: withMethods('addEventListener'), timeoutMs: duration }
+  const rules = { container: ofType('string'), signal: SIGNAL, timeoutMs: duration }
   validateOptions(owner, options, rules)
   podPath(pods, name, 'exec')
   for (const [argument, path] of Object.entries({ from, to })) {

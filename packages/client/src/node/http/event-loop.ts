@@ -1,5 +1,4 @@
-import { clearTimeout, setTimeout } from 'node:timers'
-import { type Clock, nextTask } from '../../lib/clock.ts'
+import { type Clock, nextTask, realClock } from '../../lib/clock.ts'
 
 /**
  * How many event loop turns it takes to notice a closed connection. The first turn may not poll for I/O. The second
@@ -8,7 +7,7 @@ import { type Clock, nextTask } from '../../lib/clock.ts'
 const TURNS = 3
 
 /** A clock that follows real time even under an application's fake timers, as Node's socket timeouts do. */
-export const networkClock: Clock = { now: Date.now, monotonic: () => process.uptime() * 1000, setTimeout, clearTimeout }
+export const networkClock: Clock = { ...realClock, monotonic: () => process.uptime() * 1000 }
 
 /** Resolves when Node has processed the network events that arrived while the event loop was busy, as in `execSync`. */
 export function pollNetwork(): Promise<void> {

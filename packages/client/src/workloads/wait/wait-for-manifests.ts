@@ -13,7 +13,7 @@ import { anySignal } from '../../lib/any-signal.ts'
 import { showingCaller } from '../../lib/caller-stack.ts'
 import { monotonicNow } from '../../lib/clock.ts'
 import { type CallLimits, abortable, inheritDeadline, withDeadline } from '../../lib/deadline.ts'
-import { standardSignal } from '../../lib/signal.ts'
+import { checkedSignal } from '../../lib/signal.ts'
 import { setMessage } from '../../lib/timeout-error.ts'
 import { ofType } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -265,7 +265,7 @@ class ManifestWait {
 
   /** Adds the cause to the error of one object. A timeout also gets a line for each further pending object. */
   async #withCauses(error: Error, leftMs: number | undefined): Promise<Error> {
-    const signal = standardSignal(this.#options.signal)
+    const signal = checkedSignal(this.#options.signal)
     const culprit = this.#objects.find(({ diagnosis }) => diagnosis.canExplain(error))
     if (!culprit) return error
     const others = error.name === 'TimeoutError' ? this.#pending.filter((each) => each !== culprit) : []

@@ -1,6 +1,7 @@
 import { checkCallOptions } from '../call-options.ts'
 import { checkOptionNames, type OptionNames } from '../../apimachinery/options.ts'
-import { systemClock, type Clock } from '../../clock.ts'
+import { systemClock } from '../../lib/system-clock.ts'
+import type { Clock } from '../../lib/timers.ts'
 import {
   KVError,
   type GetResult,

@@ -1,4 +1,4 @@
-import { onAbort } from '../../clock.ts'
+import { onAbort } from '../../lib/signal.ts'
 
 /** Waits for `work`, or rejects with the signal's reason when it aborts. */
 export async function untilAborted<R>(work: Promise<R>, signal: AbortSignal): Promise<R> {

@@ -1,4 +1,4 @@
-import type { Clock } from '../../clock.ts'
+import type { Clock } from '../../lib/timers.ts'
 import type { KVWatchOptions } from '../kv.ts'
 import { WatchStream, type WatchConnection } from './watch-stream.ts'
 

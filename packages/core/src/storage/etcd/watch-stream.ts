@@ -1,5 +1,5 @@
 import type { ClientDuplexStream, ServiceError } from '@grpc/grpc-js'
-import type { Clock, TimerHandle } from '../../clock.ts'
+import type { Clock, TimerHandle } from '../../lib/timers.ts'
 import { KVError, type KVWatchOptions, type KVWatchResponse } from '../kv.ts'
 import type { EtcdConnection } from './connection.ts'
 import { closedError, etcdText, noLeader, toKVError } from './errors.ts'

@@ -1,4 +1,4 @@
-import { monotonicNow, setBackgroundTimer, type Clock, type TimerHandle } from '../../clock.ts'
+import { monotonicNow, setBackgroundTimer, type Clock, type TimerHandle } from '../../lib/timers.ts'
 import { compareUtf8 } from '../../apimachinery/utf8-order.ts'
 import { KVError } from '../kv.ts'
 

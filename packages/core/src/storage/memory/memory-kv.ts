@@ -1,6 +1,7 @@
 import { checkCallOptions } from '../call-options.ts'
 import { checkOptionNames, type OptionNames } from '../../apimachinery/options.ts'
-import { setBackgroundTimer, systemClock, type Clock, type TimerHandle } from '../../clock.ts'
+import { systemClock } from '../../lib/system-clock.ts'
+import { setBackgroundTimer, type Clock, type TimerHandle } from '../../lib/timers.ts'
 import {
   KVError,
   type GetResult,

@@ -1,7 +1,7 @@
+import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Clock } from '@freshread/core'
 import { messageOf, newUnauthorized } from '@freshread/core/apiserver'
 import { ADMIN, ANONYMOUS, type UserInfo } from '../../lib/auth/users.ts'
-import { encodeHex } from '../../lib/go/hex.ts'
 import type { WarningRecorder } from '../wire/headers.ts'
 import type { KubeRequest } from '../wire/message.ts'
 import { ISSUER, readToken, UnknownToken, validateClaims, type Lookup } from './service-account-tokens.ts'
@@ -53,7 +53,7 @@ export class Authenticator {
     this.#options = options
     this.signer = new TokenSigner(options.signingKey)
     const { user, tokens, anonymousAuth } = options
-    this.adminToken = tokens === undefined ? 'freshread' : encodeHex(crypto.getRandomValues(new Uint8Array(16)))
+    this.adminToken = tokens === undefined ? 'freshread' : bytesToHex(crypto.getRandomValues(new Uint8Array(16)))
     const owners = tokens && Object.entries({ ...tokens, [this.adminToken]: ADMIN })
     this.#tokens = owners && new Map(owners.map(([token, owner]) => [token, authenticated(owner)]))
     this.#user = user ?? (tokens === undefined ? ADMIN : anonymousAuth ? ANONYMOUS : undefined)

@@ -1,6 +1,6 @@
 import type * as Crypto from 'node:crypto'
 import type { KeyObject } from 'node:crypto'
-import { decodePlainBase64, encodeBase64 } from '../../lib/go/base64.ts'
+import { base64Decode, base64Encode } from '@bufbuild/protobuf/wire'
 
 /*
  * Signs and verifies JSON Web Tokens (`pkg/serviceaccount: jwt.go`). This module uses only synchronous cryptography, so
@@ -140,16 +140,13 @@ function partOf(token: string, index: 0 | 1): unknown {
 }
 
 function toBase64url(value: object): string {
-  return encodeBase64(encoder.encode(JSON.stringify(value)))
-    .replaceAll('+', '-')
-    .replaceAll('/', '_')
-    .replaceAll('=', '')
+  return base64Encode(encoder.encode(JSON.stringify(value)), 'url')
 }
 
 function bytesOf(text: string): Uint8Array | undefined {
   if (!/^[\w-]*$/.test(text)) return undefined
   try {
-    return decodePlainBase64(text.replaceAll('-', '+').replaceAll('_', '/'))
+    return base64Decode(text)
   } catch {
     return undefined
   }

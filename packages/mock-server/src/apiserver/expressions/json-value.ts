@@ -1,7 +1,7 @@
+import { base64Encode } from '@bufbuild/protobuf/wire'
 import { int64, isInteger, setOwn } from '@freshread/core/apiserver'
 import { formatTimestamp } from '../../lib/cel/text.ts'
 import { CelList, CelMap, Duration, Optional, Timestamp, typeName, Uint, type Value } from '../../lib/cel/values.ts'
-import { encodeBase64 } from '../../lib/go/base64.ts'
 import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
 
 /**
@@ -23,7 +23,7 @@ export function jsonOf(value: Value): unknown {
   if (value === null || ['string', 'number', 'boolean'].includes(typeof value)) return value
   if (value instanceof CelList) return [...value].map(jsonOf)
   if (value instanceof CelMap) return fieldsOf(value)
-  if (ArrayBuffer.isView(value)) return encodeBase64(value as Uint8Array)
+  if (ArrayBuffer.isView(value)) return base64Encode(value as Uint8Array)
   if (value instanceof Timestamp) return formatTimestamp(value)
   if (value instanceof Duration) return `${Number(value.nanos) / 1e9}s`
   if (value instanceof Optional) return value.value === undefined ? null : jsonOf(value.value)

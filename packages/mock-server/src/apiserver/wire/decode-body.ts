@@ -1,3 +1,4 @@
+import { bytesToHex } from '@noble/hashes/utils.js'
 import {
   goQuote,
   newBadRequest,
@@ -178,7 +179,7 @@ function summarizeData(data: Uint8Array, maxLength: number): string {
   const cut = data.subarray(0, maxLength)
   const more = data.length > maxLength ? ' ...' : ''
   if (data[0] === 0x7b) return `${decoder.decode(cut)}${more}`
-  return `${Array.from(cut, (byte) => byte.toString(16).padStart(2, '0')).join('')}${more}`
+  return `${bytesToHex(cut)}${more}`
 }
 
 /** The message of a strict decoding error (`apimachinery: runtime.NewStrictDecodingError`). */

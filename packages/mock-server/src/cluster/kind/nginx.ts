@@ -1,6 +1,6 @@
 // Simulates the `nginx` image in its default configuration. With any other configuration, nginx is treated as an
 // unknown command, because the pod's probes expect the custom site and would fail against the default site.
-import { pause } from '@freshread/core/apiserver'
+import { anySignal, pause } from '@freshread/core/apiserver'
 import type { ImageDefinition } from '../kubelet/container-api.ts'
 import { imageRemedy } from '../kubelet/guesses.ts'
 import { asContainerFunction, type Process, type ProcessHost } from '../kubelet/runtime/process.ts'
@@ -9,7 +9,6 @@ import { parseOptions, spawn, UnsupportedError } from '../kubelet/shell/command.
 import { dd } from './dd.ts'
 import { logMessage } from './nginx-log.ts'
 import { serveFile, WEB_ROOT, WELCOME_PAGE } from './nginx-site.ts'
-import { anySignal } from '../../lib/any-signal.ts'
 
 const PORT = 80
 /** The nginx version to report if the image's tag contains no version number, such as `latest` or `alpine`. */
@@ -97,7 +96,7 @@ async function runServer(process: Process, isForeground: boolean): Promise<numbe
   }
   const name = serverName(process)
   const server = new AbortController()
-  const stopped = anySignal([server.signal, isForeground ? signal : process.containerExited])
+  const stopped = anySignal([server.signal, isForeground ? signal : process.containerExited]).signal
   host.ports.open(PORT, { fetch: (request) => serveFile(process, name, request) }, stopped)
   servers.set(host, server)
   logMessage(process, 'notice', name)

@@ -1,6 +1,6 @@
+import { bytesToHex } from '@noble/hashes/utils.js'
 import { deepEqual, messageOf, monotonicNow, onAbort } from '@freshread/core/apiserver'
 import { sha256 } from '@noble/hashes/sha2.js'
-import { encodeHex } from '../../lib/go/hex.ts'
 import { formatTime } from '../../lib/format-time.ts'
 import type { Container, Pod } from '../framework/objects.ts'
 import { Backoff, formatDelay } from './backoff.ts'
@@ -364,5 +364,5 @@ function resizeNeedsRestart({ resources: before }: Container, { resources, resiz
 }
 
 function digest(text: string): string {
-  return encodeHex(sha256(toBytes(text)))
+  return bytesToHex(sha256(toBytes(text)))
 }

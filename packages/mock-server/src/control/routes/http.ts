@@ -1,8 +1,8 @@
+import { base64Encode } from '@bufbuild/protobuf/wire'
 import { messageOf, stringifyJSON } from '@freshread/core/apiserver'
 import { KVError, type Clock, type KubeObject } from '@freshread/core'
 import type { AuditLog } from '../../apiserver/audit/audit-log.ts'
 import type { AuditEvent } from '../../apiserver/audit/event.ts'
-import { encodeBase64 } from '../../lib/go/base64.ts'
 import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../../apiserver/wire/message.ts'
 import { WarningRecorder } from '../../apiserver/wire/headers.ts'
 import { needsAdmin, rejectUnlessAdmin, type AccessControl } from './access.ts'
@@ -232,7 +232,7 @@ function exchangeOf(journal: Journal, id: number): object {
     )
   const encode = <T extends { readonly body?: KeptBody }>({ body, ...rest }: T): object => ({
     ...rest,
-    ...(body && { body: { base64: encodeBase64(body.bytes), size: body.size } }),
+    ...(body && { body: { base64: base64Encode(body.bytes), size: body.size } }),
   })
   return { request: encode(kept.request), response: encode(kept.response) }
 }

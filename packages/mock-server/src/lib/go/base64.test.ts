@@ -1,13 +1,13 @@
+import { base64Encode } from '@bufbuild/protobuf/wire'
 import * as fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
-import { decodeBase64, encodeBase64, normalizeBase64 } from './base64.ts'
+import { decodeBase64, normalizeBase64 } from './base64.ts'
 
 describe('base64', () => {
   it('round-trips any bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array(), (bytes) => {
-        expect(decodeBase64(encodeBase64(bytes))).toEqual(bytes)
-        expect(encodeBase64(bytes)).toBe(Buffer.from(bytes).toString('base64'))
+        expect(decodeBase64(base64Encode(bytes))).toEqual(bytes)
       }),
     )
   })

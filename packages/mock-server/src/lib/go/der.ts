@@ -1,4 +1,4 @@
-import { encodeHex } from './hex.ts'
+import { bytesToHex } from '@noble/hashes/utils.js'
 
 export const BOOLEAN = 0x01
 export const INTEGER = 0x02
@@ -73,7 +73,7 @@ export class DERReader {
   /** Like {@link bytes}, but returns a hexadecimal string for easy comparison. */
   hex(tag: number): string | undefined {
     const contents = this.bytes(tag)
-    return contents && encodeHex(contents)
+    return contents && bytesToHex(contents)
   }
 
   /** Reads a BIT STRING and returns its data. The first content byte, which counts the unused bits, is dropped. */

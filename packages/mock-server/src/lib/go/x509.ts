@@ -1,3 +1,4 @@
+import { bytesToHex } from '@noble/hashes/utils.js'
 import {
   BOOLEAN,
   contextual,
@@ -11,7 +12,6 @@ import {
   SET,
   UTC_TIME,
 } from './der.ts'
-import { encodeHex } from './hex.ts'
 
 /*
  * The parts of Go's `crypto/x509` that affect API responses: parsing certificates, certificate requests and keys.
@@ -188,12 +188,12 @@ function keyFrom(info: DERReader): PublicKey | undefined {
   if (name === ECDSA) {
     const curve = algorithm.hex(OBJECT_IDENTIFIER) ?? fail('invalid ECDSA parameters')
     if (!CURVES.has(curve)) fail('unsupported elliptic curve')
-    return { algorithm: 'ECDSA', value: encodeHex(data), size: 0 }
+    return { algorithm: 'ECDSA', value: bytesToHex(data), size: 0 }
   }
   if (name !== ED25519) return undefined
   if (!algorithm.isEmpty) fail('Ed25519 key encoded with illegal parameters')
   if (data.length !== 32) fail('wrong Ed25519 public key size')
-  return { algorithm: 'Ed25519', value: encodeHex(data), size: 0 }
+  return { algorithm: 'Ed25519', value: bytesToHex(data), size: 0 }
 }
 
 function rsaKey(numbers: DERReader): PublicKey {
@@ -217,7 +217,7 @@ function readExtensions(extensions: DERReader | undefined): Map<string, Uint8Arr
     const name = extension.bytes(OBJECT_IDENTIFIER) ?? fail('malformed extension OID field')
     if (extension.next(BOOLEAN)) extension.any()
     const value = extension.bytes(OCTET_STRING) ?? fail('malformed extension value field')
-    const id = encodeHex(name)
+    const id = bytesToHex(name)
     if (found.has(id)) fail(`certificate contains duplicate extension with OID "${dotted(name)}"`)
     found.set(id, value)
   }
@@ -286,5 +286,5 @@ function ellipticKey(key: DERReader): PrivateKey {
   key.any()
   if (key.next(contextual(0))) key.any()
   const point = key.read(contextual(1))?.bits()
-  return { algorithm: 'ECDSA', publicValue: point && encodeHex(point) }
+  return { algorithm: 'ECDSA', publicValue: point && bytesToHex(point) }
 }

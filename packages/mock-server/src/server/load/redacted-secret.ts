@@ -2,11 +2,12 @@
  * People redact Secrets before they commit a dump, which often makes them invalid. A Secret is repaired only if it
  * lacks a required key or has failed to load. Only the values that the API server rejects are replaced.
  */
+import { base64Encode } from '@bufbuild/protobuf/wire'
 import type { KubeObject } from '@freshread/core'
 import { validateSecretType } from '../../apiserver/registry/core/secret.ts'
 import { mapAt } from '../../apiserver/resources/fields.ts'
 import { isJsonObject, type JsonObject } from '../../lib/go/json-object.ts'
-import { decodeBase64, encodeBase64 } from '../../lib/go/base64.ts'
+import { decodeBase64 } from '../../lib/go/base64.ts'
 
 /** Placeholders for the keys that must hold JSON. */
 const DOCKER_CONFIGS: ReadonlyMap<string, string> = new Map([
@@ -109,7 +110,7 @@ function wasStored({ metadata }: KubeObject): boolean {
 
 /** Returns the keys that the Secret's type requires, but that are missing or invalid in `texts` (the decoded values). */
 function rejectedKeys(secret: KubeObject, texts: readonly (readonly [string, string | undefined])[]): string[] {
-  const data = Object.fromEntries(texts.map(([key, text]) => [key, encodeBase64(new TextEncoder().encode(text))]))
+  const data = Object.fromEntries(texts.map(([key, text]) => [key, base64Encode(new TextEncoder().encode(text))]))
   return validateSecretType(secret, data).flatMap(({ field }) => /^data\[(.+)\]$/.exec(field)?.[1] ?? [])
 }
 

@@ -1,6 +1,5 @@
 // The WebSocket API hides the response to a handshake, but the `ws` package exposes it.
 import { startTimer, systemClock } from '../../../lib/clock.ts'
-import { Utf8Decoder } from '../../../protocol/utf8.ts'
 import { PROTOCOL_V4, PROTOCOL_V5 } from './subprotocols.ts'
 
 export interface HandshakeResponse {
@@ -72,13 +71,13 @@ function eventsOf(socket: object): HandshakeEvents | undefined {
 }
 
 async function read(response: Incoming): Promise<HandshakeResponse> {
-  const decoder = new Utf8Decoder()
+  const decoder = new TextDecoder()
   // Use real time, because the network does not follow an injected clock.
   const cancelTimer = startTimer(systemClock, () => response.destroy(), BODY_TIMEOUT_MS)
   let text = ''
   try {
     for await (const chunk of response) {
-      text += decoder.write(chunk)
+      text += decoder.decode(chunk, { stream: true })
       if (text.length > MAX_LENGTH) break
     }
   } catch {

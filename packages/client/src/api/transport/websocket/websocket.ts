@@ -1,3 +1,4 @@
+import { base64Encode } from '@bufbuild/protobuf/wire'
 import { ownError } from '../../../lib/caller-stack.ts'
 import { findTcpSocket } from '../../../adapters/undici/internals.ts'
 import type { Clock } from '../../../lib/clock.ts'
@@ -59,8 +60,7 @@ export const globalWebSocket: WebSocketFactory = (url, protocols, headers) => {
 }
 
 function bearerProtocol(token: string): string {
-  const base64url = btoa(token).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')
-  return `base64url.bearer.authorization.k8s.io.${base64url}`
+  return `base64url.bearer.authorization.k8s.io.${base64Encode(new TextEncoder().encode(token), 'url')}`
 }
 
 /** The connection failed before it opened. */

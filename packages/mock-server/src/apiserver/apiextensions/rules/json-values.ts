@@ -1,4 +1,4 @@
-import { decodePlainBase64 } from '../../../lib/go/base64.ts'
+import { base64Decode } from '@bufbuild/protobuf/wire'
 import { deepEqual, isInteger } from '@freshread/core/apiserver'
 import { isDate, isDateTime, parseLooseDuration } from '../../../lib/validation/formats.ts'
 import { goTypeName } from '../../../lib/go/text.ts'
@@ -84,7 +84,7 @@ function stringValue(text: string, format: string | undefined): Value {
     }
     case 'byte':
       try {
-        return decodePlainBase64(text)
+        return base64Decode(text)
       } catch {
         return new CelError(`Invalid byte formatted string ${text}: illegal base64 data`)
       }

@@ -1,10 +1,10 @@
 // Builds OpenAPI documents. This module and the recorded OpenAPI data are loaded on the first OpenAPI request.
+import { bytesToHex } from '@noble/hashes/utils.js'
+import { sha512 as portableSha512 } from '@noble/hashes/sha2.js'
 import { goJSON, stringifyJSON, yieldMacrotask } from '@freshread/core/apiserver'
-import { encodeHex } from '../../../lib/go/hex.ts'
 import { sortedByKey } from '../../../lib/go/order.ts'
 import type { Published } from '../../../lib/schema/published.ts'
 import type { Resource } from '../../resources/resource.ts'
-import { contentHash } from './content-hash.ts'
 import type { Json } from './json.ts'
 import { customV2, customV3 } from './openapi-custom.ts'
 import { encodeOpenApiV2, encodeOpenApiV3 } from './openapi-protobuf.ts'
@@ -60,13 +60,13 @@ async function documentOf(
 }
 
 /**
- * Returns a document's SHA-512, which kube-apiserver uses as the ETag. Falls back to {@link contentHash} if
- * `crypto.subtle` is missing, as it is in browsers outside a secure context.
+ * Returns a document's SHA-512, which kube-apiserver uses as the ETag. The library is slower, but browsers have
+ * `crypto.subtle` only in a secure context.
  */
 async function sha512(text: string): Promise<string> {
-  if (globalThis.crypto?.subtle === undefined) return contentHash(text)
-  const digest = await crypto.subtle.digest('SHA-512', new TextEncoder().encode(text))
-  return encodeHex(new Uint8Array(digest)).toUpperCase()
+  const bytes = new TextEncoder().encode(text)
+  const digest = (await globalThis.crypto?.subtle?.digest('SHA-512', bytes)) ?? portableSha512(bytes)
+  return bytesToHex(new Uint8Array(digest)).toUpperCase()
 }
 
 /** Builds the v3 document of custom resources, and adds every shared schema that they reference, such as ObjectMeta. */

@@ -1,3 +1,5 @@
+import { bytesToHex } from '@noble/hashes/utils.js'
+import { sha256 } from '@noble/hashes/sha2.js'
 import type { MetricsRegistry } from '@freshread/core'
 import { ISSUER } from '../../authentication/service-account-tokens.ts'
 import type { TokenSigner } from '../../authentication/signed-tokens.ts'
@@ -35,7 +37,6 @@ import {
   apiVersions,
   discoveredGroups,
 } from './api-lists.ts'
-import { contentHash } from './content-hash.ts'
 import { checkHealth, type HealthChecks, type HealthProbe } from './health.ts'
 import type { OpenApiDocument } from './openapi-documents.ts'
 import type { OpenApi } from './openapi.ts'
@@ -251,7 +252,8 @@ function aggregated(registry: ResourceRegistry, core: boolean): Aggregated {
   const generation = registry.generation()
   if (known?.generation === generation) return known
   const document = apiGroupDiscoveryList(registry, core)
-  const made = { generation, document, etag: `"${contentHash(JSON.stringify(document))}"` }
+  const hash = bytesToHex(sha256(new TextEncoder().encode(JSON.stringify(document))))
+  const made = { generation, document, etag: `"${hash.toUpperCase()}"` }
   documents.set(core, made)
   return made
 }

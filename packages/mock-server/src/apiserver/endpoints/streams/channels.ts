@@ -1,5 +1,6 @@
+import { base64Encode } from '@bufbuild/protobuf/wire'
 import { concatBytes } from '../../../lib/concat-bytes.ts'
-import { decodeBase64, encodeBase64 } from '../../../lib/go/base64.ts'
+import { decodeBase64 } from '../../../lib/go/base64.ts'
 import type { KubeResponse } from '../../wire/message.ts'
 import { ByteQueue, splitIntoMessages } from './byte-streams.ts'
 import { isBase64, upgrade } from './upgrade.ts'
@@ -65,6 +66,6 @@ const binaryFraming: Framing = {
 }
 
 const base64Framing: Framing = {
-  encode: (channel, data) => encoder.encode(String.fromCharCode(DIGIT_ZERO + channel) + encodeBase64(data)),
+  encode: (channel, data) => encoder.encode(String.fromCharCode(DIGIT_ZERO + channel) + base64Encode(data)),
   decode: (message) => [message[0]! - DIGIT_ZERO, decodeBase64(decoder.decode(message.subarray(1)))],
 }

@@ -1,4 +1,5 @@
-import { encodeBase64 } from '../../../lib/go/base64.ts'
+import { anySignal } from '@freshread/core/apiserver'
+import { base64Encode } from '@bufbuild/protobuf/wire'
 import type { ContainerRef, LogOptions, NodeRuntime } from '../../node-runtime.ts'
 import type { RequestScope } from '../../request/scope.ts'
 import type { KubeResponse } from '../../wire/message.ts'
@@ -6,7 +7,6 @@ import { firstValue, queryBoolean, type Query } from '../../wire/query.ts'
 import { connectToNode, noRouteTo } from './node-connection.ts'
 import { ProducedBody, type Output } from './produced-body.ts'
 import { isBase64, isWebSocketRequest, negotiateProtocol, upgrade } from './upgrade.ts'
-import { anySignal } from '../../../lib/any-signal.ts'
 
 const PROTOCOLS = ['binary.k8s.io', 'base64.binary.k8s.io']
 const encoder = new TextEncoder()
@@ -27,7 +27,7 @@ export async function logStream(
   try {
     // A node failure aborts the `lost` signal, which ends the log without an error. This matches upstream, which
     // ignores errors while it copies a log to the client.
-    chunks = runtime.logs(ref, { ...options, signal: anySignal([over.signal, lost]) })
+    chunks = runtime.logs(ref, { ...options, signal: anySignal([over.signal, lost]).signal })
   } catch (error) {
     over.abort()
     throw error
@@ -35,7 +35,7 @@ export async function logStream(
   const run = async ({ write }: Output): Promise<void> => {
     if (protocol !== undefined) await write(new Uint8Array(0))
     for await (const chunk of chunks)
-      await write(isBase64(protocol ?? '') ? encoder.encode(encodeBase64(chunk)) : chunk)
+      await write(isBase64(protocol ?? '') ? encoder.encode(base64Encode(chunk)) : chunk)
   }
   if (protocol !== undefined) return upgrade(protocol, { run, receive: () => undefined }, over)
   return {

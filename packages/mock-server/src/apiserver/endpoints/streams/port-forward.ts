@@ -1,4 +1,4 @@
-import { messageOf, newBadRequest } from '@freshread/core/apiserver'
+import { anySignal, messageOf, newBadRequest } from '@freshread/core/apiserver'
 import type { NodeRuntime, PodRef } from '../../node-runtime.ts'
 import type { RequestScope } from '../../request/scope.ts'
 import type { KubeResponse } from '../../wire/message.ts'
@@ -9,7 +9,6 @@ import { serveChannels, V4_PROTOCOLS, type Channels } from './channels.ts'
 import { connectToPort } from './pod-port.ts'
 import { SpdyServer, type SpdyStream } from './spdy.ts'
 import { negotiateProtocol, upgrade } from './upgrade.ts'
-import { anySignal } from '../../../lib/any-signal.ts'
 
 const TUNNEL_PROTOCOL = 'SPDY/3.1+portforward.k8s.io'
 /** The maximum number of ports on one WebSocket. There are 256 channels, and each port needs two: data and errors. */
@@ -38,7 +37,7 @@ function forwarder(runtime: NodeRuntime, pod: PodRef): Forward {
     try {
       const listener = runtime.port(pod, port)
       if (listener === undefined) throw new Error(`dial tcp4 127.0.0.1:${port}: connect: connection refused`)
-      const signal = anySignal([client.signal, listener.signal])
+      const { signal } = anySignal([client.signal, listener.signal])
       await copy(connectToPort(listener, client.readable, signal), client.write, signal)
       return undefined
     } catch (error) {

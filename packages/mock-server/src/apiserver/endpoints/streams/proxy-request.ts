@@ -1,4 +1,4 @@
-import { messageOf, newRequestEntityTooLarge, newServiceUnavailable } from '@freshread/core/apiserver'
+import { anySignal, messageOf, newRequestEntityTooLarge, newServiceUnavailable } from '@freshread/core/apiserver'
 import type { NodeRuntime, PodRef } from '../../node-runtime.ts'
 import type { RequestScope } from '../../request/scope.ts'
 import { MAX_BODY_BYTES, type KubeRequest, type KubeResponse } from '../../wire/message.ts'
@@ -7,7 +7,6 @@ import { createRequest, responseHasBody } from './http-codec.ts'
 import { connectToNode, joinHostPort, noRouteTo } from './node-connection.ts'
 import { fetchFromPort } from './pod-port.ts'
 import { ProducedBody } from './produced-body.ts'
-import { anySignal } from '../../../lib/any-signal.ts'
 
 const HOP_BY_HOP = /^(:.*|connection|keep-alive|proxy-.*|te|trailer|transfer-encoding|upgrade)$/
 /**
@@ -48,7 +47,7 @@ export async function proxyRequest(
     if (lost.aborted) throw new Error(noRouteTo(address))
     const listener = runtime.port(pod, port)
     if (listener === undefined) throw new Error(`dial tcp ${address}: connect: connection refused`)
-    const signal = anySignal([request.signal, listener.signal, lost, over.signal])
+    const { signal } = anySignal([request.signal, listener.signal, lost, over.signal])
     const url = new URL(`http://${address}${path}${search}`)
     const response = await fetchFromPort(listener, forwardedRequest(request, url, signal), signal)
     const { status, body } = response

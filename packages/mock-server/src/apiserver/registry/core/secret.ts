@@ -1,7 +1,8 @@
+import { base64Encode } from '@bufbuild/protobuf/wire'
 import type { KubeObject } from '@freshread/core'
 import { invalid, required, setOwn, tooLong, type FieldError } from '@freshread/core/apiserver'
 import { sortedByKey } from '../../../lib/go/order.ts'
-import { decodeBase64, encodeBase64 } from '../../../lib/go/base64.ts'
+import { decodeBase64 } from '../../../lib/go/base64.ts'
 import { parseGoJson } from '../../../lib/go/json.ts'
 import { defaultZero, mapAt, stringAt } from '../../resources/fields.ts'
 import { ageOf, nameOf } from '../tables/cell-parts.ts'
@@ -44,7 +45,7 @@ export const secret: KindRecord = {
     if (Object.keys(texts).length === 0) return
     const encoder = new TextEncoder()
     const data = { ...mapAt(object, 'data') }
-    for (const key in texts) setOwn(data, key, encodeBase64(encoder.encode(texts[key])))
+    for (const key in texts) setOwn(data, key, base64Encode(encoder.encode(texts[key])))
     object['data'] = sortedByKey(data)
   },
   validate: validateSecret,

@@ -1,8 +1,8 @@
+import { base64Encode } from '@bufbuild/protobuf/wire'
 import type { BinaryReader } from '@bufbuild/protobuf/wire'
 import { int64, setOwn } from '@freshread/core/apiserver'
 import { customTypes, readFields, unions } from './custom-types.ts'
 import { messageFields, type MessageField } from './message-types.ts'
-import { encodeBase64 } from '../../../lib/go/base64.ts'
 
 /** Decodes a message of `type` into the JSON object that Go would produce. Unknown fields are skipped. */
 export function readMessage(type: string, bytes: Uint8Array): Record<string, unknown> {
@@ -64,7 +64,7 @@ function readValue(reader: BinaryReader, type: string): unknown {
     case 'float64':
       return reader.double()
     case 'bytes':
-      return encodeBase64(reader.bytes())
+      return base64Encode(reader.bytes())
     default:
   }
   const custom = customTypes.get(type)

@@ -1,8 +1,7 @@
 import { compareUtf8 } from '@freshread/core/apiserver'
-import { WireType, type BinaryWriter } from '@bufbuild/protobuf/wire'
+import { base64Decode, WireType, type BinaryWriter } from '@bufbuild/protobuf/wire'
 import { customTypes, unions } from './custom-types.ts'
 import { messageFields, type MessageField } from './message-types.ts'
-import { decodePlainBase64 } from '../../../lib/go/base64.ts'
 import type { JsonObject } from '../../../lib/go/json-object.ts'
 import { memoize } from '../../../lib/memoize.ts'
 
@@ -68,8 +67,7 @@ const scalars: Readonly<Record<string, FieldWriter>> = {
   int32: (writer, number, value) => writer.tag(number, WireType.Varint).int32(Number(value)),
   int64: (writer, number, value) => writer.tag(number, WireType.Varint).int64(value as number | bigint),
   float64: (writer, number, value) => writer.tag(number, WireType.Bit64).double(Number(value)),
-  bytes: (writer, number, value) =>
-    writer.tag(number, WireType.LengthDelimited).bytes(decodePlainBase64(String(value))),
+  bytes: (writer, number, value) => writer.tag(number, WireType.LengthDelimited).bytes(base64Decode(String(value))),
 }
 
 function writerOf(type: string): FieldWriter {

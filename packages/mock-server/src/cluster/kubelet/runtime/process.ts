@@ -1,5 +1,5 @@
 import type { Clock } from '@freshread/core'
-import { isErrorNamed, pause, toError } from '@freshread/core/apiserver'
+import { anySignal, isErrorNamed, pause, toError } from '@freshread/core/apiserver'
 import type { ContainerContext, ContainerFunction, ContainerOutput, ImageDefinition } from '../container-api.ts'
 import type { Guess, ShellGap } from '../guesses.ts'
 import type { CpuQuota } from './cpu-quota.ts'
@@ -7,7 +7,6 @@ import type { FileSystem } from './file-system.ts'
 import type { Pipe } from './pipe.ts'
 import type { PortHandler, Ports } from './ports.ts'
 import { EXIT_TERMINATED, whenAborted } from './signals.ts'
-import { anySignal } from '../../../lib/any-signal.ts'
 
 /** The state that the processes of one container share. */
 export interface ProcessHost {
@@ -101,7 +100,7 @@ export async function runFunction(run: ContainerFunction, process: Process): Pro
   if (program) return program(process)
   let isServer = false
   const context = createContext(process, (port, handler) => {
-    process.host.ports.open(port, handler, anySignal([process.killed, process.containerExited]))
+    process.host.ports.open(port, handler, anySignal([process.killed, process.containerExited]).signal)
     isServer = true
   })
   try {

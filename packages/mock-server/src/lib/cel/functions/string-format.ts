@@ -1,5 +1,5 @@
+import { bytesToHex } from '@noble/hashes/utils.js'
 import { compareUtf8, goQuote } from '@freshread/core/apiserver'
-import { encodeHex } from '../../go/hex.ts'
 import { CelList, CelMap, Duration, Timestamp, typeName, TypeValue, Uint, type Value } from '../values.ts'
 import { doubleText, formatDuration, formatTimestamp } from '../text.ts'
 
@@ -148,7 +148,7 @@ function formatValue(clause: string, precision: number, value: Value): string {
 function hexOf(value: Value): string | undefined {
   const bytes = typeof value === 'string' ? new TextEncoder().encode(value) : value
   if (!ArrayBuffer.isView(bytes)) return undefined
-  return encodeHex(bytes)
+  return bytesToHex(bytes)
 }
 
 /** Formats a fixed-point number in the `en-US` locale, with thousands separators. */

@@ -1,9 +1,10 @@
+import { bytesToHex } from '@noble/hashes/utils.js'
+import { base64Encode } from '@bufbuild/protobuf/wire'
 import { pause } from '@freshread/core/apiserver'
 import { md5 } from '@noble/hashes/legacy.js'
 import { sha256 } from '@noble/hashes/sha2.js'
 import { concatBytes } from '../../../../lib/concat-bytes.ts'
-import { decodeBase64, encodeBase64 } from '../../../../lib/go/base64.ts'
-import { encodeHex } from '../../../../lib/go/hex.ts'
+import { decodeBase64 } from '../../../../lib/go/base64.ts'
 import { NEWLINE, splitLines, toText } from '../../runtime/bytes.ts'
 import type { Process } from '../../runtime/process.ts'
 import { MAX_VOLUME_BYTES } from '../../runtime/volume.ts'
@@ -84,7 +85,7 @@ export const streamCommands: Commands = {
     const width = parseInteger(options.get('w') ?? '76')
     return forEachInput(process, operands, async (input) => {
       if (options.has('d')) return process.stdout.write(decodeBase64(await input.text()))
-      const text = encodeBase64(await input.bytes())
+      const text = base64Encode(await input.bytes())
       process.stdout.write(width > 0 ? text.replaceAll(new RegExp(`.{1,${width}}`, 'g'), '$&\n') : text)
     })
   },
@@ -95,7 +96,7 @@ export const streamCommands: Commands = {
 function checksum(hash: (bytes: Uint8Array) => Uint8Array): Command {
   return (process, args) =>
     forEachInput(process, parseOptions(args, '').operands, async (input, path) =>
-      process.stdout.write(`${encodeHex(hash(await input.bytes()))}  ${path}\n`),
+      process.stdout.write(`${bytesToHex(hash(await input.bytes()))}  ${path}\n`),
     )
 }
 

@@ -1,7 +1,8 @@
-import { getEventListeners } from 'node:events'
+import { getEventListeners, once } from 'node:events'
 import { mock } from 'node:test'
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest'
-import { delay, monotonicNow, pause, systemClock } from './clock.ts'
+import { systemClock } from './system-clock.ts'
+import { delay, monotonicNow, pause } from './timers.ts'
 
 beforeEach(() => void vi.resetModules())
 
@@ -30,12 +31,12 @@ it.each([
     vi.stubGlobal('setImmediate', undefined)
     vi.spyOn(process, 'getBuiltinModule').mockReturnValue(undefined)
   }
-  const { yieldMacrotask } = await import('./clock.ts')
+  const { yieldMacrotask } = await import('./real-time.ts')
   expect(await orderOfTasks(yieldMacrotask)).toEqual(['microtask', 'task'])
 })
 
 it('yieldMacrotask resolves under fake timers', async () => {
-  const { yieldMacrotask } = await import('./clock.ts')
+  const { yieldMacrotask } = await import('./real-time.ts')
   vi.useFakeTimers({ toFake: ['setTimeout', 'setImmediate', 'setInterval', 'Date'] })
   expect(await orderOfTasks(yieldMacrotask)).toEqual(['microtask', 'task'])
 })
@@ -64,7 +65,7 @@ describe.each(fakeTimers)('with fake timers ($name)', ({ install, advance }) => 
 
   it('pauseRealTime waits in real time even if it is imported after the timers are faked', async () => {
     install()
-    const { pauseRealTime } = await import('./clock.ts')
+    const { pauseRealTime } = await import('./real-time.ts')
     // No fake timer replaces process.uptime().
     const start = process.uptime()
     await pauseRealTime(30)
@@ -73,7 +74,7 @@ describe.each(fakeTimers)('with fake timers ($name)', ({ install, advance }) => 
 
   it('FakeClock.step fires timers even if FakeClock is imported after the timers are faked', async () => {
     install()
-    const { FakeClock } = await import('./testing/fake-clock.ts')
+    const { FakeClock } = await import('../testing/fake-clock.ts')
     const clock = new FakeClock()
     const callback = vi.fn()
     clock.setTimeout(callback, 5)
@@ -113,4 +114,12 @@ it('pause() calls of any length share one abort listener, and leave no timer or 
   controller.abort()
   await Promise.all(waits)
   expect([vi.getTimerCount(), getEventListeners(controller.signal, 'abort')]).toEqual([0, []])
+})
+
+it.each(fakeTimers)('realTimeoutSignal aborts in real time if it is imported under $name', async ({ install }) => {
+  install()
+  const { realTimeoutSignal } = await import('./real-time.ts')
+  const [soon, late] = [realTimeoutSignal(0), realTimeoutSignal(2 ** 32)]
+  await once(soon, 'abort')
+  expect(late.aborted).toBe(false)
 })
