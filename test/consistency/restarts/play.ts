@@ -1,6 +1,7 @@
 // Runs one client through outages. It uses real sockets, because only a socket error proves that a write was not sent.
 import { setImmediate as nextTurn } from 'node:timers/promises'
-import { type Clock, FreshReadSession } from '@freshread/client'
+import { FreshReadSession } from '@freshread/client'
+import { FakeClock } from '@freshread/core/testing'
 import fc from 'fast-check'
 import { delay } from '../../../packages/client/src/lib/clock.ts'
 import { type ConfigMap, STACKS, pathOf } from './clients.ts'
@@ -10,13 +11,8 @@ import { type CallResult, OPERATIONS, type Operation, call, counterFor, violatio
 
 /** The turns of the event loop in which a client notices that the server has closed a loopback connection. */
 const CLOSE_TURNS = 3
-const SPEED = 100
-/** An accelerated clock that shortens the session's delays. No result depends on how long a step takes. */
-const clock: Clock = {
-  now: () => performance.now() * SPEED,
-  setTimeout: (callback, ms) => setTimeout(callback, ms / SPEED),
-  clearTimeout: (handle) => clearTimeout(handle as number),
-}
+/** The time that passes in each turn of the event loop, at most. */
+const TICK_MS = 100
 
 const METHODS = { read: 'GET', create: 'POST', increment: 'PUT', 'idempotent update': 'PUT' }
 const operations = fc.array(fc.constantFrom(...OPERATIONS), { maxLength: 3 })
@@ -47,6 +43,7 @@ export async function playOverSockets(
   const waits = !stack.hasOwnRetries || seed % 2 === 0
   await using server = new FailingServer()
   await server.listen()
+  using clock = startClock()
   const session = new FreshReadSession({ clock, waitForServerMs: waits ? Infinity : 0, warn() {} })
   const client = stack.create({ url: server.url, token: 'admin' }, session)
   const cases = phases.flatMap((phase) => OPERATIONS.map((first) => ({ phase, first })))
@@ -103,6 +100,13 @@ export async function playOverSockets(
     ...violations,
     ...results.flatMap(([result, mayFail, isUnsent]) => violationsOf(result, items, mayFail, isUnsent)),
   ]
+}
+
+/** An accelerated clock. It stands still while the process waits for a CPU, so a busy machine causes no timeout. */
+function startClock(): FakeClock & Disposable {
+  const clock = new FakeClock()
+  const ticker = setInterval(() => void clock.step(TICK_MS), 1)
+  return Object.assign(clock, { [Symbol.dispose]: () => clearInterval(ticker) })
 }
 
 function nextBadGateway(session: FreshReadSession): Promise<void> {
