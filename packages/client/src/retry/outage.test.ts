@@ -104,7 +104,7 @@ describe.each<[string, (context: Context, options?: object) => Promise<unknown>]
   it('also waits for them without a failed connection, if /readyz fails', async () => {
     const context = start([DENIED, { status: 500 }, OK])
     expect((await context.run(call(context))).error).toBeUndefined()
-    expect(context.sent[1]!.url).toBe(`${BASE}/readyz`)
+    expect(context.sent[1]!.url).toBe(`${BASE}/readyz?freshread=probe`)
   })
 
   it.each<[string, Step[], number]>([

@@ -23,7 +23,7 @@ async function start(prefix: string, Session = FreshReadSession) {
     const { method, headers, signal } = request
     return cluster.fetch(new Request(request.url.replace(prefix, ''), { method, headers, signal, body }))
   }
-  const session = new Session({ clock: cluster.clock })
+  const session = new Session({ clock: cluster.clock, warn() {} })
   const baseURL = BASE + prefix
   const connect = () => new KubeClient({ baseURL, fetch, session })
   const maps = () => connect().resource('v1', 'configmaps', { namespace: 'default' })
