@@ -92,14 +92,12 @@ describe('strict', () => {
     expect(() => parseManifests(HEAD, { strict: 'yes' as never })).toThrow('option "strict" must be a boolean')
   })
 
-  it.each([{ Strict: true }, { stict: true }, true])('warns of the mistake %j', (options) => {
-    using warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
-    parseManifests(HEAD, options as never)
-    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('pass { strict: true }'))
+  it.each([{ Strict: true }, { stict: true }])('suggests the option for the typo %j', (options) => {
+    expect(() => parseManifests(HEAD, options as never)).toThrow('did you mean "strict"?')
   })
 
-  it.each([1, 'app.yaml', null, [], { issues: [], value: HEAD }])('works as a callback that receives %j', (second) => {
-    expect(parseManifests(REPEATED, second as never)).toHaveLength(1)
+  it.each([true, 'strict'])('refuses %j in place of the options', (options) => {
+    expect(() => parseManifests(HEAD, options as never)).toThrow('options must be an object')
   })
 
   it('has one required parameter, which curry functions count', () => {

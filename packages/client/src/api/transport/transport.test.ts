@@ -283,11 +283,15 @@ it.each([Buffer.from('a'), new ArrayBuffer(1), new Blob(['a']), new URLSearchPar
   },
 )
 
-it('warns of a signal in the request instead of its options', async () => {
-  const { kube, warnings } = stubClient(() => Response.json({}))
-  const request = { method: 'GET', path: '/a', signal: new AbortController().signal }
-  await kube.stream(request)
-  expect(warnings).toEqual(['FreshRead: ignoring "signal" in GET /a; pass it in the second argument'])
+it.each([
+  ['signal', new AbortController().signal, 'Pass it in the options that follow the request'],
+  ['headers', {}, 'pass headers to connect()'],
+  ['dryRun', 'All', 'Put parameters in "query"'],
+  ['data', {}, 'Use "body"'],
+])('refuses "%s" in a request, and says where it belongs', async (name, value, remedy) => {
+  const { kube, requests } = stubClient(() => Response.json({}))
+  await expect(kube.stream({ method: 'POST', path: '/a', [name]: value })).rejects.toThrow(remedy)
+  expect(requests).toEqual([])
 })
 
 describe('an error quotes no value of a Secret', () => {

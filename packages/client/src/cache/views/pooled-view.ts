@@ -41,6 +41,7 @@ import {
   validateRead,
 } from './view-options.ts'
 import { namespaceWarning } from '../../api/explain/namespaces.ts'
+import { LIMIT_RULES, validateLimits } from '../../api/transport/call-limits.ts'
 
 /** One collection of a view, and the scope that a read covers in it. */
 type Part<T extends KubeObject> = readonly [CollectionSpec<T>, ReadScope]
@@ -122,10 +123,12 @@ export class PooledView<T extends KubeObject> implements CacheView<T>, ViewOfInf
   }
 
   async waitForSession(limits: CallLimits = {}): Promise<void> {
+    validateLimits('CacheView.waitForSession', limits, LIMIT_RULES)
     await Promise.all(this.specs.map((spec) => this.#pool.use(spec, ({ informer }) => informer.waitForSession(limits))))
   }
 
   async waitForServer(limits: CallLimits = {}): Promise<void> {
+    validateLimits('CacheView.waitForServer', limits, LIMIT_RULES)
     await Promise.all(this.specs.map((spec) => this.#pool.use(spec, ({ informer }) => informer.waitForServer(limits))))
   }
 

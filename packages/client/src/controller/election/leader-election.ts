@@ -10,7 +10,7 @@ import { Emitter } from '../../lib/emitter.ts'
 import { messageOf } from '../../lib/platform.ts'
 import { onAbort } from '../../lib/signal.ts'
 import { type Rules, ofType, validateOptions } from '../../lib/validate.ts'
-import { type WarningSession, logWarning } from '../../lib/warnings.ts'
+import { logWarning } from '../../lib/warnings.ts'
 import { fieldsOf } from '../../lib/thrown.ts'
 import { registerTerm } from '../../registries/terms.ts'
 import { Backoff, BriefFailures } from '../../retry/backoff.ts'
@@ -19,6 +19,7 @@ import type { ResolvedOptions } from '../../session/options.ts'
 import { DEFAULT_DURATIONS, DURATION_RULES, JITTER, checkDurations } from './durations.ts'
 import { type Lease, LeaseLock, type LockHooks, isLostRace } from './lease-lock.ts'
 import type { Stopwatch } from './stopwatch.ts'
+import { LIMIT_RULES, validateLimits } from '../../api/transport/call-limits.ts'
 
 export type { Lease } from './lease-lock.ts'
 
@@ -124,7 +125,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
 
   /**
    * @param leases `kube.resource('coordination.k8s.io/v1', 'leases', { namespace })`
-   * @throws TypeError for an invalid option
+   * @throws TypeError for an unknown or invalid option
    */
   constructor(leases: ResourceClient<Lease>, options: LeaderElectionOptions) {
     super()
@@ -132,7 +133,7 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
       throw new TypeError("LeaderElector: expected kube.resource('coordination.k8s.io/v1', 'leases', { namespace })")
     }
     this.#environment = leases.client.session.options
-    this.#options = resolveOptions(options, leases.client.session)
+    this.#options = resolveOptions(options)
     const { leaseDurationMs, renewDeadlineMs, retryPeriodMs } = this.#options
     // A term lasts the renew deadline plus one retry period, as in client-go, but must end before the lease expires.
     this.#termMs = renewDeadlineMs + Math.min(retryPeriodMs, (leaseDurationMs - renewDeadlineMs) / 2)
@@ -166,7 +167,8 @@ export class LeaderElector extends Emitter<LeaderElectionEvents> {
    * If leadership is lost, the signal's reason has the code `ERR_LEADERSHIP_LOST`, and the session's `warn` logs it. A
    * write that uses that signal, or one derived from it, checks before each attempt that leadership has not expired.
    */
-  async run(work: (signal: AbortSignal) => unknown, { signal }: { readonly signal?: AbortSignal } = {}): Promise<void> {
+  async run(work: (signal: AbortSignal) => unknown, options: { readonly signal?: AbortSignal } = {}): Promise<void> {
+    const { signal } = validateLimits('LeaderElector.run', options, { signal: LIMIT_RULES.signal })
     if (typeof work !== 'function') throw new TypeError('LeaderElector.run: expected a function to run while leading')
     if (this.#isRunning) throw new TypeError('LeaderElector: already running; await the previous run() first')
     this.#isRunning = true
@@ -336,9 +338,8 @@ export function isCausedByAbort(error: unknown, { aborted, reason }: AbortSignal
   return aborted && (error === reason || fieldsOf(error).cause === reason)
 }
 
-function resolveOptions(options: LeaderElectionOptions, session: WarningSession): Required<LeaderElectionOptions> {
-  const given = Object.entries(options ?? {}).filter(([, value]) => value !== undefined)
-  const resolved = { ...DEFAULTS, ...Object.fromEntries(given) } as Required<LeaderElectionOptions>
+function resolveOptions(options: LeaderElectionOptions): Required<LeaderElectionOptions> {
+  const resolved = { ...DEFAULTS, ...validateOptions('LeaderElector', options, RULES) }
   const { name, identity } = resolved
   const check = (isValid: unknown, problem: string): void => {
     if (!isValid) throw new TypeError(`LeaderElector: ${problem}`)
@@ -347,14 +348,5 @@ function resolveOptions(options: LeaderElectionOptions, session: WarningSession)
   check(identity, 'option identity is missing; pass a unique string, such as the pod name')
   pathSegment('name', name)
   checkDurations('LeaderElector', resolved)
-  for (const [option, value] of given) {
-    try {
-      validateOptions<Partial<LeaderElectionOptions>>('LeaderElector', { [option]: value }, RULES)
-    } catch (error) {
-      if (option in RULES) throw error
-      // Only warn about an unknown option, because earlier releases ignored it.
-      logWarning(session, 'leader election', messageOf(error))
-    }
-  }
   return resolved
 }

@@ -230,7 +230,7 @@ describe('releaseOnCancel', () => {
   })
 })
 
-it('names bad input, and only warns of an unknown option', async () => {
+it('names bad input', async () => {
   expect(() => new LeaderElector(undefined as never, { name: 'l', identity: 'a' })).toThrow('expected kube.resource(')
   expect(() => setUp({ name: 'a/b' })).toThrow('Invalid name')
   expect(() => setUp({ leaseDurationMs: 2 ** 31 * 1000 })).toThrow('must be a number up to 2147483647000')
@@ -238,8 +238,8 @@ it('names bad input, and only warns of an unknown option', async () => {
   expect(() => setUp({ releaseOnCancel: 1 as never })).toThrow(
     'LeaderElector: option "releaseOnCancel" must be a boolean',
   )
-  const { warnings, start } = setUp({ retryPeriodMs: undefined, retryPeriod: 1 } as never)
-  expect(warnings).toEqual([expect.stringContaining('did you mean "retryPeriodMs"')])
+  expect(() => setUp({ retryPeriod: 1 } as never)).toThrow('did you mean "retryPeriodMs"')
+  const { start } = setUp({ retryPeriodMs: undefined } as never)
   expect((await start('work' as never)).state).toContain('expected a function')
   await start()
   expect((await start()).state).toContain('already running')

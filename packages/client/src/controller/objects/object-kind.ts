@@ -2,6 +2,7 @@ import type { ResourceClient } from '../../api/resource/resource-client.ts'
 import type { CallLimits } from '../../lib/deadline.ts'
 import { sharedState } from '../../lib/shared-state.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { LIMIT_RULES, validateLimits } from '../../api/transport/call-limits.ts'
 
 interface TypeMeta {
   readonly apiVersion: string
@@ -35,6 +36,7 @@ export async function resolveKind<T extends KubeObject>(
   object: T,
   limits: CallLimits = {},
 ): Promise<T> {
+  validateLimits('resolveKind', limits, LIMIT_RULES)
   if (object.metadata && !knownType(object)) {
     resolvedKinds.set(object.metadata, { apiVersion, kind: await client.kindOf(apiVersion, name, limits) })
   }

@@ -6,6 +6,7 @@ import { ofType, validateOptions } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { EventWriter, type Occurrence } from './event-writer.ts'
 import { typeOf } from '../objects/object-kind.ts'
+import { LIMIT_RULES, validateLimits } from '../../api/transport/call-limits.ts'
 
 /** Options of an {@link EventRecorder}. */
 export interface EventRecorderOptions {
@@ -78,7 +79,8 @@ export class EventRecorder {
   }
 
   /** Resolves when the Events recorded so far have been written or dropped. Retries wait on the session's clock. */
-  flush(limits: CallLimits = {}): Promise<void> {
+  async flush(limits: CallLimits = {}): Promise<void> {
+    validateLimits('EventRecorder.flush', limits, LIMIT_RULES)
     return showingCaller(
       withDeadline(
         this.#client.session.options.clock,
