@@ -20,3 +20,10 @@ it.each([
 ])('names the line and the encoding of invalid bytes (%#)', (bytes, message) => {
   expect(() => decodeText(bytes)).toThrow(message)
 })
+
+it.each([
+  ['UTF-16 without a byte order mark', Buffer.from('a: 1', 'utf16le')],
+  ['UTF-32', Buffer.from('fffe000061000000', 'hex')],
+])('refuses %s', (_, bytes) => {
+  expect(() => decodeText(bytes)).toThrow('text has NUL characters')
+})

@@ -13,13 +13,14 @@ export function decodeLossyText(bytes: Uint8Array): string {
 /**
  * Decodes a file in UTF-8, or in UTF-16 with a byte order mark.
  *
- * @throws TypeError for any other encoding. The message names the line, and quotes nothing
+ * @throws TypeError for any other encoding. The message quotes nothing
  */
 export function decodeText(bytes: Uint8Array): string {
   const marked = getBOMEncoding(bytes)
   const decoder = new TextDecoder(marked ?? 'utf-8', { fatal: true })
+  let text: string
   try {
-    return decoder.decode(bytes)
+    text = decoder.decode(bytes)
   } catch (cause) {
     const [valid = ''] = decodeLossyText(bytes).split('\ufffd', 1)
     const line = valid.split(/\r\n?|\n/).length
@@ -28,4 +29,11 @@ export function decodeText(bytes: Uint8Array): string {
       cause,
     })
   }
+  // The `yaml` package accepts NUL, so such a kubeconfig would look empty.
+  if (text.includes('\0')) {
+    throw new TypeError(
+      'text has NUL characters, as in UTF-32 or in UTF-16 without a byte order mark; save the file as UTF-8',
+    )
+  }
+  return text
 }

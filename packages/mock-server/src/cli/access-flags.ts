@@ -100,7 +100,6 @@ async function readPolicy(file: string): Promise<AuditPolicy> {
 
 async function readTokens(file: string): Promise<Record<string, UserInfo>> {
   const text = await readFlagText('--token-auth-file', file)
-  if (text.includes('\0')) throw new Error(`--token-auth-file: ${file} is not UTF-8; save it with that encoding`)
   const owners = new Map<string, UserInfo>()
   for (const [i, line] of text.split(/\r\n?|\n/).entries()) {
     if (/^[\s,]*$/.test(line)) continue

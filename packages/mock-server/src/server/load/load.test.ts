@@ -241,6 +241,7 @@ const widget = { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name:
 describe.each<[string, (text: string) => LoadInput]>([
   ['a string', (text) => text],
   ['UTF-8', (text) => new Blob([text])],
+  ['the bytes of UTF-16', (text) => Buffer.from(`\ufeff${text}`, 'utf16le')],
   ['UTF-16 with CRLF', (text) => new Blob([Buffer.from(`\ufeff${text.replaceAll('\n', '\r\n')}`, 'utf16le')])],
 ])('the last value of %s', (_, encode) => {
   test.each([

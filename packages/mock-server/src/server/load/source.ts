@@ -12,14 +12,14 @@ export interface TypedObject {
 }
 
 /**
- * YAML or JSON text, an object, a List, a Blob or File, or (in Node) the `file:` URL of a file, a directory or a glob.
+ * YAML or JSON text, an object, a List, a file's bytes, a Blob or File, or (in Node) the `file:` URL of a file, a directory or a glob.
  * A string is always text, never a path.
  *
  * A file can hold several documents. Its encoding must be UTF-8, or UTF-16 with a byte order mark. A directory is searched
  * recursively for `.yaml`, `.yml`, `.json`, `.jsonl` and `.ndjson` files. The search skips hidden entries, `node_modules`
  * and symlinked subdirectories.
  */
-export type LoadSource = string | KubeObject | TypedObject | URL | Blob
+export type LoadSource = string | KubeObject | TypedObject | URL | Blob | Uint8Array
 
 /** The input of `load`: one {@link LoadSource} or an array of them. */
 export type LoadInput = LoadSource | readonly LoadSource[]
@@ -80,7 +80,8 @@ class SourceReader {
         for (const { bytes, name } of await readFiles(source)) this.#addText(bytes, name)
       } else if (isBlob(source)) {
         this.#addText(new Uint8Array(await source.arrayBuffer()), 'name' in source ? String(source.name) : 'a Blob')
-      } else if (typeof source === 'string') this.#addText(source, undefined)
+      } else if (ArrayBuffer.isView(source)) this.#addText(source as Uint8Array, 'a Uint8Array')
+      else if (typeof source === 'string') this.#addText(source, undefined)
       else if (Array.isArray(source)) for (const item of source) await this.read(item)
       else this.#addValue(source, { position: [] })
     } catch (error) {
