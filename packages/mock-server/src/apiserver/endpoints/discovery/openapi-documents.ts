@@ -1,6 +1,6 @@
 // Builds OpenAPI documents. This module and the recorded OpenAPI data are loaded on the first OpenAPI request.
 import { bytesToHex } from '@noble/hashes/utils.js'
-import { sha512 as portableSha512 } from '@noble/hashes/sha2.js'
+import { sha256 } from '@noble/hashes/sha2.js'
 import { goJSON, stringifyJSON, yieldMacrotask } from '@freshread/core/apiserver'
 import { sortedByKey } from '../../../lib/go/order.ts'
 import type { Published } from '../../../lib/schema/published.ts'
@@ -60,12 +60,12 @@ async function documentOf(
 }
 
 /**
- * Returns a document's SHA-512, which kube-apiserver uses as the ETag. The library is slower, but browsers have
- * `crypto.subtle` only in a secure context.
+ * Returns a document's SHA-512, which kube-apiserver uses as the ETag. Outside a secure context, browsers lack
+ * `crypto.subtle`, so it returns the SHA-256. The library's SHA-512 would add over 1 kB to every page's download.
  */
 async function sha512(text: string): Promise<string> {
   const bytes = new TextEncoder().encode(text)
-  const digest = (await globalThis.crypto?.subtle?.digest('SHA-512', bytes)) ?? portableSha512(bytes)
+  const digest = (await globalThis.crypto?.subtle?.digest('SHA-512', bytes)) ?? sha256(bytes)
   return bytesToHex(new Uint8Array(digest)).toUpperCase()
 }
 
