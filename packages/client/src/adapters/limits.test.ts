@@ -6,7 +6,6 @@ import {
   PODS,
   type RecordingServer,
   startRecordingServer,
-  throttled,
   instantSession,
 } from '../../test/support/stubs/recording-server.ts'
 import { KubeClient } from '../api/kube-client.ts'
