@@ -80,25 +80,13 @@ export type { ThrottleOptions } from './control/faults/throttle.ts'
 
 // Recorded requests and events.
 export type { KeptBody, KeptExchange } from './control/journal/exchanges.ts'
-export type { Happening, ServerEvent } from './control/routes/server-events.ts'
-
-// Caches and faults.
-export { CONTROL_PREFIX } from './control/routes/http.ts'
-
-// Recorded requests and events.
+export type { ServerEvent } from './control/routes/server-events.ts'
 export type { Journal, JournalEntry } from './control/journal/journal.ts'
 
 // Authorization and auditing.
 export { rbacRules, type RbacRule } from './control/journal/rbac-rules.ts'
 
 // Requests and responses.
-export {
-  MAX_BODY_BYTES,
-  type BodySink,
-  type BodyStream,
-  type KubeRequest,
-  type KubeResponse,
-  type WebSocketUpgrade,
-} from './apiserver/wire/message.ts'
+export type { BodySink, BodyStream, KubeRequest, KubeResponse, WebSocketUpgrade } from './apiserver/wire/message.ts'
 export type { RequestInfo } from './apiserver/wire/request-info.ts'
 export type { UserInfo } from './lib/auth/users.ts'

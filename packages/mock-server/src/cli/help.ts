@@ -34,10 +34,6 @@ export function groupServerFlags(command: Command): void {
   const rank = ({ long }: Option): number => (HEADINGS.has(long!) ? ORDER.indexOf(long!) : ORDER.length)
   command.configureHelp({
     visibleOptions: (shown) => new Help().visibleOptions(shown).toSorted((a, b) => rank(a) - rank(b)),
-    // For --cors, show the plain description. Commander would append "(preset: …)", which advertises the deprecated
-    // form without a value.
-    optionDescription: (option) =>
-      option.long === '--cors' ? option.description : new Help().optionDescription(option),
     // Show the groups in the order of GROUPS. By default, Commander uses the order in which the flags were declared.
     groupItems: (_declared, visible, headingOf) => new Help().groupItems(visible, visible, headingOf),
   })

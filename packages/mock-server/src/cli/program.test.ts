@@ -64,6 +64,26 @@ describe('the command line', () => {
     })
   })
 
+  it.each(['--host=::1', '--control', '--no-cors', '--emulatedVersion=1.36', '-v'])(
+    'refuses the unknown flag %s',
+    async (flag) => {
+      expect(await read('serve', flag)).toContain(`unknown option '${flag}'`)
+    },
+  )
+
+  it('needs origins after --cors, and allows no foreign origin without it', async () => {
+    expect(await read('serve', '--cors')).toContain('argument missing')
+    expect(portOptions((await read('serve')) as ServerFlags)).not.toHaveProperty('cors')
+  })
+
+  it.each([
+    [[], 'loopback'],
+    [['--control-from', 'anyone'], 'anyone'],
+    [['--no-control'], 'off'],
+  ])('reads %j as the option control: %s', async (args, control) => {
+    expect(portOptions((await read('serve', ...args)) as ServerFlags).control).toBe(control)
+  })
+
   it('reads --cors-allowed-origins as CSV, and passes it to serve()', async () => {
     const args = ['//a$,"//b{1,2}$"', '', '//c:'].map((value) => `--cors-allowed-origins=${value}`)
     const flags = (await read('serve', ...args)) as ServerFlags

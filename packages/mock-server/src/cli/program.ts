@@ -1,7 +1,6 @@
 import { Command, Option } from 'commander'
 import packageJson from '../../package.json' with { type: 'json' }
 import { escapeLines } from '../lib/terminal.ts'
-import { addDeprecatedFlags } from './deprecated-flags.ts'
 import type { DoctorFlags } from './doctor-command.ts'
 import type { ExploreFlags } from './explore-command.ts'
 import { objectKey, oneEach, several, wholeNumber } from './flag-values.ts'
@@ -163,7 +162,6 @@ export function createProgram(commands: Commands): Command {
   addLoadFlags(explore)
   addServerFlags(serve, 8001).version(version)
   addServerFlags(run, 0).version(version)
-  addDeprecatedFlags(program, serve)
   for (const command of [serve, run]) groupServerFlags(command)
   return program
 }

@@ -23,8 +23,6 @@ export interface ServerFlags extends AccessFlags, ClusterFlags, EtcdFlags, LoadF
   readonly pathPrefix?: string
   readonly hostName?: readonly string[]
   readonly cors?: readonly string[]
-  /** Set by the deprecated boolean forms of `--cors`, such as `--no-cors`. If set, it overrides the list in `cors`. */
-  readonly booleanCors?: boolean
   readonly corsAllowedOrigins?: readonly string[]
   readonly allowPrivileged?: boolean
   readonly allowForeignReset?: boolean
@@ -114,7 +112,7 @@ export function portOptions(flags: ServerFlags): ServeOptions {
     host: flags.bind,
     ...(flags.pathPrefix !== undefined && { pathPrefix: flags.pathPrefix }),
     control: flags.control ? flags.controlFrom : 'off',
-    ...(flags.cors && { cors: flags.booleanCors ?? flags.cors }),
+    ...(flags.cors && { cors: flags.cors }),
     ...(flags.corsAllowedOrigins && { corsAllowedOrigins: flags.corsAllowedOrigins }),
     ...(flags.hostName && { hostNames: flags.hostName }),
   }

@@ -5,7 +5,6 @@ import { cacheStatusOf, qualifiedName, storagePrefixOf, type CacheStatus } from 
 import { type FaultResponder, type Faults } from './faults/faults.ts'
 import type { FaultMatch, RequestFault, StatusFault } from './faults/request-fault.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
-import type { FaultResponse } from './faults/fault-response.ts'
 import { checkDelay, checkFields } from './option-checks.ts'
 import type { ThrottleOptions } from './faults/throttle.ts'
 import type { Outages } from './faults/outages.ts'
@@ -93,8 +92,8 @@ export interface Control {
   thaw(filter?: ResourceFilter): void
   /** Delays each change to the caches by `ms` milliseconds. 0 removes the delay. */
   lag(ms: number, filter?: ResourceFilter): void
-  /** Compacts storage. Pass a revision or options. */
-  compact(options?: number | CompactOptions): Promise<void>
+  /** Compacts storage, by default up to its current revision. */
+  compact(options?: CompactOptions): Promise<void>
   /**
    * Simulates a server restart: every watch cache reloads from storage. The `freeze` and `lag` settings stay in effect.
    *
@@ -159,21 +158,17 @@ export interface Control {
    *
    * A watch receives an injected 504 as an HTTP status, whereas a real server sends an `ERROR` event.
    *
-   * If `fault` is a function, it is called only once, for the next request that fits `match`, even if it returns no
-   * response. The request waits for the function's promise, even after `close()`. If the function throws, the response
-   * is 500.
-   *
-   * @param match selects the request if `fault` is a function. A status fault has its own `match` field
+   * @example
+   * server.control.failNext({ status: 503, match: { resource: 'pods' } })
    */
-  // This overload accepts every type of fault. A wrapper that infers its parameter type from `failNext` can therefore
-  // pass any fault on.
-  failNext(fault: StatusFault | FaultResponder<FaultResponse>, match?: FaultMatch): void
-  /** This overload exists only so that a wrapper such as `(...args) => control.failNext(...args)` compiles. */
-  // Without `any`, a wrapper's rest parameters would include `unknown`, which no overload accepts.
-  // oxlint-disable-next-line typescript/no-explicit-any
-  failNext(fault: never, ignored?: any): void
-  /** This overload lets you pass the method as a callback, as in `faults.forEach(control.failNext)`. */
   failNext(fault: StatusFault | FaultResponder): void
+  /**
+   * Lets a function respond to the next request that fits `match`.
+   *
+   * The function is called only once, even if it returns no response. The request waits for the function's promise, even
+   * after `close()`. If the function throws, the response is 500.
+   */
+  failNext(responder: FaultResponder, match: FaultMatch | undefined): void
   /**
    * Fails every matching request, until you call the returned function or `clearFaults()`. Open watches continue.
    *
@@ -229,14 +224,6 @@ export interface Control {
    * pending instead.
    */
   latency(ms: number, match?: FaultMatch): void
-  /**
-   * Limits the number of concurrent requests, with a `Retry-After` of some seconds or `'adaptive'`.
-   *
-   * An adaptive value starts at 1, and changes as on a real server. It doubles, up to 32, while three or more requests a
-   * second are refused. Below one refusal a second, each refusal lowers it by one. Time alone never lowers it.
-   */
-  // oxlint-disable-next-line typescript/no-explicit-any -- a union would break wrappers that expect ThrottleOptions
-  throttle(options: Omit<ThrottleOptions, 'retryAfterSeconds'> & { readonly retryAfterSeconds?: any }): () => void
   /**
    * Limits the number of concurrent requests, until you call the returned function, `clearFaults()` or `reset()`.
    *
@@ -331,9 +318,8 @@ export function createControl(target: ControlTarget): Control {
       target.storage().lagged.lag(ms, prefix('lag', filter))
     },
     compact: async (options) => {
-      const given = typeof options === 'number' ? { revision: options } : options
-      checkFields('compact', given, ['revision', 'known'])
-      const { revision, known }: CompactOptions = given ?? {}
+      checkFields('compact', options, ['revision', 'known'])
+      const { revision, known } = options ?? {}
       const { kv } = target.storage()
       if (revision !== undefined && (!Number.isSafeInteger(revision) || revision < 1)) {
         throw new TypeError(`compact: revision must be a positive integer, got ${String(revision)}`)
@@ -388,7 +374,7 @@ export function createControl(target: ControlTarget): Control {
       memory('restore')
       await target.restart(snapshot as MemoryKVSnapshot)
     },
-    failNext: (fault, match?: FaultMatch) => target.faults.failNext(fault, match),
+    failNext: (fault: StatusFault | FaultResponder, match?: FaultMatch) => target.faults.failNext(fault, match),
     fail: (fault) => target.faults.fail(fault),
     disruptNext: (fault) => target.faults.failNext(fault, undefined, 'disruptNext'),
     applyDelayedWrites: () => target.faults.applyDelayedWrites(),

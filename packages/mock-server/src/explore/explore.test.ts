@@ -54,9 +54,8 @@ describe('explore', () => {
     await expect(found).rejects.toThrow(
       /expected 2 to be less than or equal to 1[^]*The `always` check failed under the schedule '2 stale'/,
     )
-    const [{ schedule, trace, story, drawing }] = failures as [Failure]
+    const [{ schedule, trace, drawing }] = failures as [Failure]
     expect(schedule).toBe('2 stale')
-    expect(story).toBe(trace)
     expect(trace).toMatch(/^3 .* LIST pods at 0 .* from the cache as of \d+, the storage is at \d+$/m)
     expect(drawing).toMatch(/^<svg [^]*<\/svg>$/)
   })

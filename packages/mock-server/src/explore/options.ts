@@ -93,8 +93,6 @@ export interface Failure {
    * fault-free run. A series of Lease renewals is shown as its first request and a count.
    */
   readonly trace: string
-  /** @deprecated Use `trace`. */
-  readonly story: string
   /** The trace as an SVG document. */
   readonly drawing: string
   readonly error: unknown

@@ -48,10 +48,8 @@ export interface ServeOptions extends KubeServerOptions {
   /**
    * Origins whose web pages may use the API, such as `https://app.example`. `*` allows any origin, without credentials.
    * Pages from a loopback address need no entry, unless you set `corsAllowedOrigins`. Default: none.
-   *
-   * Booleans are deprecated: `true` allows every origin, with credentials, and `false` sends no CORS headers at all.
    */
-  readonly cors?: readonly string[] | boolean
+  readonly cors?: readonly string[]
   /**
    * Imitates kube-apiserver's `--cors-allowed-origins`: regular expressions in Go's syntax, such as `//localhost(:|$)`.
    * A page from a matching origin gets the real server's CORS headers, even if `cors` lists it. It cannot read
@@ -108,7 +106,7 @@ const options: Readonly<Record<string, (value: unknown) => string | undefined>> 
       : 'a URL path such as /api/kubernetes',
   control: (v) => (['loopback', 'anyone', 'off'].includes(v as string) ? undefined : "'loopback', 'anyone' or 'off'"),
   cors: (v) =>
-    typeof v === 'boolean' || (isStringArray(v) && v.every((origin) => origin === '*' || isOrigin(origin)))
+    isStringArray(v) && v.every((origin) => origin === '*' || isOrigin(origin))
       ? undefined
       : 'a list of origins such as https://app.example, or *',
   corsAllowedOrigins: (v) =>

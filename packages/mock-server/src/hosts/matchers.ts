@@ -9,7 +9,7 @@
  */
 
 import { formatEntries } from '../control/journal/format.ts'
-import type { Journal, JournalFilter } from '../control/journal/journal.ts'
+import type { MemoryJournal, JournalFilter } from '../control/journal/journal.ts'
 
 export type { JournalFilter }
 
@@ -95,8 +95,8 @@ export const kubeMatchers: {
 }
 
 /** Returns the journal to assert on. Invalid arguments throw, so that the assertion fails under `.not` too. */
-function journalOf(matcher: string, received: unknown, filter: JournalFilter): Journal {
-  const journal = ((received as { journal?: unknown } | undefined)?.journal ?? received) as Journal | undefined
+function journalOf(matcher: string, received: unknown, filter: JournalFilter): MemoryJournal {
+  const journal = ((received as { journal?: unknown } | undefined)?.journal ?? received) as MemoryJournal | undefined
   if (typeof journal?.checkFilter !== 'function') {
     throw new TypeError(`${matcher}: pass a server or its journal to expect(), got ${String(received)}`)
   }
@@ -119,13 +119,13 @@ function timesOf(options: RequestCount): number | undefined {
 }
 
 /** Throws if the journal has dropped entries, because it then cannot prove that a request never happened. */
-function assertComplete(matcher: string, { dropped }: Journal): void {
+function assertComplete(matcher: string, { dropped }: MemoryJournal): void {
   if (dropped === 0) return
   throw new Error(
     `${matcher}: the journal has dropped its oldest ${dropped} requests. Raise journalLimit, or call journal.clear() earlier.`,
   )
 }
 
-function lastRequests(journal: Journal): string {
+function lastRequests(journal: MemoryJournal): string {
   return `\nLast requests:\n${journal.format() || '  (none)'}`
 }

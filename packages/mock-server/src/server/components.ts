@@ -17,7 +17,7 @@ import type { Resource } from '../apiserver/resources/resource.ts'
 import { Exchanges } from '../control/journal/exchanges.ts'
 import { withStorageTimeout } from '../control/faults/storage-timeout.ts'
 import { Faults } from '../control/faults/faults.ts'
-import { Journal, OPTIONAL_FACTOR } from '../control/journal/journal.ts'
+import { MemoryJournal, OPTIONAL_FACTOR } from '../control/journal/journal.ts'
 import type { Outages } from '../control/faults/outages.ts'
 import { FinalBookmarks } from '../apiserver/resources/final-bookmarks.ts'
 import { OpenStreams } from '../apiserver/endpoints/open-streams.ts'
@@ -97,7 +97,7 @@ export class Components {
    */
   readonly jitter: InternalOptions['jitter']
   readonly registry: MutableRegistry
-  readonly journal: Journal
+  readonly journal: MemoryJournal
   readonly audit: MemoryAuditLog
   readonly faults: Faults
   readonly streams: OpenStreams = new OpenStreams()
@@ -150,7 +150,7 @@ export class Components {
       printWarning(`feature gate ${gate} is recognized but has no effect in FreshRead`)
 
     const exchanges = options.journalBodies === true ? new Exchanges(journalLimit * OPTIONAL_FACTOR) : undefined
-    this.journal = new Journal(journalLimit, exchanges, () => registry.all())
+    this.journal = new MemoryJournal(journalLimit, exchanges, () => registry.all())
     this.audit = new MemoryAuditLog(journalLimit)
     this.faults = new Faults(
       (error) => this.handler.refuse({ headers: {}, query: '' }, error),

@@ -9,7 +9,7 @@ import { dropOnHalfClose } from '../control/faults/half-close.ts'
 import { isReplicaCheck } from '../control/faults/optional-reads.ts'
 import { noteEffect } from '../control/journal/format.ts'
 import type { FlowControl } from './controllers/flow-control.ts'
-import type { Journal, JournalEntry } from '../control/journal/journal.ts'
+import type { MemoryJournal, JournalEntry } from '../control/journal/journal.ts'
 import { LOST_RESPONSE, NO_RESPONSE } from '../control/faults/lost-response.ts'
 import { REFUSED_RESPONSE, RESET_RESPONSE } from '../control/faults/outage-errors.ts'
 import { throwIfInterrupted, type Outages } from '../control/faults/outages.ts'
@@ -42,7 +42,7 @@ import { authorize } from '../apiserver/filters/authorization.ts'
 
 export interface HandlerChainParts {
   readonly clock: Clock
-  readonly journal: Journal
+  readonly journal: MemoryJournal
   /** Stores headers and bodies for the journal, if enabled. */
   readonly exchanges: Exchanges | undefined
   /** Logs each finished request, in debug mode. */

@@ -246,7 +246,9 @@ describe('a lagging cache', () => {
     const { kube } = await setUp()
     await expect(kube.control.compact('5' as never)).rejects.toThrow('compact: expected {revision}, got 5')
     await expect(kube.control.compact({ revison: 5 } as never)).rejects.toThrow('compact: unknown field revison')
-    await expect(kube.control.compact(-1)).rejects.toThrow('compact: revision must be a positive integer, got -1')
+    await expect(kube.control.compact({ revision: -1 })).rejects.toThrow(
+      'compact: revision must be a positive integer, got -1',
+    )
   })
 })
 
@@ -703,4 +705,18 @@ describe('an object that is too large for its storage', () => {
     expect([replaced, patched].map(({ metadata }) => metadata.labels)).toEqual([{ a: 'b' }, { a: 'c' }])
     expect([replaced, patched].map(({ metadata }) => metadata.managedFields)).toEqual([undefined, undefined])
   })
+})
+
+test('keeps the number of timers constant when caches start', async () => {
+  const clock = new FakeClock()
+  const server = createKubeServer({ clock })
+  await server.ready()
+  const idle = clock.pendingTimers
+  server.control.freeze()
+  server.control.thaw()
+  await clock.step(460_000)
+  expect(await (await server.fetch('/metrics')).text()).toContain('apiserver_storage_consistency_checks_total{')
+  expect(clock.pendingTimers).toBe(idle)
+  await server.close()
+  expect(clock.pendingTimers).toBe(0)
 })

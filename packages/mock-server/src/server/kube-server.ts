@@ -55,7 +55,7 @@ export interface KubeServer {
    * Handles a request under `/_freshread/`. The host must check the client's address and origin.
    *
    * Each method of `control` that changes the server is a POST route, such as `deliver?n=1`, `compact?revision=N` or
-   * `restore?snapshot=1`. `hold` is another name for `freeze`. A JSON body can replace the query, as in
+   * `restore?snapshot=1`. A JSON body can replace the query, as in
    * `{"status": 503, "match": {"verb": "list"}}`. The GET routes are `state`, `caches`, `dump`, `journal`, `audit` and
    * `exchange?id=5`. `outage` has no route, because a closed port could not receive the request that ends it.
    */

@@ -16,7 +16,7 @@ export interface KubeRequest {
    */
   readonly repeatedHeaders?: Readonly<Record<string, readonly string[]>> | undefined
   /**
-   * The request body, if there is one. The host adapter may truncate a body that exceeds {@link MAX_BODY_BYTES}. A
+   * The request body, if there is one. The host adapter may truncate a body that exceeds 3 MiB. A
    * truncated body is still longer than that limit, so the server can tell that it was too large.
    */
   readonly body?: Uint8Array | undefined

@@ -23,8 +23,6 @@ export interface RequestInfo {
   readonly name: string
   /** The path's segments. */
   readonly segments: readonly string[]
-  /** @deprecated The path segments, starting at the resource. Use `resource`, `name` and `subresource`, or `segments`. */
-  readonly parts: readonly string[]
   /** Whether the path has `/watch/` or `/proxy/` before the resource. */
   readonly verbViaPathPrefix: boolean
   readonly fieldSelector: string
@@ -110,7 +108,6 @@ export function newRequestInfo(method: string, path: string, query: Query, uri: 
     subresource: '',
     name: '',
     segments: splitPath(path),
-    parts: [] as readonly string[],
     verbViaPathPrefix: false,
     fieldSelector: '',
     labelSelector: '',
@@ -140,7 +137,6 @@ export function newRequestInfo(method: string, path: string, query: Query, uri: 
     info.namespace = parts[1]!
     if (parts.length > 2 && !NAMESPACE_SUBRESOURCES.has(parts[2]!)) parts = parts.slice(2)
   }
-  info.parts = parts
   info.resource = parts[0] ?? ''
   info.name = parts[1] ?? ''
   if (info.verb !== 'proxy') info.subresource = parts[2] ?? ''

@@ -32,11 +32,6 @@ it.each([
   expect(() => server.control.disruptNext(fault as never)).toThrow(message)
 })
 
-it("failNext accepts an Error that has a status, and ignores the Error's own cause", async () => {
-  server.control.failNext(Object.assign(new Error('down', { cause: 1 }), { status: 503 }))
-  expect(await (await server.fetch(PATH)).json()).toMatchObject({ code: 503, message: 'down' })
-})
-
 it('a request with the effect "twice" returns and records the second response', async () => {
   server.control.disruptNext({ effect: 'twice' })
   expect(await create()).toBe(409)
@@ -185,6 +180,5 @@ it('the types require `status` in a wrapped fail() or failNext(), and allow a We
     },
   }
   expectTypeOf<Parameters<typeof spy.fail>[0]['status']>().toEqualTypeOf<number>()
-  expectTypeOf<Error & { status: number }>().toExtend<StatusFault>()
   expectTypeOf<WebSocketLike>().toExtend<ReturnType<KubeServer['webSocket']>>()
 })

@@ -25,10 +25,10 @@ const encoder = new TextEncoder()
 export async function toKubeResponse(given: FaultResponse): Promise<KubeResponse> {
   if ('isLost' in Object(given) && (given as KubeResponse).isLost) return given as KubeResponse
   if (given.status === 0 && 'type' in given && given.type === 'error') return LOST_RESPONSE
-  const { body } = given
-  const status = Number(given.status)
+  const { status, body } = given
   if (!Number.isInteger(status) || status < 100 || status > 999) {
-    const problem = typeof given === 'object' ? `its status is ${String(given.status)}` : `it returned ${String(given)}`
+    const problem =
+      typeof given === 'object' ? `its status is ${JSON.stringify(status)}` : `it returned ${String(given)}`
     throw new TypeError(`failNext: a responder must return undefined or {status, headers, body}, but ${problem}`)
   }
   const headers = lowerCaseHeaders(given.headers ?? {})

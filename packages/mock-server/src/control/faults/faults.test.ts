@@ -146,14 +146,17 @@ it('close() lets a pending responder function still send its response', async ()
   expect((await held).status).toBe(418)
 })
 
-it('still accepts every response form from earlier releases', async () => {
+it('a responder can return inherited fields, an unset header or a lost response', async () => {
   const send = (response: object): Promise<Response> => {
     kube.control.failNext(() => response as never)
     return kube.fetch('/api/v1/pods')
   }
   const withGetter = Object.create({ status: 503, headers: {} })
   expect((await send(withGetter)).status).toBe(503)
-  expect((await send({ status: '503', headers: {} })).status).toBe(503)
+  expect(await (await send({ status: '503' })).json()).toHaveProperty(
+    'message',
+    expect.stringContaining('its status is "503"'),
+  )
   expect((await send({ status: 503, headers: { 'x-a': undefined } })).headers.has('x-a')).toBe(false)
   await expect(send({ status: 0, headers: {}, isLost: true })).rejects.toThrow(TypeError)
 })
@@ -165,25 +168,8 @@ it('failNext calls a responder function for the next request that matches the fi
   expect(() => kube.control.failNext(() => undefined, { match: {} } as never)).toThrow('match')
 })
 
-it.each<[string, Control]>([
-  ['an inferred parameter', { ...kube.control, failNext: (fault) => kube.control.failNext(fault) }],
-  ['rest parameters', { ...kube.control, failNext: (...args) => kube.control.failNext(...args) }],
-  [
-    'a narrower type',
-    { ...kube.control, failNext: (fault: StatusFault | FaultResponder) => kube.control.failNext(fault) },
-  ],
-])('a wrapper of failNext with %s satisfies the Control type, and injects the fault', async (_, control) => {
-  control.failNext({ status: 418 })
-  expect(await statusOf('pods')).toBe(418)
-})
-
 it('failNext warns and ignores its second argument if the first is not a function', async () => {
   expectWarning('the second argument applies only to a function')
   kube.control.failNext({ status: 418 }, { resource: 'pods' })
   expect(await statusOf('secrets')).toBe(418)
-})
-
-it("failNext works as the callback of a Set's forEach", async () => {
-  new Set([{ status: 418 }]).forEach(kube.control.failNext)
-  expect(await statusOf('pods')).toBe(418)
 })

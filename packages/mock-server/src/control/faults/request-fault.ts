@@ -30,10 +30,8 @@ export interface StatusFault {
   /**
    * Sends the response of a read that timed out waiting for a lagging cache, with `Retry-After: 1`. The status must be 504
    * or 429. As on a real server, only the 504 lists the cause in its `details`.
-   *
-   * This is the only valid value. The type is wider, so that an `Error` with a `status` can be a fault.
    */
-  readonly cause?: 'ResourceVersionTooLarge' | {} | null | undefined
+  readonly cause?: 'ResourceVersionTooLarge' | undefined
   readonly message?: string
   /** Sent in the Status's `details`, and as the `Retry-After` header. */
   readonly retryAfterSeconds?: number

@@ -76,14 +76,6 @@ it('counts its refusals in the metric of flow control', async () => {
   )
 })
 
-it('a wrapper of the method can treat its argument as numeric ThrottleOptions', async () => {
-  const { control, status } = await setup()
-  const slower = (options: ThrottleOptions) => ({ ...options, retryAfterSeconds: 2 * (options.retryAfterSeconds ?? 1) })
-  const wrapped: typeof control = { ...control, throttle: (options) => control.throttle(slower(options)) }
-  wrapped.throttle({ concurrency: 0 })
-  expect(await status()).toBe(429)
-})
-
 it('serves as many requests as it has seats, after 50 ms', async () => {
   const { clock, server, control, status, statuses } = await setup()
   control.throttle({ concurrency: 2 })

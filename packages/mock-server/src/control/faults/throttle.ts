@@ -14,15 +14,15 @@ export interface ThrottleOptions {
   readonly concurrency: number
   /** How long a request holds its seat before it is served, in milliseconds on the server's clock. Default 50. */
   readonly serviceMs?: number | undefined
-  /** The `Retry-After` header of a refusal. Default 1. `Control.throttle` also accepts `'adaptive'`. */
-  readonly retryAfterSeconds?: number | undefined
+  /**
+   * The `Retry-After` header of a refusal. Default 1.
+   *
+   * An `'adaptive'` value starts at 1, and changes as on a real server. It doubles, up to 32, while three or more requests
+   * a second are refused. Below one refusal a second, each refusal lowers it by one. Time alone never lowers it.
+   */
+  readonly retryAfterSeconds?: number | 'adaptive' | undefined
   /** Selects the requests that need a seat. Default: all. */
   readonly match?: FaultMatch | undefined
-}
-
-/** The options of either overload of `Control.throttle`. */
-export interface ThrottleArgument extends Omit<ThrottleOptions, 'retryAfterSeconds'> {
-  readonly retryAfterSeconds?: number | 'adaptive' | undefined
 }
 
 const OPTIONS: Record<keyof ThrottleOptions, true> = {
@@ -40,7 +40,7 @@ export class Throttle {
   readonly #seats = new Set<symbol>()
 
   /** @throws TypeError if an option is invalid */
-  constructor(options: ThrottleArgument) {
+  constructor(options: ThrottleOptions) {
     checkFields('throttle', options, Object.keys(OPTIONS))
     const { concurrency, serviceMs = 50, retryAfterSeconds = 1 } = { ...options }
     checkWholeNumber('concurrency', concurrency)

@@ -1,6 +1,6 @@
 import type { Clock } from '@freshread/core'
 import { noteCreatedName } from '../created-name.ts'
-import { type Journal, type JournalEntry, isOptionalEntry } from './journal.ts'
+import { type MemoryJournal, type JournalEntry, isOptionalEntry } from './journal.ts'
 import type { RequestTrace } from '../../apiserver/request/scope.ts'
 import type { KubeResponse } from '../../apiserver/wire/message.ts'
 import { firstValue } from '../../apiserver/wire/query.ts'
@@ -24,7 +24,7 @@ export function accessOf(entry: JournalEntry): Access | undefined {
 
 /** Adds a journal entry for an incoming request. */
 export function beginEntry(
-  journal: Journal,
+  journal: MemoryJournal,
   clock: Clock,
   { request, info, context, trace }: RequestContext,
 ): JournalEntry {

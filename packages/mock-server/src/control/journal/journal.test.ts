@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Exchanges } from './exchanges.ts'
-import { Journal, type JournalEntry, OPTIONAL_FACTOR } from './journal.ts'
+import { MemoryJournal, type JournalEntry, OPTIONAL_FACTOR } from './journal.ts'
 
 const entry = (fields: Partial<JournalEntry>): Omit<JournalEntry, 'id'> => ({
   time: 0,
@@ -27,7 +27,7 @@ const entry = (fields: Partial<JournalEntry>): Omit<JournalEntry, 'id'> => ({
 })
 
 test('keeps the latest entries and forgets older ones', () => {
-  const journal = new Journal(3)
+  const journal = new MemoryJournal(3)
   for (let i = 0; i < 20; i++) journal.add(entry({ name: String(i) }))
   expect(journal.entries().map(({ id, name }) => [id, name])).toEqual([
     [18, '17'],
@@ -40,7 +40,7 @@ const OPTIONAL = { url: '/api/v1/pods?limit=500&freshread=optional' }
 
 test("drops no request to make room for the client's optional reads", () => {
   const exchanges = new Exchanges(3 * OPTIONAL_FACTOR)
-  const journal = new Journal(3, exchanges)
+  const journal = new MemoryJournal(3, exchanges)
   const add = (fields: Partial<JournalEntry>) =>
     exchanges.keep(journal.add(entry(fields)).id, { path: '/', headers: {} } as never, { status: 200, headers: {} })
   for (const fields of [{}, ...Array.from({ length: 20 }, () => OPTIONAL), {}, {}]) add(fields)
@@ -55,14 +55,14 @@ test("drops no request to make room for the client's optional reads", () => {
 })
 
 test('keeps at most ten times its limit, even of optional reads', () => {
-  const journal = new Journal(3)
+  const journal = new MemoryJournal(3)
   for (let i = 0; i < 100; i++) journal.add(entry(OPTIONAL))
   expect(journal.entries()).toHaveLength(30)
   expect(journal.dropped).toBe(70)
 })
 
 test('distinguishes reads, writes and non-resource requests', () => {
-  const journal = new Journal(10)
+  const journal = new MemoryJournal(10)
   for (const verb of ['get', 'list', 'watch', 'create', 'deletecollection']) journal.add(entry({ verb }))
   journal.add(entry({ verb: 'get', resource: '' }))
   expect(journal.reads().map(({ verb }) => verb)).toEqual(['get', 'list', 'watch'])
@@ -70,7 +70,7 @@ test('distinguishes reads, writes and non-resource requests', () => {
 })
 
 test('filters by fields or by a function', () => {
-  const journal = new Journal(10)
+  const journal = new MemoryJournal(10)
   journal.add(entry({ source: 'cache', waitedMs: 12 }))
   journal.add(entry({ source: 'storage' }))
   expect(journal.reads({ source: 'storage' })).toHaveLength(1)
@@ -78,7 +78,7 @@ test('filters by fields or by a function', () => {
 })
 
 test('continues its numbering after it is cleared', () => {
-  const journal = new Journal(10)
+  const journal = new MemoryJournal(10)
   journal.add(entry({}))
   journal.clear()
   expect(journal.entries()).toEqual([])

@@ -10,7 +10,6 @@ const OPEN_ROUTES: ReadonlySet<string> = new Set([
   'state',
   'caches',
   'freeze',
-  'hold',
   'deliver',
   'thaw',
   'lag',

@@ -4,7 +4,7 @@ import { firstValue, parseQuery } from '../../apiserver/wire/query.ts'
 import { fieldsFor } from '../created-name.ts'
 import { MATCH_FIELDS } from '../faults/faults.ts'
 import type { FaultMatch, StatusFault } from '../faults/request-fault.ts'
-import type { ThrottleArgument } from '../faults/throttle.ts'
+import type { ThrottleOptions } from '../faults/throttle.ts'
 import type { JournalEntry } from '../journal/journal.ts'
 
 /** The arguments of a control request, from its query or its JSON body. */
@@ -69,7 +69,7 @@ export class Arguments {
   }
 
   /** Returns the options of a throttle. They include any unknown arguments, so that the method can reject them. */
-  throttle(): Required<ThrottleArgument> {
+  throttle(): Required<ThrottleOptions> {
     return {
       ...Object.fromEntries(Object.entries(this.#given).filter(([name]) => !MATCH_FIELDS.includes(name))),
       concurrency: this.needed('concurrency'),

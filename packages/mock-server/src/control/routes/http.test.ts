@@ -77,7 +77,7 @@ describe('control over HTTP', () => {
   it('the hold route withholds changes from the cache, and the deliver route releases them one by one', async () => {
     start()
     await kube.ready()
-    await control('POST', 'hold')
+    await control('POST', 'freeze')
     for (const name of ['a', 'b', 'c'])
       await control('POST', 'load', `{apiVersion: v1, kind: Namespace, metadata: {name: ${name}}}`)
     const cached = async (): Promise<string> => {

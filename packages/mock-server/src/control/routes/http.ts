@@ -130,7 +130,6 @@ const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run:
   state: ['GET', ({ control }) => control.state()],
   caches: ['GET', ({ control }) => control.caches()],
   freeze: ['POST', ({ control }, given) => control.freeze(given.filter())],
-  hold: ['POST', ({ control }, given) => control.freeze(given.filter())],
   deliver: ['POST', ({ control }, given) => control.deliver(given.integer('n'), given.filter('n'))],
   thaw: ['POST', ({ control }, given) => control.thaw(given.filter())],
   lag: ['POST', ({ control }, given) => control.lag(given.needed('ms'), given.filter('ms'))],

@@ -19,9 +19,6 @@ export interface ServerEvent {
   readonly journal?: readonly JournalEntry[]
 }
 
-/** @deprecated Use {@link ServerEvent}. */
-export type Happening = ServerEvent
-
 /** The state that a {@link ServerEventStream} reports. */
 export interface ServerEventSources {
   readonly clock: Clock

@@ -18,7 +18,6 @@ export async function report(
     check,
     schedule: text,
     trace: String(trace),
-    story: String(trace),
     drawing: drawTrace(trace),
     error,
   })

@@ -3,8 +3,8 @@
  * user's `ws.link()` take precedence anyway, this file records whether one of the user's handlers has already matched a
  * connection.
  *
- * The result depends on timing, so this file exists only for backward compatibility. Do not extend it: users can exclude
- * a socket with `baseUrl` instead.
+ * The manual promises that precedence for all of a user's handlers. The result depends on MSW's order of calls, so do not
+ * build more on it: users can also exclude a socket with `baseUrl`.
  */
 import type { WebSocketHandler } from 'msw'
 

@@ -110,13 +110,6 @@ describe('resetHandlers', () => {
     expect(await outcome(`${real.url}/first`)).toBe('stand-in')
     expect(await outcome(`${real.url}/mock/healthz`)).toBe('ok')
   })
-
-  it('ignores the test context argument when it is used as a vitest hook', async (context) => {
-    const server = await start({ handlers: [named('first')] })
-    const hook: (given: typeof context) => void = server.resetHandlers
-    hook(context)
-    expect(await outcome(`${real.url}/first`)).toBe('first')
-  })
 })
 
 describe.each(['the global WebSocket', 'ws', 'the WebSocket of a setupServer()'])(
@@ -191,7 +184,7 @@ it.each(['server.fetch', 'setupKubeServer'])(
 
 it('the option types let a wrapper read `handlers` and call onUnhandledRequest', async () => {
   const given: Options = { handlers: [], onUnhandledRequest: () => 'error' }
-  const handlers: readonly RequestHandler[] = given.handlers ?? []
+  const handlers = given.handlers ?? []
   const policy = given.onUnhandledRequest
   const server = await setupKubeServer({
     handlers,

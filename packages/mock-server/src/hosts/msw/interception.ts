@@ -8,10 +8,8 @@ import { checkUnhandledSocket, type Frame, type UnhandledPolicy } from './unhand
 import { releaseHandlers } from './websocket-handler.ts'
 
 /** An MSW HTTP handler, or a WebSocket handler from `ws.link()`. */
-// This type is `any` rather than a union, because users' code assigns arguments of this type to `RequestHandler[]`.
-// That assignment would not compile with a union.
-// oxlint-disable-next-line typescript/no-explicit-any
-export type Handler = any
+// Older versions of msw 2 export no type for a WebSocket handler.
+export type Handler = RequestHandler | { readonly kind: 'websocket' }
 
 /** A server that receives intercepted requests. */
 export interface InterceptedServer extends KubeServer {
@@ -180,20 +178,24 @@ export function interceptedServer(
     await interception.stop()
     releaseHandlers(serverHandlers)
   }
-  const resetHandlers = (...given: unknown[]): void => {
-    // Ignore arguments that are not handlers. If this function is passed to `afterEach()` or `then()`, it receives a
-    // test context or the promise's value.
-    const next = given.flat().filter((one) => 'predicate' in Object(one)) as AnyHandler[]
-    if (next.length === 0) interception.resetHandlers()
-    else interception.resetHandlers(...next, ...serverHandlers)
-  }
   return Object.assign(Object.create(server) as KubeServer, {
-    use: interception.use,
-    // vitest parses a hook's source code for fixture parameters. A bound function has no visible source, so binding
-    // lets users pass `resetHandlers` directly as a hook.
-    resetHandlers: resetHandlers.bind(undefined),
+    use: (...handlers: Handler[]) => interception.use(...checkHandlers('use: handlers', handlers)),
+    resetHandlers: (...handlers: Handler[]) => {
+      const next = checkHandlers('resetHandlers: handlers', handlers)
+      interception.resetHandlers(...(next.length === 0 ? [] : [...next, ...serverHandlers]))
+    },
     close: () => (closing ??= close()),
   })
+}
+
+/** @throws TypeError if an element is not an MSW handler */
+export function checkHandlers(where: string, handlers: readonly Handler[]): readonly AnyHandler[] {
+  for (const [index, handler] of handlers.entries()) {
+    if ('predicate' in Object(handler)) continue
+    const given = Array.isArray(handler) ? 'an array; spread it with ...' : String(handler)
+    throw new TypeError(`${where}[${index}] must be an MSW handler, got ${given}`)
+  }
+  return handlers as readonly AnyHandler[]
 }
 
 async function catchRequestsInFlight(): Promise<void> {

@@ -1,9 +1,14 @@
-import type { AnyHandler } from 'msw'
 import type { KubeServer, KubeServerOptions } from '../../server/kube-server.ts'
 import { withPreset } from '../../server/preset.ts'
 import { checkGivenServer, checkHostOptions, checkServer } from '../check-server.ts'
 import { kubeHandlers, type KubeHandlersOptions } from './handlers.ts'
-import { interceptedServer, type Handler, type Intercept, type InterceptedServer } from './interception.ts'
+import {
+  checkHandlers,
+  interceptedServer,
+  type Handler,
+  type Intercept,
+  type InterceptedServer,
+} from './interception.ts'
 import { unhandledPolicy, type UnhandledOptions } from './unhandled.ts'
 import { createSuccessorServer } from '../rising-versions.ts'
 import { urlMatcher, type UrlMatcher } from './match.ts'
@@ -62,10 +67,7 @@ export async function setUp(
   for (const [name, list] of Object.entries({ clusters, handlers })) {
     if (!Array.isArray(list)) throw new TypeError(`${caller}: option ${name} must be an array`)
   }
-  for (const [index, handler] of handlers.entries()) {
-    if (typeof handler === 'object' && handler !== null) continue
-    throw new TypeError(`${caller}: option handlers[${index}] must be an MSW handler, got ${String(handler)}`)
-  }
+  const ownHandlers = checkHandlers(`${caller}: option handlers`, handlers)
   for (const [index, cluster] of clusters.entries()) {
     checkServer(`${caller}: option clusters[${index}].server`, cluster.server)
     if (cluster.baseUrl === undefined) throw new TypeError(`${caller}: option clusters[${index}].baseUrl is missing`)
@@ -83,7 +85,7 @@ export async function setUp(
   try {
     if (withPreset(rest).cluster) await server.ready()
     const interception = await intercept({
-      handlers: [...(handlers as AnyHandler[]), ...serverHandlers],
+      handlers: [...ownHandlers, ...serverHandlers],
       unhandled,
       matches,
     })

@@ -92,10 +92,7 @@ export function unhandledPolicy(caller: string, options: UnhandledOptions): Unha
   }
 }
 
-/**
- * Calls the user's `onUnhandledRequest` function with only the request. Unlike msw 2, it passes no `print` object as the
- * second argument, because the user's function may have an optional second parameter that means something else.
- */
+/** Calls the user's `onUnhandledRequest` function, and explains its TypeError if it expects msw 2's `print` argument. */
 async function verdictOf(policy: Exclude<UnhandledRequest, string>, request: Request): Promise<Verdict> {
   try {
     return await policy(request)

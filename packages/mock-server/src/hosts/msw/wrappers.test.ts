@@ -1,5 +1,5 @@
 // A project's own helpers and handlers around the mock server.
-import { http, HttpResponse, type RequestHandler } from 'msw'
+import { http, HttpResponse, type RequestHandler, type WebSocketHandler } from 'msw'
 import { expect, expectTypeOf, it, onTestFinished } from 'vitest'
 import { setupKubeServer, type InterceptedKubeServer, type SetupKubeServerOptions } from '../msw.ts'
 
@@ -12,20 +12,20 @@ async function start(options: SetupKubeServerOptions = {}) {
   return server
 }
 
-it("resetHandlers ignores a promise's result", async () => {
-  const server = await start({ handlers: [own] })
-  await Promise.all([server.ready(), server.reset()]).then(server.resetHandlers)
-  expect(await fetch(`${baseUrl}/own`)).toHaveProperty('status', 200)
-})
+it.each(['use', 'resetHandlers'] as const)(
+  '%s refuses a value that is not a handler, and keeps the handlers',
+  async (method) => {
+    const server = await start({ handlers: [own] })
+    expect(() => server[method]({ once: true } as never)).toThrow(`${method}: handlers[0] must be an MSW handler`)
+    expect(() => server[method]([own] as never)).toThrow('got an array; spread it')
+    expect(await fetch(`${baseUrl}/own`)).toHaveProperty('status', 200)
+  },
+)
 
-it('resetHandlers installs an array of handlers', async () => {
-  const server = await start()
-  server.resetHandlers([own])
-  expect(await fetch(`${baseUrl}/own`)).toHaveProperty('status', 200)
-})
-
-it('a wrapper can read the arguments of use() as request handlers', () => {
-  expectTypeOf((...given: Parameters<InterceptedKubeServer['use']>): RequestHandler[] => given).toBeFunction()
+it('use() accepts only HTTP and WebSocket handlers', () => {
+  type Handler = Parameters<InterceptedKubeServer['use']>[0]
+  expectTypeOf<RequestHandler | WebSocketHandler>().toExtend<Handler>()
+  expectTypeOf<string>().not.toExtend<Handler>()
 })
 
 it('a watch without events returns 200 through an msw handler that calls server.fetch', async () => {

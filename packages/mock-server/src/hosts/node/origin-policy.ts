@@ -6,7 +6,7 @@ import { matchesOrigin } from './origin-patterns.ts'
 /** The origins and host names that are allowed in addition to loopback. */
 export interface OriginPolicy {
   /** The allowed origins, such as `https://app.example`. `*` allows any origin, without credentials. */
-  readonly cors: readonly string[] | boolean
+  readonly cors: readonly string[]
   /** Patterns for the origins that get kube-apiserver's CORS headers. */
   readonly corsAllowedOrigins?: readonly string[] | undefined
   /** Allowed host names, in addition to `localhost` and IP addresses. */
@@ -39,7 +39,7 @@ export function rejectionReason(
   if (host !== undefined && !isAllowedHost(nameOf(host), hostNames)) {
     return `host name ${JSON.stringify(nameOf(host))} is not allowed: add it with --host-name (option hostNames)`
   }
-  if (origin === undefined || isLocalOrigin(origin, host) || allows(cors, origin) || allows(cors, '*')) {
+  if (origin === undefined || isLocalOrigin(origin, host) || cors.includes(origin) || cors.includes('*')) {
     return undefined
   }
   if (matchesOrigin(corsAllowedOrigins, origin)) return undefined
@@ -57,16 +57,10 @@ export function corsHeadersFor(
   const { host, origin, 'access-control-request-headers': requested } = headers
   if (origin === undefined) return {}
   if (matchesOrigin(corsAllowedOrigins, origin)) return upstreamCorsHeaders(origin)
-  if (cors === false) return {}
   // With patterns, a local page must match too. Otherwise, a mistyped pattern would silently expose every header to it.
-  if (corsAllowedOrigins?.length && !allows(cors, origin) && !allows(cors, '*')) return {}
-  const isNamed = isLocalOrigin(origin, host) || allows(cors, origin)
+  if (corsAllowedOrigins?.length && !cors.includes(origin) && !cors.includes('*')) return {}
+  const isNamed = isLocalOrigin(origin, host) || cors.includes(origin)
   return corsHeaders(isNamed ? origin : '*', requested)
-}
-
-/** Whether the `cors` option allows an origin. The deprecated value `true` allows every origin, and `false` allows none. */
-function allows(cors: readonly string[] | boolean, origin: string): boolean {
-  return typeof cors === 'boolean' ? cors : cors.includes(origin)
 }
 
 /**
