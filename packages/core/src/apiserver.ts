@@ -110,6 +110,9 @@ export {
 } from './apimachinery/list-options.ts'
 export { hexLess, ShardSelector, type ShardKey, type ShardRange } from './apimachinery/shard-selector.ts'
 
+// The options of public functions.
+export { checkOptionNames, type OptionNames } from './apimachinery/options.ts'
+
 // Timers and cancellation.
 export {
   isDateFaked,

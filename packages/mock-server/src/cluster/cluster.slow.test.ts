@@ -36,9 +36,9 @@ describe('start-up', () => {
   test.each([
     ['true', 'a boolean or an object, got "true"'],
     [[], 'option cluster must be a boolean or an object, got []'],
-    [{ node: 2 }, 'unknown option cluster.node (valid keys: nodes,'],
+    [{ node: 2 }, 'cluster: unknown option "node"; the options are nodes,'],
     [{ nodes: 1.5 }, /cluster.nodes must be a number from 0 to 5000.*got 1.5/],
-    [{ nodes: [{ cpu: 1 }] }, 'unknown option cluster.nodes[0].cpu'],
+    [{ nodes: [{ cpu: 1 }] }, 'cluster.nodes[0]: unknown option "cpu"'],
     [{ nodes: [{}, { name: 'node-1' }] }, 'distinct names'],
   ])('rejects the option %j', (cluster, message) => expect(() => create({ cluster })).toThrow(message))
 

@@ -83,7 +83,7 @@ describe('delays', () => {
 
   it.each([
     ['real', `cluster.delays must be 'realistic' or an object, got "real"`],
-    [{ stop: 1 }, 'unknown option cluster.delays.stop'],
+    [{ stop: 1 }, 'cluster.delays: unknown option "stop"'],
     [{ start: [2, 1] }, 'cluster.delays.start must be a number of milliseconds'],
     [{ start: -1 }, 'got -1'],
     [{ seed: 0.5 }, 'cluster.delays.seed must be an integer'],
@@ -112,7 +112,10 @@ describe('holdPods()', () => {
 
   it('rejects an invalid pod filter, and no longer holds pods after reset()', async () => {
     const { kube, api, after } = await setUp({})
-    for (const filter of ['web', null, { pod: 'a' }, { labelSelector: 'a in' }]) {
+    for (const filter of ['web', null, { pod: 'a' }]) {
+      await expect(kube.cluster.holdPods(filter as never)).rejects.toThrow('options are name, namespace, labelSelector')
+    }
+    for (const filter of [{ name: 1 }, { labelSelector: 'a in' }]) {
       await expect(kube.cluster.holdPods(filter as never)).rejects.toThrow('Invalid pod filter')
     }
     await kube.cluster.holdPods()

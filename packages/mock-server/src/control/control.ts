@@ -1,11 +1,11 @@
 import { MemoryKV, type CacherState, type Clock, type KV, type MemoryKVSnapshot } from '@freshread/core'
-import { ensureCompacted } from '@freshread/core/apiserver'
+import { checkOptionNames, ensureCompacted, type OptionNames } from '@freshread/core/apiserver'
 import type { Resource } from '../apiserver/resources/resource.ts'
 import { cacheStatusOf, qualifiedName, storagePrefixOf, type CacheStatus } from './cache-status.ts'
 import { type FaultResponder, type Faults } from './faults/faults.ts'
 import type { FaultMatch, RequestFault, StatusFault } from './faults/request-fault.ts'
 import type { KubeRequest, KubeResponse } from '../apiserver/wire/message.ts'
-import { checkDelay, checkFields } from './option-checks.ts'
+import { checkDelay, checkNoOptions } from './option-checks.ts'
 import type { ThrottleOptions } from './faults/throttle.ts'
 import type { Outages } from './faults/outages.ts'
 import type { Stage } from './faults/fault-points.ts'
@@ -267,15 +267,28 @@ export interface Control {
   dropWatches(options?: ResourceFilter & { readonly clean?: boolean; readonly expired?: boolean }): void
 }
 
+export const FILTER_NAMES: OptionNames<ResourceFilter> = { resource: true }
+export const COMPACT_NAMES: OptionNames<CompactOptions> = { revision: true, known: true }
+export const DROP_NAMES: OptionNames<NonNullable<Parameters<Control['dropWatches']>[0]>> = {
+  ...FILTER_NAMES,
+  clean: true,
+  expired: true,
+}
+
+const USE_MATCH = 'pass a filter inside the first argument, as { match: … }'
+
 export function createControl(target: ControlTarget): Control {
   /**
    * Validates a filter, and returns the resource that it names, or `undefined` if it selects all resources.
    *
-   * @param others the fields that the method accepts besides `resource`
+   * @param names the options that the method accepts
    */
-  const select = (method: string, filter: ResourceFilter | undefined, ...others: string[]): Resource | undefined => {
-    // Reject unknown fields, because a misspelt `resource` would select all resources.
-    checkFields(method, filter, ['resource', ...others])
+  const select = (
+    method: string,
+    filter: ResourceFilter | undefined,
+    names: object = FILTER_NAMES,
+  ): Resource | undefined => {
+    checkOptionNames(method, filter, names)
     const name = filter?.resource
     if (name === undefined) return undefined
     const found = target.resources().find((resource) => name === resource.resource || name === qualifiedName(resource))
@@ -318,7 +331,7 @@ export function createControl(target: ControlTarget): Control {
       target.storage().lagged.lag(ms, prefix('lag', filter))
     },
     compact: async (options) => {
-      checkFields('compact', options, ['revision', 'known'])
+      checkOptionNames('compact', options, COMPACT_NAMES)
       const { revision, known } = options ?? {}
       const { kv } = target.storage()
       if (revision !== undefined && (!Number.isSafeInteger(revision) || revision < 1)) {
@@ -374,9 +387,19 @@ export function createControl(target: ControlTarget): Control {
       memory('restore')
       await target.restart(snapshot as MemoryKVSnapshot)
     },
-    failNext: (fault: StatusFault | FaultResponder, match?: FaultMatch) => target.faults.failNext(fault, match),
-    fail: (fault) => target.faults.fail(fault),
-    disruptNext: (fault) => target.faults.failNext(fault, undefined, 'disruptNext'),
+    failNext: (fault: StatusFault | FaultResponder, match?: FaultMatch) => {
+      if (typeof fault === 'function') return target.faults.failNext(fault, match)
+      checkNoOptions('failNext', match, USE_MATCH)
+      target.faults.failNext(fault)
+    },
+    fail: (fault, extra?: unknown) => {
+      checkNoOptions('fail', extra, USE_MATCH)
+      return target.faults.fail(fault)
+    },
+    disruptNext: (fault, extra?: unknown) => {
+      checkNoOptions('disruptNext', extra, USE_MATCH)
+      target.faults.failNext(fault, undefined, 'disruptNext')
+    },
     applyDelayedWrites: () => target.faults.applyDelayedWrites(),
     schedule: (schedule, actors) => {
       const { faults, replica } = target
@@ -384,8 +407,8 @@ export function createControl(target: ControlTarget): Control {
       applySchedule(schedule, { faults, stage, replica, checkResource }, actors)
     },
     latency: (ms, match) => target.faults.latency(ms, match),
-    throttle: (options, ...others: unknown[]) => {
-      if (others[0]) throw new TypeError('throttle: expected one argument; pass the filter as the option "match"')
+    throttle: (options, extra?: unknown) => {
+      checkNoOptions('throttle', extra, USE_MATCH)
       return target.faults.throttle(options)
     },
     clearFaults: () => {
@@ -394,7 +417,7 @@ export function createControl(target: ControlTarget): Control {
       void target.outages.endAll()
     },
     dropWatches: (options = {}) => {
-      const resource = select('dropWatches', options, 'clean', 'expired')
+      const resource = select('dropWatches', options, DROP_NAMES)
       if (typeof (options.expired ?? false) !== 'boolean')
         throw new TypeError(
           `dropWatches: expired must be true or false, got the ${typeof options.expired} ${String(options.expired)}`,

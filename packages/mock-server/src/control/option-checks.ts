@@ -1,3 +1,5 @@
+import { checkOptionNames } from '@freshread/core/apiserver'
+
 /** The longest delay that `setTimeout` supports. */
 const MAX_DELAY_MS = 2 ** 31 - 1
 
@@ -9,14 +11,11 @@ export function checkDelay(method: string, ms: unknown, name = 'ms'): void {
   )
 }
 
-/** @throws TypeError if `given` is not an object, or has an unknown field */
-export function checkFields(method: string, given: unknown, known: readonly string[]): void {
-  if (given === undefined) return
-  if (typeof given !== 'object' || given === null) {
-    throw new TypeError(`${method}: expected {${known[0]}}, got ${String(given)}`)
-  }
-  const unknown = Object.keys(given).find((field) => !known.includes(field))
-  if (unknown !== undefined) {
-    throw new TypeError(`${method}: unknown field ${unknown}; expected ${known.join(', ')}`)
-  }
+/**
+ * Throws a TypeError for options or a filter function after a method's last parameter. Any other value passes, because
+ * `map` and `forEach` pass an index to their callback.
+ */
+export function checkNoOptions(method: string, extra: unknown, remedy: string): void {
+  if (typeof extra === 'function') throw new TypeError(`${method}: unexpected function argument; ${remedy}`)
+  if (typeof extra === 'object' && extra !== null) checkOptionNames(method, extra, {}, () => remedy)
 }

@@ -339,7 +339,7 @@ describe('explore', () => {
   test.each([
     [{ run: careful, signal: AbortSignal.abort(new Error('stopped')) }, 'stopped'],
     [{ run: 1 }, 'run must be a function'],
-    [{ run: careful, allways: () => undefined }, 'unknown option allways'],
+    [{ run: careful, allways: () => undefined }, 'unknown option "allways"'],
     [{ run: careful, schedules: { faults: ['odd'] } }, 'unknown fault odd'],
     [{ run: careful, schedules: { upTo: 0 } }, 'schedules.upTo must be a positive integer, got 0'],
     [{ run: careful, schedules: { only: 'stale' } }, "expected a schedule such as '2 stale, 4 crash'"],

@@ -1,6 +1,8 @@
+import { checkOptionNames, type OptionNames } from '@freshread/core/apiserver'
 import { defaultFaults, faultPoints, faults, type Fault } from '../control/faults/fault-points.ts'
 import { parseSchedule, type Schedule } from '../control/faults/schedule.ts'
 import type { KubeServer, KubeServerOptions } from '../server/kube-server.ts'
+import { checkOptions as checkServerOptions, checkServerOptionNames } from '../server/options.ts'
 import { withPreset } from '../server/preset.ts'
 import type { OtherActor, RunContext, Scenario } from './scenario.ts'
 import type { Check } from './report/trace.ts'
@@ -247,16 +249,43 @@ const isFunction: Readonly<Record<keyof ExploreOptions, boolean>> = {
   onFailure: true,
 }
 
+const SCHEDULE_NAMES: OptionNames<ScheduleOptions> = { upTo: true, faults: true, limit: true, seed: true, only: true }
+
+/** The server options that `explore` sets itself, each with its remedy. */
+const RESERVED: Readonly<Record<Exclude<keyof KubeServerOptions, keyof WorldOptions | 'preset' | 'cluster'>, string>> =
+  {
+    storage: 'create the objects in setup instead',
+    clock: 'remove it, because every run has virtual time',
+    journalLimit: "remove it, and read a run's requests in the failure's trace",
+    initialResourceVersion: 'remove it',
+    seed: 'pass schedules.seed instead',
+  }
+
+function checkServer(server: KubeServerOptions): void {
+  checkServerOptionNames('explore: server', server)
+  for (const [name, remedy] of Object.entries(RESERVED)) {
+    if (Reflect.get(server, name) !== undefined) throw new TypeError(`explore: server.${name} cannot be set; ${remedy}`)
+  }
+  checkServerOptions(server)
+  const { cluster, controllers } = withPreset(server)
+  if (cluster || controllers?.includes('garbagecollector')) {
+    throw new TypeError(
+      'explore: the simulated cluster and its garbage collector are not supported; remove them from server',
+    )
+  }
+}
+
 /**
  * Validates the options, and returns the search settings with their defaults applied.
  *
  * @throws TypeError for an unknown or invalid option
  */
 export function checkOptions(options: ExploreOptions): SearchSettings {
+  checkOptionNames('explore', options, isFunction, (name) =>
+    Object.hasOwn(SCHEDULE_NAMES, name) ? `pass it as { schedules: { ${name}: … } }` : undefined,
+  )
   if (typeof options?.run !== 'function') throw new TypeError('explore: run must be a function')
   for (const [name, value] of Object.entries(options)) {
-    // Reject unknown options, because a misspelt check would silently never run.
-    if (!Object.hasOwn(isFunction, name)) throw new TypeError(`explore: unknown option ${name}`)
     if (isFunction[name as keyof ExploreOptions] && value !== undefined && typeof value !== 'function')
       throw new TypeError(`explore: ${name} must be a function`)
   }
@@ -270,15 +299,9 @@ export function checkOptions(options: ExploreOptions): SearchSettings {
   if (hotLoopLimit !== undefined && !(typeof hotLoopLimit === 'number' && hotLoopLimit > 0)) {
     throw new TypeError(`explore: hotLoopLimit must be a positive number or Infinity, got ${String(hotLoopLimit)}`)
   }
-  const { cluster, controllers }: KubeServerOptions = withPreset(options.server ?? {})
-  if (cluster || controllers?.includes('garbagecollector')) {
-    throw new TypeError(
-      'explore: the simulated cluster and its garbage collector are not supported; remove them from server',
-    )
-  }
-  const { upTo, faults: wanted = defaultFaults, limit = 500, seed = 1, only, ...rest } = options.schedules ?? {}
-  const [unknown] = Object.keys(rest)
-  if (unknown !== undefined) throw new TypeError(`explore: unknown option schedules.${unknown}`)
+  checkServer(options.server ?? {})
+  checkOptionNames('explore: schedules', options.schedules, SCHEDULE_NAMES)
+  const { upTo, faults: wanted = defaultFaults, limit = 500, seed = 1, only } = options.schedules ?? {}
   for (const [name, value] of Object.entries({ upTo, limit, seed })) {
     if (value !== undefined && (!Number.isSafeInteger(value) || value < 1)) {
       throw new TypeError(`explore: schedules.${name} must be a positive integer, got ${String(value)}`)

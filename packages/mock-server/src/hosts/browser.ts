@@ -11,10 +11,11 @@
  * @module
  */
 
+import { checkServerOptionNames } from '../server/options.ts'
 import { kubeHandlers, type KubeHandler, type KubeHandlersOptions } from './msw/handlers.ts'
 import { guardRoute } from './msw/guard.ts'
 import { withSocketWrapper, type Intercept, type InterceptedServer } from './msw/interception.ts'
-import { setUp, type SetupOptions } from './msw/setup.ts'
+import { SETUP_NAMES, setUp, type SetupOptions } from './msw/setup.ts'
 import { guardSockets } from './msw/socket-guard.ts'
 import { inPage, onUnhandledFrame } from './msw/unhandled.ts'
 
@@ -56,11 +57,12 @@ export interface SetupKubeBrowserOptions extends SetupOptions {
  * ```
  */
 export async function setupKubeBrowser(options: SetupKubeBrowserOptions = {}): Promise<InterceptedServer> {
-  const { via = 'page', workerUrl, ...rest } = options ?? {}
+  checkServerOptionNames('setupKubeBrowser', options, { via: true, workerUrl: true, ...SETUP_NAMES })
+  const { via = 'page', workerUrl, ...rest } = options
   if (via !== 'page' && via !== 'worker') {
     throw new TypeError(`setupKubeBrowser: option via must be 'page' or 'worker', got ${String(via)}`)
   }
-  return setUp('setupKubeBrowser', options && rest, () => (via === 'page' ? patchPage() : startWorker(workerUrl)))
+  return setUp('setupKubeBrowser', rest, () => (via === 'page' ? patchPage() : startWorker(workerUrl)))
 }
 
 /**

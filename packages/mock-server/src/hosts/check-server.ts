@@ -1,11 +1,5 @@
 import type { KubeServer } from '../server/kube-server.ts'
 
-/** @throws TypeError if `options` is not an object */
-export function checkHostOptions(caller: string, options: unknown): void {
-  if (typeof options === 'object' && options !== null) return
-  throw new TypeError(`${caller}: options must be an object, got ${String(options)}`)
-}
-
 /** @throws TypeError if `server` is not a mock server */
 export function checkServer(where: string, server: unknown): asserts server is KubeServer {
   if (typeof (server as Partial<KubeServer> | undefined | null)?.handle === 'function') return

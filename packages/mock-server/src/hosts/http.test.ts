@@ -227,7 +227,7 @@ describe('serve', () => {
     ['clock', { server: createKubeServer(), clock: new FakeClock() }],
     ['prot', { prot: 1 }],
   ])('rejects an invalid %s and names it', async (name, options) => {
-    await expect(serve(options as ServeOptions)).rejects.toThrow(new RegExp(`option ${name}\\b`))
+    await expect(serve(options as ServeOptions)).rejects.toThrow(new RegExp(`option "?${name}\\b`))
   })
 
   it('rejects when the port is taken', async () => {

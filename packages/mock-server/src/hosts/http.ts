@@ -8,12 +8,14 @@
  * @module
  */
 
+import { checkOptionNames, type OptionNames } from '@freshread/core/apiserver'
 import type { AddressInfo } from 'node:net'
 import { createSecureContext } from 'node:tls'
 import { createKubeServer, serverBehind, type KubeServer, type KubeServerOptions } from '../server/kube-server.ts'
+import { checkServerOptionNames } from '../server/options.ts'
 import type { BodyStream } from '../apiserver/wire/message.ts'
 import { authoritiesOf, type ServingCertificate } from './node/certificate.ts'
-import { checkGivenServer, checkHostOptions } from './check-server.ts'
+import { checkGivenServer } from './check-server.ts'
 import type { ControlAccess } from './node/control-guard.ts'
 import { certificateReader } from './node/client-certificate.ts'
 import { optionsBehindPort, securePort, warnIfAnyTokenIsAdmin } from './node/port-security.ts'
@@ -96,7 +98,7 @@ export interface ServedKubeServer {
   close(): Promise<void>
 }
 
-const options: Readonly<Record<string, (value: unknown) => string | undefined>> = {
+const options: Readonly<Record<string, (value: unknown, name: string) => string | undefined>> = {
   port: (v) =>
     Number.isInteger(v) && (v as number) >= 0 && (v as number) < 65536 ? undefined : 'a port number, 0 to 65535',
   host: (v) => (typeof v === 'string' && v !== '' ? undefined : 'an address to listen on'),
@@ -120,7 +122,10 @@ const options: Readonly<Record<string, (value: unknown) => string | undefined>> 
   clientCertificate: checkCertificate,
 }
 
-function checkCertificate(value: unknown): string | undefined {
+const CERTIFICATE_NAMES: OptionNames<ServingCertificate> = { cert: true, key: true }
+
+function checkCertificate(value: unknown, name: string): string | undefined {
+  if (typeof value === 'object' && value !== null) checkOptionNames(`serve: ${name}`, value, CERTIFICATE_NAMES)
   return typeof value === 'boolean' || isCertificate(value) ? undefined : 'a boolean or {cert, key} in PEM'
 }
 
@@ -164,10 +169,10 @@ function isCertificate(value: unknown): boolean {
  * @throws Error, such as `EADDRINUSE`, if it cannot listen
  */
 export async function serve(given: ServeOptions = {}): Promise<ServedKubeServer> {
-  checkHostOptions('serve', given)
+  checkServerOptionNames('serve', given, { ...options, server: true })
   for (const [name, validate] of Object.entries(options)) {
     const value = given[name as keyof ServeOptions]
-    const expected = value === undefined ? undefined : validate(value)
+    const expected = value === undefined ? undefined : validate(value, name)
     if (expected !== undefined) throw new TypeError(`serve: option ${name} must be ${expected}, got ${String(value)}`)
   }
   const {

@@ -8,6 +8,7 @@
  * @module
  */
 
+import { checkOptionNames, type OptionNames } from '@freshread/core/apiserver'
 import { formatEntries } from '../control/journal/format.ts'
 import type { MemoryJournal, JournalFilter } from '../control/journal/journal.ts'
 
@@ -112,9 +113,9 @@ function journalOf(matcher: string, received: unknown, filter: JournalFilter): M
 }
 
 function timesOf(options: RequestCount): number | undefined {
-  const { times, ...unknown } = { ...options }
-  const isCount = times === undefined || (Number.isInteger(times) && times >= 0)
-  if (typeof options === 'object' && Object.keys(unknown).length === 0 && isCount) return times
+  checkOptionNames('toHaveReceivedRequest', options, { times: true } satisfies OptionNames<RequestCount>)
+  const { times } = options
+  if (times === undefined || (Number.isInteger(times) && times >= 0)) return times
   throw new TypeError(`toHaveReceivedRequest: expected options such as { times: 2 }, got ${JSON.stringify(options)}`)
 }
 

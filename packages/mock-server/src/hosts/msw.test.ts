@@ -252,7 +252,9 @@ describe('setupKubeServer', () => {
 
   it('refuses to create handlers with an unknown option, because they would match every host', () => {
     const options = { baseURL: 'https://my.cluster' } as never
-    expect(() => kubeHandlers(createKubeServer(), options)).toThrow('kubeHandlers: unknown option baseURL')
+    expect(() => kubeHandlers(createKubeServer(), options)).toThrow(
+      'kubeHandlers: unknown option "baseURL"; the options are baseUrl',
+    )
   })
 
   it('closes twice without an error and intercepts nothing afterwards', async () => {

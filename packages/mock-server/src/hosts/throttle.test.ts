@@ -41,7 +41,7 @@ it('has a control route, and exempts the control routes', async () => {
   const { url, close } = await serve({ port: 0 })
   onTestFinished(() => close())
   const post = (route: string) => fetch(`${url}/_freshread/${route}`, { method: 'POST' })
-  expect(await (await post('throttle?concurrency=0&seats=1')).text()).toContain('unknown field seats')
+  expect(await (await post('throttle?concurrency=0&seats=1')).text()).toContain('unknown option "seats"')
   await post('throttle?concurrency=0&retryAfterSeconds=3&verb=create')
   expect((await fetch(url + PATH, CREATE)).headers.get('retry-after')).toBe('3')
   expect((await fetch(url + PATH)).status).toBe(200)

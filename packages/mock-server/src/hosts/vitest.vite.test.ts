@@ -414,3 +414,8 @@ describe('matchers', () => {
     },
   )
 })
+
+describe('an unknown option in kubeOptions', () => {
+  const misspelt = test.extend<Pick<KubeFixture, 'kubeOptions'>>({ kubeOptions: { nonsense: 1 } as object })
+  misspelt.fails('fails a test that would pass', ({ kube }) => expect(kube).toBeDefined())
+})

@@ -86,12 +86,9 @@ export class ClusterHost {
 
   async settled(options: SettledOptions = {}): Promise<void> {
     if (!this.#hasComponents) throw new Error(DISABLED)
-    const { timeoutMs, skipDelays = true, controllers = [], ...others } = options
-    const hasValidValues = (timeoutMs === undefined || timeoutMs > 0) && typeof skipDelays === 'boolean'
-    if (typeof options !== 'object' || Object.keys(others).length > 0 || !hasValidValues) {
-      throw new TypeError(
-        'settled: expected an object with timeoutMs (a number > 0), skipDelays (a boolean) or controllers',
-      )
+    const { timeoutMs, skipDelays = true, controllers = [] } = options
+    if (!(timeoutMs === undefined || timeoutMs > 0) || typeof skipDelays !== 'boolean') {
+      throw new TypeError('settled: timeoutMs must be a number > 0, and skipDelays a boolean')
     }
     if (!Array.isArray(controllers) || !controllers.every((controller) => 'whenIdle' in Object(controller))) {
       throw new TypeError('settled: option "controllers" must be an array of Controller objects')

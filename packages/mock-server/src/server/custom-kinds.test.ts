@@ -125,7 +125,7 @@ it('a loaded CRD replaces the CRD that customKinds generated', async () => {
 it.each([
   [TASK, 'customKinds must be a list'],
   [['Task'], 'customKinds[0] must be an object'],
-  [[{ ...TASK, scope: 'Cluster' }], 'unknown option customKinds[0].scope'],
+  [[{ ...TASK, scope: 'Cluster' }], 'customKinds[0]: unknown option "scope"'],
   [[{ ...TASK, status: 'no' }], 'customKinds[0].status must be'],
   [[{ kind: 'Task' }], 'apiVersion must be a domain and a version'],
   [[{ ...TASK, apiVersion: 'tekton.dev' }], 'apiVersion must be a domain and a version'],

@@ -92,7 +92,7 @@ export function customKindHint(
 
 /**
  * Warns if a `metrics.k8s.io` kind has the wrong plural, such as `podmetricses` instead of `pods`. The default plural
- * is wrong for these kinds, but must stay because existing programs and stored data rely on it.
+ * is wrong for these kinds, but must stay because the storage keys of their objects contain it.
  */
 function warnOfMetricsPlural({ group, kind, plural }: CustomKind): void {
   const settings = METRICS_SETTINGS.get(kind)

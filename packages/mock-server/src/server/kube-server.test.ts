@@ -57,7 +57,7 @@ describe('options', () => {
     ['authorize', { authorize: true }],
     ['nope', { nope: 1 }],
   ])('are named in the error if invalid: %s', (name, options) => {
-    expect(() => createKubeServer(options as KubeServerOptions)).toThrow(new RegExp(`option ${name}`))
+    expect(() => createKubeServer(options as KubeServerOptions)).toThrow(new RegExp(`option "?${name}`))
   })
 
   test('report an unknown feature gate by name', () => {
@@ -234,18 +234,22 @@ describe('a lagging cache', () => {
   test('reports an unknown resource by name', async () => {
     const { kube } = await setUp()
     expect(() => kube.control.freeze({ resource: 'widgets' })).toThrow('freeze: no such resource: widgets')
-    expect(() => kube.control.freeze('pods' as never)).toThrow('freeze: expected {resource}, got pods')
+    expect(() => kube.control.freeze('pods' as never)).toThrow(
+      'freeze: options must be an object; the options are resource',
+    )
     // Misspelt, it would mean all resources.
-    expect(() => kube.control.freeze({ resources: 'pods' } as never)).toThrow('freeze: unknown field resources')
+    expect(() => kube.control.freeze({ resources: 'pods' } as never)).toThrow('freeze: unknown option "resources"')
     expect(() => kube.control.dropWatches({ clean: true, resources: 'pods' } as never)).toThrow(
-      'unknown field resources',
+      'unknown option "resources"',
     )
   })
 
   test('refuses to compact to an invalid revision', async () => {
     const { kube } = await setUp()
-    await expect(kube.control.compact('5' as never)).rejects.toThrow('compact: expected {revision}, got 5')
-    await expect(kube.control.compact({ revison: 5 } as never)).rejects.toThrow('compact: unknown field revison')
+    await expect(kube.control.compact('5' as never)).rejects.toThrow(
+      'compact: options must be an object; the options are revision',
+    )
+    await expect(kube.control.compact({ revison: 5 } as never)).rejects.toThrow('compact: unknown option "revison"')
     await expect(kube.control.compact({ revision: -1 })).rejects.toThrow(
       'compact: revision must be a positive integer, got -1',
     )
@@ -296,14 +300,14 @@ describe('a snapshot', () => {
 
 test.each(['baseURL', 'baseUrl'])('says which functions take an address, given %s', (name) => {
   expect(() => createKubeServer({ [name]: 'https://my.cluster' })).toThrow(
-    `unknown option ${name}; a server by itself has no address to match. setupKubeServer(), kubeHandlers() and the fixture accept baseUrl`,
+    `unknown option "${name}"; a server by itself has no address to match. setupKubeServer(), kubeHandlers() and the fixture accept baseUrl`,
   )
 })
 
 test.each<[object, string]>([
-  [{ tuning: { block: 300 } }, 'unknown option tuning.block (valid keys: blockTimeout, '],
+  [{ tuning: { block: 300 } }, 'tuning: unknown option "block"; the options are blockTimeout, '],
   [{ tuning: { history: { capacity: -1 } } }, 'option tuning.history.capacity must be'],
-  [{ admissionPlugins: { PodSec: true } }, 'unknown option admissionPlugins.PodSec (valid keys: Name'],
+  [{ admissionPlugins: { PodSec: true } }, 'admissionPlugins: unknown option "PodSec"; the options are Name'],
   [{ admissionPlugins: { PodSecurity: 'no' } }, 'option admissionPlugins.PodSecurity must be a boolean'],
   [{ tokens: { secret: 'jane' } }, 'option tokens must be an object of users {username, groups} by token'],
 ])('rejects %j and names the invalid part', (options, message) => {
@@ -382,8 +386,8 @@ describe('faults', () => {
   test('are rejected with an error that names the invalid field', async () => {
     const { kube } = await setUp()
     expect(() => kube.control.failNext({ status: 200 })).toThrow(/status must be/)
-    expect(() => kube.control.failNext({ status: 500, time: 2 } as never)).toThrow(/unknown field time;/)
-    expect(() => kube.control.failNext({ status: 500, match: { nope: '' } as never })).toThrow(/unknown field nope/)
+    expect(() => kube.control.failNext({ status: 500, time: 2 } as never)).toThrow(/unknown option "time";/)
+    expect(() => kube.control.failNext({ status: 500, match: { nope: '' } as never })).toThrow(/unknown option "nope"/)
     expect(() => kube.control.latency(-1)).toThrow(/ms must be/)
   })
 

@@ -5,6 +5,7 @@ import type { Cluster } from '../cluster/cluster.ts'
 import type { Control } from '../control/control.ts'
 import { controlOverHttp } from '../control/routes/http.ts'
 import type { Journal } from '../control/journal/journal.ts'
+import { checkNoOptions } from '../control/option-checks.ts'
 import { abortableFetch } from '../hosts/fetch.ts'
 import { InProcessSocket } from '../hosts/in-process-socket.ts'
 import type { LoadOptions } from './load/load.ts'
@@ -58,6 +59,8 @@ export interface KubeServer {
    * `restore?snapshot=1`. A JSON body can replace the query, as in
    * `{"status": 503, "match": {"verb": "list"}}`. The GET routes are `state`, `caches`, `dump`, `journal`, `audit` and
    * `exchange?id=5`. `outage` has no route, because a closed port could not receive the request that ends it.
+   *
+   * An unknown argument gets 400, and the route does nothing.
    */
   handleControl(request: KubeRequest): Promise<KubeResponse>
   /** Injects cache lag, failures and restarts. */
@@ -106,7 +109,7 @@ export interface KubeServer {
    * Over HTTP, `POST /_freshread/load` accepts up to 3 MiB and returns warnings as `Warning` headers. With
    * `?strict=true`, warnings become errors.
    *
-   * @throws TypeError for unreadable input; a `LoadError` that lists every rejected object
+   * @throws TypeError for an unknown option or unreadable input; a `LoadError` that lists every rejected object
    */
   load(input: LoadInput, options?: LoadOptions): Promise<readonly KubeObject[]>
   /**
@@ -194,7 +197,11 @@ export function kubeServerOver(server: Server): KubeServer {
     adminToken: server.adminToken,
     audit: server.audit,
     load: (input, options) => server.load(input, options),
-    dump: (resource) => server.dump(resource),
+    dump: async (resource, extra?: unknown) => {
+      for (const argument of [resource, extra])
+        checkNoOptions('dump', argument, "pass only a resource's name, such as 'pods', and filter the result")
+      return server.dump(resource)
+    },
     metrics: () => server.metricsText(),
     reset: () => server.control.reset(),
     ready: () => server.ready(),

@@ -1,6 +1,7 @@
 import { emulatedVersions, type CacherTuning, type Clock, type KV } from '@freshread/core'
+import { checkOptionNames, type OptionNames } from '@freshread/core/apiserver'
 import { LEVELS, type AuditLevel } from '../apiserver/audit/event.ts'
-import { validatePolicy, type AuditPolicy } from '../apiserver/audit/policy.ts'
+import { checkPolicyFields, validatePolicy, type AuditPolicy } from '../apiserver/audit/policy.ts'
 import { EXPECTED_SIGNING_KEY, parseSigningKey } from '../apiserver/authentication/signed-tokens.ts'
 import type { Authorize } from '../apiserver/authorization/authorizer.ts'
 import type { KubeRequest } from '../apiserver/wire/message.ts'
@@ -118,7 +119,7 @@ export interface KubeServerOptions {
    *
    * Servers that share or reuse a `storage` need different seeds, or their generated names collide. A seeded server
    * keeps a counter in memory for each object name, until the server is reset. `explore()` is always repeatable, and
-   * uses `schedules.seed` instead.
+   * accepts only `schedules.seed`.
    */
   readonly seed?: number
   /** Logs each request to stderr. Default: whether the environment variable `FRESHREAD_DEBUG` is set. */
@@ -318,8 +319,13 @@ function hasMethods(value: unknown, names: readonly string[]): boolean {
 
 const isOrigin = (value: unknown): boolean => typeof value === 'string' && /^https?:\/\/[^/]+$/.test(value)
 
-const isUser = (value: unknown): boolean =>
-  isObject(value) && typeof value['username'] === 'string' && Array.isArray(value['groups'])
+const USER_NAMES: OptionNames<UserInfo> = { username: true, uid: true, groups: true, extra: true }
+
+function isUser(value: unknown, path: string): boolean {
+  if (!isObject(value)) return false
+  checkNames(value, path, USER_NAMES)
+  return typeof value['username'] === 'string' && Array.isArray(value['groups'])
+}
 
 const isPositive: Check = (value) =>
   typeof value === 'number' && Number.isFinite(value) && value > 0 ? undefined : 'a number > 0'
@@ -351,11 +357,17 @@ const tuningChecks: Readonly<Record<keyof CacherTuning, Check>> = {
 const isPem: Check = (value) =>
   typeof value === 'string' && value.includes('-----BEGIN CERTIFICATE-----') ? undefined : 'certificates in PEM'
 
+const TAINT_NAMES = { key: true, value: true, effect: true, timeAdded: true }
+
 /** Checks only the types of a node's options. The API server validates their contents when the Node is created. */
 const nodeChecks: Readonly<Record<keyof NodeOptions, Check>> = {
   name: (value) => (typeof value === 'string' ? undefined : 'a string'),
   labels: (value) => (isObject(value) ? undefined : 'an object of strings'),
-  taints: (value) => (Array.isArray(value) ? undefined : 'a list of {key, value, effect}'),
+  taints: (value, path) => {
+    if (!Array.isArray(value)) return 'a list of {key, value, effect}'
+    for (const [index, taint] of value.entries()) checkNames(taint, `${path}[${index}]`, TAINT_NAMES)
+    return undefined
+  },
   capacity: (value) => (isObject(value) ? undefined : 'an object of quantities'),
 }
 
@@ -423,14 +435,14 @@ const checkWebhookHandlers: Check = (value, path) => {
   return undefined
 }
 
+function checkNames(value: object, path: string, names: object): void {
+  checkOptionNames(`createKubeServer: ${path}`, value, names)
+}
+
 function checkFields(value: unknown, path: string, fields: Readonly<Record<string, Check>>): string | undefined {
   if (!isObject(value)) return 'an object'
+  checkNames(value, path, fields)
   for (const [name, field] of Object.entries(value)) {
-    if (!Object.hasOwn(fields, name)) {
-      throw new TypeError(
-        `createKubeServer: unknown option ${path}.${name} (valid keys: ${Object.keys(fields).join(', ')})`,
-      )
-    }
     if (field !== undefined) checkOption(field, `${path}.${name}`, fields[name]!)
   }
   return undefined
@@ -511,16 +523,18 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
     Number.isInteger(value) && (value as number) > 0 && (value as number) <= 2 ** 52
       ? undefined
       : 'an integer from 1 to 2^52',
-  user: (value) =>
-    typeof value === 'function' || isUser(value) ? undefined : 'a user {username, groups} or a function',
-  tokens: (value) =>
-    isObject(value) && Object.values(value).every(isUser)
+  user: (value, path) =>
+    typeof value === 'function' || isUser(value, path) ? undefined : 'a user {username, groups} or a function',
+  // The path leaves out the token, which may be a secret.
+  tokens: (value, path) =>
+    isObject(value) && Object.values(value).every((user) => isUser(user, `${path}[…]`))
       ? undefined
       : 'an object of users {username, groups} by token',
   anonymousAuth: isBoolean,
-  audit: (value) => {
+  audit: (value, path) => {
     if (!isObject(value))
       return (LEVELS as readonly unknown[]).includes(value) ? undefined : `a policy or one of ${LEVELS.join(', ')}`
+    checkPolicyFields(`createKubeServer: ${path}`, value)
     const [error] = validatePolicy(value)
     return error && `an audit policy (${error.message})`
   },
@@ -533,30 +547,34 @@ const checks: Readonly<Record<keyof KubeServerOptions, Check>> = {
 }
 
 /** Says where an unknown option belongs, if that is known. */
-function adviceFor(name: string): string {
-  // axios and `KubeClient` spell theirs `baseURL`. The fixture and `setupKubeServer` pass their unknown options on to here.
+function adviceFor(name: string): string | undefined {
+  // axios and `KubeClient` spell theirs `baseURL`.
   if (name === 'baseURL' || name === 'baseUrl') {
     const spelling = name === 'baseURL' ? ', with a lowercase "rl"' : ''
-    return `; a server by itself has no address to match. setupKubeServer(), kubeHandlers() and the fixture accept baseUrl${spelling}`
+    return `a server by itself has no address to match. setupKubeServer(), kubeHandlers() and the fixture accept baseUrl${spelling}`
   }
   const nested = Object.entries({ tuning: tuningChecks, cluster: clusterChecks, admissionPlugins: pluginChecks })
   const parent = nested.find(([, fields]) => Object.hasOwn(fields, name))?.[0]
-  return parent ? `; pass it as { ${parent}: { ${name}: … } }` : ''
+  return parent && `pass it as { ${parent}: { ${name}: … } }`
+}
+
+/** Throws a TypeError unless `options` is an object that has only server options, and those in `ownNames`. */
+export function checkServerOptionNames(caller: string, options: unknown, ownNames: object = {}): void {
+  checkOptionNames(caller, options as object, { ...ownNames, ...checks }, adviceFor)
 }
 
 /** Throws a TypeError that names the first option that is wrong or unknown. */
-export function checkOptions(options: unknown): asserts options is KubeServerOptions {
-  if (!isObject(options)) throw new TypeError(`createKubeServer: options must be an object, got ${String(options)}`)
-  if (options['storage'] !== undefined && options['initialResourceVersion'] !== undefined) {
+export function checkOptions(options: KubeServerOptions): void {
+  checkServerOptionNames('createKubeServer', options)
+  if (options.storage !== undefined && options.initialResourceVersion !== undefined) {
     throw new TypeError(
       'createKubeServer: option initialResourceVersion cannot be combined with storage; use new MemoryKV({ initialRevision })',
     )
   }
   for (const [name, value] of Object.entries(options)) {
-    if (!Object.hasOwn(checks, name)) throw new TypeError(`createKubeServer: unknown option ${name}${adviceFor(name)}`)
     if (value !== undefined) checkOption(value, name, checks[name as keyof KubeServerOptions])
   }
-  const { webhooks = {}, webhookHandlers = {} } = options as KubeServerOptions
+  const { webhooks = {}, webhookHandlers = {} } = options
   const repeated = Object.keys(webhookHandlers).find((key) => Object.hasOwn(webhooks, key))
   if (repeated !== undefined) {
     throw new TypeError(`createKubeServer: options webhooks and webhookHandlers both have ${repeated}; remove one`)

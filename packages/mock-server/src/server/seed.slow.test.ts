@@ -108,16 +108,16 @@ it('admin and service account tokens stay random despite a seed', async () => {
   expect(await token(start())).not.toBe(await token(start()))
 })
 
-it('explore() accepts seed and customKinds', async () => {
+it('explore() accepts schedules.seed and customKinds', async () => {
   const { schedules } = await explore({
-    server: { seed: 7, customKinds },
+    server: { customKinds },
     setup: async (server) => void (await server.load(objects.at(-1)!)),
     run: async ({ server }) => {
       const { name } = await generate(server)
       await server.fetch(`/api/v1/namespaces/default/secrets/${name}?resourceVersion=0`)
     },
     eventually: async (server) => expect(await server.dump('tasks.a.dev')).toHaveLength(1),
-    schedules: { faults: ['stale'], upTo: 1, limit: 5 },
+    schedules: { faults: ['stale'], upTo: 1, limit: 5, seed: 7 },
   })
   expect(schedules).toBeGreaterThan(1)
 })

@@ -1,3 +1,4 @@
+import { checkOptionNames, type OptionNames } from '@freshread/core/apiserver'
 import type { AuditEvent } from './event.ts'
 
 /** A server's audit log, in kube-apiserver's format. */
@@ -12,6 +13,28 @@ export interface AuditLog {
 
 /** The maximum total size of the logged request and response objects, in bytes. Above it, old events are dropped. */
 const MAX_BYTES = 64 * 1024 * 1024
+
+const EVENT_FIELDS: OptionNames<AuditEvent> = {
+  kind: true,
+  apiVersion: true,
+  level: true,
+  auditID: true,
+  stage: true,
+  requestURI: true,
+  verb: true,
+  user: true,
+  impersonatedUser: true,
+  authenticationMetadata: true,
+  sourceIPs: true,
+  userAgent: true,
+  objectRef: true,
+  responseStatus: true,
+  requestObject: true,
+  responseObject: true,
+  requestReceivedTimestamp: true,
+  stageTimestamp: true,
+  annotations: true,
+}
 
 /** An in-memory audit log that keeps only the latest events. */
 export class MemoryAuditLog implements AuditLog {
@@ -41,6 +64,7 @@ export class MemoryAuditLog implements AuditLog {
     const kept = this.#events.slice(-this.#limit)
     if (filter === undefined) return kept
     if (typeof filter === 'function') return kept.filter(filter)
+    checkOptionNames('audit.events', filter, EVENT_FIELDS)
     const wanted = Object.entries(filter)
     return kept.filter((event) => wanted.every(([name, value]) => event[name as keyof AuditEvent] === value))
   }

@@ -1,4 +1,11 @@
-import { invalid, notSupported, required, type FieldError } from '@freshread/core/apiserver'
+import {
+  checkOptionNames,
+  invalid,
+  notSupported,
+  required,
+  type FieldError,
+  type OptionNames,
+} from '@freshread/core/apiserver'
 import type { AuthorizationAttributes } from '../../lib/auth/attributes.ts'
 import { urlMatches } from '../authorization/policy-rule.ts'
 import { listAt, stringAt, stringsAt, type Fields } from '../resources/fields.ts'
@@ -82,6 +89,37 @@ function resourcesMatch(wanted: AuditResources, attributes: AuthorizationAttribu
     (one) =>
       one === '*' || one === full || one === `${resource}/*` || (subresource !== '' && one === `*/${subresource}`),
   )
+}
+
+const POLICY_NAMES: OptionNames<AuditPolicy> = {
+  apiVersion: true,
+  kind: true,
+  metadata: true,
+  rules: true,
+  omitStages: true,
+  omitManagedFields: true,
+}
+const RULE_NAMES: OptionNames<AuditPolicyRule> = {
+  level: true,
+  users: true,
+  userGroups: true,
+  verbs: true,
+  resources: true,
+  namespaces: true,
+  nonResourceURLs: true,
+  omitStages: true,
+  omitManagedFields: true,
+}
+const RESOURCES_NAMES: OptionNames<AuditResources> = { group: true, resources: true, resourceNames: true }
+
+/** Throws a TypeError for an unknown field, because a rule with a misspelt selector would match every request. */
+export function checkPolicyFields(owner: string, policy: Fields): void {
+  checkOptionNames(owner, policy, POLICY_NAMES)
+  for (const [i, rule] of listAt(policy, 'rules').entries()) {
+    checkOptionNames(`${owner}.rules[${i}]`, rule, RULE_NAMES)
+    for (const [j, resources] of listAt(rule, 'resources').entries())
+      checkOptionNames(`${owner}.rules[${i}].resources[${j}]`, resources, RESOURCES_NAMES)
+  }
 }
 
 /** Validates an audit policy (`apiserver: pkg/apis/audit/validation`). */

@@ -276,7 +276,7 @@ describe('images', () => {
   it.each([
     [[], 'Invalid images'],
     [{ a: 1 }, 'Invalid image "a"'],
-    [{ a: { main() {} } }, 'unknown field "main"'],
+    [{ a: { main() {} } }, 'unknown option "main"'],
     [{ a: { env: { A: 1 } } }, '"env" must be'],
   ])('rejects %j', (images, message) => {
     expect(() => createKubeServer({ cluster: { images: images as never } })).toThrow(message)
@@ -418,7 +418,7 @@ describe('test controls', () => {
     await run()
     await expect(kube.cluster.crashContainer('nope')).rejects.toThrow('Pod default/nope: no node runs it')
     await expect(kube.cluster.crashContainer('p', { container: 'x' })).rejects.toThrow('Choose one of: app')
-    await expect(kube.cluster.crashContainer('p', { code: 2 } as never)).rejects.toThrow('expected options')
+    await expect(kube.cluster.crashContainer('p', { code: 2 } as never)).rejects.toThrow('unknown option "code"')
     await kube.cluster.crashContainer('p', { reason: 'OOMKilled' })
     expect(await container()).toMatchObject({
       ready: true,

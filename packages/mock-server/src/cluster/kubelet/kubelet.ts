@@ -19,8 +19,6 @@ import { EXIT_KILLED } from './runtime/signals.ts'
 import { Volume } from './runtime/volume.ts'
 import type { NodeState } from './sandbox.ts'
 
-const CRASH_OPTIONS = ['namespace', 'container', 'exitCode', 'reason']
-
 /** Runs the pods of every ready node. One instance serves all nodes, so adding a node adds no informer or timer. */
 export class Kubelet {
   readonly nextFailure: NodeRuntime['nextFailure']
@@ -88,9 +86,6 @@ export class Kubelet {
     const { namespace = 'default', reason, exitCode = reason === 'OOMKilled' ? EXIT_KILLED : 1 } = options
     const refuse = (problem: string): Error =>
       new Error(`Cannot crash a container of Pod ${namespace}/${pod}: ${problem}`)
-    if (Object.keys(options).some((key) => !CRASH_OPTIONS.includes(key))) {
-      throw refuse(`expected options with any of ${CRASH_OPTIONS.join(', ')}`)
-    }
     if (exitCode !== (exitCode & 0xff)) throw refuse(`exitCode must be an integer from 0 to 255, got ${exitCode}`)
     const worker = this.podWorker(namespace, pod)
     if (!worker) throw refuse('no node runs it. Check the name and namespace, and await cluster.settled() first')

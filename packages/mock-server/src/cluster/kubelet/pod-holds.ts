@@ -3,8 +3,6 @@ import { goJSON, messageOf } from '@freshread/core/apiserver'
 import type { PodFilter } from '../cluster.ts'
 import type { Pod } from '../framework/objects.ts'
 
-const FILTER_FIELDS = ['name', 'namespace', 'labelSelector']
-
 /**
  * Decides which pods stay in ContainerCreating. Each `holdPods()` or `releasePods()` call adds a rule, and the last
  * rule that matches a pod applies.
@@ -26,8 +24,8 @@ export class PodHolds {
 }
 
 function compileFilter(filter: PodFilter): (pod: Pod) => boolean {
-  if (typeof filter !== 'object' || filter === null || !Object.entries(filter).every(isFilterField)) {
-    throw new TypeError(`expected an object with any of the strings ${FILTER_FIELDS.join(', ')}`)
+  for (const [field, value] of Object.entries(filter)) {
+    if (value !== undefined && typeof value !== 'string') throw new TypeError(`${field} must be a string`)
   }
   const { name, namespace, labelSelector = '' } = filter
   const selector = LabelSelector.parse(labelSelector)
@@ -35,8 +33,4 @@ function compileFilter(filter: PodFilter): (pod: Pod) => boolean {
     (name === undefined || name === metadata.name) &&
     (namespace === undefined || namespace === metadata.namespace) &&
     selector.matches(metadata.labels)
-}
-
-function isFilterField([field, value]: [string, unknown]): boolean {
-  return FILTER_FIELDS.includes(field) && (value === undefined || typeof value === 'string')
 }

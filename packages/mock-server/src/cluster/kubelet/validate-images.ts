@@ -1,3 +1,6 @@
+import { checkOptionNames } from '@freshread/core/apiserver'
+import type { ImageDefinition } from './container-api.ts'
+
 type Check = (value: unknown) => boolean
 
 const isFunction: Check = (value) => typeof value === 'function'
@@ -8,13 +11,13 @@ const recordOf =
   (value) =>
     isRecord(value) && Object.values(value).every(check)
 
-const FIELDS = new Map<string, readonly [expected: string, check: Check]>([
-  ['run', ['a function', isFunction]],
-  ['commands', ['an object of functions', recordOf(isFunction)]],
-  ['files', ['an object of strings or Uint8Arrays', recordOf((data) => isString(data) || ArrayBuffer.isView(data))]],
-  ['env', ['an object of strings', recordOf(isString)]],
-  ['pullError', ['a string', isString]],
-])
+const FIELDS: Readonly<Record<keyof ImageDefinition, readonly [expected: string, check: Check]>> = {
+  run: ['a function', isFunction],
+  commands: ['an object of functions', recordOf(isFunction)],
+  files: ['an object of strings or Uint8Arrays', recordOf((data) => isString(data) || ArrayBuffer.isView(data))],
+  env: ['an object of strings', recordOf(isString)],
+  pullError: ['a string', isString],
+}
 
 /** @throws TypeError unless `images` maps names to valid images */
 export function validateImages(images: unknown): void {
@@ -26,12 +29,12 @@ export function validateImages(images: unknown): void {
 export function validateImage(name: unknown, image: unknown): void {
   if (typeof name !== 'string' || !name) throw new TypeError('Invalid image name: expected a string such as "nginx"')
   if (isFunction(image)) return
-  const invalid = (problem: string): TypeError => new TypeError(`Invalid image "${name}": ${problem}`)
-  const known = [...FIELDS.keys()].join(', ')
-  if (!isRecord(image)) throw invalid(`expected a function, or an object with any of ${known}`)
-  for (const [field, value] of Object.entries(image)) {
-    const [expected, check] = FIELDS.get(field) ?? []
-    if (!check) throw invalid(`unknown field "${field}"; expected any of ${known}`)
+  const owner = `Invalid image "${name}"`
+  const invalid = (problem: string): TypeError => new TypeError(`${owner}: ${problem}`)
+  if (!isRecord(image)) throw invalid(`expected a function, or an object with any of ${Object.keys(FIELDS).join(', ')}`)
+  checkOptionNames(owner, image, FIELDS)
+  for (const [field, [expected, check]] of Object.entries(FIELDS)) {
+    const value: unknown = Reflect.get(image, field)
     if (value !== undefined && !check(value)) throw invalid(`"${field}" must be ${expected}`)
   }
 }

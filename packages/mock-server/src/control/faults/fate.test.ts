@@ -166,19 +166,7 @@ it('server.fetch sends nothing with a signal that has already aborted', async ()
   expect(server.journal.entries()).toEqual([])
 })
 
-it('the types require `status` in a wrapped fail() or failNext(), and allow a WebSocketLike stub', () => {
-  const { control } = server
-  const spy: Control = {
-    ...control,
-    fail(fault) {
-      expectTypeOf(fault).toEqualTypeOf<Omit<StatusFault, 'times'>>()
-      return control.fail(fault)
-    },
-    failNext(fault) {
-      if (typeof fault !== 'function') expectTypeOf(fault).toEqualTypeOf<StatusFault>()
-      control.failNext(fault)
-    },
-  }
-  expectTypeOf<Parameters<typeof spy.fail>[0]['status']>().toEqualTypeOf<number>()
+it('the types require `status` in fail(), and allow a WebSocketLike stub', () => {
+  expectTypeOf<Parameters<Control['fail']>[0]['status']>().toEqualTypeOf<number>()
   expectTypeOf<WebSocketLike>().toExtend<ReturnType<KubeServer['webSocket']>>()
 })

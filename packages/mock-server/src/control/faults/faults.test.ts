@@ -32,7 +32,7 @@ it.each(['clearFaults', 'reset'] as const)('a fault from the /_freshread/fail ro
 })
 
 it('names the invalid option of a persistent fault', () => {
-  expect(() => kube.control.fail({ status: 403, times: 2 } as never)).toThrow('fail: unknown field times')
+  expect(() => kube.control.fail({ status: 403, times: 2 } as never)).toThrow('fail: unknown option "times"')
   expect(() => kube.control.fail({ status: 403, match: { resource: 'pod' } })).toThrow('fail: no such resource')
   expect(() => kube.control.failNext({ status: 403, times: Infinity })).toThrow('fail() has no limit')
 })
@@ -168,8 +168,15 @@ it('failNext calls a responder function for the next request that matches the fi
   expect(() => kube.control.failNext(() => undefined, { match: {} } as never)).toThrow('match')
 })
 
-it('failNext warns and ignores its second argument if the first is not a function', async () => {
-  expectWarning('the second argument applies only to a function')
-  kube.control.failNext({ status: 418 }, { resource: 'pods' })
-  expect(await statusOf('secrets')).toBe(418)
-})
+it.each(['failNext', 'fail', 'disruptNext'] as const)(
+  '%s refuses a filter beside a fault, and injects nothing',
+  async (method) => {
+    const inject = kube.control[method] as (fault: object, extra?: unknown) => unknown
+    expect(() => inject({ status: 418 }, { resource: 'pods' })).toThrow(
+      `${method}: unknown option "resource"; pass a filter inside the first argument, as { match: … }`,
+    )
+    expect(() => inject({ status: 418 }, () => true)).toThrow('as { match: … }')
+    expect(() => inject({ status: 418, resource: 'pods' })).toThrow('pass it as { match: { resource: … } }')
+    expect(await statusOf('pods')).toBe(200)
+  },
+)

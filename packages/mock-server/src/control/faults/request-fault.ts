@@ -1,3 +1,4 @@
+import type { OptionNames } from '@freshread/core/apiserver'
 import type { KubeRequest } from '../../apiserver/wire/message.ts'
 import type { RequestInfo } from '../../apiserver/wire/request-info.ts'
 
@@ -67,6 +68,35 @@ export interface RequestFault extends Partial<StatusFault> {
    * `restart()`, `reset()` or `close()` breaks the connection.
    */
   readonly connection?: 'broken' | 'silent'
+}
+
+export const MATCH_NAMES: OptionNames<Exclude<FaultMatch, (...args: never) => unknown>> = {
+  method: true,
+  verb: true,
+  group: true,
+  resource: true,
+  subresource: true,
+  namespace: true,
+  name: true,
+}
+
+/** The options of `fail`, which has no limit. */
+export const FAIL_NAMES: OptionNames<Omit<RequestFault, 'times'>> = {
+  status: true,
+  reason: true,
+  cause: true,
+  message: true,
+  retryAfterSeconds: true,
+  effect: true,
+  connection: true,
+  match: true,
+}
+
+export const FAIL_NEXT_NAMES: OptionNames<RequestFault> = { ...FAIL_NAMES, times: true }
+
+/** The remedy for a field of a match that is given beside the other options. */
+export function moveToMatch(name: string): string | undefined {
+  return Object.hasOwn(MATCH_NAMES, name) ? `pass it as { match: { ${name}: … } }` : undefined
 }
 
 const READS: readonly unknown[] = ['GET', 'HEAD', 'OPTIONS', 'get', 'list', 'watch']

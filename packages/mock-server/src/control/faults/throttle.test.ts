@@ -168,12 +168,12 @@ it('throws inside explore()', async () => {
 
 it.each([
   [undefined, 'concurrency must be'],
-  [5, 'expected {concurrency}, got 5'],
+  [5, 'options must be an object; the options are concurrency'],
   [{ concurrency: -1 }, 'concurrency must be'],
   [{ concurrency: '5' }, 'concurrency must be a whole number from 0, got "5"'],
   [{ concurrency: 1, serviceMs: NaN }, 'serviceMs must be'],
   [{ concurrency: 1, retryAfterSeconds: 0.5 }, 'retryAfterSeconds must be'],
-  [{ concurrency: 1, times: 2 }, 'unknown field times'],
+  [{ concurrency: 1, times: 2 }, 'unknown option "times"'],
   [{ concurrency: 1, match: { resource: 'pod' } }, 'no such resource: pod'],
 ])('rejects the options %j', async (options, message) => {
   const { control } = await setup()
@@ -182,5 +182,7 @@ it.each([
 
 it('rejects a filter in a second argument', async () => {
   const { control } = await setup()
-  expect(() => Reflect.apply(control.throttle, control, [{ concurrency: 1 }, { verb: 'create' }])).toThrow('"match"')
+  expect(() => Reflect.apply(control.throttle, control, [{ concurrency: 1 }, { verb: 'create' }])).toThrow(
+    'as { match: … }',
+  )
 })

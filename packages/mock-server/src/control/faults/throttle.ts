@@ -1,12 +1,13 @@
+import { checkOptionNames, type OptionNames } from '@freshread/core/apiserver'
 import type { KubeResponse } from '../../apiserver/wire/message.ts'
 import type { RequestInfo } from '../../apiserver/wire/request-info.ts'
 import type { ResponseContext } from '../../apiserver/wire/response-context.ts'
 import { isUnderHealthPath } from '../../apiserver/endpoints/discovery/health.ts'
 import { isLongRunning } from '../../apiserver/filters/request-timeout.ts'
 import { respondText } from '../../apiserver/wire/status.ts'
-import { checkDelay, checkFields } from '../option-checks.ts'
+import { checkDelay } from '../option-checks.ts'
 import { AdaptiveRetryAfter } from './adaptive-retry-after.ts'
-import type { FaultMatch } from './request-fault.ts'
+import { moveToMatch, type FaultMatch } from './request-fault.ts'
 
 /** Options of `Control.throttle`. */
 export interface ThrottleOptions {
@@ -25,7 +26,7 @@ export interface ThrottleOptions {
   readonly match?: FaultMatch | undefined
 }
 
-const OPTIONS: Record<keyof ThrottleOptions, true> = {
+export const THROTTLE_NAMES: OptionNames<ThrottleOptions> = {
   concurrency: true,
   serviceMs: true,
   retryAfterSeconds: true,
@@ -41,7 +42,7 @@ export class Throttle {
 
   /** @throws TypeError if an option is invalid */
   constructor(options: ThrottleOptions) {
-    checkFields('throttle', options, Object.keys(OPTIONS))
+    checkOptionNames('throttle', options, THROTTLE_NAMES, moveToMatch)
     const { concurrency, serviceMs = 50, retryAfterSeconds = 1 } = { ...options }
     checkWholeNumber('concurrency', concurrency)
     if (retryAfterSeconds !== 'adaptive')

@@ -205,6 +205,6 @@ describe('rbacRules', () => {
     const { server } = await start()
     expect(() => rbacRules(server as never, { user: 'jane' })).toThrow('must be server.journal')
     expect(() => rbacRules(server.journal, undefined as never)).toThrow("option user must be a user's name")
-    expect(() => rbacRules(server.journal, { user: 'jane', ns: 'a' } as never)).toThrow('unknown option ns')
+    expect(() => rbacRules(server.journal, { user: 'jane', ns: 'a' } as never)).toThrow('unknown option "ns"')
   })
 })

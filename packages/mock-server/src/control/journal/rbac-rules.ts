@@ -1,3 +1,4 @@
+import { checkOptionNames, type OptionNames } from '@freshread/core/apiserver'
 import defaultPolicy from '../../../data/rbac-policy.json' with { type: 'json' }
 import { ruleAllows, type PolicyRule } from '../../apiserver/authorization/policy-rule.ts'
 import { PROBE_NAME, permissionsOf, type Permission } from './implied-permissions.ts'
@@ -16,6 +17,8 @@ interface RbacRulesOptions {
    */
   readonly namespace?: string
 }
+
+const OPTION_NAMES: OptionNames<RbacRulesOptions> = { user: true, namespace: true }
 
 /** A `PolicyRule` of `rbac.authorization.k8s.io/v1`. */
 export interface RbacRule {
@@ -94,9 +97,8 @@ export function rbacRules(journal: Journal, options: RbacRulesOptions): RbacRule
 function checkArguments(journal: Journal, options: RbacRulesOptions): void {
   if (typeof journal?.entries !== 'function' || typeof journal.dropped !== 'number')
     throw new TypeError('rbacRules: the first argument must be server.journal')
-  const { user, namespace = '', ...others } = options ?? {}
-  const [unknown] = Object.keys(others)
-  if (unknown !== undefined) throw new TypeError(`rbacRules: unknown option ${unknown} (valid keys: user, namespace)`)
+  checkOptionNames('rbacRules', options, OPTION_NAMES)
+  const { user, namespace = '' } = options ?? {}
   if (typeof user !== 'string')
     throw new TypeError(`rbacRules: option user must be a user's name. ${usersSeen(journal)}`)
   if (typeof namespace !== 'string') throw new TypeError('rbacRules: option namespace must be a string')

@@ -1,35 +1,47 @@
-import { goQuote } from '@freshread/core/apiserver'
+import { checkOptionNames, goQuote } from '@freshread/core/apiserver'
 import type { KubeRequest } from '../../apiserver/wire/message.ts'
 import { firstValue, parseQuery } from '../../apiserver/wire/query.ts'
 import { fieldsFor } from '../created-name.ts'
-import { MATCH_FIELDS } from '../faults/faults.ts'
-import type { FaultMatch, StatusFault } from '../faults/request-fault.ts'
+import { MATCH_NAMES, type FaultMatch, type StatusFault } from '../faults/request-fault.ts'
 import type { ThrottleOptions } from '../faults/throttle.ts'
 import type { JournalEntry } from '../journal/journal.ts'
+
+const MATCH_FIELDS = Object.keys(MATCH_NAMES)
 
 /** The arguments of a control request, from its query or its JSON body. */
 export class Arguments {
   /** The body as text. */
   readonly body: string
   readonly #query: string
+  readonly #isClientGo: boolean
   #read: Readonly<Record<string, unknown>> | undefined
 
-  constructor({ query, body }: KubeRequest) {
+  constructor({ query, body, headers }: KubeRequest) {
+    this.#isClientGo = (headers['user-agent'] ?? '').includes(' kubernetes/')
     this.#query = query
     this.body = new TextDecoder().decode(body)
   }
 
-  get #given(): Readonly<Record<string, unknown>> {
+  /** Every argument, as it was sent. */
+  get all(): Readonly<Record<string, unknown>> {
     if (this.#read === undefined) {
       const query = parseQuery(this.#query)
-      const inQuery = [...query.keys()].map((name) => [name, firstValue(query, name)] as const)
+      // client-go adds its configured timeout to every request, as kubectl does with --request-timeout and --raw.
+      const names = [...query.keys()].filter((name) => !(this.#isClientGo && name === 'timeout'))
+      const inQuery = names.map((name) => [name, firstValue(query, name)] as const)
       this.#read = Object.fromEntries([...inQuery, ...Object.entries(objectIn(this.body))])
     }
     return this.#read
   }
 
+  /** @throws TypeError if an argument is not in `names` */
+  checkNames(route: string, names: object): void {
+    const hasNone = Object.keys(names).length === 0
+    checkOptionNames(route, this.all, names, () => (hasNone ? 'this route has no options' : undefined))
+  }
+
   text(name: string): string | undefined {
-    const value = this.#given[name]
+    const value = this.all[name]
     if (typeof value === 'object' && value !== null) {
       throw new TypeError(`${name} must be a string or a number, got ${JSON.stringify(value).slice(0, 100)}`)
     }
@@ -56,22 +68,13 @@ export class Arguments {
     return value === 'true'
   }
 
-  /**
-   * Returns the filter to pass to a control method. It holds the `resource` argument. It also holds any unknown
-   * arguments, so that the method can reject them.
-   *
-   * @param others the operation's other valid arguments, which are left out of the filter
-   */
-  filter(...others: readonly string[]): { readonly resource?: string } {
-    const unknown = Object.entries(this.#given).filter(([name]) => name !== 'resource' && !others.includes(name))
+  filter(): { readonly resource?: string } {
     const resource = this.text('resource')
-    return { ...Object.fromEntries(unknown), ...(resource !== undefined && { resource }) }
+    return resource === undefined ? {} : { resource }
   }
 
-  /** Returns the options of a throttle. They include any unknown arguments, so that the method can reject them. */
   throttle(): Required<ThrottleOptions> {
     return {
-      ...Object.fromEntries(Object.entries(this.#given).filter(([name]) => !MATCH_FIELDS.includes(name))),
       concurrency: this.needed('concurrency'),
       serviceMs: this.integer('serviceMs'),
       retryAfterSeconds: this.text('retryAfterSeconds') === 'adaptive' ? 'adaptive' : this.integer('retryAfterSeconds'),
@@ -84,14 +87,16 @@ export class Arguments {
    * is absent, from top-level arguments such as `verb=list`.
    */
   match(): FaultMatch | undefined {
-    const { match } = this.#given
+    const { match } = this.all
+    const fields = MATCH_FIELDS.filter((name) => this.all[name] !== undefined)
+    if (match !== undefined && fields.length > 0)
+      throw new TypeError(`${fields[0]} cannot be combined with match; move it into match`)
     if (match !== undefined) return match as FaultMatch
-    const fields = MATCH_FIELDS.filter((name) => this.#given[name] !== undefined)
-    return fields.length === 0 ? undefined : Object.fromEntries(fields.map((name) => [name, String(this.#given[name])]))
+    return fields.length === 0 ? undefined : Object.fromEntries(fields.map((name) => [name, String(this.all[name])]))
   }
 
   fault(): StatusFault {
-    const own = Object.entries(this.#given).filter(([name]) => !MATCH_FIELDS.includes(name))
+    const own = Object.entries(this.all).filter(([name]) => !MATCH_FIELDS.includes(name))
     const numbers = ['status', 'times', 'retryAfterSeconds'].flatMap((name) => {
       const value = this.integer(name)
       return value === undefined ? [] : [[name, value] as const]
@@ -102,20 +107,15 @@ export class Arguments {
 
   /** Like {@link Arguments.describes}, but finds a create by the name in its body, as a `JournalFilter` does. */
   describesRequest(entry: JournalEntry): boolean {
-    return this.describes('journal', fieldsFor(this.#given, entry))
+    return this.describes(fieldsFor(this.all, entry))
   }
 
   /**
    * Uses the arguments as a filter for a journal or audit entry. Returns true if each argument equals the entry's field
    * of the same name.
-   *
-   * @param log the operation's name, for error messages
    */
-  describes(log: string, entry: object): boolean {
-    return Object.entries(this.#given).every(([name, value]) => {
-      if (!Object.hasOwn(entry, name)) throw new TypeError(`${log}: unknown filter field ${name}`)
-      return String((entry as Readonly<Record<string, unknown>>)[name] ?? '') === String(value)
-    })
+  describes(entry: object): boolean {
+    return Object.entries(this.all).every(([name, value]) => String(Reflect.get(entry, name) ?? '') === String(value))
   }
 }
 

@@ -9,11 +9,13 @@ import { needsAdmin, rejectUnlessAdmin, type AccessControl } from './access.ts'
 import { Arguments } from './arguments.ts'
 import type { Cluster } from '../../cluster/cluster.ts'
 import { clusterRoutes } from './cluster-routes.ts'
-import type { Control, Snapshot } from '../control.ts'
+import { COMPACT_NAMES, DROP_NAMES, FILTER_NAMES, type Control, type Snapshot } from '../control.ts'
+import { FAIL_NAMES, FAIL_NEXT_NAMES, MATCH_NAMES } from '../faults/request-fault.ts'
+import { THROTTLE_NAMES } from '../faults/throttle.ts'
 import { respondDashboard, type DashboardTarget } from './dashboard-routes.ts'
 import type { KeptBody } from '../journal/exchanges.ts'
 import { ServerEventStream } from './server-events.ts'
-import type { Journal } from '../journal/journal.ts'
+import { JOURNAL_FIELDS, type Journal } from '../journal/journal.ts'
 
 /**
  * The path prefix of the control routes. The host (the HTTP server or MSW adapter) must check the client's address and
@@ -77,18 +79,26 @@ export function controlOverHttp(server: Controlled): (request: KubeRequest) => P
       if (response !== undefined) return response
     }
     if (name === EVENTS && request.method === 'GET') {
+      try {
+        new Arguments(request).checkNames(name, NONE)
+      } catch (error) {
+        return text(400, messageOf(error))
+      }
       const headers = { 'content-type': 'application/jsonl', 'cache-control': 'no-store' }
       return { status: 200, headers, body: streamEvents(server) }
     }
     const operation = Object.hasOwn(operations, name) ? operations[name]! : undefined
     if (operation === undefined) return text(404, `no such control operation: ${name}`)
-    const [method, run] = operation
+    const [method, names, run] = operation
     if (request.method !== method) return text(405, `control operation ${name} requires ${method}`, { allow: method })
     if ((request.body?.length ?? 0) > MAX_BODY_BYTES)
       return text(413, `the body is longer than ${MAX_BODY_BYTES} bytes`)
     try {
       const warnings = new WarningRecorder()
-      const result = await run(server, new Arguments(request), { snapshots, request, warnings })
+      // The body of `load` holds objects, so its arguments are only in the query.
+      const given = new Arguments(name === 'load' ? { ...request, body: undefined } : request)
+      given.checkNames(name, names)
+      const result = await run(server, given, { snapshots, request, warnings })
       return {
         status: 200,
         headers: {
@@ -126,50 +136,81 @@ interface RunContext {
 
 type Run = (server: Controlled, given: Arguments, context: RunContext) => unknown
 
-const operations: Readonly<Record<string, readonly [method: 'GET' | 'POST', run: Run]>> = {
-  state: ['GET', ({ control }) => control.state()],
-  caches: ['GET', ({ control }) => control.caches()],
-  freeze: ['POST', ({ control }, given) => control.freeze(given.filter())],
-  deliver: ['POST', ({ control }, given) => control.deliver(given.integer('n'), given.filter('n'))],
-  thaw: ['POST', ({ control }, given) => control.thaw(given.filter())],
-  lag: ['POST', ({ control }, given) => control.lag(given.needed('ms'), given.filter('ms'))],
+type Operation = readonly [method: 'GET' | 'POST', argumentNames: object, run: Run]
+
+const NONE = {}
+
+const AUDIT_FIELDS = {
+  verb: true,
+  stage: true,
+  level: true,
+  auditID: true,
+  user: true,
+  resource: true,
+  subresource: true,
+  namespace: true,
+  name: true,
+  code: true,
+}
+
+const operations: Readonly<Record<string, Operation>> = {
+  state: ['GET', NONE, ({ control }) => control.state()],
+  caches: ['GET', NONE, ({ control }) => control.caches()],
+  freeze: ['POST', FILTER_NAMES, ({ control }, given) => control.freeze(given.filter())],
+  deliver: [
+    'POST',
+    { n: true, ...FILTER_NAMES },
+    ({ control }, given) => control.deliver(given.integer('n'), given.filter()),
+  ],
+  thaw: ['POST', FILTER_NAMES, ({ control }, given) => control.thaw(given.filter())],
+  lag: ['POST', { ms: true, ...FILTER_NAMES }, ({ control }, given) => control.lag(given.needed('ms'), given.filter())],
   compact: [
     'POST',
+    COMPACT_NAMES,
     ({ control }, given) => control.compact({ revision: given.integer('revision'), known: given.flag('known') }),
   ],
-  restart: ['POST', ({ control }, given) => control.restart(given.filter())],
-  reset: ['POST', ({ control }) => control.reset()],
-  snapshot: ['POST', (_, __, { snapshots }) => snapshots.take()],
-  restore: ['POST', (_, given, { snapshots }) => snapshots.restore(given.text('snapshot'))],
-  applyDelayedWrites: ['POST', async ({ control }) => ({ count: await control.applyDelayedWrites() })],
-  failNext: ['POST', ({ control }, given) => control.failNext(given.fault())],
-  fail: ['POST', ({ control }, given) => void control.fail(given.fault())],
-  schedule: ['POST', ({ control }, given) => control.schedule(given.text('schedule') ?? '')],
-  latency: ['POST', ({ control }, given) => control.latency(given.needed('ms'), given.match())],
-  throttle: ['POST', ({ control }, given) => void control.throttle(given.throttle())],
-  clearFaults: ['POST', ({ control }) => control.clearFaults()],
+  restart: ['POST', FILTER_NAMES, ({ control }, given) => control.restart(given.filter())],
+  reset: ['POST', NONE, ({ control }) => control.reset()],
+  snapshot: ['POST', NONE, (_, __, { snapshots }) => snapshots.take()],
+  restore: ['POST', { snapshot: true }, (_, given, { snapshots }) => snapshots.restore(given.text('snapshot'))],
+  applyDelayedWrites: ['POST', NONE, async ({ control }) => ({ count: await control.applyDelayedWrites() })],
+  failNext: ['POST', { ...FAIL_NEXT_NAMES, ...MATCH_NAMES }, ({ control }, given) => control.failNext(given.fault())],
+  fail: ['POST', { ...FAIL_NAMES, ...MATCH_NAMES }, ({ control }, given) => void control.fail(given.fault())],
+  schedule: ['POST', { schedule: true }, ({ control }, given) => control.schedule(given.text('schedule') ?? '')],
+  latency: [
+    'POST',
+    { ms: true, match: true, ...MATCH_NAMES },
+    ({ control }, given) => control.latency(given.needed('ms'), given.match()),
+  ],
+  throttle: [
+    'POST',
+    { ...THROTTLE_NAMES, ...MATCH_NAMES },
+    ({ control }, given) => void control.throttle(given.throttle()),
+  ],
+  clearFaults: ['POST', NONE, ({ control }) => control.clearFaults()],
   dropWatches: [
     'POST',
+    DROP_NAMES,
     ({ control }, given) =>
       control.dropWatches({
-        ...given.filter('clean', 'expired'),
+        ...given.filter(),
         clean: given.flag('clean'),
         expired: given.flag('expired'),
       }),
   ],
-  journal: ['GET', ({ journal }, given) => journal.entries((entry) => given.describesRequest(entry))],
-  audit: ['GET', ({ audit }, given) => audit.events((event) => given.describes('audit', filterFieldsOf(event)))],
-  clearAudit: ['POST', ({ audit }) => audit.clear()],
-  exchange: ['GET', ({ journal }, given) => exchangeOf(journal, given.needed('id'))],
-  clearJournal: ['POST', ({ journal }) => journal.clear()],
-  load: ['POST', (server, _, context) => load(server, context)],
+  journal: ['GET', JOURNAL_FIELDS, ({ journal }, given) => journal.entries((entry) => given.describesRequest(entry))],
+  audit: ['GET', AUDIT_FIELDS, ({ audit }, given) => audit.events((event) => given.describes(filterFieldsOf(event)))],
+  clearAudit: ['POST', NONE, ({ audit }) => audit.clear()],
+  exchange: ['GET', { id: true }, ({ journal }, given) => exchangeOf(journal, given.needed('id'))],
+  clearJournal: ['POST', NONE, ({ journal }) => journal.clear()],
+  load: ['POST', { strict: true }, load],
   ...Object.fromEntries(
-    Object.entries(clusterRoutes).map(([name, run]): [string, ['POST', Run]] => [
+    Object.entries(clusterRoutes).map(([name, [names, run]]): [string, Operation] => [
       `cluster/${name}`,
-      ['POST', (server, given) => run(server.clusterControls, given)],
+      ['POST', names, (server, given) => run(server.clusterControls, given)],
     ]),
   ),
-  dump: ['GET', async (server, given) => listOf(await server.dump(given.text('resource')))],
+  dump: ['GET', FILTER_NAMES, async (server, given) => listOf(await server.dump(given.text('resource')))],
 }
 
 /** Lists every public control route as `METHOD path`. The compatibility tests compare this list with a stored copy. */
@@ -183,18 +224,23 @@ export function controlRoutes(): string[] {
   return [...named, ...others].map(([method, name]) => `${method} ${CONTROL_PREFIX}${name}`)
 }
 
-/**
- * Loads the objects in the request body. Unlike on other routes, the body holds no arguments, so `strict` is read only
- * from the query.
- */
-async function load(server: Controlled, { request, warnings }: RunContext): Promise<object> {
-  const strict = new Arguments({ ...request, body: undefined }).flag('strict') === true
+/** Loads the objects in the request body. */
+async function load(server: Controlled, given: Arguments, { request, warnings }: RunContext): Promise<object> {
+  const strict = given.flag('strict')
   const file = new File([new Uint8Array(request.body ?? [])], 'the request body')
   return listOf(await server.load(file, { strict, onWarning: (message) => warnings.add(message) }))
 }
 
 /** The fields by which audit events can be filtered. */
-function filterFieldsOf({ verb, stage, level, auditID, user, objectRef, responseStatus }: AuditEvent): object {
+function filterFieldsOf({
+  verb,
+  stage,
+  level,
+  auditID,
+  user,
+  objectRef,
+  responseStatus,
+}: AuditEvent): Record<keyof typeof AUDIT_FIELDS, unknown> {
   const { resource, subresource, namespace, name } = objectRef ?? {}
   const what = { resource, subresource, namespace, name }
   return { verb, stage, level, auditID, user: user.username, ...what, code: responseStatus?.code }

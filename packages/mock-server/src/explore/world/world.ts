@@ -10,7 +10,7 @@ import type { KubeRequest, KubeResponse } from '../../apiserver/wire/message.ts'
 /** Server options that `explore()` accepts. */
 export type WorldOptions = Omit<
   KubeServerOptions,
-  'preset' | 'cluster' | 'storage' | 'clock' | 'journalLimit' | 'initialResourceVersion'
+  'preset' | 'cluster' | 'storage' | 'clock' | 'journalLimit' | 'initialResourceVersion' | 'seed'
 >
 
 /**
@@ -53,10 +53,7 @@ export class World implements ObservableStage {
   /** The number of `cold` faults, which delay the start of watch caches, in this run. */
   #coldStarts = 0
 
-  constructor(given: WorldOptions, clock: Clock) {
-    // Ignore the server option `seed`, because its random sequence would continue from one run to the next. `explore`
-    // seeds each run separately instead.
-    const { seed: _seed, ...options } = given
+  constructor(options: WorldOptions, clock: Clock) {
     this.#kv = new MemoryKV({ clock })
     // A short journal is enough, because only the latest entry is read.
     this.#options = { ...options, clock, storage: this.#kv, journalLimit: 16 }

@@ -4,11 +4,11 @@ import type { RequestHandler } from 'msw'
 import * as msw from 'msw'
 import { printWarning } from '../../lib/terminal.ts'
 import type { KubeServer } from '../../server/kube-server.ts'
-import { checkHostOptions, checkServer } from '../check-server.ts'
+import { checkServer } from '../check-server.ts'
 import { corsHeaders } from '../node/cors.ts'
 import { fetchThrough, type ResponseClass } from '../fetch.ts'
 import { urlMatcher, type ServerAddress } from './match.ts'
-import { yieldMacrotask } from '@freshread/core/apiserver'
+import { checkOptionNames, yieldMacrotask, type OptionNames } from '@freshread/core/apiserver'
 import { withBufferingWarning } from './buffered-streams.ts'
 import { applicationRequests, connections, upgrading } from './connection.ts'
 import { breakConnection, isOverSocket } from './network-error.ts'
@@ -80,10 +80,7 @@ export function kubeHandlers(server: KubeServer, options: KubeHandlersOptions = 
   if (msw.http === undefined) throw new Error('kubeHandlers needs msw 2 or later: npm install --save-dev msw@3')
   warnIfMswCannotRun()
   checkServer('kubeHandlers: server', server)
-  checkHostOptions('kubeHandlers', options)
-  // Reject unknown options, because with a misspelt baseUrl the handlers would match every host.
-  const unknown = Object.keys(options).find((name) => name !== 'baseUrl')
-  if (unknown !== undefined) throw new TypeError(`kubeHandlers: unknown option ${unknown}; the only option is baseUrl`)
+  checkOptionNames('kubeHandlers', options, { baseUrl: true } satisfies OptionNames<KubeHandlersOptions>)
   const match = urlMatcher(options.baseUrl)
   // Keep Node's fetch working under fake timers. MSW handlers have no teardown, so this workaround is never turned off.
   // Skip it under Jest, where it would keep the test's sandbox in memory. Jest's fake timers do not affect Node's fetch.

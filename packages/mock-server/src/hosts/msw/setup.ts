@@ -1,6 +1,8 @@
+import { checkOptionNames, type OptionNames } from '@freshread/core/apiserver'
 import type { KubeServer, KubeServerOptions } from '../../server/kube-server.ts'
+import { checkServerOptionNames } from '../../server/options.ts'
 import { withPreset } from '../../server/preset.ts'
-import { checkGivenServer, checkHostOptions, checkServer } from '../check-server.ts'
+import { checkGivenServer, checkServer } from '../check-server.ts'
 import { kubeHandlers, type KubeHandlersOptions } from './handlers.ts'
 import {
   checkHandlers,
@@ -34,6 +36,15 @@ export interface SetupOptions extends KubeServerOptions, KubeHandlersOptions, Un
   readonly handlers?: readonly Handler[]
 }
 
+export const SETUP_NAMES: OptionNames<Omit<SetupOptions, keyof KubeServerOptions>> = {
+  baseUrl: true,
+  server: true,
+  clusters: true,
+  handlers: true,
+  onUnhandledRequest: true,
+  onUnhandledFrame: true,
+}
+
 /** The `baseUrl` of each cluster of a set-up. */
 export interface Addresses {
   /** A key that identifies these addresses. Set-ups with the same addresses have the same key. */
@@ -52,7 +63,7 @@ export async function setUp(
   options: SetupOptions,
   prepare: (addresses: Addresses) => Promise<Intercept>,
 ): Promise<InterceptedServer> {
-  checkHostOptions(caller, options)
+  checkServerOptionNames(caller, options, SETUP_NAMES)
   const {
     server: existing,
     clusters = [],
@@ -69,6 +80,7 @@ export async function setUp(
   }
   const ownHandlers = checkHandlers(`${caller}: option handlers`, handlers)
   for (const [index, cluster] of clusters.entries()) {
+    checkOptionNames(`${caller}: clusters[${index}]`, cluster, { server: true, baseUrl: true })
     checkServer(`${caller}: option clusters[${index}].server`, cluster.server)
     if (cluster.baseUrl === undefined) throw new TypeError(`${caller}: option clusters[${index}].baseUrl is missing`)
   }

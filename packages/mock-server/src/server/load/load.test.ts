@@ -22,32 +22,11 @@ afterEach(() => kube.close())
 const namesOf = async (input: LoadInput): Promise<(string | undefined)[]> =>
   (await kube.load(input)).map(({ metadata }) => metadata.name)
 
-describe('an unknown option', () => {
-  test.each([false, true])('causes a warning, and the objects still load (strict: %s)', async (strict) => {
-    const onWarning = vi.fn()
-    const loaded = await kube.load(configMap('a'), { namespace: 'shop', strict, onWarning } as LoadOptions)
-    expect(loaded).toMatchObject([{ metadata: { namespace: 'default' } }])
-    expect(onWarning).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/option "namespace".*metadata\.namespace/))
-  })
-
-  test('is printed with the valid names', async () => {
-    using warn = vi.spyOn(console, 'warn').mockImplementation(() => {})
-    await kube.load(configMap('a'), { stict: true } as LoadOptions)
-    expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/option "stict".*strict, onWarning/))
-  })
-
-  test("is not assumed for the arguments of a Set's forEach", async () => {
-    using warn = vi.spyOn(console, 'warn')
-    const object = basePod('a')
-    await kube.load(object, object as LoadOptions)
-    expect(warn).not.toHaveBeenCalled()
-  })
-
-  test.each([0, 'a.yaml', { namespace: undefined }])('is not assumed for the second argument %j', async (options) => {
-    using warn = vi.spyOn(console, 'warn')
-    await kube.load(configMap('a'), options as LoadOptions)
-    expect(warn).not.toHaveBeenCalled()
-  })
+test('the option namespace throws with its remedy, and nothing is loaded', async () => {
+  await expect(kube.load(configMap('a'), { namespace: 'shop' } as LoadOptions)).rejects.toThrow(
+    'load: unknown option "namespace"; set metadata.namespace in each object',
+  )
+  expect((await kube.dump('configmaps')).map(({ metadata }) => metadata.name)).not.toContain('a')
 })
 
 describe('files', () => {

@@ -1,5 +1,12 @@
 import { KVError, type KubeObject } from '@freshread/core'
-import { copyJSON, newBadRequest, toError, yieldMacrotask } from '@freshread/core/apiserver'
+import {
+  checkOptionNames,
+  copyJSON,
+  newBadRequest,
+  toError,
+  yieldMacrotask,
+  type OptionNames,
+} from '@freshread/core/apiserver'
 import { fieldsAt } from '../../apiserver/resources/fields.ts'
 import type { VerbHost } from '../../apiserver/request/scope.ts'
 import { pendingStallChecks } from '../../hosts/readable-body.ts'
@@ -20,7 +27,6 @@ import { storeObject } from './store-object.ts'
  * - An object has an unknown field. The field is dropped.
  * - A key appears twice. Its last value is used.
  * - A file is empty.
- * - An option is unknown. It is ignored, even with `strict`.
  * - A manifest has an invalid status.
  * - A dump with a `resourceVersion` and a `creationTimestamp` fails validation. The rules may have changed since the
  *   cluster stored it, so it is still loaded.
@@ -45,7 +51,7 @@ interface LoadTarget {
   readonly loopback: LoopbackClient
 }
 
-const OPTIONS: readonly string[] = ['strict', 'onWarning', 'onProgress'] satisfies (keyof LoadOptions)[]
+const OPTION_NAMES: OptionNames<LoadOptions> = { strict: true, onWarning: true, onProgress: true }
 
 /** The number of objects to load before yielding to the event loop. */
 const LOAD_BATCH_SIZE = 200
@@ -66,14 +72,15 @@ const FIRST = [
 /**
  * Stores objects, replacing those that exist, and returns them in input order.
  *
- * @throws TypeError for unreadable input, before anything is stored; a LoadError after all valid objects are stored
+ * @throws TypeError for an unknown option or unreadable input, before anything is stored; a LoadError after all valid
+ * objects are stored
  */
 export async function loadObjects(
   target: LoadTarget,
   input: LoadInput,
   options: LoadOptions = {},
 ): Promise<readonly KubeObject[]> {
-  warnOfUnknownOptions(options, input)
+  checkOptionNames('load', options, OPTION_NAMES, remedyFor)
   const entries = await readEntries(input, options)
   const loader = new Loader(target, options)
   const ordered = entries.toSorted((a, b) => rankOf(a.object) - rankOf(b.object))
@@ -92,19 +99,8 @@ export async function loadObjects(
   return loaded
 }
 
-/** It does not throw, even with `strict`, because released programs may pass such options. */
-function warnOfUnknownOptions(options: LoadOptions, input: unknown): void {
-  // As a callback, `load` receives an index, a key, or from a Set, the object again.
-  if (typeof options !== 'object' || options === input) return
-  const onWarning = options.onWarning || printWarning
-  for (const [name, value] of Object.entries(options)) {
-    if (value === undefined || OPTIONS.includes(name)) continue
-    const remedy =
-      name === 'namespace'
-        ? 'an object without metadata.namespace goes to "default", so set that field'
-        : `the options are ${OPTIONS.join(', ')}`
-    onWarning(`load: ignoring the unknown option "${name}"; ${remedy}`)
-  }
+function remedyFor(name: string): string | undefined {
+  return name === 'namespace' ? 'set metadata.namespace in each object, or it goes to "default"' : undefined
 }
 
 class Loader {
