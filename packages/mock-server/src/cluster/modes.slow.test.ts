@@ -54,6 +54,13 @@ describe.each(['guess', 'strict'] as const)('mode %s', (mode) => {
       'set -o pipefial': 'option pipefial',
       'test "$(stat -c %u /tmp)" != 0': 'format %u',
       'date +%j': 'format %j',
+      'echo $LINENO': '$LINENO is not supported',
+      'false | true; exit ${PIPESTATUS:-0}': '$PIPESTATUS is not supported',
+      'export a=1; export -n a': 'option -n',
+      'trap "exit 1" CHLD': 'a trap on CHLD',
+      'echo a >&-': 'closing stdout',
+      'sleep 9 & kill -INT $!': 'kill -INT is not supported',
+      'test "$(cat /sys/fs/cgroup/cpu.max || echo max)" = max': 'the file /sys/fs/cgroup/cpu.max',
     })
     for (const [index, [script, problem]] of problems.entries()) {
       const name = `j${index}`
@@ -67,22 +74,24 @@ describe.each(['guess', 'strict'] as const)('mode %s', (mode) => {
     }
   })
 
-  it('warns but lets the Job succeed if an unsupported shell feature may not affect the result', async () => {
+  it('reports a TERM trap in a subshell when the signal arrives', async () => {
+    const { api, step, warnings } = await setUp({ mode })
+    const spec = jobSpec('(trap "echo a" TERM; sleep 9) & sleep 1; kill $!; wait', { backoffLimit: 0, completions: 1 })
+    await api('jobs').create({ metadata: { name: 'j' }, spec })
+    await step(0)
+    expect(warnings).toEqual([])
+    await step(3000)
+    expect((await api('jobs').get('j')).status).toMatchObject(mode === 'strict' ? { failed: 1 } : { succeeded: 1 })
+    expect(warnings).toEqual([expect.stringContaining('a trap on TERM in a subshell')])
+  })
+
+  it('warns but lets the Job succeed if its script survives a subshell that stopped with an error', async () => {
     const { api, settled, warnings } = await setUp({ mode })
-    const problems = Object.entries({
-      'x=$(echo $((2#1))); true': 'arithmetic syntax error: 2#1',
-      'echo $LINENO': '$LINENO is not supported',
-      'sleep 9 & kill -INT $!': 'kill -INT is not supported',
-      'test "$(cat /sys/fs/cgroup/cpu.max || echo max)" = max': 'the file /sys/fs/cgroup/cpu.max',
-    })
-    for (const [index, [script, problem]] of problems.entries()) {
-      const name = `j${index}`
-      await api('jobs').create({ metadata: { name }, spec: jobSpec(script, { backoffLimit: 0, completions: 1 }) })
-      await settled()
-      expect((await api('jobs').get(name)).status, `${script}`).toMatchObject({ succeeded: 1 })
-      expect(warnings).toHaveLength(index + 1)
-      for (const part of [problem, 'Assuming that']) expect(warnings[index]).toContain(part)
-    }
+    const spec = jobSpec('x=$(echo $((2#1))); true', { backoffLimit: 0, completions: 1 })
+    await api('jobs').create({ metadata: { name: 'j' }, spec })
+    await settled()
+    expect((await api('jobs').get('j')).status).toMatchObject({ succeeded: 1 })
+    expect(warnings).toEqual([expect.stringMatching(/arithmetic syntax error: 2#1.*Assuming that/)])
   })
 
   it('warns about servers, probes, hooks and volumes that it cannot simulate', async () => {

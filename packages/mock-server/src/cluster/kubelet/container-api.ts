@@ -54,16 +54,15 @@ export type ContainerFunction = (container: ContainerContext) => number | void |
  * | A command's option, or a special file such as `/dev/tcp/HOST/PORT` | The command has the result of an unknown command. If the file is in a redirection, the script stops as above |
  * | A builtin such as `declare` or `getopts` | It is an unknown command |
  * | An `ERR`, `DEBUG` or `RETURN` trap, an option of `set`, or a format of `date` or `stat` | It is ignored |
- *
- * Many scripts have the right result without the following features, so they cause only a warning, even in strict mode:
- *
- * | Feature | After the warning |
- * |---|---|
  * | A `CHLD` trap, a `TERM` trap in a subshell, or an option of `export` or `local` | It is ignored |
  * | `kill` with a signal other than `TERM` or `KILL` | It sends `TERM` |
  * | A variable that a real shell maintains, such as `LINENO` or `PIPESTATUS` | It is unset |
  * | A file under `/proc` or `/sys` | It does not exist |
- * | A syntax error, arithmetic that the shell cannot read, or an exceeded limit | The shell or subshell exits with 2 |
+ *
+ * In strict mode, each of these features fails the container, probe or hook.
+ *
+ * After a syntax error, arithmetic that the shell cannot read, or an exceeded limit, the shell or subshell warns and exits
+ * with 2. The script may handle that exit code, even in strict mode.
  *
  * The shell allows 64 nested calls, 16 MiB per word and 100,000 words per expansion. A script that never sleeps is
  * paused after every 25,000 steps. The first pause lasts 1 s, and each later one is twice as long.

@@ -1,5 +1,5 @@
 import { messageOf } from '@freshread/core/apiserver'
-import { UnsupportedError, ignoreUnlessStrict, parseInteger, spawn, ignoreEvenIfStrict } from './command.ts'
+import { UnsupportedError, ignoreUnlessStrict, parseInteger, spawn } from './command.ts'
 import { kill, wait } from './jobs.ts'
 import { read } from './read.ts'
 import { Jump, currentProcess, isBash, runSource, type Shell } from './shell-state.ts'
@@ -74,7 +74,7 @@ function withOptions(
   return (shell, args) => {
     const count = [...args, ''].findIndex((arg) => !/^-[a-z]+$/i.test(arg))
     const options = args.slice(0, count).join('').replaceAll('-', '')
-    for (const letter of options) if (!letters.includes(letter)) ignoreEvenIfStrict(shell.process, `option -${letter}`)
+    for (const letter of options) if (!letters.includes(letter)) ignoreUnlessStrict(shell.process, `option -${letter}`)
     return builtin(shell, args.slice(args[count] === '--' ? count + 1 : count), options)
   }
 }
@@ -86,14 +86,14 @@ export function applyOptions({ options, process }: Shell, args: readonly string[
     const [sign, ...letters] = rest.shift()!
     if (letters.join('') === '-') break
     const long = letters[0] === '-' ? `-${letters.join('')}` : undefined
-    if (long && !HARMLESS_LONG_OPTIONS.has(long)) ignoreEvenIfStrict(process, `option ${long}`)
+    if (long && !HARMLESS_LONG_OPTIONS.has(long)) ignoreUnlessStrict(process, `option ${long}`)
     for (const letter of long ? [] : letters) {
       const name = (letter === 'o' ? rest.shift() : OPTION_NAMES[letter]) ?? letter
       const isKnown = SIMULATED_OPTIONS.has(name) || HARMLESS_OPTIONS.has(name)
       if (sign === '-' && !isKnown) ignoreUnlessStrict(process, `option ${name}`)
       // `+` turns an option off. Warn about brace expansion, which is on by default and cannot be turned off here. Also
       // warn about a bare `+o`, which should list the options.
-      if (sign === '+' && ['B', 'braceexpand', 'o'].includes(name)) ignoreEvenIfStrict(process, `option ${name}`)
+      if (sign === '+' && ['B', 'braceexpand', 'o'].includes(name)) ignoreUnlessStrict(process, `option ${name}`)
       if (sign === '-') options.add(name)
       else options.delete(name)
     }
@@ -165,7 +165,7 @@ function forEachName(shell: Shell, args: readonly string[], action: (name: strin
  * exported or read-only variables.
  */
 function declare(shell: Shell, args: readonly string[], marked: Set<string>): number {
-  if (args.length === 0) ignoreEvenIfStrict(shell.process, 'listing variables')
+  if (args.length === 0) ignoreUnlessStrict(shell.process, 'listing variables')
   return forEachName(shell, args, (name, value) => {
     if (value !== undefined) setVariable(shell, name, value)
     marked.add(name)
@@ -174,10 +174,10 @@ function declare(shell: Shell, args: readonly string[], marked: Set<string>): nu
 
 function local(shell: Shell, args: readonly string[], options: string): number {
   const { shadowed, variables, process } = shell
-  if (!shadowed) ignoreEvenIfStrict(process, 'local outside a function')
-  if (args.length === 0) ignoreEvenIfStrict(process, 'listing variables')
+  if (!shadowed) ignoreUnlessStrict(process, 'local outside a function')
+  if (args.length === 0) ignoreUnlessStrict(process, 'listing variables')
   return forEachName(shell, args, (name, value) => {
-    if (name === '-') return ignoreEvenIfStrict(process, 'local -')
+    if (name === '-') return ignoreUnlessStrict(process, 'local -')
     const outer = variables.get(name)
     const isNew = shadowed !== undefined && !shadowed.has(name)
     // In bash, a new local variable without a value is unset. In other shells, it inherits the outer value.
@@ -222,7 +222,7 @@ async function exec(shell: Shell, command: readonly string[]): Promise<void> {
 }
 
 function set(shell: Shell, args: readonly string[]): void {
-  if (args.length === 0) ignoreEvenIfStrict(shell.process, 'listing variables')
+  if (args.length === 0) ignoreUnlessStrict(shell.process, 'listing variables')
   const operands = applyOptions(shell, args)
   if (operands.length > 0 || args.includes('--')) shell.args = [shell.args[0]!, ...operands]
 }
@@ -234,14 +234,14 @@ function shift(shell: Shell, [count = '1']: readonly string[]): number {
 }
 
 function trap({ traps, process }: Shell, args: readonly string[]): void {
-  if (args.length === 0) ignoreEvenIfStrict(process, 'listing traps')
+  if (args.length === 0) ignoreUnlessStrict(process, 'listing traps')
   // If no script is given, reset the traps of the listed conditions.
   const [script = '-', ...signals] = args.length === 1 || /^\d+$/.test(args[0] ?? '') ? ['-', ...args] : args
   for (const signal of signals) {
     const name = SIGNAL_NAMES.get(signal) ?? signal.toUpperCase().replace(/^SIG/, '')
     if (script === '-') traps.delete(name)
     else if (UNSUPPORTED_TRAPS.has(name)) ignoreUnlessStrict(process, `a trap on ${name}`)
-    else if (!TRAP_CONDITIONS.test(name)) ignoreEvenIfStrict(process, `a trap on ${name}`)
+    else if (!TRAP_CONDITIONS.test(name)) ignoreUnlessStrict(process, `a trap on ${name}`)
     else traps.set(name, script)
   }
 }

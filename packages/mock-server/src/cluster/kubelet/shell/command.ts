@@ -47,17 +47,6 @@ export function ignoreUnlessStrict({ host, command: [name = ''] }: Process, feat
   if (!host.mayGuess(guess)) throw new UnsupportedError(feature)
 }
 
-/**
- * Warns that `feature` is not simulated, and lets the command continue without it, even in strict mode. Use this for
- * features that rarely affect a script's result.
- */
-export function ignoreEvenIfStrict({ host, command: [name = ''] }: Process, feature: string): void {
-  host.mayGuess({
-    ...commandGuess(host.identity, name, 'it can be ignored', { unsupported: feature }),
-    onlyWarns: true,
-  })
-}
-
 export const DISCARD: ContainerOutput = { write: () => {} }
 
 interface ParsedArguments {
@@ -130,13 +119,13 @@ function descriptorOf(path: string): number {
 
 /**
  * Reports the use of a missing special file that the kernel or bash would provide. Throws `UnsupportedError` for
- * sockets, file descriptors and random devices. Only warns about files such as those in `/proc`, because these files
- * vary by host and scripts often have a fallback.
+ * sockets, file descriptors and random devices. Unless the mode is strict, it only warns about files such as those in
+ * `/proc`, because these files vary by host and scripts often have a fallback.
  */
 function reportSpecialFile(process: Process, path: string): void {
   if (!/^\/(?:dev|proc|sys)\//.test(path) || process.fs.exists(path)) return
   if (/^\/dev\/(?:tcp\/|udp\/|fd\/|u?random$)/.test(path)) throw new UnsupportedError(`the file ${path}`)
-  if (/^\/(?:proc\/|sys\/|dev\/(?:console|full|tty|zero)$)/.test(path)) ignoreEvenIfStrict(process, `the file ${path}`)
+  if (/^\/(?:proc\/|sys\/|dev\/(?:console|full|tty|zero)$)/.test(path)) ignoreUnlessStrict(process, `the file ${path}`)
 }
 
 /**

@@ -11,7 +11,7 @@ import {
 } from 'unbash'
 import { Pipe } from '../runtime/pipe.ts'
 import { Arithmetic } from './arithmetic.ts'
-import { ScriptError, UnsupportedError, spawn, unknownSyntax, ignoreEvenIfStrict } from './command.ts'
+import { ScriptError, UnsupportedError, spawn, unknownSyntax, ignoreUnlessStrict } from './command.ts'
 import { checkWordCount, compile, escapeGlob, expandGlob, globToRegexp } from './patterns.ts'
 import { currentProcess, isBash, runSubshell, type Shell } from './shell-state.ts'
 import { getParameter, requireParameter, separatorsOf, setVariable } from './variables.ts'
@@ -38,7 +38,7 @@ const BOUNDARY: Fragment = { kind: 'boundary', text: ' ' }
 
 /** Expands a command argument into zero or more words. */
 export async function expandFields(shell: Shell, word: Word): Promise<string[]> {
-  if (/^\w+=~(?:\/|$)/.test(word.text)) ignoreEvenIfStrict(shell.process, `the tilde in ${word.text}`)
+  if (/^\w+=~(?:\/|$)/.test(word.text)) ignoreUnlessStrict(shell.process, `the tilde in ${word.text}`)
   const fields: Fragment[][] = []
   for (const variant of expandBraces(word)) {
     for (const field of splitFields(await expand(shell, variant), separatorsOf(shell)))
@@ -59,7 +59,7 @@ export async function expandText(shell: Shell, word: Expandable): Promise<string
 
 /** Expands the value of an assignment. A tilde is also expanded after a colon, as in `PATH=$PATH:~/bin`. */
 export async function expandAssigned(shell: Shell, word: Word): Promise<string> {
-  if (/^[^'"]*:~[a-z_+-]/.test(word.text)) ignoreEvenIfStrict(shell.process, `the tilde in ${word.text}`)
+  if (/^[^'"]*:~[a-z_+-]/.test(word.text)) ignoreUnlessStrict(shell.process, `the tilde in ${word.text}`)
   const withHome = ({ text, value }: Pick<Word, 'text' | 'value'>): string =>
     text.includes(':~') ? value.replaceAll(/(?<=:)~(?=[/:]|$)/g, () => shell.variables.get('HOME') ?? '/') : value
   const parts = word.parts?.map((part) => (part.type === 'Literal' ? { ...part, value: withHome(part) } : part))
@@ -169,9 +169,9 @@ async function expand(shell: Shell, word: Expandable, position: Position = 'word
   // Shell values are stored as strings, so decoding replaces invalid UTF-8 bytes with U+FFFD. Warn if a value contains
   // that character, because the original bytes are lost.
   if (fragments.some((fragment) => fragment.text.includes('\uFFFD')))
-    ignoreEvenIfStrict(shell.process, 'a value that is not UTF-8')
+    ignoreUnlessStrict(shell.process, 'a value that is not UTF-8')
   if (position === 'quoted' || !text.startsWith('~')) return fragments
-  if (/^~[a-z_+-]/.test(text)) ignoreEvenIfStrict(shell.process, `the tilde in ${text}`)
+  if (/^~[a-z_+-]/.test(text)) ignoreUnlessStrict(shell.process, `the tilde in ${text}`)
   if (!/^~(?:\/|$)/.test(text)) return fragments
   return fragments.with(0, {
     kind: 'literal',

@@ -2,7 +2,7 @@ import { onAbort } from '@freshread/core/apiserver'
 import { Pipe } from '../runtime/pipe.ts'
 import type { Process } from '../runtime/process.ts'
 import { EXIT_KILLED, EXIT_TERMINATED, raceAbort } from '../runtime/signals.ts'
-import { DISCARD, UnsupportedError, ignoreEvenIfStrict } from './command.ts'
+import { DISCARD, UnsupportedError, ignoreUnlessStrict } from './command.ts'
 import { SIGKILL, SIGTERM, runSubshell, type Shell } from './shell-state.ts'
 
 /**
@@ -66,7 +66,7 @@ export function kill(shell: Shell, args: readonly string[]): number {
   const count = first === '-s' || first === '-n' ? 2 : Number(first.startsWith('-') && first !== '--')
   const signal = ['TERM', first.slice(1), second][count]!
   const isKill = /^(?:9|(?:SIG)?KILL)$/i.test(signal)
-  if (!isKill && !/^(?:0|15|(?:SIG)?TERM)$/i.test(signal)) ignoreEvenIfStrict(shell.process, `kill -${signal}`)
+  if (!isKill && !/^(?:0|15|(?:SIG)?TERM)$/i.test(signal)) ignoreUnlessStrict(shell.process, `kill -${signal}`)
   const ids = jobIds(shell, args.slice(args[count] === '--' ? count + 1 : count))
   const { running } = shell.processes
   if (signal !== '0') for (const id of ids) running.get(id)?.abort(isKill ? SIGKILL : SIGTERM)
@@ -100,6 +100,6 @@ export async function wait(shell: Shell, args: readonly string[], options: strin
  * groups and the shell's own ID.
  */
 function jobIds({ process }: Shell, args: readonly string[]): number[] {
-  for (const arg of args) if (arg !== '' && !(Number(arg) > 1)) ignoreEvenIfStrict(process, `the process ID ${arg}`)
+  for (const arg of args) if (arg !== '' && !(Number(arg) > 1)) ignoreUnlessStrict(process, `the process ID ${arg}`)
   return args.map(Number)
 }

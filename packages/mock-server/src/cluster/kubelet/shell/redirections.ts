@@ -2,7 +2,7 @@ import type { HereDoc, Redirection, Word } from 'unbash'
 import { Pipe } from '../runtime/pipe.ts'
 import type { Stdio } from '../runtime/process.ts'
 import { SystemError } from '../runtime/system-error.ts'
-import { DISCARD, UnsupportedError, openInput, openOutput, ignoreEvenIfStrict } from './command.ts'
+import { DISCARD, UnsupportedError, openInput, openOutput, ignoreUnlessStrict } from './command.ts'
 import { expandFields, expandQuoted, expandText } from './expansion.ts'
 import type { Shell } from './shell-state.ts'
 
@@ -38,7 +38,7 @@ async function open(shell: Shell, redirection: Redirection): Promise<Partial<Std
   if (descriptor && (descriptor.type !== 'FileDescriptor' || descriptor.value > 2))
     throw new UnsupportedError('a file descriptor above 2')
   if (descriptor && operator.startsWith('<') !== (descriptor.value === 0)) {
-    ignoreEvenIfStrict(shell.process, `${descriptor.value}${operator}`)
+    ignoreUnlessStrict(shell.process, `${descriptor.value}${operator}`)
     return {}
   }
   if (redirection.type === 'HereDoc') return { stdin: Pipe.of(await hereDocumentText(shell, redirection)) }
@@ -47,7 +47,7 @@ async function open(shell: Shell, redirection: Redirection): Promise<Partial<Std
   const files = { ...shell.process, ...shell.stdio, fs: shell.fs }
   const stream = descriptor?.value === 2 ? 'stderr' : 'stdout'
   if (operator === '<') return { stdin: openInput(files, target === '-' ? './-' : target) }
-  if (operator === '>&' && target === '-' && stream === 'stdout') ignoreEvenIfStrict(files, 'closing stdout')
+  if (operator === '>&' && target === '-' && stream === 'stdout') ignoreUnlessStrict(files, 'closing stdout')
   if (operator === '>&' && (target === '1' || target === '2' || target === '-')) {
     return { [stream]: { 1: files.stdout, 2: files.stderr, '-': DISCARD }[target] }
   }
@@ -62,12 +62,12 @@ async function open(shell: Shell, redirection: Redirection): Promise<Partial<Std
  */
 async function expandTarget(shell: Shell, word: Word): Promise<string> {
   const fields = await expandFields(shell, word)
-  if (fields.length > 1) ignoreEvenIfStrict(shell.process, `the ambiguous redirection to ${word.text}`)
+  if (fields.length > 1) ignoreUnlessStrict(shell.process, `the ambiguous redirection to ${word.text}`)
   return fields.join(' ')
 }
 
 async function hereDocumentText(shell: Shell, { body, delimiter, operator, closing }: HereDoc): Promise<string> {
-  if (!closing) ignoreEvenIfStrict(shell.process, 'a here-document without its closing delimiter')
+  if (!closing) ignoreUnlessStrict(shell.process, 'a here-document without its closing delimiter')
   // Warn about quotes or backslashes in `${a:-default}`. The parser applies the normal quoting rules to the default
   // value, but a here-document has different rules.
   if (
@@ -75,7 +75,7 @@ async function hereDocumentText(shell: Shell, { body, delimiter, operator, closi
       (part) => part.type === 'ParameterExpansion' && part.operation?.type === 'Default' && /['\\]/.test(part.text),
     )
   )
-    ignoreEvenIfStrict(shell.process, 'quoting in a default value in a here-document')
+    ignoreUnlessStrict(shell.process, 'quoting in a default value in a here-document')
   // `<<-` removes tabs from the script's lines, but not from expanded values.
   const unindent = (text: string, isFirst: boolean): string =>
     operator === '<<-' ? text.replaceAll(isFirst ? /(^|\n)\t+/g : /(\n)\t+/g, '$1') : text

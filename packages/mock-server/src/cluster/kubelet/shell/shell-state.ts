@@ -4,7 +4,7 @@ import { commandGuess } from '../guesses.ts'
 import type { FileSystem } from '../runtime/file-system.ts'
 import type { Process, ProcessHost, Stdio } from '../runtime/process.ts'
 import { SystemError } from '../runtime/system-error.ts'
-import { ScriptError, UnsupportedError, ignoreEvenIfStrict } from './command.ts'
+import { ScriptError, UnsupportedError, ignoreUnlessStrict } from './command.ts'
 
 /** The limit for nested processes, subshells and function calls. */
 export const MAX_DEPTH = 64
@@ -136,7 +136,7 @@ export function runSubshell(
   }
   return runUntilExit(shell, () => nested(shell, () => body(shell))).finally(() => {
     if (shell.sigterm.reason === SIGTERM && shell.traps.has('TERM'))
-      ignoreEvenIfStrict(shell.process, 'a trap on TERM in a subshell')
+      ignoreUnlessStrict(shell.process, 'a trap on TERM in a subshell')
   })
 }
 

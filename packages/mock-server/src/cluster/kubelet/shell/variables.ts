@@ -1,4 +1,4 @@
-import { ScriptError, UnsupportedError, ignoreEvenIfStrict } from './command.ts'
+import { ScriptError, UnsupportedError, ignoreUnlessStrict } from './command.ts'
 import { DEFAULT_SEPARATORS, isBash, type Shell } from './shell-state.ts'
 
 /**
@@ -28,7 +28,7 @@ export function setVariable(shell: Shell, name: string, value: string | undefine
   if (name.includes('[')) throw new UnsupportedError('an array')
   if (!isVariableName(name)) throw new Error(`${name}: bad variable name`)
   if (shell.readOnly.has(name)) throw new ScriptError(`${name}: is read only`)
-  if (value && READ_BY_SHELL.test(name)) ignoreEvenIfStrict(shell.process, `setting ${name}`)
+  if (value && READ_BY_SHELL.test(name)) ignoreUnlessStrict(shell.process, `setting ${name}`)
   if (value === undefined) shell.variables.delete(name)
   else shell.variables.set(name, value)
   if (shell.options.has('allexport')) shell.exported.add(name)
@@ -56,7 +56,7 @@ export function getParameter(shell: Shell, name: string): string | undefined {
       return variables.get(name) ?? String(process.host.userId)
     default:
       if (/^\d+$/.test(name)) return args[Number(name)]
-      if (isSetByShell(shell, name) && !variables.has(name)) ignoreEvenIfStrict(process, `$${name}`)
+      if (isSetByShell(shell, name) && !variables.has(name)) ignoreUnlessStrict(process, `$${name}`)
       return variables.get(name)
   }
 }
