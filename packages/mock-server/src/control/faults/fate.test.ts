@@ -2,7 +2,7 @@ import type { WebSocketLike } from '@freshread/client'
 import { yieldMacrotask } from '@freshread/core/apiserver'
 import { afterEach, beforeEach, expect, expectTypeOf, it, vi } from 'vitest'
 import { send } from '../../../test/requests.ts'
-import { createKubeServer, FakeClock, type Control, type KubeServer, type StatusFault } from '../../index.ts'
+import { createKubeServer, FakeClock, type Control, type KubeServer } from '../../index.ts'
 
 const PATH = '/api/v1/namespaces/default/secrets'
 const secret = { metadata: { name: 'a' } }

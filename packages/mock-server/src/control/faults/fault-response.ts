@@ -1,3 +1,4 @@
+import { goQuote } from '@freshread/core/apiserver'
 import type { BodyStream, KubeResponse } from '../../apiserver/wire/message.ts'
 import { LOST_RESPONSE } from './lost-response.ts'
 
@@ -27,8 +28,8 @@ export async function toKubeResponse(given: FaultResponse): Promise<KubeResponse
   if (given.status === 0 && 'type' in given && given.type === 'error') return LOST_RESPONSE
   const { status, body } = given
   if (!Number.isInteger(status) || status < 100 || status > 999) {
-    const problem =
-      typeof given === 'object' ? `its status is ${JSON.stringify(status)}` : `it returned ${String(given)}`
+    const shown = typeof status === 'string' ? goQuote(status) : String(status)
+    const problem = typeof given === 'object' ? `its status is ${shown}` : `it returned ${String(given)}`
     throw new TypeError(`failNext: a responder must return undefined or {status, headers, body}, but ${problem}`)
   }
   const headers = lowerCaseHeaders(given.headers ?? {})

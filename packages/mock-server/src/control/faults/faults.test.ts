@@ -1,10 +1,7 @@
 import { FakeClock } from '@freshread/core/testing'
 import { afterAll, afterEach, describe, expect, it } from 'vitest'
-import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { createKubeServer } from '../../server/kube-server.ts'
 import type { Control } from '../control.ts'
-import type { FaultResponder } from './faults.ts'
-import type { StatusFault } from './request-fault.ts'
 
 const kube = createKubeServer()
 afterEach(() => kube.control.clearFaults())

@@ -1,5 +1,5 @@
 import { once } from 'node:events'
-import { bypass, delay, http, HttpResponse, ws, type RequestHandler } from 'msw'
+import { bypass, delay, http, HttpResponse, ws } from 'msw'
 import { setupServer } from 'msw/node'
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest'
 import { WebSocket as WsWebSocket } from 'ws'
