@@ -14,12 +14,12 @@ const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
   { entry: 'index', imports: 'mergeEdit', limitKb: 5.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 60.1 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 129.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 164.7 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 174.7 },
-  { entry: 'node', imports: 'connect', limitKb: 225.8 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 65.7 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 52.5 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 121.5 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 156.2 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 165.8 },
+  { entry: 'node', imports: 'connect', limitKb: 218.1 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 61.7 },
 ]
 
 /** Strings that no bundle may contain. They come from functions that none of the programs imports. */
