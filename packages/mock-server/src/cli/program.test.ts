@@ -71,6 +71,18 @@ describe('the command line', () => {
     },
   )
 
+  it.each([
+    ['run', '--cluster', 'true'],
+    ['run', '--no-tls', 'false'],
+    ['explore', 'true'],
+  ])('refuses a boolean before the command, in %s %s', async (...args) => {
+    expect(await read(...args, '--', 'npm', 'test')).toContain('takes no value')
+  })
+
+  it('runs the program true', async () => {
+    expect(await read('run', '--', 'true')).toMatchObject({ command: ['true'] })
+  })
+
   it('needs origins after --cors, and allows no foreign origin without it', async () => {
     expect(await read('serve', '--cors')).toContain('argument missing')
     expect(portOptions((await read('serve')) as ServerFlags)).not.toHaveProperty('cors')

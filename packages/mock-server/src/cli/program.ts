@@ -159,9 +159,17 @@ export function createProgram(commands: Commands): Command {
     .option('--json', 'Print the report as one line of JSON')
     .addHelpText('after', DOCTOR_HELP)
     .action((resources: readonly string[], flags: DoctorFlags) => commands.doctor(resources, flags))
+  for (const command of [run, explore]) command.hook('preAction', refuseBooleanValue)
   addLoadFlags(explore)
   addServerFlags(serve, 8001).version(version)
   addServerFlags(run, 0).version(version)
   for (const command of [serve, run]) groupServerFlags(command)
   return program
+}
+
+/** In `--cluster true -- npm test`, the command would be the program `true`, which succeeds without running a test. */
+function refuseBooleanValue(command: Command): void {
+  const [name = '', ...rest] = command.args
+  if (rest.length > 0 && /^(true|false)$/i.test(name))
+    command.error(`error: a flag such as --cluster takes no value, so "${name}" would be the command; remove it`)
 }
