@@ -204,3 +204,12 @@ it.each([30_000, AbortSignal.abort()])('a wait throws for the bare limit %o', as
   const { informer } = await setUp()
   await expect(informer.whenSynced(limit as never)).rejects.toThrow('the last argument must be an object of options')
 })
+
+it.each(['list', 'listTable'])("all() of %s refuses the list's options, and sends nothing", async (name) => {
+  const { pods, requests } = await setUp()
+  const listing = name === 'list' ? pods.list() : client.listTable(pods)
+  await expect(async () => Reflect.apply(listing.all, listing, [{ labelSelector: 'app=old' }])).rejects.toThrow(
+    'pass them to list()',
+  )
+  expect(requests).toEqual([])
+})

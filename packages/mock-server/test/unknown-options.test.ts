@@ -72,6 +72,8 @@ const CALLS: Readonly<Record<string, Call>> = {
   load: (extra, server) => server.load([], extra),
   dump: (extra, { dump }) => untyped(dump, 'pods', extra),
   'dump without a resource': (extra, { dump }) => untyped(dump, extra),
+  'journal.entries': (extra, { journal }) => journal.entries(extra),
+  'journal.writes': (extra, { journal }) => journal.writes(extra),
   'journal.format': (extra, { journal }) => journal.format(extra as never),
   'audit.events': (extra, { audit }) => audit.events(extra),
 

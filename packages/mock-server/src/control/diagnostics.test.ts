@@ -74,7 +74,6 @@ describe('filters that can never match', () => {
     [{ group: 'apps/v1' }, "group: 'apps'?"],
     [{ resource: 'pods', subresource: 'logs' }, "subresource: 'log'?"],
     [{ status: '200' }, 'must be a number'],
-    [{ kind: 'Pod' }, "no field 'kind'"],
   ])('warns once about %o', (filter, hint) => {
     const warn = vi.spyOn(console, 'warn').mockReturnValue()
     const { journal } = start()
