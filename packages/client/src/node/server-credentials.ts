@@ -1,4 +1,5 @@
 import type { ConnectionOptions } from 'node:tls'
+import { decodeLossyText } from '@freshread/core/apiserver'
 import { parseBearerToken } from '../api/transport/identity/identity.ts'
 import { abortable } from '../lib/deadline.ts'
 import { LruMap } from '../lib/lru-map.ts'
@@ -119,7 +120,8 @@ function serverUrl({ server = '', cert }: ServerOptions): URL {
 function tlsOptions(options: ServerOptions): ConnectionOptions {
   const [ca, cert, key] = (['ca', 'cert', 'key'] as const).map((name): Pem | undefined => {
     const value = options[name]
-    return value === undefined ? undefined : { field: `option "${name}"`, text: Buffer.from(value).toString() }
+    if (value === undefined) return undefined
+    return { field: `option "${name}"`, text: typeof value === 'string' ? value : decodeLossyText(value) }
   })
   if (!cert !== !key)
     throw new TypeError(`connect: option "${cert ? 'key' : 'cert'}" is missing; pass "cert" and "key"`)

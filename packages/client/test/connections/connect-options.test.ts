@@ -147,6 +147,11 @@ describe('server', () => {
     expect(connect(base).namespace).toBe('default')
   })
 
+  it.each(['utf8', 'utf16le'] as const)('reads the bytes of a CA in %s with a byte order mark', async (encoding) => {
+    const kube = connect({ server: tls.url, ca: Buffer.from(`\ufeff${ca}`, encoding), token: 't' })
+    expect(await whoAmI(kube)).toEqual({ token: 't' })
+  })
+
   it("verifies the server's certificate", async () => {
     await expect(whoAmI(connect({ server: tls.url, ca: host.cert, token: 't' }))).rejects.toThrow(/certificate/)
     expect(tls.tokens).toEqual([])
