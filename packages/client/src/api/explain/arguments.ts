@@ -14,7 +14,7 @@ export const EXEC_ARGUMENTS =
   "Pass the container as an option, as in execInPod(pods, 'web', ['ls'], { container: 'app' })"
 
 export const MANIFEST_TEXT =
-  "This call takes the text of a manifest, not its path or URL. Read it first, as in kube.apply(await readFile(path, 'utf8'))"
+  'This call takes the text of a manifest, not its path or URL. Read it first, as in kube.apply(await readFile(path))'
 
 export const MANIFEST_FILES = "To pass the contents of several files, join their texts with '\\n---\\n'"
 

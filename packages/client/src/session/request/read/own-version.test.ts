@@ -150,7 +150,7 @@ it("the deletion of a shard's later page outlasts a lag", async () => {
 
 it('the error for a misplaced option says where it applies', async () => {
   const { maps } = await startLagging(0)
-  expect(() => new Informer(maps, UNPIN as never)).toThrow(/new FreshReadSession\(\).*informers and views ignore it/)
+  expect(() => new Informer(maps, UNPIN as never)).toThrow(/new FreshReadSession\(\).*get or list of a resource/)
 })
 
 it("with fallback: 'unpin', each of two overlapping reads gets the 504 before its timeout", async () => {
