@@ -1,4 +1,4 @@
-// Programs that share the default field manager erase each other's fields, so every sample must set `fieldManager`.
+// An apply throws without `fieldManager`. This check also covers the inline code that no test runs.
 import { globSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'

@@ -34,7 +34,7 @@ test('replaces a finished hook, and prunes', async () => {
 
 test.each(['shop', 'default'])('does not kill a running migration in the namespace %s', async (namespace) => {
   const { kube, server, deploy } = await start()
-  await kube.apply(hook('sleep 1000', { namespace }))
+  await kube.apply(hook('sleep 1000', { namespace }), { fieldManager: 'test' })
   await expect(deploy([hook('true', { namespace })], 500)).rejects.toMatchObject({ name: 'TimeoutError' })
   expect(server.journal.writes({ verb: 'delete', resource: 'jobs' })).toEqual([])
 })
@@ -56,7 +56,7 @@ test('keeps the old Deployment until a renamed one is ready', async () => {
 
 test('does not hang on a finalizer', async () => {
   const { kube, server, deploy } = await start()
-  await kube.apply(hook('true', { namespace: 'shop', finalizers: ['example.com/keep'] }))
+  await kube.apply(hook('true', { namespace: 'shop', finalizers: ['example.com/keep'] }), { fieldManager: 'test' })
   await server.cluster.settled()
   await expect(deploy([hook('true')], 2000)).rejects.toMatchObject({ name: 'TimeoutError' })
 })

@@ -51,7 +51,7 @@ it('listWorkloads gives the state and the cause of each Deployment', async () =>
   for (const name of ['missing', 'web']) {
     const template = { metadata: { labels: { app: name } }, spec: { containers: containers(name) } }
     const spec = { selector: { matchLabels: { app: name } }, template }
-    await kube.apply({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec })
+    await kube.apply({ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name }, spec }, { fieldManager: 'test' })
   }
   await server.cluster.settled()
   const cache = new KubeCache()

@@ -20,7 +20,7 @@ export async function measureUndoneWrites(
 ): Promise<object> {
   const admin = new KubeClient({ baseURL: server.base })
   const configMaps = admin.resource('v1', 'configmaps', { namespace })
-  await admin.apply(SMALL_PRIORITY_LEVEL)
+  await admin.apply(SMALL_PRIORITY_LEVEL, { fieldManager: 'benchmark' })
   await sleep(2000)
   const target = targetOf(server, 'jane')
   const client = await createClient(target)

@@ -25,7 +25,7 @@ async function measure(title: string): Promise<void> {
   // The server's Retry-After grows with its recent rejections, so each client gets a new server.
   await server.start()
   const admin = new KubeClient({ baseURL: server.base })
-  await admin.apply(SMALL_PRIORITY_LEVEL)
+  await admin.apply(SMALL_PRIORITY_LEVEL, { fieldManager: 'benchmark' })
   await sleep(2000)
   const target = { url: server.secureBase, token: 'jane' }
   const sendBurst = CLIENTS[title]!(target)

@@ -69,7 +69,7 @@ export async function measure(command: Command, objects: number, folder: string)
 }
 
 async function createWebsites(admin: KubeClient, objects: number): Promise<void> {
-  await admin.apply(readFileSync(CRD, 'utf8'))
+  await admin.apply(readFileSync(CRD, 'utf8'), { fieldManager: 'benchmark' })
   const websites = admin.resource('example.com/v1', 'websites', { namespace: 'default' })
   const names = Array.from({ length: objects }, (_, index) => `site-${index}`).values()
   const work = async (): Promise<void> => {

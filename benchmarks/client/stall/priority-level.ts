@@ -17,7 +17,8 @@ export interface Seats {
 }
 
 export async function createPriorityLevel(server: RealServer, shares: number): Promise<void> {
-  await new KubeClient({ baseURL: server.base }).apply(`
+  await new KubeClient({ baseURL: server.base }).apply(
+    `
 apiVersion: flowcontrol.apiserver.k8s.io/v1
 kind: PriorityLevelConfiguration
 metadata: { name: ${NAME} }
@@ -38,7 +39,9 @@ spec:
   rules:
     - subjects: [{ kind: User, user: { name: jane } }, { kind: User, user: { name: bob } }]
       resourceRules: [{ verbs: ['*'], apiGroups: ['*'], resources: ['*'], namespaces: ['*'], clusterScope: true }]
-`)
+`,
+    { fieldManager: 'benchmark' },
+  )
 }
 
 /** Repeats `list` until the server charges it as a large list. Nothing else may use the level meanwhile. */

@@ -114,7 +114,9 @@ it('is stored, patched and listed by the mock server', async () => {
     kind: 'CustomResourceDefinition',
     metadata: { name: 'nests.example.com' },
   }
-  await run(kube.apply({ ...crd, spec: { group: 'example.com', scope: 'Cluster', names, versions } }))
+  await run(
+    kube.apply({ ...crd, spec: { group: 'example.com', scope: 'Cluster', names, versions } }, { fieldManager: 'test' }),
+  )
   const nests = kube.resource('example.com/v1', 'nests')
   const spec = { list: JSON.parse(`${'['.repeat(DEPTH - 1)}1${']'.repeat(DEPTH - 1)}`) }
   await run(nests.create({ metadata: { name: 'deep' }, spec } as KubeObject))

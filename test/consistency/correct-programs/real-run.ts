@@ -30,7 +30,7 @@ function snapshotOf(base: string): Cluster {
   let exact: { resourceVersion: string; resourceVersionMatch: 'Exact' } | undefined
   return {
     fetch: fetchTo(base),
-    load: (objects) => kube.apply(objects),
+    load: (objects) => kube.apply(objects, { fieldManager: 'test' }),
     async dump(resource) {
       try {
         const { items, metadata } = await kube.resource(API_VERSIONS[resource], resource).list(exact).all()

@@ -131,11 +131,11 @@ async function deploy(folder: string): Promise<void> {
   let stored = await compare('start', {})
 
   for (const server of [theirs, ours]) await kubectl(server, 'apply', '-f', path('old'))
-  const takeOverDiffs = await diffManifests(kube, text('new'), { takeOver: true })
+  const takeOverDiffs = await diffManifests(kube, text('new'), { fieldManager: 'test', takeOver: true })
   // Only kubectl needs to force conflicts. It conflicts with its own earlier apply wherever the server has defaulted or
   // normalized a value.
   await run('apply', '--server-side', '--force-conflicts', '-f', path('new'))
-  await kube.apply(text('new'), { takeOver: true })
+  await kube.apply(text('new'), { fieldManager: 'test', takeOver: true })
   stored = await compare('take over', stored, takeOverDiffs)
 
   await remove('new')
@@ -144,21 +144,21 @@ async function deploy(folder: string): Promise<void> {
   stored = await compare('delete the rest', stored)
 
   await run('apply', '--server-side', '-f', path('old'))
-  await kube.apply(text('old'))
+  await kube.apply(text('old'), { fieldManager: 'test' })
   stored = await compare('apply', stored)
   for (const version of ['new', 'old']) {
     const output = await run('diff', '--server-side', '-f', path(version))
     const expected = [...output.matchAll(/^diff .*\/(?:[a-z\d.-]+\.)([A-Z][^/]*)$/gm)].map(([, key]) => key)
-    const changed = (await diffManifests(kube, text(version))).filter(({ diff }) => diff)
+    const changed = (await diffManifests(kube, text(version), { fieldManager: 'test' })).filter(({ diff }) => diff)
     assert.deepEqual(new Set(changed.map(({ object }) => keyOf(object))), new Set(expected))
     console.log(`  diff to ${version}: the same ${changed.length} objects`)
   }
 
   const options = { prune: { applySet } }
   for (const version of ['old', 'new', 'old']) {
-    const diffs = await diffManifests(kube, text(version), options)
+    const diffs = await diffManifests(kube, text(version), { fieldManager: 'test', ...options })
     await run('apply', '--server-side', '--prune', `--applyset=${applySet}`, '-f', path(version))
-    await kube.apply(text(version), options)
+    await kube.apply(text(version), { fieldManager: 'test', ...options })
     stored = await compare(`prune to ${version}`, stored, diffs)
   }
   await remove('old')

@@ -44,7 +44,7 @@ export class Cluster {
 
   async start(): Promise<void> {
     await this.standby.start()
-    await this.admin.apply(BINDING)
+    await this.admin.apply(BINDING, { fieldManager: 'test' })
     this.#etcdRelay = await startBalancer(PORTS.etcdRelay, [this.standby.etcdBase])
     await this.primary.start()
   }

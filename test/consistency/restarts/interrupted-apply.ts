@@ -12,12 +12,12 @@ const OBJECTS = 40
 export async function prepareApply(cluster: Cluster, target: Target): Promise<() => Promise<Report>> {
   const kube = connectTo(target, new FreshReadSession())
   const ids = Array.from({ length: OBJECTS }, (_, index) => `applied-${index}`)
-  await kube.apply(manifestOf('before-the-restart'))
+  await kube.apply(manifestOf('before-the-restart'), { fieldManager: 'test' })
 
   return async () => {
     let failures: ApplyError['failures'] = []
     try {
-      await kube.apply(ids.map(manifestOf))
+      await kube.apply(ids.map(manifestOf), { fieldManager: 'test' })
     } catch (error) {
       if (!isApplyError(error)) throw error
       failures = error.failures

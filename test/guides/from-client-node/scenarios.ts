@@ -321,7 +321,7 @@ export const scenarios: readonly Scenario[] = [
   both(/^kubectl delete -f/, async ({ kube, run }) => {
     const manifests = readFileSync('app.yaml')
     const remaining = async (): Promise<number> => (await deleteManifests(kube, manifests, { dryRun: 'All' })).length
-    await kube.apply(manifests)
+    await kube.apply(manifests, { fieldManager: 'test' })
     const before = await remaining()
     await run()
     return { before, after: await remaining() }

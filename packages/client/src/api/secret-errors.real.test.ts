@@ -74,7 +74,11 @@ describe.each<[string, object, RegExp]>([
     ['a merge patch', (name) => secrets.patch(name, fields, 'merge', STRICT)],
     ['a strategic patch', (name) => secrets.patch(name, fields, 'strategic', STRICT)],
     ['a JSON patch', (name) => secrets.patch(name, operations, 'json', STRICT)],
-    ['a List', (name) => kube.apply({ apiVersion: 'v1', kind: 'List', items: [object(name)] } as never)],
+    [
+      'a List',
+      (name) =>
+        kube.apply({ apiVersion: 'v1', kind: 'List', items: [object(name)] } as never, { fieldManager: 'test' }),
+    ],
   ])('in %s has the cause but no value', async (_, call) => {
     expect((await safeFailureOf(call(await createSecret()))).message).toMatch(cause)
   })
@@ -128,10 +132,13 @@ describe('an admission policy that quotes values', () => {
     const messageExpression = "'too weak: ' + object.data.password + ', ' + object.metadata.annotations.decoded"
     const validations = [{ expression: 'false', messageExpression }]
     const binding = { policyName: metadata.name, validationActions: [action] }
-    await kube.apply([
-      { apiVersion, kind: 'ValidatingAdmissionPolicy', metadata, spec: { matchConstraints, validations } },
-      { apiVersion, kind: 'ValidatingAdmissionPolicyBinding', metadata, spec: binding },
-    ] as never)
+    await kube.apply(
+      [
+        { apiVersion, kind: 'ValidatingAdmissionPolicy', metadata, spec: { matchConstraints, validations } },
+        { apiVersion, kind: 'ValidatingAdmissionPolicyBinding', metadata, spec: binding },
+      ] as never,
+      { fieldManager: 'test' },
+    )
     const decoded = `new ${VALUE}`
     return { metadata: { labels: { policy: metadata.name }, annotations: { decoded } }, data: { f: btoa(decoded) } }
   }
@@ -160,7 +167,9 @@ describe('apply()', () => {
   it('keeps the Secrets of its error readable, but out of logs', async () => {
     const valid = { ...TYPE, metadata: { name: await createSecret() }, stringData: { f: VALUE } }
     const invalid = { ...valid, metadata: { name: 'Invalid' } }
-    const { failures, applied } = await safeFailureOf<ApplyError>(kube.apply([valid, invalid]))
+    const { failures, applied } = await safeFailureOf<ApplyError>(
+      kube.apply([valid, invalid], { fieldManager: 'test' }),
+    )
     expect(failures[0]!.object).toBe(invalid)
     expect(applied).toMatchObject([{ data: { f: btoa(VALUE) } }])
   })
@@ -174,7 +183,7 @@ describe('apply()', () => {
     [`${head}a\n---\n${VALUE}`, 'document 2: expected an object'],
     [`${json}${json}{"stringData":{"f":${VALUE}}}`, 'document 3'],
   ])('quotes no value of the invalid manifest %j', async (text, cause) => {
-    expect((await safeFailureOf(kube.apply(text))).message).toContain(cause)
+    expect((await safeFailureOf(kube.apply(text, { fieldManager: 'test' }))).message).toContain(cause)
   })
 })
 
@@ -218,7 +227,7 @@ it("keeps a Secret out of axios's network error", async () => {
 
 it('hides a Secret whose kind is misspelled, and lets a program replace it', async () => {
   const secret = { ...TYPE, kind: 'secret', metadata: { name: 'a' }, data: { f: btoa(VALUE) } }
-  const { failures } = await safeFailureOf<ApplyError>(kube.apply([secret]))
+  const { failures } = await safeFailureOf<ApplyError>(kube.apply([secret], { fieldManager: 'test' }))
   expect(Object.assign(failures[0]!, { object: TYPE }).object).toBe(TYPE)
 })
 
@@ -242,7 +251,7 @@ describe.each([undefined, null, '', NaN])('the lines of a private key as keys wi
   it('appear in no diff', async () => {
     const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'new' } }
     const secret = { ...TYPE, metadata: { name: 'split', namespace: 'new' }, stringData }
-    const diffs = await diffManifests(server.client({ warn() {} }), [namespace, secret])
+    const diffs = await diffManifests(server.client({ warn() {} }), [namespace, secret], { fieldManager: 'test' })
     expect(JSON.stringify(diffs)).not.toContain('hunter2')
   })
 })
@@ -256,27 +265,29 @@ describe('an env file with a private key, split at each line break and "="', () 
   }
 
   it('has its last line in no error', async () => {
-    const failure = server.client({ warn() {} }).apply(secretOf('env-error', 'hunter2+Ab=='))
+    const failure = server.client({ warn() {} }).apply(secretOf('env-error', 'hunter2+Ab=='), { fieldManager: 'test' })
     await expect(failure).rejects.toThrow('data[REDACTED]: Invalid value: "REDACTED"')
   })
 
   it('has its last line in no diff', async () => {
-    const diffs = await diffManifests(server.client({ warn() {} }), secretOf('env-diff', 'hunter2xAb=='))
+    const diffs = await diffManifests(server.client({ warn() {} }), secretOf('env-diff', 'hunter2xAb=='), {
+      fieldManager: 'test',
+    })
     expect(diffs[0]!.diff).not.toContain('hunter2')
   })
 
   it('causes a warning, because the server accepts the incomplete key', async () => {
     const warn = vi.fn()
-    await server.client({ warn }).apply(secretOf('env-warning', 'hunter2xAb=='))
+    await server.client({ warn }).apply(secretOf('env-warning', 'hunter2xAb=='), { fieldManager: 'test' })
     expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringContaining('only the first line of a private key'))
   })
 
   it('has its last line in no output of the diff that corrects it', async () => {
     const warn = vi.fn()
     const secret = secretOf('env-corrected', 'hunter2xAb==')
-    await server.client({ warn() {} }).apply(secret)
+    await server.client({ warn() {} }).apply(secret, { fieldManager: 'test' })
     const corrected = { ...secret, stringData: { KEY: 'whole' } }
-    const diffs = await diffManifests(server.client({ warn }), corrected)
+    const diffs = await diffManifests(server.client({ warn }), corrected, { fieldManager: 'test' })
     expect(warn.mock.calls.join()).not.toContain('hunter2')
     expect(diffs[0]!.diff).not.toContain('hunter2')
   })
@@ -285,7 +296,7 @@ describe('an env file with a private key, split at each line break and "="', () 
     const warn = vi.fn()
     const stringData = { KEY: '-----BEGIN PRIVATE KEY-----\naB3+\n-----END PRIVATE KEY-----\n' }
     const secret = { ...secretOf('env-whole', ''), stringData }
-    const diffs = await diffManifests(server.client({ warn }), secret)
+    const diffs = await diffManifests(server.client({ warn }), secret, { fieldManager: 'test' })
     expect(diffs[0]!.diff).toContain('KEY: "***"')
     expect(warn).not.toHaveBeenCalled()
   })

@@ -22,7 +22,7 @@ async function replica(own: Webhook[], registered: Webhook[]) {
   const { admin, run, connect } = operatorCluster()
   const register = async (webhooks: Webhook[]) => {
     const manifests = operatorManifests({ name: 'policies', namespace: 'ops', image: 'a', webhooks })
-    for (const object of manifests) if ('webhooks' in object) await run(admin.apply(object))
+    for (const object of manifests) if ('webhooks' in object) await run(admin.apply(object, { fieldManager: 'test' }))
   }
   expectWarning('configures a webhook, but webhooks are disabled')
   await register(registered)

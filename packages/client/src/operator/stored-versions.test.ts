@@ -24,7 +24,12 @@ async function start(resource: { client(kube: KubeClient): unknown }, { status =
   const cluster = operatorCluster()
   const install = async (options: object) => {
     const manifests = operatorManifests({ name: 'op', namespace: 'ops', image: 'a', ...options })
-    await cluster.run(cluster.admin.apply(manifests.find(({ kind }) => kind === 'CustomResourceDefinition')!))
+    await cluster.run(
+      cluster.admin.apply(
+        manifests.find(({ kind }) => kind === 'CustomResourceDefinition')!,
+        { fieldManager: 'test' },
+      ),
+    )
   }
   await install({ resources: [First] })
   await install({ resources: [Both], webhooks: [Both.conversionWebhook] })

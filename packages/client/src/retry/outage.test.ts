@@ -281,7 +281,11 @@ describe('mayHaveBeenApplied', () => {
     const stop = new AbortController()
     clock.setTimeout(() => stop.abort(), 1000)
     const { error } = await run(
-      kube.apply([OBJECT, { ...OBJECT, metadata: { name: 'b' } }], { signal: stop.signal, idempotent: true }),
+      kube.apply([OBJECT, { ...OBJECT, metadata: { name: 'b' } }], {
+        fieldManager: 'test',
+        signal: stop.signal,
+        idempotent: true,
+      }),
     )
     expect(sent.findLast(({ method }) => method !== 'GET')!.url).toContain('/configmaps/b')
     expect(mayHaveBeenApplied(error)).toBe(true)
@@ -302,7 +306,9 @@ describe('mayHaveBeenApplied', () => {
   it('shows in the message of an apply whose response was lost', async () => {
     const discovery = { body: { resources: [{ name: 'configmaps', kind: 'ConfigMap', namespaced: true }] } }
     const { kube, run } = start([discovery, { broken: true }])
-    expect((await run(kube.apply(OBJECT))).error.message).toContain('1 of these may have taken effect')
+    expect((await run(kube.apply(OBJECT, { fieldManager: 'test' }))).error.message).toContain(
+      '1 of these may have taken effect',
+    )
   })
 
   it.each([undefined, 'text', new Error('other')])('is true for %s', (error) => {

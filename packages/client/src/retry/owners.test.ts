@@ -280,14 +280,16 @@ describe('an apply of five objects sends only the first into an outage, unless i
     ["an aggregated API's errors", aggregated, { idempotent: true }, 1],
   ])('after %s', async (_, step, options, expected) => {
     const { kube, sent, errorOf } = start([discovery, step], {}, { waitForServerMs: 5000 })
-    const error: ApplyError = await errorOf(kube.apply(objects, options))
+    const error: ApplyError = await errorOf(kube.apply(objects, { fieldManager: 'test', ...options }))
     expect(error.failures).toHaveLength(5)
     expect(new Set(sent.filter(({ method }) => method !== 'GET').map(({ url }) => url)).size).toBe(expected)
   })
 
   it('does not count the unsent ones as possibly applied', async () => {
     const { kube, errorOf } = start([discovery, GATEWAY], {}, { waitForServerMs: 5000 })
-    expect((await errorOf(kube.apply(objects, { idempotent: true }))).message).toContain('1 of these may have')
+    expect((await errorOf(kube.apply(objects, { fieldManager: 'test', idempotent: true }))).message).toContain(
+      '1 of these may have',
+    )
   })
 })
 

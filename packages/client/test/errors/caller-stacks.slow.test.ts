@@ -109,11 +109,12 @@ const CALLS = Object.entries<Call>({
   'kube.kind': ({ kube }, limits) => kube.kind('v1', 'Pod', limits),
   'kube.discover': ({ kube }, limits) => kube.discover(limits),
   'kube.version': ({ kube }, limits) => kube.version(limits),
-  'kube.apply': ({ kube }, limits) => kube.apply(pod, limits),
-  'kube.apply with prune': ({ kube }, limits) => kube.apply(pod, { ...limits, prune: { applySet: 'a' } }),
-  diffManifests: ({ kube }, limits) => client.diffManifests(kube, pod, limits),
+  'kube.apply': ({ kube }, limits) => kube.apply(pod, { fieldManager: 'test', ...limits }),
+  'kube.apply with prune': ({ kube }, limits) =>
+    kube.apply(pod, { fieldManager: 'test', ...limits, prune: { applySet: 'a' } }),
+  diffManifests: ({ kube }, limits) => client.diffManifests(kube, pod, { fieldManager: 'test', ...limits }),
   'diffManifests with prune': ({ kube }, limits) =>
-    client.diffManifests(kube, pod, { ...limits, prune: { applySet: 'a' } }),
+    client.diffManifests(kube, pod, { fieldManager: 'test', ...limits, prune: { applySet: 'a' } }),
   deleteManifests: ({ kube }, limits) => client.deleteManifests(kube, pod, limits),
   retryOnConflict: ({ pods }, limits) => client.retryOnConflict(() => pods.update(pod, limits)),
   restartRollout: ({ deployments }, limits) => client.restartRollout(deployments, 'a', limits),
@@ -334,5 +335,5 @@ test.for(
   }),
 )('an apply of %s shows its caller', async ([, text]) => {
   const { kube } = setUp(forbidden)
-  expect(tenFrames(await theCaller(() => kube.apply(text)))).toContain('theCaller')
+  expect(tenFrames(await theCaller(() => kube.apply(text, { fieldManager: 'test' })))).toContain('theCaller')
 })

@@ -163,7 +163,9 @@ test('only a resource with conversion functions has a conversion webhook', () =>
 
 test('any resource is a DefinedResource, and applying its CRD returns a CRD', async () => {
   const resources: DefinedResource[] = [Single, Task]
-  expectTypeOf(await kube.apply(resources[0]!.crd)).toEqualTypeOf<CustomResourceDefinition[]>()
+  expectTypeOf(await kube.apply(resources[0]!.crd, { fieldManager: 'test' })).toEqualTypeOf<
+    CustomResourceDefinition[]
+  >()
 })
 
 test('valibot gives the types too', () => {

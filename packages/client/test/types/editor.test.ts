@@ -35,14 +35,23 @@ describe('completions', { timeout: 60_000 }, () => {
     ["deployments.patch('a', [{ ¦ }], 'json')", ['op', 'path', 'value']],
     ["deployments.status.patch('a', { status: { ¦ } })", ['readyReplicas']],
     ["deployments.scale.patch('a', { spec: { ¦ } })", ['replicas']],
-    [`kube.apply({ ${deployment}, spec: { replicas: 1, sel¦ } }, { fieldManager: 'a' })`, ['selector']],
-    [`kube.apply({ ${deployment}, ¦ })`, ['metadata', 'spec']],
-    [`kube.apply({ ${deployment}, spec: { ¦ } })`, ['replicas', 'template']],
-    [`kube.apply({ ${deployment}, spec: { template: { spec: { containers: [{ ¦ }] } } } })`, ['image']],
-    [`kube.apply([{ ${deployment} }, { ${service}, spec: { ¦ } }])`, ['ports']],
-    [`kube.apply([{ ${service}, spec: { po¦ } }, { ${deployment}, spec: { replicas: 1 } }])`, ['ports']],
-    [`kube.apply([{ ${service}, spec: { ¦ } }])`, ['ports']],
-    ["kube.apply({ apiVersion: 'editor.test/v1', kind: 'Kite', spec: { ¦ } })", ['tail']],
+    [
+      `kube.apply({ ${deployment}, spec: { replicas: 1, sel¦ } }, { fieldManager: 'a' }, { fieldManager: 'test' })`,
+      ['selector'],
+    ],
+    [`kube.apply({ ${deployment}, ¦ }, { fieldManager: 'test' })`, ['metadata', 'spec']],
+    [`kube.apply({ ${deployment}, spec: { ¦ } }, { fieldManager: 'test' })`, ['replicas', 'template']],
+    [
+      `kube.apply({ ${deployment}, spec: { template: { spec: { containers: [{ ¦ }] } } } }, { fieldManager: 'test' })`,
+      ['image'],
+    ],
+    [`kube.apply([{ ${deployment} }, { ${service}, spec: { ¦ } }], { fieldManager: 'test' })`, ['ports']],
+    [
+      `kube.apply([{ ${service}, spec: { po¦ } }, { ${deployment}, spec: { replicas: 1 } }], { fieldManager: 'test' })`,
+      ['ports'],
+    ],
+    [`kube.apply([{ ${service}, spec: { ¦ } }], { fieldManager: 'test' })`, ['ports']],
+    ["kube.apply({ apiVersion: 'editor.test/v1', kind: 'Kite', spec: { ¦ } }, { fieldManager: 'test' })", ['tail']],
   ])('in %s include %j', async (call, expected) => {
     expect(await editor.completions(PROJECT + call)).toEqual(expect.arrayContaining(expected))
   })
@@ -51,7 +60,7 @@ describe('completions', { timeout: 60_000 }, () => {
     ["kube.resource('v1', '¦')", 'deployments'],
     ["kube.resource('v1', '¦')", 'Pod'],
     ["kube.kind('v1', '¦')", 'pods'],
-    [`kube.apply({ ${service}, spec: { ¦ } })`, 'replicas'],
+    [`kube.apply({ ${service}, spec: { ¦ } }, { fieldManager: 'test' })`, 'replicas'],
   ])('in %s omit %s', async (call, unexpected) => {
     expect(await editor.completions(PROJECT + call)).not.toContain(unexpected)
   })

@@ -65,8 +65,8 @@ test('the group selects between kinds of one name', async () => {
 test('unknown and computed names fall back to KubeObject', async () => {
   expectTypeOf(await kube.resource('other.test/v1', 'pods').get('a')).toEqualTypeOf<KubeObject>()
   expectTypeOf(await kube.resource('v1', text).get('a')).toEqualTypeOf<KubeObject>()
-  expectTypeOf(await kube.apply(text)).toEqualTypeOf<KubeObject[]>()
-  expectTypeOf(await kube.apply(JSON.parse(text))).toEqualTypeOf<KubeObject[]>()
+  expectTypeOf(await kube.apply(text, { fieldManager: 'test' })).toEqualTypeOf<KubeObject[]>()
+  expectTypeOf(await kube.apply(JSON.parse(text), { fieldManager: 'test' })).toEqualTypeOf<KubeObject[]>()
 })
 
 test('a type argument overrides inference', async () => {
@@ -84,15 +84,20 @@ test("writes accept client-node's models, and objects of an unknown kind", async
 })
 
 test('a manifest with a controller reference keeps its kind', async () => {
-  const owned = await kube.apply([setControllerReference({} as Deployment, { apiVersion: 'v1', kind: 'Pod' })])
+  const owned = await kube.apply([setControllerReference({} as Deployment, { apiVersion: 'v1', kind: 'Pod' })], {
+    fieldManager: 'test',
+  })
   expectTypeOf(owned).toEqualTypeOf<Pod[]>()
 })
 
 test('apply infers from apiVersion and kind', async () => {
-  const applied = await kube.apply([
-    { apiVersion: 'v1', kind: 'ConfigMap', data: { a: 'b' } },
-    { apiVersion: 'v1', kind: 'Secret' },
-  ])
+  const applied = await kube.apply(
+    [
+      { apiVersion: 'v1', kind: 'ConfigMap', data: { a: 'b' } },
+      { apiVersion: 'v1', kind: 'Secret' },
+    ],
+    { fieldManager: 'test' },
+  )
   expectTypeOf(applied).toEqualTypeOf<(ConfigMap | Secret)[]>()
 })
 
@@ -146,6 +151,8 @@ test('Wire converts the models of client-node', async () => {
 test('registered types are inferred, and override built-in ones', async () => {
   expectTypeOf(await (await kube.kind('types.test/v1', 'Gizmo')).get('a')).toEqualTypeOf<Gizmo>()
   expectTypeOf(await kube.resource('types.test/v1', 'gizmos').get('a')).toEqualTypeOf<Gizmo>()
-  expectTypeOf(await kube.apply({ apiVersion: 'types.test/v1', kind: 'Gizmo' })).toEqualTypeOf<Gizmo[]>()
+  expectTypeOf(
+    await kube.apply({ apiVersion: 'types.test/v1', kind: 'Gizmo' }, { fieldManager: 'test' }),
+  ).toEqualTypeOf<Gizmo[]>()
   expectTypeOf(await kube.resource('v1', 'componentstatuses').get('a')).toEqualTypeOf<Gizmo>()
 })

@@ -43,7 +43,7 @@ test('every write accepts a number for a quantity', async () => {
   await pods.apply({ metadata, spec: { containers } })
   await pods.createOrUpdate({ metadata, spec: { containers } }, (pod) => ({ ...pod, spec: { containers } }))
   await pods.patch('a', { spec: { containers } })
-  await kube.apply({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers } })
+  await kube.apply({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers } }, { fieldManager: 'test' })
   await kube.resource('v1', 'nodes').status.update({ metadata, status: { capacity: { cpu: 4 } } })
   await kube.resource('v1', 'nodes').status.apply({ metadata, status: { capacity: { cpu: 4 } } })
 })

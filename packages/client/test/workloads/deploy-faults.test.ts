@@ -55,10 +55,10 @@ async function expectMembersInScope(server: KubeServer): Promise<void> {
 
 const upgrade: ExploreOptions = {
   async setup(server) {
-    await direct(server).apply(OLD, { prune })
-    await direct(server).apply(configMap('foreign'))
+    await direct(server).apply(OLD, { fieldManager: 'test', prune })
+    await direct(server).apply(configMap('foreign'), { fieldManager: 'test' })
   },
-  run: ({ fetch, signal }) => connect(fetch).apply(NEW, { prune, namespace: 'default', signal }),
+  run: ({ fetch, signal }) => connect(fetch).apply(NEW, { fieldManager: 'test', prune, namespace: 'default', signal }),
   async always(server) {
     await expectMembersInScope(server)
     const { find, names } = await readState(server)
@@ -95,7 +95,12 @@ it('prune does not mistake its own repeated request for an overlapping call', { 
     ...upgrade,
     run({ fetch, signal }) {
       const session = new FreshReadSession({ warn: (message) => warnings.push(message) })
-      return new KubeClient({ baseURL: BASE, fetch, session }).apply(NEW, { prune, namespace: 'default', signal })
+      return new KubeClient({ baseURL: BASE, fetch, session }).apply(NEW, {
+        fieldManager: 'test',
+        prune,
+        namespace: 'default',
+        signal,
+      })
     },
     schedules: { limit: 200 },
   })
@@ -105,7 +110,7 @@ it('prune does not mistake its own repeated request for an overlapping call', { 
 it.each([
   [
     'moved to another set',
-    (server: KubeServer) => direct(server).apply(configMap('old'), { prune: { applySet: 'b' } }),
+    (server: KubeServer) => direct(server).apply(configMap('old'), { fieldManager: 'test', prune: { applySet: 'b' } }),
   ],
   [
     'been replaced',
@@ -138,9 +143,11 @@ it('prune loses no member if a call with other objects overlaps', { timeout: TIM
     run: ({ fetch, call }) =>
       call === 0 &&
       connect(fetch)
-        .apply(NEW, { prune })
+        .apply(NEW, { fieldManager: 'test', prune })
         .catch((error: unknown) => expect(isConflict(error)).toBe(true)),
-    others: { deploys: (server) => direct(server).apply([configMap('kept'), secret('theirs')], { prune }) },
+    others: {
+      deploys: (server) => direct(server).apply([configMap('kept'), secret('theirs')], { fieldManager: 'test', prune }),
+    },
     always: () => {},
     eventually: expectMembersInScope,
   })
@@ -154,7 +161,8 @@ it('takeOver completes under faults', { timeout: TIMEOUT_MS }, async () => {
       direct(server)
         .resource('apps/v1', 'deployments', { namespace: 'default' })
         .create({ ...old, metadata }, { fieldManager: 'kubectl-client-side-apply' }),
-    run: ({ fetch, signal }) => connect(fetch).apply(deployment({ image: 'web:2' }), { takeOver: true, signal }),
+    run: ({ fetch, signal }) =>
+      connect(fetch).apply(deployment({ image: 'web:2' }), { fieldManager: 'test', takeOver: true, signal }),
     async eventually(server) {
       const [web] = (await server.dump('deployments')) as unknown as Stored[]
       const container = web!.spec.template.spec!.containers[0]!

@@ -29,7 +29,7 @@ async function main() {
   const cache = new KubeCache()
   const view = cache.of(await kube.kind('v1', 'ConfigMap'))
   await view.waitForSession({ timeoutMs: 30_000 })
-  await kube.apply('{ apiVersion: v1, kind: ConfigMap, metadata: { name: a } }')
+  await kube.apply('{ apiVersion: v1, kind: ConfigMap, metadata: { name: a } }', { fieldManager: 'test' })
   await view.waitForSession({ timeoutMs: 30_000 })
   assert.equal(view.connection, 'live')
   assert.ok(await view.get('a'))

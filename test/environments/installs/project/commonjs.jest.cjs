@@ -16,10 +16,12 @@ test('createKubeServer works without a port', async () => {
     baseURL: 'http://127.0.0.1',
     fetch: (url, init) => server.fetch(new Request(url, init)),
   })
-  const [applied] = await kube.apply('apiVersion: v1\nkind: Secret\nmetadata: { name: a }\nstringData: { a: b }')
+  const [applied] = await kube.apply('apiVersion: v1\nkind: Secret\nmetadata: { name: a }\nstringData: { a: b }', {
+    fieldManager: 'test',
+  })
   expect(applied.data).toEqual({ a: 'Yg==' })
   const rival = { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a', labels: { a: '1' } } }
-  await kube.apply(rival)
+  await kube.apply(rival, { fieldManager: 'test' })
   rival.metadata.labels.a = '2'
   await expect(kube.apply(rival, { fieldManager: 'rival', force: false })).rejects.toThrow('1 conflict')
   expect(await kube.request({ method: 'GET', path: '/openapi/v3/api/v1' })).toHaveProperty('components')

@@ -25,8 +25,8 @@ function setUp(writeWidget: (url: URL) => Response = () => Response.json(WIDGET)
     return url.pathname.includes('customresourcedefinitions') ? Response.json(crd) : writeWidget(url)
   })
   /** Returns the applied objects or the error, or `'pending'` if the call takes longer than `ms`. */
-  const apply = async (objects: KubeObject[], ms = 0, options?: ApplyOptions): Promise<unknown> => {
-    const result = kube.apply(objects, options).catch((error: unknown) => error)
+  const apply = async (objects: KubeObject[], ms = 0, options?: Partial<ApplyOptions>): Promise<unknown> => {
+    const result = kube.apply(objects, { fieldManager: 'test', ...options }).catch((error: unknown) => error)
     await clock.step(ms)
     return Promise.race([result, 'pending'])
   }
@@ -67,7 +67,7 @@ describe('a 404', () => {
       return pathname.endsWith(`/v1${path}`) ? Response.json(WIDGET) : statusResponse(404)
     })
     expect(await apply([WIDGET])).toEqual([WIDGET])
-    expect(writes().at(-1)).toBe(`${path}?fieldManager=freshread`)
+    expect(writes().at(-1)).toBe(`${path}?fieldManager=test`)
   })
 })
 

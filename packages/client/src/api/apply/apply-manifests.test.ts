@@ -1,16 +1,17 @@
-import { afterEach, beforeEach, expect, it } from 'vitest'
+import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type Cluster, settle, startCluster } from '../../../test/support/clusters/cluster.ts'
 import { type ConfigMap, clientOf } from '../../../test/support/kube.ts'
 import { type ApplyError, type ApplyOptions } from './apply-manifests.ts'
-import type { KubeClient } from '../kube-client.ts'
+import { diffManifests } from './diff-manifests.ts'
+import { KubeClient } from '../kube-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { configMap } from '../../../../../test/support/objects.ts'
 
 let cluster: Cluster
 let kube: KubeClient
 const run = <T>(promise: Promise<T>): Promise<T> => settle(cluster.clock, promise)
-const apply = (input: unknown, options?: ApplyOptions): Promise<KubeObject[]> =>
-  run(kube.apply(input as string, options))
+const apply = (input: unknown, options?: Partial<ApplyOptions>): Promise<KubeObject[]> =>
+  run(kube.apply(input as string, { fieldManager: 'test', ...options }))
 const failed = (input: unknown): Promise<ApplyError> =>
   apply(input).then(
     () => {
@@ -135,4 +136,15 @@ it('stores scalars in a List exactly, and treats an empty namespace as unset', a
 it('refuses aliases that expand beyond the body limit', async () => {
   const text = `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}\nx: [&a ${'x'.repeat(2 ** 17)}${', *a'.repeat(600)}]`
   await expect(apply(text)).rejects.toThrow('exceeds 64 MiB')
+})
+
+it.each([undefined, {}, { fieldManager: '' }])('needs a fieldManager, and sends nothing with %j', async (options) => {
+  const fetch = vi.fn()
+  const client = new KubeClient({ baseURL: 'http://kube.test', fetch })
+  const message = /"fieldManager" is required.*'freshread'/
+  // @ts-expect-error the types require it too
+  await expect(client.apply(CUSTOM, options)).rejects.toThrow(message)
+  // @ts-expect-error the types require it too
+  await expect(diffManifests(client, CUSTOM, options)).rejects.toThrow(message)
+  expect(fetch).not.toHaveBeenCalled()
 })

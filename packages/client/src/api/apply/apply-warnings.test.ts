@@ -7,10 +7,10 @@ import { diffManifests } from './diff-manifests.ts'
 function setUp() {
   const world = setUpDeployment()
   /** Returns the warnings of an apply, after checking that its diff gave the same. */
-  const warningsOf = async (object: KubeObject, options?: ApplyOptions): Promise<string[]> => {
+  const warningsOf = async (object: KubeObject, options?: Partial<ApplyOptions>): Promise<string[]> => {
     const [differ, applier] = [world.connect(), world.connect()]
-    await world.run(diffManifests(differ.kube, object, options))
-    await world.run(applier.kube.apply(object, options))
+    await world.run(diffManifests(differ.kube, object, { fieldManager: 'test', ...options }))
+    await world.run(applier.kube.apply(object, { fieldManager: 'test', ...options }))
     expect(differ.warnings).toEqual(applier.warnings)
     return applier.warnings
   }
@@ -52,9 +52,9 @@ describe('a key that is removed from stringData', () => {
     ['data', { data: { user: btoa('a') } }],
   ])('is named by a diff if the rest is in %s, with a remedy that works', async (_, fields) => {
     const { other, run, connect, warningsOf } = setUp()
-    await run(other.apply(old))
+    await run(other.apply(old, { fieldManager: 'test' }))
     const { kube, warnings } = connect()
-    await run(diffManifests(kube, secret('s', fields)))
+    await run(diffManifests(kube, secret('s', fields), { fieldManager: 'test' }))
     const [warning] = warnings
     expect(warning).toContain('Secret default/s keeps "token"')
     const patch = JSON.parse(/\{.*\}/.exec(warning!)![0]) as object
@@ -64,13 +64,13 @@ describe('a key that is removed from stringData', () => {
 
   it('is not a key without an owner, as a webhook adds it', async () => {
     const { other, run, warningsOf } = setUp()
-    await run(other.apply(secret('s', { stringData: { injected: 'x' } })))
-    await run(other.apply(old))
+    await run(other.apply(secret('s', { stringData: { injected: 'x' } }), { fieldManager: 'test' }))
+    await run(other.apply(old, { fieldManager: 'test' }))
     expect(await warningsOf(old)).toEqual([])
   })
 
   describe.each(['kubectl-create', 'helm'])('after %s created the Secret', (fieldManager) => {
-    const warningsAfterCreate = async (stringData: object, options: ApplyOptions) => {
+    const warningsAfterCreate = async (stringData: object, options: Partial<ApplyOptions>) => {
       const { other, run, warningsOf } = setUp()
       await run(other.resource('v1', 'secrets', { namespace: 'default' }).create(old, { fieldManager }))
       return warningsOf(secret('s', { stringData }), options)
@@ -121,9 +121,9 @@ describe.each([
 
   it.each([true, false])('takeOverFrom changes and removes its fields (after takeOver: %s)', async (isSecond) => {
     const { kube, run, warningsOf, stored } = await setUpOld()
-    if (isSecond) await run(kube.apply(deployment(), { takeOver: true }))
+    if (isSecond) await run(kube.apply(deployment(), { fieldManager: 'test', takeOver: true }))
     const [next, options] = [deployment({ image: 'web:2' }), { takeOverFrom: [fieldManager] }]
-    const [change] = await run(diffManifests(kube, next, options))
+    const [change] = await run(diffManifests(kube, next, { fieldManager: 'test', ...options }))
     expect(change!.diff).toMatch(/^-.*name: DEBUG$/m)
     expect(await warningsOf(next, options)).toEqual([])
     expect((await stored('deployments', 'web')).spec.template.spec!.containers[0]!.env).toBeUndefined()
@@ -133,7 +133,10 @@ describe.each([
     const { kube, run, failure, deployments } = await setUpOld()
     await run(deployments.patch('web', { spec: { replicas: 5 } }, 'merge', { fieldManager: 'hpa' }))
     const error = await failure(
-      kube.apply(deployment({ image: 'web:2' }, { replicas: 2 }), { takeOverFrom: [fieldManager] }),
+      kube.apply(deployment({ image: 'web:2' }, { replicas: 2 }), {
+        fieldManager: 'test',
+        takeOverFrom: [fieldManager],
+      }),
     )
     expect(error.errors[0]!.status!.details!.causes).toMatchObject([{ field: '.spec.replicas' }])
   })
@@ -146,7 +149,7 @@ it.each([
 ] as const)("a conflict with %s's %s names takeOverFrom", async (fieldManager, verb) => {
   const { kube, other, run, failure } = setUp()
   await run(other.resource('v1', 'configmaps', { namespace: 'default' })[verb](configMap('a'), { fieldManager }))
-  const error = await failure(kube.apply(configMap('a', {}, { key: 'new' }), { takeOver: true }))
+  const error = await failure(kube.apply(configMap('a', {}, { key: 'new' }), { fieldManager: 'test', takeOver: true }))
   expect(error.message).toContain(`takeOverFrom: ['${fieldManager}']`)
 })
 
@@ -156,7 +159,7 @@ it.each([
 ])('an object that is being deleted causes the same warnings in a diff with %o', async (options, count) => {
   const { other, run, warningsOf } = setUp()
   const finalized = configMap('a', { finalizers: ['example.com/wait'] })
-  await run(other.apply(finalized))
+  await run(other.apply(finalized, { fieldManager: 'test' }))
   await run(other.resource('v1', 'configmaps', { namespace: 'default' }).delete('a'))
   expect(await warningsOf(finalized, options)).toHaveLength(count)
 })
@@ -178,7 +181,7 @@ it("takeOver does not warn of a controller's own fields", async () => {
 })
 
 it('takeOverFrom must be an array of names', async () => {
-  await expect(setUp().kube.apply(configMap('a'), { takeOverFrom: 'helm' as never })).rejects.toThrow(
-    'such as ["helm"]',
-  )
+  await expect(
+    setUp().kube.apply(configMap('a'), { fieldManager: 'test', takeOverFrom: 'helm' as never }),
+  ).rejects.toThrow('such as ["helm"]')
 })

@@ -33,7 +33,7 @@ describe('on the mock server', () => {
     const cluster = await startCluster()
     onTestFinished(() => cluster.close())
     const kube = clientOf(cluster, options)
-    await kube.apply(crdOf())
+    await kube.apply(crdOf(), { fieldManager: 'test' })
     cluster.sent.length = 0
     return { ...cluster, server: cluster.kube, kube }
   }
@@ -45,9 +45,9 @@ describe('on the mock server', () => {
       const { kube, server, clock } = await start()
       server.control.lag(lagMs)
       const write = async (): Promise<unknown> => {
-        if (use === 'same apply') return (await kube.apply([object, crd]))[0]
-        await kube.apply(crd)
-        if (use === 'next apply') return (await kube.apply(object))[0]
+        if (use === 'same apply') return (await kube.apply([object, crd], { fieldManager: 'test' }))[0]
+        await kube.apply(crd, { fieldManager: 'test' })
+        if (use === 'next apply') return (await kube.apply(object, { fieldManager: 'test' }))[0]
         return kube.resource(object.apiVersion, crd.spec.names.plural).create(object)
       }
       expect(await settle(clock, write())).toMatchObject(object)
@@ -58,7 +58,10 @@ describe('on the mock server', () => {
   it('an apply ends although the cache is frozen and the clock stands still [slow]', async () => {
     const { kube, server } = await start()
     server.control.freeze()
-    await expect(kube.apply(CHANGES.field)).rejects.toMatchObject({ name: 'ApplyError', errors: [{ code: 500 }] })
+    await expect(kube.apply(CHANGES.field, { fieldManager: 'test' })).rejects.toMatchObject({
+      name: 'ApplyError',
+      errors: [{ code: 500 }],
+    })
   })
 
   it.each([{}, { fallback: 'unpin' } as const])(
@@ -66,7 +69,7 @@ describe('on the mock server', () => {
     async (options) => {
       const { kube, server, clock } = await start(options)
       server.control.freeze()
-      const applying = track(kube.apply(CHANGES.field[0]))
+      const applying = track(kube.apply(CHANGES.field[0], { fieldManager: 'test' }))
       await clock.step(1999)
       expect(applying.state).toBe('pending')
       await clock.step(1)
@@ -78,40 +81,42 @@ describe('on the mock server', () => {
     const { kube, server, clock } = await start()
     server.control.lag(500)
     server.control.fail({ status: 403, match: { verb: 'get', resource: 'customresourcedefinitions' } })
-    await expect(settle(clock, kube.apply(CHANGES.limit))).resolves.toHaveLength(2)
-    await expect(settle(clock, kube.apply(CHANGES.field))).resolves.toHaveLength(2)
+    await expect(settle(clock, kube.apply(CHANGES.limit, { fieldManager: 'test' }))).resolves.toHaveLength(2)
+    await expect(settle(clock, kube.apply(CHANGES.field, { fieldManager: 'test' }))).resolves.toHaveLength(2)
   })
 
   it('a schedule does not count the reads', async () => {
     const { kube, server, clock, sent } = await start()
     // The requests are the CRD's write, the lookup of the kind, and the object's write.
     server.control.schedule('3 unavailable')
-    await settle(clock, kube.apply(CHANGES.field, { idempotent: true }))
+    await settle(clock, kube.apply(CHANGES.field, { fieldManager: 'test', idempotent: true }))
     expect(sent.filter((request) => request.includes('/widgets/w'))).toHaveLength(2)
   })
 
   it("failNext keeps its fault for the program's own read", async () => {
     const { kube, server } = await start()
     server.control.failNext({ status: 403, match: { verb: 'get' } })
-    await kube.apply(CHANGES.field[0])
+    await kube.apply(CHANGES.field[0], { fieldManager: 'test' })
     await expect(kube.resource('v1', 'namespaces').get('default')).rejects.toMatchObject({ code: 403 })
   })
 
   it('rbacRules grants nothing for the reads', async () => {
     const { kube, server } = await start()
-    await kube.with({ impersonate: { user: 'jane' } }).apply(CHANGES.field[0])
+    await kube.with({ impersonate: { user: 'jane' } }).apply(CHANGES.field[0], { fieldManager: 'test' })
     expect(rbacRules(server.journal, { user: 'jane' })).toMatchObject([{ verbs: ['create', 'patch'] }])
   })
 
   it('a dry run neither reads nor retries', async () => {
     const { kube, sent } = await start()
-    await expect(kube.apply(CHANGES.limit, { dryRun: 'All' })).rejects.toMatchObject({ errors: [{ code: 422 }] })
+    await expect(kube.apply(CHANGES.limit, { fieldManager: 'test', dryRun: 'All' })).rejects.toMatchObject({
+      errors: [{ code: 422 }],
+    })
     expect(sent).toHaveLength(3)
   })
 
   it("the reads follow the objects of a new CRD, so that they take none of a stub's queued responses", async () => {
     const { kube, sent } = await start()
-    await kube.apply(CHANGES.kind)
+    await kube.apply(CHANGES.kind, { fieldManager: 'test' })
     expect(sent.findIndex((request) => request.includes('freshread=optional'))).toBeGreaterThan(
       sent.findIndex((request) => request.includes('/gadgets/w')),
     )
@@ -122,7 +127,9 @@ describe('on the mock server', () => {
     const controller = new AbortController()
     clock.setTimeout(() => controller.abort(new DOMException('', 'TimeoutError')), 1000)
     const input = [CHANGES.field[0], WIDGET, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'later' } }]
-    await expect(settle(clock, kube.apply(input, { signal: controller.signal }))).rejects.toMatchObject({
+    await expect(
+      settle(clock, kube.apply(input, { fieldManager: 'test', signal: controller.signal })),
+    ).rejects.toMatchObject({
       failures: [{ position: 2, error: { code: 500 } }],
       applied: [{ kind: 'CustomResourceDefinition' }, { kind: 'ConfigMap' }],
     })
@@ -130,7 +137,7 @@ describe('on the mock server', () => {
 
   it('a retry does not wait for an unavailable server', async () => {
     const { kube, server, clock } = await start()
-    const applying = track(kube.apply([CHANGES.field[0], WIDGET]))
+    const applying = track(kube.apply([CHANGES.field[0], WIDGET], { fieldManager: 'test' }))
     await clock.step(500)
     server.control.outage()
     await clock.step(1500)
@@ -140,7 +147,9 @@ describe('on the mock server', () => {
   it('an invalid object of a new CRD is sent once', async () => {
     const { kube, sent } = await start()
     const [crd, gadget] = CHANGES.kind
-    await expect(kube.apply([crd, { ...gadget, spec: { size: 9 } }])).rejects.toMatchObject({ errors: [{ code: 422 }] })
+    await expect(kube.apply([crd, { ...gadget, spec: { size: 9 } }], { fieldManager: 'test' })).rejects.toMatchObject({
+      errors: [{ code: 422 }],
+    })
     expect(sent.filter((request) => request.includes('/gadgets/w'))).toHaveLength(1)
   })
 })
@@ -172,10 +181,10 @@ describe('on a stub', () => {
       return Response.json({ ...crd, metadata, status: { conditions: [{ type: 'Established', status: 'True' }] } })
     })
     /** Returns the duration of the apply, and its error if it fails. */
-    const apply = async (objects: KubeObject[] = [crdOf(), WIDGET], options?: ApplyOptions) => {
+    const apply = async (objects: KubeObject[] = [crdOf(), WIDGET], options?: Partial<ApplyOptions>) => {
       const startedAt = stub.clock.now()
       const end = (error?: unknown) => ({ ms: stub.clock.now() - startedAt, error })
-      const result = stub.kube.apply(objects, options).then(() => end(), end)
+      const result = stub.kube.apply(objects, { fieldManager: 'test', ...options }).then(() => end(), end)
       await stub.clock.step(5000)
       return result
     }

@@ -17,7 +17,7 @@ const namesOf = (objects: KubeObject[]) => objects.map(({ metadata }) => metadat
 
 async function setUp(objects: KubeObject[]) {
   const world = setUpDeployment()
-  await world.run(world.other.apply(objects))
+  await world.run(world.other.apply(objects, { fieldManager: 'test' }))
   return { ...world, maps: world.other.resource('v1', 'configmaps', { namespace: 'default' }) }
 }
 

@@ -22,10 +22,11 @@ const changedLines = ({ diff }: ManifestDiff) =>
     .slice(2)
     .filter((line) => /^[+-]/.test(line))
 
-async function setUp(stored: KubeObject[] = [], options?: ApplyOptions) {
+async function setUp(stored: KubeObject[] = [], options?: Partial<ApplyOptions>) {
   const world = setUpDeployment()
-  await world.run(world.other.apply(stored, options))
-  const diff = (input: KubeObject[] | string, more?: ApplyOptions) => world.run(diffManifests(world.kube, input, more))
+  await world.run(world.other.apply(stored, { fieldManager: 'test', ...options }))
+  const diff = (input: KubeObject[] | string, more?: Partial<ApplyOptions>) =>
+    world.run(diffManifests(world.kube, input, { fieldManager: 'test', ...more }))
   return { ...world, diff }
 }
 
@@ -163,7 +164,9 @@ describe("a Secret's values", () => {
   it('are not in the error for a conflict', async () => {
     const { kube, failure, kubectlApply } = await setUp()
     await kubectlApply(old)
-    const error = await failure(diffManifests(kube, secret('s', { data: { same: btoa('hunter-6') } })))
+    const error = await failure(
+      diffManifests(kube, secret('s', { data: { same: btoa('hunter-6') } }), { fieldManager: 'test' }),
+    )
     expect(error.message).toContain('1 of 1 objects would not be applied')
     expect(print(error)).not.toMatch(VALUE)
   })

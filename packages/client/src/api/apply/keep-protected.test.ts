@@ -32,7 +32,7 @@ const PLACES = [
 
 async function setUp(objects: KubeObject[]) {
   const world = setUpDeployment()
-  const applied = await world.run(world.other.apply(objects))
+  const applied = await world.run(world.other.apply(objects, { fieldManager: 'test' }))
   const remove = async (input = objects, options: DeleteManifestsOptions = { keepProtected: true }) =>
     (await world.run(deleteManifests(world.kube, input, options))).map(({ metadata }) => metadata!.name)
   return { ...world, applied, remove }
@@ -57,7 +57,7 @@ describe('keepProtected', () => {
   it("keeps a protected object's owner", async () => {
     const { remove, run, other, applied } = await setUp([A, B, claim(KEEP)])
     const ownerReferences = [{ apiVersion: 'v1', kind: 'ConfigMap', name: 'a', uid: applied[0]!.metadata!.uid }]
-    await run(other.apply(claim({ ...KEEP, ownerReferences })))
+    await run(other.apply(claim({ ...KEEP, ownerReferences }), { fieldManager: 'test' }))
     expect(await remove()).toEqual(['b'])
   })
 

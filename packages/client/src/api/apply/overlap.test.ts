@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { configMap, deployment, secret, setUpDeployment } from '../../../test/support/clusters/deploy-setup.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 
-const options = { prune: { applySet: 'shop' }, namespace: 'default' }
+const options = { fieldManager: 'test', prune: { applySet: 'shop' }, namespace: 'default' }
 const OVERLAP = 'overtook this call'
 const web = (tag: string) => deployment({ image: `web:${tag}` })
 const settings = (value: string) => configMap('a', {}, { key: value })

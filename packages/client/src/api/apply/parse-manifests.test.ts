@@ -29,7 +29,7 @@ it.each([
   ['objects', [job]],
 ])('apply refuses generateName in %s, and names create()', async (_, input) => {
   const fetch = vi.fn()
-  const applying = new KubeClient({ baseURL: 'http://kube.test', fetch }).apply(input)
+  const applying = new KubeClient({ baseURL: 'http://kube.test', fetch }).apply(input, { fieldManager: 'test' })
   await expect(applying).rejects.toThrow(/metadata.name is missing.*generateName.*create\(object\)/)
   expect(fetch).not.toHaveBeenCalled()
 })

@@ -25,10 +25,10 @@ const ownedBy = ({ metadata }: KubeObject) => ({
   metadata: { ownerReferences: [{ apiVersion: 'v1', kind: 'ConfigMap', name: metadata!.name!, uid: metadata!.uid! }] },
 })
 
-async function setUp(first: KubeObject[], options: ApplyOptions = { namespace: 'default' }) {
+async function setUp(first: KubeObject[], options: Partial<ApplyOptions> = { namespace: 'default' }) {
   const world = setUpDeployment()
   const { kube, other, run, sent, warnings } = world
-  const stored = await run(other.apply(first, { prune, namespace: 'default' }))
+  const stored = await run(other.apply(first, { fieldManager: 'test', prune, namespace: 'default' }))
   const deletions = () => sent.filter((line) => line.startsWith('DELETE')).map((line) => line.split('/').at(-1))
   return {
     ...world,
@@ -38,9 +38,9 @@ async function setUp(first: KubeObject[], options: ApplyOptions = { namespace: '
     deletions,
     /** Returns the deleted names, after checking that the diff predicted them and gave the same warnings. */
     async deploy(input: string | KubeObject[]) {
-      const diffs = await run(diffManifests(kube, input, { prune, ...options }))
+      const diffs = await run(diffManifests(kube, input, { fieldManager: 'test', prune, ...options }))
       const predicted = [...warnings]
-      await run(kube.apply(input, { prune, ...options }))
+      await run(kube.apply(input, { fieldManager: 'test', prune, ...options }))
       // A warning is logged once, so the apply adds only those that the diff lacked.
       expect(warnings).toEqual(predicted)
       expect(deletions()).toEqual(
@@ -113,7 +113,7 @@ describe('a protected member', () => {
 
   it("keeps its owner's CRD", async () => {
     const { deploy, run, other, maps } = await setUp([A, configMap('kept', KEEP), widgetCrd()])
-    const [owner] = await run(other.apply(widget()))
+    const [owner] = await run(other.apply(widget(), { fieldManager: 'test' }))
     const ownerReferences = [{ apiVersion: 'example.com/v1', kind: 'Widget', name: 'w', uid: owner!.metadata!.uid! }]
     await run(maps.patch('kept', { metadata: { ownerReferences } }))
     expect(await deploy([A])).toEqual([])
@@ -136,7 +136,7 @@ describe('a protected member', () => {
   it('is kept if the annotation arrives after the list', async () => {
     const { kube, run, before, maps, members } = await setUp([A, B])
     before(/^DELETE/, async () => void (await maps.patch('b', { metadata: KEEP })))
-    await run(kube.apply([A], { prune }))
+    await run(kube.apply([A], { fieldManager: 'test', prune }))
     expect(await members('configmaps')).toEqual(['a', 'b'])
   })
 })
@@ -184,7 +184,7 @@ describe('without the option namespace', () => {
 
   it('the option then prunes them', async () => {
     const { deploy, run, other } = await setUp(environment('staging'))
-    await run(other.apply(environment('production'), { prune }))
+    await run(other.apply(environment('production'), { fieldManager: 'test', prune }))
     expect(await deploy(environment('production'))).toEqual(['a', 'staging', 'staging'])
   })
 
@@ -228,7 +228,7 @@ describe('a document that has lost an object', () => {
     ['JSON', `${JSON.stringify(A).slice(0, -1)},${JSON.stringify(B).slice(1)}`, 'document 1 repeats "metadata"'],
   ])('stops the deletion: %s', async (_, text, message) => {
     const { kube, run, warnings, deletions } = await setUp([A, B])
-    await run(kube.apply(text, { prune }))
+    await run(kube.apply(text, { fieldManager: 'test', prune }))
     expect(deletions()).toEqual([])
     expect(warnings).toEqual([expect.stringContaining(message)])
   })
@@ -251,13 +251,15 @@ describe('a document that has lost an object', () => {
   ])('with a Secret %s', (_, text) => {
     it('is refused before any request', async () => {
       const { kube, failure, sent } = setUpDeployment()
-      expect(await failure(kube.apply(text, { prune }))).toBeInstanceOf(TypeError)
+      expect(await failure(kube.apply(text, { fieldManager: 'test', prune }))).toBeInstanceOf(TypeError)
       expect(sent).toEqual([])
     })
 
     it('is refused by a diff', async () => {
       const { kube, failure } = setUpDeployment()
-      expect((await failure(diffManifests(kube, text))).message).toContain("a Secret's values")
+      expect((await failure(diffManifests(kube, text, { fieldManager: 'test' }))).message).toContain(
+        "a Secret's values",
+      )
     })
   })
 
@@ -287,7 +289,7 @@ describe('a recorded scope that the client may not list', () => {
   ])('does not block the next call: a %s', async (_, mistake, pattern) => {
     const { kube, deploy, failure, before, warnings } = await setUp([A, B])
     before(pattern, () => statusResponse(403), Infinity)
-    await failure(kube.apply([A, B, mistake], { prune }))
+    await failure(kube.apply([A, B, mistake], { fieldManager: 'test', prune }))
     expect(await deploy([A])).toEqual(['b'])
     expect(warnings).toEqual([expect.stringContaining('annotations of Secret default/shop')])
   })
@@ -321,9 +323,9 @@ describe('a kind that is not served', () => {
   it('is pruned by the call after the one that serves it again', async () => {
     const { deploy, kube, run, deletions } = await setUp([A, widgetCrd(), widget()])
     const unserved = JSON.stringify(widgetCrd()).replace('"served":true', '"served":false')
-    await run(kube.apply(unserved))
+    await run(kube.apply(unserved, { fieldManager: 'test' }))
     expect(await deploy([A, widgetCrd()])).toEqual([])
-    await run(kube.apply([A, widgetCrd()], { prune }))
+    await run(kube.apply([A, widgetCrd()], { fieldManager: 'test', prune }))
     expect(deletions()).toEqual(['w'])
   })
 })
@@ -395,8 +397,10 @@ describe('an omitted hook with the policy hook-succeeded', () => {
 describe('after a kind without a CRD has failed', () => {
   async function setUpFailed(apiVersion: string, kind: string) {
     const world = await setUp([A, namespace('x'), configMap('b', { namespace: 'x' })])
-    await world.run(world.other.apply(widgetCrd()))
-    await world.failure(world.other.apply([A, { apiVersion, kind, metadata: { name: 'typo' } }], { prune }))
+    await world.run(world.other.apply(widgetCrd(), { fieldManager: 'test' }))
+    await world.failure(
+      world.other.apply([A, { apiVersion, kind, metadata: { name: 'typo' } }], { fieldManager: 'test', prune }),
+    )
     return world
   }
 
@@ -429,16 +433,16 @@ describe('an omitted CRD', () => {
     ['another set', { prune: { applySet: 'other' }, namespace: 'kube-public' }],
   ])('is pruned with a warning if it has an object in %s', async (_, options) => {
     const { deploy, run, other, warnings } = await setUp([A, widgetCrd()])
-    await run(other.apply(theirs, options))
+    await run(other.apply(theirs, { fieldManager: 'test', ...options }))
     expect(await deploy([A])).toEqual(['widgets.example.com'])
     expect(warnings).toEqual([expect.stringContaining('outside the ApplySet, such as Widget kube-public/theirs')])
   })
 
   it('causes that warning without a diff, for an object on a later page', async () => {
     const { kube, run, other, before, server, warnings } = await setUp([A, widgetCrd(), widget()])
-    await run(other.apply(theirs))
+    await run(other.apply(theirs, { fieldManager: 'test' }))
     before(CHECK, ({ url }) => server.fetch(url.replace(/limit=\d+/, 'limit=1')))
-    await run(kube.apply([A], { prune }))
+    await run(kube.apply([A], { fieldManager: 'test', prune }))
     expect(warnings).toEqual([expect.stringContaining('Widget kube-public/theirs')])
   })
 
@@ -457,11 +461,11 @@ describe('an omitted CRD', () => {
 
   it.each([
     [{}, []],
-    [{ fieldManager: 'next', takeOverFrom: ['freshread'] }, []],
+    [{ fieldManager: 'next', takeOverFrom: ['test'] }, []],
     [{ fieldManager: 'next' }, ['widgets.example.com']],
   ])('after an apply with %j outside the set, causes the deletions %j', async (options, deleted) => {
     const { deploy, run, other } = await setUp([A, widgetCrd()])
-    await run(other.apply(widgetCrd(), options))
+    await run(other.apply(widgetCrd(), { fieldManager: 'test', ...options }))
     expect(await deploy([A])).toEqual(deleted)
   })
 })
@@ -472,8 +476,8 @@ describe('beforeDelete', () => {
     const seen: unknown[] = []
     const beforeDelete = async (applied: readonly KubeObject[]) =>
       seen.push({ applied: applied.length, members: await members('configmaps') })
-    await run(kube.apply([B], { prune: { ...prune, beforeDelete }, dryRun: 'All' }))
-    await run(kube.apply([B], { prune: { ...prune, beforeDelete } }))
+    await run(kube.apply([B], { fieldManager: 'test', prune: { ...prune, beforeDelete }, dryRun: 'All' }))
+    await run(kube.apply([B], { fieldManager: 'test', prune: { ...prune, beforeDelete } }))
     expect(seen).toEqual([{ applied: 1, members: ['a', 'b'] }])
     expect(await members('configmaps')).toEqual(['b'])
   })
@@ -482,7 +486,9 @@ describe('beforeDelete', () => {
     const { kube, failure, deploy, deletions } = await setUp([A])
     const error = new Error('not ready')
     const beforeDelete = () => Promise.reject(error)
-    expect(await failure(kube.apply([secret('new')], { prune: { ...prune, beforeDelete } }))).toBe(error)
+    expect(
+      await failure(kube.apply([secret('new')], { fieldManager: 'test', prune: { ...prune, beforeDelete } })),
+    ).toBe(error)
     expect(deletions()).toEqual([])
     expect(await deploy([A])).toEqual(['new'])
   })
@@ -514,7 +520,7 @@ it(
       async (first, calls, input, isChosen, scheduler) => {
         const { run, connect, server } = setUpDeployment()
         const options = { prune, ...(isChosen && { namespace: 'default' }) }
-        await run(connect().kube.apply(first, options))
+        await run(connect().kube.apply(first, { fieldManager: 'test', ...options }))
         const started = barrier(calls.length)
         const interrupted = calls.map(({ input: objects, abortAt }) => {
           const controller = new AbortController()
@@ -524,7 +530,7 @@ it(
             if (++requests === abortAt) controller.abort()
             return scheduler.schedule(server.fetch(request))
           })
-          return kube.apply(objects, { ...options, signal: controller.signal })
+          return kube.apply(objects, { fieldManager: 'test', ...options, signal: controller.signal })
         })
         await run(scheduler.waitFor(Promise.allSettled(interrupted)))
         // Lets the server finish deleting Namespaces and CRDs.
@@ -536,10 +542,12 @@ it(
           if (request.method === 'DELETE') deleted.push(request.url.split('/').at(-1)!)
           return server.fetch(request)
         })
-        const diffs = await run(diffManifests(differ.kube, input, options).catch(() => undefined))
+        const diffs = await run(
+          diffManifests(differ.kube, input, { fieldManager: 'test', ...options }).catch(() => undefined),
+        )
         // The input needs a Namespace that is still being deleted.
         fc.pre(diffs !== undefined)
-        await run(applier.kube.apply(input, options))
+        await run(applier.kube.apply(input, { fieldManager: 'test', ...options }))
         expect(deleted).toEqual(
           diffs.flatMap(({ action, object }) => (action === 'prune' ? object.metadata!.name : [])),
         )

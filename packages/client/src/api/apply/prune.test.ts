@@ -24,8 +24,8 @@ const TOOLING = 'applyset.kubernetes.io/tooling'
 async function setUp(first: KubeObject[] = [A, B]) {
   const world = setUpDeployment()
   const { kube, other, run, sent, stored } = world
-  const apply = (objects: KubeObject[], options?: ApplyOptions) =>
-    kube.apply(objects, { prune, namespace: 'default', ...options })
+  const apply = (objects: KubeObject[], options?: Partial<ApplyOptions>) =>
+    kube.apply(objects, { fieldManager: 'test', prune, namespace: 'default', ...options })
   const [member] = await run(apply(first))
   sent.length = 0
   return {
@@ -51,16 +51,16 @@ describe('prune', () => {
   it('warns if the objects of a set in the default namespace are all elsewhere', async () => {
     const { kube, run, warnings } = setUpDeployment()
     const objects = [{ ...A, metadata: { name: 'a', namespace: 'kube-public' } }]
-    await run(kube.apply(objects, { prune, namespace: 'default' }))
+    await run(kube.apply(objects, { fieldManager: 'test', prune, namespace: 'default' }))
     expect(warnings).toEqual([])
-    await run(kube.apply(objects, { prune }))
+    await run(kube.apply(objects, { fieldManager: 'test', prune }))
     expect(warnings).toEqual([expect.stringContaining('pass the option "namespace"')])
   })
 
   it('deletes the omitted members, and no other object', async () => {
     const { apply, run, other, deletions, warnings } = await setUp()
-    await run(other.apply(configMap('plain')))
-    await run(other.apply(C, { prune: { applySet: 'configmaps/shop' } }))
+    await run(other.apply(configMap('plain'), { fieldManager: 'test' }))
+    await run(other.apply(C, { fieldManager: 'test', prune: { applySet: 'configmaps/shop' } }))
     await run(apply([A]))
     expect(deletions()).toEqual(['b'])
     expect(warnings).toEqual([])
@@ -114,7 +114,7 @@ describe('prune', () => {
 
   it("creates the parent's namespace first", async () => {
     const { kube, run, stored } = setUpDeployment()
-    await run(kube.apply([A, namespace('new')], { prune, namespace: 'new' }))
+    await run(kube.apply([A, namespace('new')], { fieldManager: 'test', prune, namespace: 'new' }))
     expect((await stored('secrets', 'shop')).metadata.namespace).toBe('new')
   })
 
@@ -227,7 +227,7 @@ describe('prune keeps', () => {
 
   it('a member that moves to another set after the list', async () => {
     const { apply, run, before, other, stored } = await setUp()
-    before(/^DELETE/, async () => void (await other.apply(B, { prune: { applySet: 'another' } })))
+    before(/^DELETE/, async () => void (await other.apply(B, { fieldManager: 'test', prune: { applySet: 'another' } })))
     await run(apply([A]))
     expect(await stored('configmaps', 'b')).toBeDefined()
   })
@@ -291,14 +291,14 @@ describe('while pruning', () => {
 describe('overlapping calls', () => {
   it("fail the earlier call before it prunes the later call's objects", async () => {
     const { apply, failure, before, other, members } = await setUp()
-    before(/labelSelector/, async () => void (await other.apply([A, C], { prune })))
+    before(/labelSelector/, async () => void (await other.apply([A, C], { fieldManager: 'test', prune })))
     expect(isConflict(await failure(apply([A])))).toBe(true)
     expect(await members('configmaps')).toEqual(['a', 'c'])
   })
 
   it('do not lose an object that the earlier call applies late', async () => {
     const { apply, run, failure, before, other, members } = await setUp()
-    before(/^PATCH .*secrets\/late/, async () => void (await other.apply([A], { prune })))
+    before(/^PATCH .*secrets\/late/, async () => void (await other.apply([A], { fieldManager: 'test', prune })))
     await failure(apply([A, secret('late')]))
     await run(apply([A]))
     expect(await members('secrets')).toEqual([])
@@ -306,7 +306,7 @@ describe('overlapping calls', () => {
 
   it('both succeed if they have the same objects', async () => {
     const { apply, run, other, members } = await setUp([A, secret('old')])
-    await run(Promise.all([apply([C]), other.apply([C], { prune })]))
+    await run(Promise.all([apply([C]), other.apply([C], { fieldManager: 'test', prune })]))
     expect(await members('configmaps')).toEqual(['c'])
   })
 })
@@ -325,7 +325,7 @@ describe('prune refuses, without writing,', () => {
     ['another type of parent', A, { applySet: 'pods/shop' }, 'configmaps/NAME'],
   ])('%s', async (_, input, option, message) => {
     const { kube, failure, sent } = setUpDeployment()
-    const error = await failure(kube.apply(input as never, { prune: option as never }))
+    const error = await failure(kube.apply(input as never, { fieldManager: 'test', prune: option as never }))
     expect(error).toBeInstanceOf(TypeError)
     expect(error.message).toContain(message)
     expect(sent).toEqual([])

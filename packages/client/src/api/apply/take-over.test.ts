@@ -33,67 +33,69 @@ describe('takeOver', () => {
     'changes and removes the fields of the manager %s',
     async (manager) => {
       const { kube, run, web, warnings } = await setUp(OLD, manager)
-      await run(kube.apply(NEW, { takeOver }))
+      await run(kube.apply(NEW, { fieldManager: 'test', takeOver }))
       const stored = await web()
       expect(containerOf(stored)).toMatchObject({ image: 'web:2', env: [KEPT], imagePullPolicy: 'IfNotPresent' })
       expect(stored.metadata.annotations?.[LAST_APPLIED]).toBeUndefined()
-      expect(managersOf(stored)).toEqual(['freshread'])
+      expect(managersOf(stored)).toEqual(['test'])
       expect(warnings).toEqual([])
     },
   )
 
   it('changes the spec once, so that there is one rollout', async () => {
     const { kube, run, web } = await setUp()
-    await run(kube.apply(NEW, { takeOver }))
+    await run(kube.apply(NEW, { fieldManager: 'test', takeOver }))
     expect((await web()).metadata.generation).toBe(2)
   })
 
   it('removes what an earlier forced apply left behind', async () => {
     const { kube, run, web } = await setUp()
-    await run(kube.apply(NEW, { force: true }))
-    await run(kube.apply(NEW, { takeOver }))
+    await run(kube.apply(NEW, { fieldManager: 'test', force: true }))
+    await run(kube.apply(NEW, { fieldManager: 'test', takeOver }))
     expect(containerOf(await web()).env).toEqual([KEPT])
   })
 
   it('keeps the fields of other managers', async () => {
     const { kube, run, web, scale } = await setUp()
     await run(scale(5))
-    await run(kube.apply(deployment(), { takeOver }))
+    await run(kube.apply(deployment(), { fieldManager: 'test', takeOver }))
     expect((await web()).spec.replicas).toBe(5)
   })
 
   it('reports only the field that another manager has changed, and changes nothing', async () => {
     const { kube, run, failure, scale, writes } = await setUp()
     await run(scale(5))
-    const error = await failure(kube.apply(NEW, { takeOver }))
+    const error = await failure(kube.apply(NEW, { fieldManager: 'test', takeOver }))
     expect(error.errors[0]!.status!.details!.causes).toMatchObject([{ field: '.spec.replicas' }])
     expect(writes()).toEqual([])
   })
 
   it('changes a value that the server has defaulted', async () => {
     const { kube, run, web } = await setUp()
-    await run(kube.apply(deployment({}, { revisionHistoryLimit: 1 }), { takeOver }))
+    await run(kube.apply(deployment({}, { revisionHistoryLimit: 1 }), { fieldManager: 'test', takeOver }))
     expect((await web()).spec.revisionHistoryLimit).toBe(1)
   })
 
   it('does not report a default that kubectl owns among the conflicts', async () => {
     const { kube, run, failure, scale } = await setUp()
     await run(scale(5))
-    const error = await failure(kube.apply(deployment({}, { replicas: 2, revisionHistoryLimit: 1 }), { takeOver }))
+    const error = await failure(
+      kube.apply(deployment({}, { replicas: 2, revisionHistoryLimit: 1 }), { fieldManager: 'test', takeOver }),
+    )
     expect(error.errors[0]!.status!.details!.causes).toMatchObject([{ field: '.spec.replicas' }])
   })
 
   it("overwrites another manager's field with force", async () => {
     const { kube, run, web, scale } = await setUp()
     await run(scale(5))
-    await run(kube.apply(NEW, { takeOver, force: true }))
+    await run(kube.apply(NEW, { fieldManager: 'test', takeOver, force: true }))
     expect((await web()).spec.replicas).toBe(2)
   })
 
   it('does not overwrite a change that arrives after its check', async () => {
     const { kube, failure, web, scale, before } = await setUp()
     before(/force=true/, async () => void (await scale(5)))
-    expect(isConflict((await failure(kube.apply(NEW, { takeOver }))).errors[0])).toBe(true)
+    expect(isConflict((await failure(kube.apply(NEW, { fieldManager: 'test', takeOver }))).errors[0])).toBe(true)
     expect((await web()).spec.replicas).toBe(5)
   })
 
@@ -101,7 +103,7 @@ describe('takeOver', () => {
     const { kube, run, web, deployments, before } = await setUp()
     const change = async () => void (await deployments.status.patch('web', { status: { replicas: 1 } }))
     before(/PATCH .*fieldManager=freshread$/, change)
-    await run(kube.apply(NEW, { takeOver }))
+    await run(kube.apply(NEW, { fieldManager: 'test', takeOver }))
     expect(containerOf(await web()).env).toEqual([KEPT])
   })
 
@@ -113,22 +115,22 @@ describe('takeOver', () => {
     await run(maps.patch('a', patch, 'merge', { fieldManager: 'kubectl-client-side-apply' }))
     const changed = configMap('a', {}, { key: 'new' })
     before(/force=true/, () => statusResponse(403))
-    await failure(kube.apply(changed, { takeOver }))
-    await run(kube.apply(changed, { takeOver }))
+    await failure(kube.apply(changed, { fieldManager: 'test', takeOver }))
+    await run(kube.apply(changed, { fieldManager: 'test', takeOver }))
     expect((await stored('configmaps', 'a')).data).toEqual({ key: 'new' })
   })
 
   it('replaces a field with one that excludes it', async () => {
     const { kube, run, web } = await setUp()
     const env = [{ name: 'KEPT', valueFrom: { secretKeyRef: { name: 's', key: 'k' } } }]
-    await run(kube.apply(deployment({ env }), { takeOver }))
+    await run(kube.apply(deployment({ env }), { fieldManager: 'test', takeOver }))
     expect(containerOf(await web()).env).toEqual(env)
   })
 
   it('shows such a replacement in a diff, which the server cannot check', async () => {
     const { kube, run, warnings } = await setUp()
     const env = [{ name: 'KEPT', valueFrom: { secretKeyRef: { name: 's', key: 'k' } } }]
-    const [change] = await run(diffManifests(kube, deployment({ env }), { takeOver }))
+    const [change] = await run(diffManifests(kube, deployment({ env }), { fieldManager: 'test', takeOver }))
     expect(change).toMatchObject({ action: 'update', diff: expect.stringContaining('secretKeyRef') })
     expect(change!.error).toBeUndefined()
     expect(warnings).toEqual([expect.stringContaining('is unchecked')])
@@ -137,9 +139,9 @@ describe('takeOver', () => {
   it("gives a changed selector's entry the server's error, and predicts no deletion", async () => {
     const { kube, run } = await setUp()
     const prune = { applySet: 'shop' }
-    await run(kube.apply(configMap('old'), { prune }))
+    await run(kube.apply(configMap('old'), { fieldManager: 'test', prune }))
     const changed = JSON.stringify(NEW).replaceAll('"app":"web"', '"app":"new"')
-    expect(await run(diffManifests(kube, changed, { takeOver, prune }))).toMatchObject([
+    expect(await run(diffManifests(kube, changed, { fieldManager: 'test', takeOver, prune }))).toMatchObject([
       {
         action: 'update',
         error: { code: 422, message: expect.stringMatching(/^spec.selector is immutable.*field is immutable/) },
@@ -155,7 +157,7 @@ describe('takeOver', () => {
       const metadata = { ...patch.metadata, managedFields: [{}] }
       await world.run(resource.patch(old.metadata!.name!, { ...patch, metadata }))
       const apply = async (next: KubeObject) =>
-        (await world.run(world.kube.apply(next, { takeOver, ...options })))[0] as Stored
+        (await world.run(world.kube.apply(next, { fieldManager: 'test', takeOver, ...options })))[0] as Stored
       return { ...world, apply }
     }
 
@@ -183,7 +185,7 @@ describe('takeOver', () => {
       const metadata = { labels: { team: 'x' }, finalizers: ['a.io/old', 'a.io/theirs'] }
       const { apply, run, other } = await setUpUntracked(old, { metadata, data: { theirs: '1' } })
       const next = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'a' } }
-      if (isTracked) await run(other.apply(next))
+      if (isTracked) await run(other.apply(next, { fieldManager: 'test' }))
       const applied = await apply(next)
       expect(applied.data).toEqual({ theirs: '1' })
       expect(applied.metadata.labels).toEqual({ team: 'x' })
@@ -214,7 +216,7 @@ describe('takeOver', () => {
 
   it('leaves the fields with kubectl if the server rejects the manifest', async () => {
     const { kube, failure, web } = await setUp()
-    await failure(kube.apply(deployment({}, { replicas: -1 }), { takeOver }))
+    await failure(kube.apply(deployment({}, { replicas: -1 }), { fieldManager: 'test', takeOver }))
     expect(managersOf(await web())).toEqual(['kubectl-client-side-apply'])
   })
 
@@ -223,13 +225,13 @@ describe('takeOver', () => {
     const { managedFields } = (await web()).metadata
     await run(deployments.patch('web', { metadata: { annotations: { injected: 'yes' } } }))
     await run(deployments.patch('web', { metadata: { managedFields } }))
-    const [applied] = await run(kube.apply(NEW, { takeOver, ...options }))
+    const [applied] = await run(kube.apply(NEW, { fieldManager: 'test', takeOver, ...options }))
     expect(applied!.metadata!.annotations).toEqual({ injected: 'yes' })
   })
 
   it('creates a missing object', async () => {
     const { kube, run, stored } = setUpDeployment()
-    await run(kube.apply(configMap('a'), { takeOver }))
+    await run(kube.apply(configMap('a'), { fieldManager: 'test', takeOver }))
     expect((await stored('configmaps', 'a')).data).toEqual({ key: 'value' })
   })
 
@@ -240,21 +242,23 @@ describe('takeOver', () => {
   ])('predicts the stored %s in a dry run', async (_, old, next) => {
     const { kube, run, writes } = await setUp(old)
     const content = ({ metadata, ...rest }: KubeObject = {}) => [rest, metadata!.annotations, metadata!.finalizers]
-    const [predicted] = await run(kube.apply(next, { takeOver, dryRun: 'All' }))
+    const [predicted] = await run(kube.apply(next, { fieldManager: 'test', takeOver, dryRun: 'All' }))
     expect(writes()).toEqual([])
-    const [actual] = await run(kube.apply(next, { takeOver }))
+    const [actual] = await run(kube.apply(next, { fieldManager: 'test', takeOver }))
     expect(content(predicted)).toEqual(content(actual))
   })
 
   it('must be a boolean', async () => {
-    await expect(setUpDeployment().kube.apply(NEW, { takeOver: 'no' as never })).rejects.toThrow('must be a boolean')
+    await expect(setUpDeployment().kube.apply(NEW, { fieldManager: 'test', takeOver: 'no' as never })).rejects.toThrow(
+      'must be a boolean',
+    )
   })
 })
 
 describe('without takeOver', () => {
   it('a conflict with kubectl names the option', async () => {
     const { kube, failure } = await setUp()
-    expect((await failure(kube.apply(NEW))).message).toContain('takeOver: true')
+    expect((await failure(kube.apply(NEW, { fieldManager: 'test' }))).message).toContain('takeOver: true')
   })
 
   it.each([
@@ -262,14 +266,14 @@ describe('without takeOver', () => {
     ['only a removal', deployment({ env: [KEPT] }), {}],
   ])('an apply with %s sends one PATCH and warns', async (_, object, options) => {
     const { kube, run, warnings, sent } = await setUp()
-    await run(kube.apply(object, options))
+    await run(kube.apply(object, { fieldManager: 'test', ...options }))
     expect(sent.filter((line) => line.includes('deployments'))).toHaveLength(1)
     expect(warnings).toEqual([expect.stringMatching(/Deployment default\/web.*takeOver: true/)])
   })
 
   it('an apply of unrelated fields does not warn', async () => {
     const { kube, run, warnings } = await setUp(configMap('a'))
-    await run(kube.apply(configMap('a', {}, { added: '1' })))
+    await run(kube.apply(configMap('a', {}, { added: '1' }), { fieldManager: 'test' }))
     expect(warnings).toEqual([])
   })
 
@@ -283,7 +287,7 @@ describe('without takeOver', () => {
 
   it('a conflict with the default field manager names takeOverFrom', async () => {
     const { kube, run, failure } = setUpDeployment()
-    await run(kube.apply(configMap('a')))
+    await run(kube.apply(configMap('a'), { fieldManager: 'freshread' }))
     const error = await failure(kube.apply(configMap('a', {}, { key: 'new' }), { fieldManager: 'deployer' }))
     expect(error.message).toContain("takeOverFrom: ['freshread']")
   })
@@ -291,7 +295,7 @@ describe('without takeOver', () => {
   it('a conflict with another apply names force', async () => {
     const { kube, run, failure } = setUpDeployment()
     await run(kube.apply(configMap('a'), { fieldManager: 'helm' }))
-    const error = await failure(kube.apply(configMap('a', {}, { key: 'new' })))
+    const error = await failure(kube.apply(configMap('a', {}, { key: 'new' }), { fieldManager: 'test' }))
     expect(error.message).toContain('To overwrite the fields of "helm", pass force: true')
   })
 })

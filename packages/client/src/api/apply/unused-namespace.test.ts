@@ -5,7 +5,8 @@ import { type KubeClient, type KubeObject, deleteManifests, diffManifests } from
 
 type Call = (kube: KubeClient, input: KubeObject[], options: object) => Promise<unknown>
 
-const apply: Call = (kube, input, options) => kube.apply(input, options)
+const apply: Call = (kube, input, options) => kube.apply(input, { fieldManager: 'test', ...options })
+const diff: Call = (kube, input, options) => diffManifests(kube, input, { fieldManager: 'test', ...options })
 const elsewhere = configMap('a', { namespace: 'kube-public' })
 const chosen = { namespace: 'default' }
 const WARNING = expect.stringMatching(/the namespace "default".*ConfigMap kube-public\/a/)
@@ -18,7 +19,7 @@ async function warningsOf(call: Call, input: KubeObject[], options: object): Pro
 
 describe.each<[string, Call]>([
   ['apply', apply],
-  ['diffManifests', diffManifests],
+  ['diffManifests', diff],
   ['deleteManifests', deleteManifests],
 ])('%s', (_name, call) => {
   it('warns if every namespaced object overrides the option namespace', async () => {
@@ -46,6 +47,6 @@ describe.each<[string, Call]>([
   })
 })
 
-it.each<Call>([apply, diffManifests])("the option may place only an ApplySet's parent (%#)", async (call) => {
+it.each<Call>([apply, diff])("the option may place only an ApplySet's parent (%#)", async (call) => {
   expect(await warningsOf(call, [elsewhere], { ...chosen, prune: { applySet: 'shop' } })).toEqual([])
 })

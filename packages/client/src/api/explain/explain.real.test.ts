@@ -34,7 +34,7 @@ const failureOf = async (call: () => unknown): Promise<any> =>
 
 beforeAll(async () => {
   const schema = { openAPIV3Schema: { type: 'object' } }
-  await kube.apply(crd('Widget', { group: 'explain.example.com', versions: [{ schema }] }))
+  await kube.apply(crd('Widget', { group: 'explain.example.com', versions: [{ schema }] }), { fieldManager: 'test' })
   await maps.create(body)
   await widgets.create(body)
   await deployments.create({ ...body, spec: { selector, template: template({ name, image: 'a' }) } })
@@ -48,24 +48,24 @@ it.each<[string, () => unknown]>([
   ['Pass the object itself', () => maps.update({ name, body })],
   ['Pass the object itself', () => maps.status.update({ name, body })],
   ['Pass the object itself', () => maps.createOrUpdate({ name, body }, () => {})],
-  ['Pass the object itself', () => kube.apply({ body })],
+  ['Pass the object itself', () => kube.apply({ body }, { fieldManager: 'test' })],
   ['The first argument must be the object', () => maps.create('default', body)],
   ['Call patch(name, patch, type, options)', () => maps.patch(name, {}, { headers: {} })],
   ['Call kube.resource(apiVersion, plural', () => kube.resource('example.com', 'v1', 'widgets')],
   ['Call kube.resource(apiVersion, plural', () => kube.resource({ group: 'example.com' })],
-  ['takes the text of a manifest', () => kube.apply('./deploy.yaml')],
-  ['takes the text of a manifest', () => kube.apply(['a.yaml', 'b.yaml'])],
-  ['takes the text of a manifest', () => kube.apply(new URL('file:///deploy.yaml'))],
+  ['takes the text of a manifest', () => kube.apply('./deploy.yaml', { fieldManager: 'test' })],
+  ['takes the text of a manifest', () => kube.apply(['a.yaml', 'b.yaml'], { fieldManager: 'test' })],
+  ['takes the text of a manifest', () => kube.apply(new URL('file:///deploy.yaml'), { fieldManager: 'test' })],
   ['did you mean "tailLines"?', () => podLogs(pods, name, { tail: 10 } as never)],
   ['did you mean "container"?', () => podLogs(pods, name, { containerName: 'a' } as never)],
   ['did you mean "labelSelector"?', () => pods.list({ labels: 'a=b' }).all()],
   ['the options are container, previous', () => podLogs(pods, name, { unheardOf: 1 } as never)],
   ['its options are resourceVersion, metadataOnly, signal', () => pods.get(name, { limit: 1 })],
-  ['did you mean "takeOver"?', () => kube.apply(body, { takeover: true })],
-  ['prune: { applySet }', () => kube.apply(body, { applySet: 'a' })],
+  ['did you mean "takeOver"?', () => kube.apply(body, { fieldManager: 'test', takeover: true })],
+  ['prune: { applySet }', () => kube.apply(body, { fieldManager: 'test', applySet: 'a' })],
   ['only kube.apply()', () => maps.apply(body, { takeOver: true })],
   ['must be a KubeClient', () => deleteManifests(maps, [])],
-  ['must be a KubeClient', () => diffManifests([] as never, [])],
+  ['must be a KubeClient', () => diffManifests([] as never, [], { fieldManager: 'test' })],
   ['call watch() on the resource', () => pods.list({ watch: true }).all()],
   ['Pass the container as an option', () => podLogs(pods, name, 'app' as never)],
   ['Pass the container as an option', () => execInPod(pods, name, 'app' as never, ['ls'] as never)],
@@ -77,7 +77,7 @@ it.each<[string, () => unknown]>([
   ['Pass only the plural', () => open('v1', 'pods/log')],
   ['Expected an object to write', () => maps.create()],
   ['Call request({ method, path })', () => kube.request('/version')],
-  ['omits apiVersion and kind', () => kube.apply({ metadata: { name, uid: 'a' } })],
+  ['omits apiVersion and kind', () => kube.apply({ metadata: { name, uid: 'a' } }, { fieldManager: 'test' })],
   ['matchSelector(', () => pods.deleteCollection({ labelSelector: selector })],
   ['matchSelector(', () => new Informer(pods, { labelSelector: selector })],
   ['matchSelector(', () => new KubeCache().of(pods, { labelSelector: selector })],
@@ -215,7 +215,7 @@ it('a list of an unknown resource in all namespaces sends no further request', a
 it.each([[['data:\n  password: aHVudGVyMg==\nkind: Secret\n']], ['PASSWORD=aHVudGVyMg']])(
   'apply() does not quote the contents of a file that it cannot use: %#',
   async (input) => {
-    const { message } = await failureOf(() => kube.apply(input))
+    const { message } = await failureOf(() => kube.apply(input, { fieldManager: 'test' }))
     expect(message).toContain('join their texts')
     expect(message).not.toContain('aHVudGVyMg')
   },

@@ -44,8 +44,8 @@ async function change(variant: Variant) {
     { metadata, ...variant('a') },
     { metadata, ...variant('b') },
   ]
-  await kube.apply(first)
-  const thrown = await outcomeOf(kube.apply(second))
+  await kube.apply(first, { fieldManager: 'test' })
+  const thrown = await outcomeOf(kube.apply(second, { fieldManager: 'test' }))
   return { second, thrown, error: thrown.failures[0].error as KubeError }
 }
 
@@ -58,16 +58,18 @@ describe("a change to a Job's template", () => {
     expect(error.stack).toContain(error.message)
     expect(thrown.message).toContain(`1. Job ${second.metadata.name}: ${error.message}`)
     await deleteManifests(kube, [second], { wait: true })
-    expect(await kube.apply(second)).toMatchObject([{ spec: { template: { spec: { containers: [{ image: 'b' }] } } } }])
+    expect(await kube.apply(second, { fieldManager: 'test' })).toMatchObject([
+      { spec: { template: { spec: { containers: [{ image: 'b' }] } } } },
+    ])
   })
 
   it("names the call's namespace, in which the remedy must delete", async () => {
     const [namespace, metadata] = ['kube-public', { name: uniqueName() }]
-    await kube.apply({ metadata, ...job('a') }, { namespace })
+    await kube.apply({ metadata, ...job('a') }, { fieldManager: 'test', namespace })
     const second = { metadata, ...job('b') }
     const remedy = 'deleteManifests(kube, [object], { namespace: "kube-public", wait: true })'
-    await expect(kube.apply(second, { namespace })).rejects.toThrow(remedy)
-    await expect(diffManifests(kube, second, { namespace })).rejects.toThrow(remedy)
+    await expect(kube.apply(second, { fieldManager: 'test', namespace })).rejects.toThrow(remedy)
+    await expect(diffManifests(kube, second, { fieldManager: 'test', namespace })).rejects.toThrow(remedy)
   })
 
   it("keeps the server's words and the error's fields, and shortens the value only in the message", async () => {
@@ -83,7 +85,9 @@ describe("a change to a Job's template", () => {
   it("has the same message in a diff and in a resource client's apply", async () => {
     const { second, error } = await change(job)
     const jobs = kube.resource('batch/v1', 'jobs', { namespace: 'default' })
-    expect((await outcomeOf(diffManifests(kube, second))).failures[0].error.message).toBe(error.message)
+    expect((await outcomeOf(diffManifests(kube, second, { fieldManager: 'test' }))).failures[0].error.message).toBe(
+      error.message,
+    )
     expect((await outcomeOf(jobs.apply(second))).message).toBe(error.message)
   })
 
@@ -160,7 +164,9 @@ describe("a CRD's rule", () => {
   async function messageFor(rule: object, rootRule: object = { rule: 'true' }): Promise<string> {
     const group = `${uniqueName()}.example.com`
     const properties = { size: { type: 'string', maxLength: 9, 'x-kubernetes-validations': [rule] } }
-    await kube.apply(crd(group, 'Namespaced', { properties, 'x-kubernetes-validations': [rootRule] }))
+    await kube.apply(crd(group, 'Namespaced', { properties, 'x-kubernetes-validations': [rootRule] }), {
+      fieldManager: 'test',
+    })
     return (await change((size) => of(`${group}/v1`, 'Widget', { size }))).error.message
   }
 

@@ -52,7 +52,7 @@ describe('spec.replicas that is not a finite number', () => {
     ['a JSON Patch of spec', (replicas) => deployments.scale.patch(name, operation('/spec', { replicas }), 'json')],
     ['update', (replicas) => deployments.update(deployment(replicas))],
     ['apply', (replicas) => deployments.apply(deployment(replicas), { force: true })],
-    ['kube.apply', (replicas) => kube.apply(deployment(replicas), { force: true })],
+    ['kube.apply', (replicas) => kube.apply(deployment(replicas), { fieldManager: 'test', force: true })],
     ['createOrUpdate', (replicas) => deployments.createOrUpdate(deployment(1), () => deployment(replicas))],
   ])('is refused in %s', async (_, write) => {
     await expect(write(Number(undefined))).rejects.toThrow('spec.replicas is NaN')
@@ -215,15 +215,18 @@ it.each<[string, () => unknown]>([
   [
     "toString('base64')",
     () =>
-      kube.apply({
-        apiVersion: 'v1',
-        kind: 'Secret',
-        metadata: { name, namespace: name },
-        data: { a: Buffer.from('a') },
-      }),
+      kube.apply(
+        {
+          apiVersion: 'v1',
+          kind: 'Secret',
+          metadata: { name, namespace: name },
+          data: { a: Buffer.from('a') },
+        },
+        { fieldManager: 'test' },
+      ),
   ],
   ["toString('base64')", () => maps.apply({ metadata: { name }, binaryData: { b: Buffer.from('a') } })],
-  ['waitForManifests(', () => kube.apply([], { wait: true })],
+  ['waitForManifests(', () => kube.apply([], { fieldManager: 'test', wait: true })],
   ['also accepts "tries"', () => maps.createOrUpdate({ metadata: { name } }, () => {}, { retries: 9 })],
   ["toString('base64')", () => secrets.patch(name, { data: { a: Buffer.from('a') } })],
   ['JSON.stringify()', () => maps.create({ metadata: { name: 'b' }, data: { a: { b: 1 } } })],

@@ -16,11 +16,11 @@ it.each([
 ])('an apply of a $kind that does not fit the schema fails at once, and for certain', async (content) => {
   const kube = server.client()
   const object = { ...content, metadata: metadata() }
-  const error = await outcomeOf(kube.apply(object, { idempotent: true }))
+  const error = await outcomeOf(kube.apply(object, { fieldManager: 'test', idempotent: true }))
   expect(error.message).not.toContain('may have taken effect')
   expect(error.failures[0].error.code).toBe(500)
   expect(mayHaveBeenApplied(error.failures[0].error)).toBe(false)
-  await outcomeOf(diffManifests(kube, [object]))
+  await outcomeOf(diffManifests(kube, [object], { fieldManager: 'test' }))
   expect(kube.session.stats()).toMatchObject({ retry: 0, write: 0 })
 })
 

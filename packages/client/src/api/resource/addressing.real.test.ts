@@ -18,7 +18,9 @@ function definition(kind: string, scope: string): KubeObject {
   return crd(kind, { group: 'scopes.example.com', plural, scope, versions: [{ subresources }] })
 }
 
-beforeAll(() => kube.apply([definition('Local', 'Namespaced'), definition('Global', 'Cluster')]))
+beforeAll(() =>
+  kube.apply([definition('Local', 'Namespaced'), definition('Global', 'Cluster')], { fieldManager: 'test' }),
+)
 afterAll(() => server.close())
 
 type Call = (resource: ResourceClient, object: KubeObject, name: string) => Promise<unknown>

@@ -33,7 +33,7 @@ it.each<[string, (object: any) => any]>([
   ['list', (object) => ({ ...TYPE, kind: 'NetworkPolicyList', metadata: { _continue: '' }, items: [object] })],
 ])('kube.apply() stores the _from of an %s', async (name, wrap) => {
   const { kube, storedRule } = open()
-  await kube.apply(wrap(policy(name, { _from: peers('web') })))
+  await kube.apply(wrap(policy(name, { _from: peers('web') })), { fieldManager: 'test' })
   expect(await storedRule(name)).toEqual({ from: peers('web') })
 })
 

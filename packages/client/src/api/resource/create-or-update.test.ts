@@ -139,7 +139,9 @@ describe('a status', () => {
   async function widgetsWith(version: object) {
     const warn = vi.fn()
     const kube = clientOf(cluster, { warn })
-    await run(kube.apply(widgetDefinition({ 'x-kubernetes-preserve-unknown-fields': true }, version)))
+    await run(
+      kube.apply(widgetDefinition({ 'x-kubernetes-preserve-unknown-fields': true }, version), { fieldManager: 'test' }),
+    )
     return { warn, widgets: kube.resource<Widget>('example.com/v1', 'widgets', { namespace: 'default' }) }
   }
 

@@ -61,7 +61,11 @@ describe.each([
     [true, ['v1/widgets', 'v1beta1/gadgets', 'v1beta1/widgets']],
   ])('with allVersions: %s, lists %j', async (allVersions, expected) => {
     const widgets = crd('widgets', 'Widget', [crdVersion('v1beta1', true), crdVersion('v1')])
-    await run(clientOf(cluster).apply([widgets, crd('gadgets', 'Gadget', [crdVersion('v1beta1', true)])]))
+    await run(
+      clientOf(cluster).apply([widgets, crd('gadgets', 'Gadget', [crdVersion('v1beta1', true)])], {
+        fieldManager: 'test',
+      }),
+    )
     const { resources } = await run(createClient().discover({ allVersions }))
     const custom = resources.filter(({ group }) => group === 'example.com')
     expect(custom.map(({ version, name }) => `${version}/${name}`).toSorted()).toEqual(expected)
@@ -70,12 +74,15 @@ describe.each([
   it('reports a broken APIService promptly, and lists the rest', async () => {
     const service = { namespace: 'default', name: 'missing' }
     await run(
-      clientOf(cluster).apply({
-        apiVersion: 'apiregistration.k8s.io/v1',
-        kind: 'APIService',
-        metadata: { name: 'v1.broken.example.com' },
-        spec: { group: 'broken.example.com', version: 'v1', service, groupPriorityMinimum: 100, versionPriority: 1 },
-      }),
+      clientOf(cluster).apply(
+        {
+          apiVersion: 'apiregistration.k8s.io/v1',
+          kind: 'APIService',
+          metadata: { name: 'v1.broken.example.com' },
+          spec: { group: 'broken.example.com', version: 'v1', service, groupPriorityMinimum: 100, versionPriority: 1 },
+        },
+        { fieldManager: 'test' },
+      ),
     )
     await cluster.clock.step(100)
     const began = cluster.clock.now()

@@ -49,7 +49,9 @@ it('keeps nothing of a version that does not exist', async () => {
 it('finds a custom resource that came later, and fills in what its objects lack', async () => {
   await expect(run(kube.kind('example.com/v1', 'Widget'))).rejects.toThrow('does not serve this API version')
   await run(
-    kube.apply(widgetDefinition({ 'x-kubernetes-preserve-unknown-fields': true }, { subresources: { status: {} } })),
+    kube.apply(widgetDefinition({ 'x-kubernetes-preserve-unknown-fields': true }, { subresources: { status: {} } }), {
+      fieldManager: 'test',
+    }),
   )
   const found = await run(
     kube.kind<KubeObject & { size?: number }>('example.com/v1', 'Widget', { namespace: 'default' }),
@@ -86,11 +88,11 @@ describe('after another client recreates a CRD', () => {
   async function recreate(before: KubeObject, after?: KubeObject): Promise<void> {
     const other = clientOf(cluster)
     const crds = other.resource('apiextensions.k8s.io/v1', 'customresourcedefinitions')
-    await run(other.apply(before))
-    await run(kube.apply(widget))
+    await run(other.apply(before, { fieldManager: 'test' }))
+    await run(kube.apply(widget, { fieldManager: 'test' }))
     await run(crds.delete('widgets.example.com'))
     await run(waitForDeletion(crds, 'widgets.example.com'))
-    if (after) await run(other.apply(after))
+    if (after) await run(other.apply(after, { fieldManager: 'test' }))
   }
 
   it.each([
@@ -99,7 +101,7 @@ describe('after another client recreates a CRD', () => {
     ['Namespaced', 'Namespaced', 'things', 'default'],
   ])('applies an object whose resource changed from %s to %s %s', async (before, after, plural, namespace) => {
     await recreate(definition(before), definition(after, plural))
-    const [stored] = await run(kube.apply(widget))
+    const [stored] = await run(kube.apply(widget, { fieldManager: 'test' }))
     expect(stored!.metadata!.namespace).toBe(namespace)
     expect(await run(kube.kind('example.com/v1', 'Widget'))).toMatchObject({ name: plural })
   })
@@ -120,7 +122,7 @@ describe('after another client recreates a CRD', () => {
 
   it('reports a kind that is gone', async () => {
     await recreate(definition('Namespaced'))
-    await expect(run(kube.apply(widget))).rejects.toMatchObject({
+    await expect(run(kube.apply(widget, { fieldManager: 'test' }))).rejects.toMatchObject({
       code: 'ERR_APPLY_FAILED',
       message: expect.stringContaining('no kind Widget'),
     })

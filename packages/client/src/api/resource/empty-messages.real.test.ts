@@ -42,6 +42,7 @@ beforeAll(async () => {
   const entries = Object.entries(SCHEMAS)
   await kube.apply(
     entries.flatMap(([name, schema]) => [definition(name, schema, true), definition(`plain${name}`, schema, false)]),
+    { fieldManager: 'test' },
   )
 })
 afterAll(() => server.close())
@@ -66,7 +67,7 @@ async function prepare(kind: string): Promise<[ResourceClient<Thing>, Thing]> {
 
 type Write = (things: ResourceClient<Thing>, thing: Thing, name: string) => Promise<Thing>
 const add = (path: string, value: unknown) => [{ op: 'add', path, value }]
-const FORCE = { force: true }
+const FORCE = { fieldManager: 'test', force: true }
 
 const SUBRESOURCE_WRITES: Record<string, Write> = {
   'status.update': (things, thing) => things.status.update(thing, STRICT),
@@ -155,7 +156,7 @@ describe('with a rule on the whole object, and a condition outside a list', () =
     crd.spec.versions[0]!.schema = {
       openAPIV3Schema: { type: 'object', properties: { status }, 'x-kubernetes-validations': validations },
     }
-    await kube.apply(crd)
+    await kube.apply(crd, { fieldManager: 'test' })
     things = await kube.kind(API_VERSION, 'whole')
     await things.create({ metadata: { name: 'web' } })
   })

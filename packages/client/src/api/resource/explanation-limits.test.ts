@@ -93,6 +93,9 @@ it("apply() reports the write's 404 if discovery fails afterwards", async () => 
   const resources = [{ name: 'things', kind: 'Thing', namespaced: true }]
   const responses = [Response.json({ resources }), statusResponse(404, NO_ROUTE)]
   const { kube } = stubClient(() => responses.shift() ?? statusResponse(403))
-  const applying = kube.apply({ apiVersion: 'example.com/v1', kind: 'Thing', metadata: { name: 'a' } })
+  const applying = kube.apply(
+    { apiVersion: 'example.com/v1', kind: 'Thing', metadata: { name: 'a' } },
+    { fieldManager: 'test' },
+  )
   await expect(applying).rejects.toMatchObject({ errors: [{ code: 404 }] })
 })

@@ -25,7 +25,10 @@ describe('against a server', () => {
       kind: 'Namespace',
       metadata: { name },
     }))
-    await kube.apply([...namespaces, configMap('a'), configMap('b'), configMap('c'), configMap('d', `${namespace}-2`)])
+    await kube.apply(
+      [...namespaces, configMap('a'), configMap('b'), configMap('c'), configMap('d', `${namespace}-2`)],
+      { fieldManager: 'test' },
+    )
   })
   afterAll(() => server.close())
 
@@ -49,8 +52,13 @@ describe('against a server', () => {
       { name: 'Size', type: 'integer', jsonPath: '.spec.size' },
       { name: 'Note', type: 'string', jsonPath: '.spec.note', priority: 1 },
     ]
-    await kube.apply([crd('Thing', { group, scope: 'Cluster', versions: [{ additionalPrinterColumns }] })])
-    await kube.apply({ apiVersion: `${group}/v1`, kind: 'Thing', metadata: { name: 'a' }, spec: { size: 3 } })
+    await kube.apply([crd('Thing', { group, scope: 'Cluster', versions: [{ additionalPrinterColumns }] })], {
+      fieldManager: 'test',
+    })
+    await kube.apply(
+      { apiVersion: `${group}/v1`, kind: 'Thing', metadata: { name: 'a' }, spec: { size: 3 } },
+      { fieldManager: 'test' },
+    )
     expect(await listTable(kube.resource(`${group}/v1`, 'things')).all()).toMatchObject({
       columnDefinitions: [
         { name: 'Name' },

@@ -17,7 +17,9 @@ function open(apiVersion: string, plural: string) {
   return { warn, resource: server.client({ warn }).resource(apiVersion, plural, { namespace: 'default' }) }
 }
 
-beforeAll(() => server.client().apply([definition('plain', {}), definition('full', { status: {} })]))
+beforeAll(() =>
+  server.client().apply([definition('plain', {}), definition('full', { status: {} })], { fieldManager: 'test' }),
+)
 afterAll(() => server.close())
 
 it.each<[string, (resource: ResourceClient, name: string) => Promise<unknown>]>([

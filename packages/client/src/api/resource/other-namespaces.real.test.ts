@@ -26,7 +26,7 @@ beforeAll(async () => {
     { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'key', namespace, labels: { tenant: namespace } } },
     { apiVersion: 'tenants.example.com/v1', kind: 'Note', metadata: { name: 'note', namespace }, spec: {} },
   ])
-  await server.client().apply([Note.crd, ...objects])
+  await server.client().apply([Note.crd, ...objects], { fieldManager: 'test' })
 })
 
 it.each<[string, Parameters<typeof warningsOf>[0]]>([

@@ -48,7 +48,7 @@ async function start() {
   }
   const admin = connect()
   const crds = admin.resource('apiextensions.k8s.io/v1', 'customresourcedefinitions')
-  const install = ({ crd }: { crd: typeof Disk.crd }) => run(admin.apply(crd))
+  const install = ({ crd }: { crd: typeof Disk.crd }) => run(admin.apply(crd, { fieldManager: 'test' }))
   await install(First)
   for (const [gib, namespace] of [
     [1, 'default'],
@@ -168,9 +168,9 @@ describe.each(REQUESTS)('at request %i', (at) => {
     const versions = Disk.crd.spec.versions.map((version) => ({ ...version, storage: !version.storage }))
     await migrate(async (_, index) => {
       if (index !== at) return
-      await admin.apply({ ...Disk.crd, spec: { ...Disk.crd.spec, versions } })
+      await admin.apply({ ...Disk.crd, spec: { ...Disk.crd.spec, versions } }, { fieldManager: 'test' })
       await First.client(admin, { namespace: 'kube-system' }).create({ metadata: { name: 'a' }, spec: { gib: 3 } })
-      await admin.apply(Disk.crd)
+      await admin.apply(Disk.crd, { fieldManager: 'test' })
     })
     expect(await specsAfterRemoval()).toEqual([...SPECS, { size: 3 }])
   })

@@ -20,7 +20,7 @@ async function install(resource: DefinedResource): Promise<KubeClient> {
   const server = createKubeServer(webhook && { webhookHandlers: { 'default/timers-conversion': webhook } })
   onTestFinished(() => server.close())
   const kube = new KubeClient({ baseURL: 'http://kube.test', fetch: server.fetch })
-  await kube.apply(resource.crd)
+  await kube.apply(resource.crd, { fieldManager: 'test' })
   await vi.waitFor(() => resource.client(kube).list().all(), WAIT_TIMEOUT_MS)
   return kube
 }

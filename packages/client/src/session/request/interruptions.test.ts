@@ -168,7 +168,10 @@ describe('a failure of admission', () => {
     const respond = ({ method, path }: Seen) => (method === 'GET' ? discovery : path.includes('/c?') ? OK : WEBHOOK)
     const { at, kube, clock } = start(respond)
     const end = at(0, () =>
-      kube.apply([...'abcd'].map((name) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }))),
+      kube.apply(
+        [...'abcd'].map((name) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } })),
+        { fieldManager: 'test' },
+      ),
     )
     await clock.step(300_000)
     expect(end.ms).toBe(60_000)
@@ -372,7 +375,7 @@ describe('new writes', () => {
     const discovery = { body: { resources: [{ name: 'configmaps', kind: 'ConfigMap', namespaced: true }] } }
     const { at, kube, clock } = start(({ path, now }) => (path === '/api/v1' ? discovery : now === 0 ? GATEWAY : HANGS))
     const objects = [...'abcd'].map((name) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }))
-    const end = at(0, () => kube.apply(objects))
+    const end = at(0, () => kube.apply(objects, { fieldManager: 'test' }))
     await clock.step(300_000)
     expect(end.ms).toBeLessThan(65_000)
     expect(end.error.failures.at(-1)).toHaveProperty('error.code', 'ETIMEDOUT')
@@ -840,7 +843,10 @@ describe('held writes', () => {
         session,
       })
       const end = at(0, () =>
-        kube.apply([...'abcd'].map((name) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } }))),
+        kube.apply(
+          [...'abcd'].map((name) => ({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name } })),
+          { fieldManager: 'test' },
+        ),
       )
       await clock.step(timeout + 65_000)
       expect(end.error.failures.at(-1)!.error).toMatchObject({ isAxiosError: true, code: 'ECONNABORTED' })

@@ -8,7 +8,12 @@ import { KubeClient, waitForManifests } from '../../index.ts'
 
 it('resolves if the watch reports readiness before an older GET returns', async () => {
   const { kube, server, clock, run } = await startSimulatedCluster()
-  const applied = await run(kube.apply(['a', 'b'].map((name) => deployment(name, 'web', { minReadySeconds: 2 }))))
+  const applied = await run(
+    kube.apply(
+      ['a', 'b'].map((name) => deployment(name, 'web', { minReadySeconds: 2 })),
+      { fieldManager: 'test' },
+    ),
+  )
   let release!: () => void
   const released = new Promise<void>((resolve) => (release = resolve))
   const fetch = async (url: string, init: RequestInit) => {
@@ -29,7 +34,12 @@ it('resolves if the watch reports readiness before an older GET returns', async 
 async function waitWithRole(count: number, allowsNames: boolean) {
   const cluster = await startSimulatedCluster()
   const { kube, run, warnings } = cluster
-  const applied = await run(kube.apply(Array.from({ length: count }, (_, at) => job(`j${at}`, 'sleep 3'))))
+  const applied = await run(
+    kube.apply(
+      Array.from({ length: count }, (_, at) => job(`j${at}`, 'sleep 3')),
+      { fieldManager: 'test' },
+    ),
+  )
   cluster.intercept = (url) =>
     url.includes('/jobs?') && !(allowsNames && url.includes('metadata.name')) ? statusResponse(403) : undefined
   return { warnings, wait: (timeoutMs = 10_000) => run(waitForManifests(kube, applied, { timeoutMs })) }
@@ -53,7 +63,9 @@ it.each([
 
 it('says that a missing object with a uid was deleted', async () => {
   const { kube, clock, run } = await startSimulatedCluster()
-  const [short, map] = await run(kube.apply([job('a', 'true', { ttlSecondsAfterFinished: 0 }), configMap('a')]))
+  const [short, map] = await run(
+    kube.apply([job('a', 'true', { ttlSecondsAfterFinished: 0 }), configMap('a')], { fieldManager: 'test' }),
+  )
   await kube.resource('v1', 'configmaps', { namespace: 'default' }).delete('a')
   await clock.step(5000)
   await expect(run(waitForManifests(kube, short!))).rejects.toMatchObject({

@@ -43,7 +43,7 @@ async function start(...objects: KubeObject[]) {
   const seconds = () => (clock.now() - startedAt) / 1000
   const resource = (kind: Kind) => kube.resource(API_VERSIONS[kind], `${kind.toLowerCase()}s`, { namespace: 'default' })
   const apply = async (object: KubeObject) => {
-    await kube.apply(object, { namespace: 'default' })
+    await kube.apply(object, { fieldManager: 'test', namespace: 'default' })
     await server.cluster.settled()
   }
   const lists: { readonly at: number; readonly url: string }[] = []

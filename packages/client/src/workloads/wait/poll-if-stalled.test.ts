@@ -132,7 +132,7 @@ describe('with a watch that is seven seconds late', () => {
   it.each(['waitForJob', 'waitForManifests'])('%s sees the result of a deleted Job', async (method) => {
     const cluster = await startSimulatedCluster()
     const { kube, jobs, run, clock } = cluster
-    const applied = await run(kube.apply(job('a', 'sleep 2', { ttlSecondsAfterFinished: 0 })))
+    const applied = await run(kube.apply(job('a', 'sleep 2', { ttlSecondsAfterFinished: 0 }), { fieldManager: 'test' }))
     const watch = await cluster.server.fetch(
       '/apis/batch/v1/jobs?watch=1&sendInitialEvents=true&allowWatchBookmarks=true&resourceVersionMatch=NotOlderThan',
     )
@@ -150,7 +150,7 @@ describe('behind a proxy that buffers watches', () => {
 
   async function start(manifests: Parameters<typeof waitForManifests>[1]) {
     const cluster = await startSimulatedCluster()
-    const applied = await cluster.run(cluster.kube.apply(manifests))
+    const applied = await cluster.run(cluster.kube.apply(manifests, { fieldManager: 'test' }))
     const lists: string[] = []
     cluster.intercept = (url) => {
       if (url.includes('watch=')) return new Response(new ReadableStream())

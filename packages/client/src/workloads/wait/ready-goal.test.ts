@@ -113,7 +113,7 @@ describe('isReady', () => {
   it('receives listed and watched states with their kind, and fails the wait by throwing', async () => {
     const cluster = await startSimulatedCluster()
     cluster.intercept = (url) => (url.includes('sendInitialEvents') ? statusResponse(422) : undefined)
-    const applied = await cluster.run(cluster.kube.apply(job('a', 'sleep 3')))
+    const applied = await cluster.run(cluster.kube.apply(job('a', 'sleep 3'), { fieldManager: 'test' }))
     const error = new Error('Finished too early')
     const kinds = new Set<unknown>()
     const waiting = waitForManifests(cluster.kube, applied, {

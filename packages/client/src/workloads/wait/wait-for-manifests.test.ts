@@ -12,7 +12,7 @@ import { type WaitForManifestsOptions, waitForManifests } from './wait-for-manif
 async function deploy(manifests: KubeObject[]) {
   allowWarning('is stuck')
   const cluster = await startSimulatedCluster({ missing: { pullError: 'not found' } })
-  const applied = await cluster.run(cluster.kube.apply(manifests))
+  const applied = await cluster.run(cluster.kube.apply(manifests, { fieldManager: 'test' }))
   const urls: string[] = []
   cluster.intercept = (url) => void urls.push(url)
   return Object.assign(cluster, {
@@ -35,7 +35,7 @@ describe('resolves', () => {
     const waiting = wait()
     await clock.step(1000)
     const changed = { ...configMap('a'), data: { color: 'red' } }
-    await kube.apply(changed)
+    await kube.apply(changed, { fieldManager: 'test' })
     const objects = await run(waiting)
     expect(objects.map(nameOf)).toEqual(manifests.map(nameOf))
     expect(objects.slice(0, 3)).toMatchObject([

@@ -42,7 +42,7 @@ async function start(clock?: FakeClock, step = (ms: number): Promise<unknown> =>
     server,
     resource,
     async apply(object: object) {
-      await kube.apply(object)
+      await kube.apply(object, { fieldManager: 'test' })
       await server.cluster.settled()
     },
     /** Steps the clock exactly to the timeout, as a program's test would. */
