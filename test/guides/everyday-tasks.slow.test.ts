@@ -179,14 +179,6 @@ describe('an apply undoes a change without a conflict', () => {
     return clientOf(server).resource('v1', 'secrets', { namespace: 'default' })
   }
 
-  test("to a Secret's stringData", async () => {
-    const secrets = start()
-    const secret = { metadata: { name: 'a' }, stringData: { password: 'old' } }
-    await secrets.apply(secret, options)
-    await secrets.patch('a', { stringData: { password: 'new' } })
-    expect((await secrets.apply(secret, options)).data).toEqual({ password: btoa('old') })
-  })
-
   test('that has removed a field', async () => {
     const secrets = start()
     const secret = { metadata: { name: 'a', labels: { canary: 'true' } } }

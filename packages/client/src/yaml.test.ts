@@ -40,7 +40,10 @@ describe('parseManifests', () => {
     [`${HEAD}---\nkind: List\nitems: [{}]`, /document 2, item 1: .*line 6\)/],
     [`${HEAD}--- {kind: Pod}`, /document 2: .*line 5\)/],
     [`${json}\n${json}\n\n{"a"`, /document 3: .*line 4\)/],
-    [`${HEAD}---\n${HEAD}${HEAD}`, /document 2 repeats "metadata" .*line 6\); separate documents/],
+    [
+      `${HEAD}---\n${HEAD}${HEAD.replace('name: a', 'name: b')}`,
+      /line 12 repeats the key "metadata"; separate documents/,
+    ],
     ['a: b: c', /document 1: .*line 1\)/],
     [Buffer.from(`\ufeff${HEAD}`, 'utf16le').toString(), /line 1\); .*UTF-16/],
     ['app.yaml', /not its path/],

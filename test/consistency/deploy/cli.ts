@@ -19,6 +19,7 @@ import {
   isNotFound,
   waitForDeletion,
 } from '@freshread/client'
+import { parseManifests } from '@freshread/client/yaml'
 import { readOptions, usage } from '../../../scripts/options.ts'
 import { RealServer, defaultPort } from '../../support/real-server/real-server.ts'
 
@@ -34,6 +35,9 @@ const IGNORED = new Set(
     [LAST_APPLIED, 'applyset.kubernetes.io/tooling', 'freshread.dev/applyset-input', 'freshread.dev/applyset-contents'],
   ].flat(),
 )
+
+/** Matches the keys of the kinds that kubectl prunes, and the client does not. */
+const NEVER_PRUNED = /^(Namespace|CustomResourceDefinition|PersistentVolume(Claim)?)\./
 
 type Snapshot = Record<string, unknown>
 
@@ -110,8 +114,9 @@ async function compare(step: string, before: Snapshot, diffs: readonly ManifestD
     else if (object.kind !== 'Secret') assert.deepEqual(normalize(object), actual[keyOf(object)])
   }
   const deleted = Object.keys(before).filter((key) => !(key in actual))
+  const pruned = deleted.filter((key) => !NEVER_PRUNED.test(key))
   const actions = Object.entries(Object.groupBy(diffs, ({ action }) => action))
-  if (diffs.length > 0) assert.equal(diffs.filter(({ action }) => action === 'prune').length, deleted.length)
+  if (diffs.length > 0) assert.equal(diffs.filter(({ action }) => action === 'prune').length, pruned.length)
   const predicted = actions.map(([action, { length }]) => `${length} ${action}`).join(', ')
   console.log(`  ${step}: same objects, ${deleted.length} deleted${predicted && ` (diff: ${predicted})`}`)
   return actual
@@ -125,7 +130,7 @@ async function deploy(folder: string): Promise<void> {
   const run = (...args: string[]): Promise<string> => kubectl(theirs, ...args)
   const remove = async (version: string): Promise<void> => {
     await run('delete', '--ignore-not-found', '-f', path(version))
-    await deleteManifests(kube, text(version), { wait: true, timeoutMs: 120_000 })
+    await deleteManifests(kube, text(version), { keepProtected: false, wait: true, timeoutMs: 120_000 })
   }
   console.log(applySet)
   let stored = await compare('start', {})
@@ -159,6 +164,11 @@ async function deploy(folder: string): Promise<void> {
     const diffs = await diffManifests(kube, text(version), { fieldManager: 'test', ...options })
     await run('apply', '--server-side', '--prune', `--applyset=${applySet}`, '-f', path(version))
     await kube.apply(text(version), { fieldManager: 'test', ...options })
+    const wanted = new Set(parseManifests(text(version)).map(keyOf))
+    const kept = parseManifests(text(version === 'old' ? 'new' : 'old')).filter(
+      (object) => NEVER_PRUNED.test(keyOf(object)) && !wanted.has(keyOf(object)),
+    )
+    await deleteManifests(kube, kept, { keepProtected: false, wait: true, timeoutMs: 120_000 })
     stored = await compare(`prune to ${version}`, stored, diffs)
   }
   await remove('old')

@@ -110,7 +110,10 @@ it('prune does not mistake its own repeated request for an overlapping call', { 
 it.each([
   [
     'moved to another set',
-    (server: KubeServer) => direct(server).apply(configMap('old'), { fieldManager: 'test', prune: { applySet: 'b' } }),
+    async (server: KubeServer) => {
+      await direct(server).apply(configMap('old'), { fieldManager: 'test' })
+      await direct(server).apply(configMap('old'), { fieldManager: 'test', prune: { applySet: 'b' } })
+    },
   ],
   [
     'been replaced',

@@ -2,6 +2,8 @@ import { afterEach, beforeEach, expect, it, vi } from 'vitest'
 import { type Cluster, settle, startCluster } from '../../../test/support/clusters/cluster.ts'
 import { type ConfigMap, clientOf } from '../../../test/support/kube.ts'
 import { type ApplyError, type ApplyOptions } from './apply-manifests.ts'
+import { deleteManifests } from './delete-manifests.ts'
+import { parseManifests } from './parse-manifests.ts'
 import { diffManifests } from './diff-manifests.ts'
 import { KubeClient } from '../kube-client.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -148,3 +150,19 @@ it.each([undefined, {}, { fieldManager: '' }])('needs a fieldManager, and sends 
   await expect(diffManifests(client, CUSTOM, options)).rejects.toThrow(message)
   expect(fetch).not.toHaveBeenCalled()
 })
+
+it.each(['', '\n', '# Source: empty.yaml\n---\n', new Uint8Array()])(
+  'refuses the text %j, which has no objects',
+  async (input) => {
+    await expect(apply(input)).rejects.toThrow(/the text has no objects.*parseManifests/)
+    await expect(deleteManifests(kube, input)).rejects.toThrow('the text has no objects')
+    expect(parseManifests(input)).toEqual([])
+  },
+)
+
+it.each([[[]], [{ kind: 'List', items: [] }], ['kind: List\nitems: []']])(
+  'accepts the empty list %j',
+  async (input) => {
+    expect(await apply(input)).toEqual([])
+  },
+)

@@ -7,6 +7,7 @@ import {
   widgetCrd,
 } from '../../../test/support/clusters/deploy-setup.ts'
 import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
+import { job } from '../../../test/support/manifests.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { type DeleteManifestsOptions, deleteManifests } from './delete-manifests.ts'
 
@@ -33,7 +34,7 @@ const PLACES = [
 async function setUp(objects: KubeObject[]) {
   const world = setUpDeployment()
   const applied = await world.run(world.other.apply(objects, { fieldManager: 'test' }))
-  const remove = async (input = objects, options: DeleteManifestsOptions = { keepProtected: true }) =>
+  const remove = async (input = objects, options: DeleteManifestsOptions = {}) =>
     (await world.run(deleteManifests(world.kube, input, options))).map(({ metadata }) => metadata!.name)
   return { ...world, applied, remove }
 }
@@ -82,7 +83,7 @@ describe('keepProtected', () => {
 
   it('can be repeated after it has deleted a CRD', async () => {
     const { remove } = await setUp([widgetCrd(), widget(), claim(KEEP)])
-    await remove(undefined, { keepProtected: true, wait: true })
+    await remove(undefined, { wait: true })
     expect(await remove()).toEqual([])
   })
 
@@ -106,8 +107,20 @@ describe('keepProtected', () => {
   })
 })
 
-it.each(PLACES)('without keepProtected, a deletion warns if %s has the annotation', async (_, stored, written) => {
-  const { remove, warnings } = await setUp([A, stored])
-  expect(await remove([A, written], {})).toEqual(['data', 'a'])
-  expect(warnings).toEqual([expect.stringMatching(/PersistentVolumeClaim default\/data .*keepProtected: true/)])
+describe('a hook', () => {
+  const hook = (object: KubeObject, others = {}): KubeObject => ({
+    ...object,
+    metadata: { name: 'hook', annotations: { 'helm.sh/hook': 'pre-upgrade', ...others } },
+  })
+
+  it('is deleted if it is a Job, so that it can run again', async () => {
+    expect(await (await setUp([hook(job('a', 'true'))])).remove()).toEqual(['hook'])
+  })
+
+  it.each([
+    ['another kind', hook(A)],
+    ['a Job with another marker', hook(job('a', 'true'), KEEP.annotations)],
+  ])('is kept if it is %s', async (_, object) => {
+    expect(await (await setUp([object])).remove()).toEqual([])
+  })
 })

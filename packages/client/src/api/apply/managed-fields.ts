@@ -29,12 +29,26 @@ export function fieldsOf(entries: readonly ManagedFields[]): FieldSet {
   return entries.map(({ fieldsV1 }) => fieldsV1 ?? {}).reduce(union, {})
 }
 
-/** Whether `test` accepts any path of `fields` that has no children. */
-export function someLeaf(fields: FieldSet, test: (path: string[]) => boolean, parent: string[] = []): boolean {
-  return childKeys(fields).some((key) => {
+/** Returns the first path of `fields` that has no children and that `test` accepts. */
+export function findLeaf(
+  fields: FieldSet,
+  test: (path: string[]) => boolean,
+  parent: string[] = [],
+): string[] | undefined {
+  for (const key of childKeys(fields)) {
     const path = [...parent, key]
-    return childKeys(fields[key]!).length === 0 ? test(path) : someLeaf(fields[key]!, test, path)
-  })
+    const found = childKeys(fields[key]!).length > 0 ? findLeaf(fields[key]!, test, path) : test(path) && path
+    if (found) return found
+  }
+  return undefined
+}
+
+/** Returns the value at a path in a manifest. Its list items may lack a key that has a default, such as a port's protocol. */
+export function writtenValueAt(manifest: unknown, path: readonly string[]): unknown {
+  return path.reduce((parent, key) => {
+    const place = locate(parent, key) ?? locate(parent, key, true)
+    return place === undefined ? undefined : Reflect.get(parent as object, place)
+  }, manifest)
 }
 
 export function fieldsAt(fields: FieldSet | undefined, path: readonly string[]): FieldSet | undefined {
@@ -62,13 +76,15 @@ export function removeFields(value: unknown, dropped: FieldSet, kept: FieldSet |
 }
 
 /** The property name or array index that a key of a {@link FieldSet} selects. */
-function locate(value: unknown, key: string): string | number | undefined {
+function locate(value: unknown, key: string, mayLackKeys = false): string | number | undefined {
   const operand = key.slice(2)
   if (key.startsWith('f:')) return isRecord(value) && Object.hasOwn(value, operand) ? operand : undefined
   if (!Array.isArray(value)) return undefined
   const wanted: unknown = JSON.parse(operand)
   const hasKeys = (item: Record<string, unknown> | null): boolean =>
-    Object.entries(wanted as object).every(([name, part]) => isEqualJson(item?.[name], part))
+    Object.entries(wanted as object).every(
+      ([name, part]) => (mayLackKeys && item?.[name] === undefined) || isEqualJson(item?.[name], part),
+    )
   const index = value.findIndex(key.startsWith('k:') ? hasKeys : (item) => isEqualJson(item, wanted))
   return index < 0 ? undefined : index
 }

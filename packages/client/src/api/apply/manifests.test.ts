@@ -8,7 +8,7 @@ import { readManifests } from './manifests.ts'
 const kubectl = externalTool('kubectl')
 const HEAD = 'apiVersion: example.com/v1\nkind: Widget\nmetadata: {name: a}\n'
 const json = (spec: string) => `{"apiVersion":"example.com/v1","kind":"Widget","metadata":{"name":"a"},"spec":${spec}}`
-const read = async (input: unknown) => (await readManifests(input)).manifests.map(({ object }) => object)
+const read = async (input: unknown) => (await readManifests(input)).map(({ object }) => object)
 
 const SCALARS = '. .. +. 1. .5 1e3 0755 0o17 08 0x1F 0b11 1_000 _ 12:30 2001-01-01 y N on Off ~ Null = <<'.split(' ')
 const DOCUMENTS = [

@@ -21,17 +21,12 @@ export class NeededObjects {
    * Marks the owners of the kept objects as needed, along with the volumes of kept PersistentVolumeClaims.
    *
    * @param known the stored objects that the caller has already read
-   * @param candidates the known objects that the caller may delete
    */
-  async addForKept(
-    kept: readonly KubeObject[],
-    known: readonly KubeObject[],
-    candidates: readonly KubeObject[] = known,
-  ): Promise<void> {
+  async addForKept(kept: readonly KubeObject[], known: readonly KubeObject[]): Promise<void> {
     const byUid = indexByUid(known)
     for (const object of kept) {
       await this.#addOwners(object, describeObject(object), byUid, true)
-      const volume = candidates.find((each) => isVolumeOf(each, object))
+      const volume = known.find((each) => isVolumeOf(each, object))
       if (!volume) continue
       this.reasons.set(volume.metadata!.uid, `it is bound to ${describeObject(object)}`)
       await this.#addOwners(volume, describeObject(volume), byUid, true)

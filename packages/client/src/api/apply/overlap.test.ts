@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { configMap, deployment, secret, setUpDeployment } from '../../../test/support/clusters/deploy-setup.ts'
+import {
+  LIST_OF_MEMBERS,
+  configMap,
+  deployment,
+  secret,
+  setUpDeployment,
+} from '../../../test/support/clusters/deploy-setup.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 
 const options = { fieldManager: 'test', prune: { applySet: 'shop' }, namespace: 'default' }
@@ -18,7 +24,7 @@ async function setUp(first?: KubeObject[]) {
 describe('an overtaken call warns once', () => {
   it.each([
     ['before it applies', /^PATCH .*deployments/],
-    ['after it applies', /labelSelector/],
+    ['after it applies', LIST_OF_MEMBERS],
     ['before it writes the parent', /^PATCH .*secrets\/shop/],
   ])('if the other call runs %s', async (_, pattern) => {
     const { kube, run, before, deployRival, warnings } = await setUp([web('1'), settings('old')])
@@ -36,7 +42,7 @@ describe('an overtaken call warns once', () => {
 
   it("if a Secret's keys differ", async () => {
     const { kube, run, before, deployRival, warnings } = await setUp([password('1')])
-    before(/labelSelector/, deployRival([secret('s', { stringData: { key: '1', added: '2' } })]))
+    before(LIST_OF_MEMBERS, deployRival([secret('s', { stringData: { key: '1', added: '2' } })]))
     await run(kube.apply([password('1')], options))
     expect(warnings).toEqual([expect.stringContaining(OVERLAP)])
   })
@@ -61,7 +67,7 @@ describe('a call does not warn', () => {
   it('of a controller that recreates an object', async () => {
     const { kube, other, run, before, warnings } = await setUp([settings('1')])
     const maps = other.resource('v1', 'configmaps', { namespace: 'default' })
-    before(/labelSelector/, async () => {
+    before(LIST_OF_MEMBERS, async () => {
       const { metadata } = await maps.get('a')
       await maps.delete('a')
       await maps.create(configMap('a', { labels: metadata!.labels }))

@@ -79,11 +79,6 @@ describe('a protected member', () => {
     expect(await deploy([A])).toEqual(['b'])
   })
 
-  it('keeps its Namespace and its CRD', async () => {
-    const kept = { ...widget(), metadata: { name: 'w', namespace: 'x', ...KEEP } }
-    expect(await (await setUp([A, namespace('x'), widgetCrd(), kept])).deploy([A])).toEqual([])
-  })
-
   it('keeps its owners', async () => {
     const { deploy, run, maps, first } = await setUp([A, configMap('kept', KEEP), B, configMap('top')])
     await run(maps.patch('kept', ownedBy(first[2]!)))
@@ -95,42 +90,11 @@ describe('a protected member', () => {
     expect(await (await setUp([A, configMap('b', { labels: KEEP.annotations })])).deploy([A])).toEqual(['b'])
   })
 
-  it('has a remedy that leaves its Namespace protected, and so has the Namespace', async () => {
-    const { deploy, warnings } = await setUp([A, namespace('x'), configMap('b', { namespace: 'x', ...KEEP })])
-    await deploy([A])
-    expect(warnings).toEqual([
-      expect.stringMatching(/remove that to let it be pruned.*Namespace, CRD or owner/),
-      expect.stringMatching(/Namespace x .*annotate it with helm.sh/),
-    ])
-  })
-
   it('keeps the owner of an owner outside the set', async () => {
     const { deploy, run, maps, first } = await setUp([A, configMap('kept', KEEP), configMap('top')])
     const middle = await run(maps.create(configMap('middle', ownedBy(first[2]!).metadata)))
     await run(maps.patch('kept', ownedBy(middle)))
     expect(await deploy([A])).toEqual([])
-  })
-
-  it("keeps its owner's CRD", async () => {
-    const { deploy, run, other, maps } = await setUp([A, configMap('kept', KEEP), widgetCrd()])
-    const [owner] = await run(other.apply(widget(), { fieldManager: 'test' }))
-    const ownerReferences = [{ apiVersion: 'example.com/v1', kind: 'Widget', name: 'w', uid: owner!.metadata!.uid! }]
-    await run(maps.patch('kept', { metadata: { ownerReferences } }))
-    expect(await deploy([A])).toEqual([])
-  })
-
-  it.each([
-    ['volumeName', { volumeName: 'disk' }, {}],
-    ['claimRef', {}, { claimRef: { namespace: 'default', name: 'data' } }],
-  ])('keeps the volume that %s binds to it', async (_, ofClaim, ofVolume) => {
-    const [accessModes, size] = [['ReadWriteOnce'], { storage: '1Gi' }]
-    const volume = (name: string, fields = {}) => {
-      const spec = { accessModes, capacity: size, hostPath: { path: '/data' }, ...fields }
-      return { apiVersion: 'v1', kind: 'PersistentVolume', metadata: { name }, spec }
-    }
-    const spec = { accessModes, resources: { requests: size }, ...ofClaim }
-    const claim = { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'data', ...KEEP }, spec }
-    expect(await (await setUp([A, claim, volume('disk', ofVolume), volume('spare')])).deploy([A])).toEqual(['spare'])
   })
 
   it('is kept if the annotation arrives after the list', async () => {
@@ -179,13 +143,13 @@ describe('without the option namespace', () => {
     const old = configMap('old', { namespace: 'production' })
     const { deploy, warnings } = await setUp([...environment('staging'), ...environment('production'), old], {})
     expect(await deploy(environment('production'))).toEqual(['old'])
-    expect(warnings.filter((warning) => warning.includes('another environment'))).toHaveLength(3)
+    expect(warnings.filter((warning) => warning.includes('another environment'))).toHaveLength(2)
   })
 
   it('the option then prunes them', async () => {
     const { deploy, run, other } = await setUp(environment('staging'))
     await run(other.apply(environment('production'), { fieldManager: 'test', prune }))
-    expect(await deploy(environment('production'))).toEqual(['a', 'staging', 'staging'])
+    expect(await deploy(environment('production'))).toEqual(['a', 'staging'])
   })
 
   it('a protected member in an unused namespace does not keep the cluster-scoped ones', async () => {
@@ -207,78 +171,7 @@ describe('without the option namespace', () => {
   })
 
   it('cluster-scoped members of one environment are pruned', async () => {
-    expect(await (await setUp([A, role('old'), namespace('empty')], {})).deploy([A])).toEqual(['old', 'empty'])
-  })
-})
-
-describe('a document that has lost an object', () => {
-  const yaml = (name: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`
-  const list = (name: string) => `apiVersion: v1\nkind: List\nitems:\n- ${JSON.stringify(configMap(name))}\n`
-
-  it.each([
-    ['two files', yaml('a') + yaml('b'), 'document 1 repeats "metadata"'],
-    ['CRLF', (yaml('a') + yaml('b')).replaceAll('\n', '\r\n'), 'document 1 repeats "metadata"'],
-    ['two Lists', `${yaml('c')}---\n${list('a')}${list('b')}`, 'document 2 repeats "items"'],
-    ['an object and a List', yaml('a') + list('b'), 'document 1 repeats "kind"'],
-    [
-      'an item without its dash',
-      'apiVersion: v1\nkind: ConfigMapList\nitems:\n- metadata: {name: a}\n  metadata: {name: b}\n',
-      'document 1, item 1 repeats "metadata"',
-    ],
-    ['JSON', `${JSON.stringify(A).slice(0, -1)},${JSON.stringify(B).slice(1)}`, 'document 1 repeats "metadata"'],
-  ])('stops the deletion: %s', async (_, text, message) => {
-    const { kube, run, warnings, deletions } = await setUp([A, B])
-    await run(kube.apply(text, { fieldManager: 'test', prune }))
-    expect(deletions()).toEqual([])
-    expect(warnings).toEqual([expect.stringContaining(message)])
-  })
-
-  it('is described as a merge', async () => {
-    const { deploy, warnings } = await setUp([A])
-    await deploy(yaml('a') + yaml('b'))
-    expect(warnings).toEqual([expect.stringContaining('top-level keys are merged')])
-  })
-
-  const password = 'apiVersion: v1\nkind: Secret\nmetadata: {name: db}\ndata: {password: aHVudGVy}\n'
-
-  describe.each([
-    ['first', password + yaml('a')],
-    ['between two objects', yaml('a') + password + yaml('b')],
-    ['before another Secret', `${password}kind: Secret\nmetadata: {name: web}\n`],
-    ['in a List', `kind: List\nmetadata: {}\nitems: [${JSON.stringify(secret('s'))}]\n${yaml('a')}`],
-    ['in a SecretList', 'apiVersion: v1\nkind: SecretList\nitems:\n- metadata: {name: a}\n  metadata: {name: b}\n'],
-    ['in JSON', `${JSON.stringify(secret('s')).slice(0, -1)},${JSON.stringify(B).slice(1)}`],
-  ])('with a Secret %s', (_, text) => {
-    it('is refused before any request', async () => {
-      const { kube, failure, sent } = setUpDeployment()
-      expect(await failure(kube.apply(text, { fieldManager: 'test', prune }))).toBeInstanceOf(TypeError)
-      expect(sent).toEqual([])
-    })
-
-    it('is refused by a diff', async () => {
-      const { kube, failure } = setUpDeployment()
-      expect((await failure(diffManifests(kube, text, { fieldManager: 'test' }))).message).toContain(
-        "a Secret's values",
-      )
-    })
-  })
-
-  it('is accepted if only another document has a Secret', async () => {
-    expect(await (await setUp([A])).deploy(`${password}---\n${yaml('a')}${yaml('b')}`)).toEqual([])
-  })
-
-  it('leaves the deletion to the next call', async () => {
-    const { deploy } = await setUp([A, B, secret('old')])
-    expect(await deploy(yaml('a') + yaml('b'))).toEqual([])
-    expect(await deploy([A, B])).toEqual(['old'])
-  })
-
-  it.each([
-    ['a nested key', `${yaml('a')}data:\n  metadata: x\n  metadata: z\n`],
-    ['a repeated kind', `kind: ConfigMap\n${yaml('a')}`],
-    ['a merge key', `<<: {metadata: {name: x}}\n${yaml('a')}`],
-  ])('is not one with %s', async (_, text) => {
-    expect(await (await setUp([A, B])).deploy(text)).toEqual(['b'])
+    expect(await (await setUp([A, role('old')], {})).deploy([A])).toEqual(['old'])
   })
 })
 
@@ -294,7 +187,7 @@ describe('a recorded scope that the client may not list', () => {
     expect(warnings).toEqual([expect.stringContaining('annotations of Secret default/shop')])
   })
 
-  it('stays recorded, and keeps its Namespace', async () => {
+  it('stays recorded', async () => {
     const { deploy, before, stored } = await setUp([
       A,
       namespace('x'),
@@ -315,7 +208,7 @@ describe('a kind that is not served', () => {
     return world
   }
 
-  it('keeps its CRD and the Namespaces', async () => {
+  it('keeps its members', async () => {
     const kept = { ...widget(), metadata: { name: 'w', namespace: 'x', ...KEEP } }
     expect(await (await setUpUnserved([namespace('x'), kept])).deploy([A])).toEqual([])
   })
@@ -396,7 +289,7 @@ describe('an omitted hook with the policy hook-succeeded', () => {
 
 describe('after a kind without a CRD has failed', () => {
   async function setUpFailed(apiVersion: string, kind: string) {
-    const world = await setUp([A, namespace('x'), configMap('b', { namespace: 'x' })])
+    const world = await setUp([A, B])
     await world.run(world.other.apply(widgetCrd(), { fieldManager: 'test' }))
     await world.failure(
       world.other.apply([A, { apiVersion, kind, metadata: { name: 'typo' } }], { fieldManager: 'test', prune }),
@@ -411,12 +304,12 @@ describe('after a kind without a CRD has failed', () => {
     ['v1', 'ConfigMop'],
   ])('the set recovers: %s %s', async (apiVersion, kind) => {
     const { deploy, stored, warnings } = await setUpFailed(apiVersion, kind)
-    expect(await deploy([A])).toEqual(['b', 'x'])
+    expect(await deploy([A])).toEqual(['b'])
     expect((await stored('secrets', 'shop')).metadata.annotations[KINDS]).toBe('ConfigMap')
     expect(warnings).toEqual([])
   })
 
-  it('the Namespaces stay if the client may not list CRDs', async () => {
+  it('the kind stays recorded if the client may not list CRDs', async () => {
     const { deploy, before, warnings } = await setUpFailed('example.com/v1', 'Gadget')
     before(/customresourcedefinitions\?.*freshread=optional/, () => statusResponse(403), Infinity)
     expect(await deploy([A])).toEqual(['b'])
@@ -424,49 +317,45 @@ describe('after a kind without a CRD has failed', () => {
   })
 })
 
-describe('an omitted CRD', () => {
-  const theirs = { ...widget(), metadata: { name: 'theirs', namespace: 'kube-public' } }
-  const CHECK = /widgets\?.*freshread=optional/
+describe('an omitted object that holds data', () => {
+  const [accessModes, size] = [['ReadWriteOnce'], { storage: '1Gi' }]
+  const claim = {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: 'data' },
+    spec: { accessModes, resources: { requests: size } },
+  }
+  const volume = {
+    apiVersion: 'v1',
+    kind: 'PersistentVolume',
+    metadata: { name: 'disk' },
+    spec: { accessModes, capacity: size, hostPath: { path: '/data' } },
+  }
 
-  it.each([
-    ['no set', {}],
-    ['another set', { prune: { applySet: 'other' }, namespace: 'kube-public' }],
-  ])('is pruned with a warning if it has an object in %s', async (_, options) => {
-    const { deploy, run, other, warnings } = await setUp([A, widgetCrd()])
-    await run(other.apply(theirs, { fieldManager: 'test', ...options }))
-    expect(await deploy([A])).toEqual(['widgets.example.com'])
-    expect(warnings).toEqual([expect.stringContaining('outside the ApplySet, such as Widget kube-public/theirs')])
+  it.each([namespace('x'), widgetCrd(), claim, volume])('is reported as kept: $kind', async (object) => {
+    const { deploy, warnings } = await setUp([A, B, object])
+    expect(await deploy([A])).toEqual(['b'])
+    expect(warnings).toEqual([expect.stringMatching(new RegExp(`not pruning ${object.kind} .*deleteManifests`))])
   })
 
-  it('causes that warning without a diff, for an object on a later page', async () => {
-    const { kube, run, other, before, server, warnings } = await setUp([A, widgetCrd(), widget()])
-    await run(other.apply(theirs, { fieldManager: 'test' }))
-    before(CHECK, ({ url }) => server.fetch(url.replace(/limit=\d+/, 'limit=1')))
-    await run(kube.apply([A], { fieldManager: 'test', prune }))
-    expect(warnings).toEqual([expect.stringContaining('Widget kube-public/theirs')])
+  it('keeps its owner', async () => {
+    const { deploy, run, other, first } = await setUp([A, B, claim])
+    await run(
+      other.resource('v1', 'persistentvolumeclaims', { namespace: 'default' }).patch('data', ownedBy(first[1]!)),
+    )
+    expect(await deploy([A])).toEqual([])
   })
 
-  it('is pruned silently if all of its objects are members', async () => {
-    const { deploy, warnings } = await setUp([A, widgetCrd(), widget()])
+  it('is not reported after its label has been removed', async () => {
+    const { deploy, run, other, warnings } = await setUp([A, namespace('x')])
+    await run(other.resource('v1', 'namespaces').patch('x', { metadata: { labels: { [PART_OF]: null } } }))
     await deploy([A])
     expect(warnings).toEqual([])
   })
 
-  it('is pruned with a warning if its objects cannot be listed', async () => {
-    const { deploy, before, warnings } = await setUp([A, widgetCrd()])
-    before(CHECK, () => statusResponse(403), Infinity)
-    expect(await deploy([A])).toEqual(['widgets.example.com'])
-    expect(warnings).toEqual([expect.stringContaining('could not be listed')])
-  })
-
-  it.each([
-    [{}, []],
-    [{ fieldManager: 'next', takeOverFrom: ['test'] }, []],
-    [{ fieldManager: 'next' }, ['widgets.example.com']],
-  ])('after an apply with %j outside the set, causes the deletions %j', async (options, deleted) => {
-    const { deploy, run, other } = await setUp([A, widgetCrd()])
-    await run(other.apply(widgetCrd(), { fieldManager: 'test', ...options }))
-    expect(await deploy([A])).toEqual(deleted)
+  it('in an unused namespace does not keep the cluster-scoped members', async () => {
+    const left = { ...claim, metadata: { name: 'data', namespace: 'kube-public' } }
+    expect(await (await setUp([A, left, role('old')], {})).deploy([A])).toEqual(['old'])
   })
 })
 

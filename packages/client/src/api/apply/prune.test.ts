@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import {
   KINDS,
+  LIST_OF_MEMBERS,
   PART_OF,
   type Stored,
   configMap,
@@ -89,12 +90,15 @@ describe('prune', () => {
     expect(writes().filter((line) => line.includes('secrets'))).toEqual([])
   })
 
-  it('deletes removed kinds and namespaces, with CRDs and Namespaces last, and narrows the scope', async () => {
+  it('deletes the members of removed kinds and namespaces, and narrows the scope', async () => {
     const first = [namespace('old'), widgetCrd(), widget(), configMap('b', { namespace: 'old' }), A]
     const { apply, run, deletions, recorded } = await setUp(first)
     await run(apply([A]))
-    expect(deletions()).toEqual(['w', 'b', 'widgets.example.com', 'old'])
-    expect(await recorded()).toMatchObject({ [KINDS]: 'ConfigMap', [NAMESPACES]: '' })
+    expect(deletions()).toEqual(['w', 'b'])
+    expect(await recorded()).toMatchObject({
+      [KINDS]: 'ConfigMap,CustomResourceDefinition.apiextensions.k8s.io,Namespace',
+      [NAMESPACES]: '',
+    })
   })
 
   it('deletes in the background, with preconditions', async () => {
@@ -165,7 +169,7 @@ describe('prune keeps', () => {
 
   it('an applied object that was recreated before the list', async () => {
     const { apply, run, before, maps, labels, deletions } = await setUp([A])
-    before(/labelSelector/, async () => {
+    before(LIST_OF_MEMBERS, async () => {
       await maps.delete('a')
       await maps.create(configMap('a', { labels }))
     })
@@ -174,14 +178,14 @@ describe('prune keeps', () => {
   })
 
   it.each([
-    ['Namespace', namespace('x'), configMap('a', { namespace: 'x' }), 'objects of the input'],
-    ['CRD', widgetCrd(), widget(), 'objects of the input'],
-    ["parent's Namespace", namespace('default'), configMap('a', { namespace: 'kube-system' }), "set's parent"],
-  ])('an omitted %s that is still needed, and remembers it', async (_, container, content, reason) => {
+    ['Namespace', namespace('x'), configMap('a', { namespace: 'x' })],
+    ['CRD', widgetCrd(), widget()],
+    ["parent's Namespace", namespace('default'), configMap('a', { namespace: 'kube-system' })],
+  ])('an omitted %s that is still needed, and remembers it', async (_, container, content) => {
     const { apply, run, deletions, warnings, recorded } = await setUp([container, content])
     await run(apply([content]))
     expect(deletions()).toEqual([])
-    expect(warnings).toEqual([expect.stringContaining(reason)])
+    expect(warnings).toEqual([expect.stringContaining(`not pruning ${container.kind}`)])
     expect((await recorded())[KINDS]).toContain(container.kind)
   })
 
@@ -210,7 +214,7 @@ describe('prune keeps', () => {
   it('an object that a server returns despite the selector', async () => {
     const { apply, run, before, server, maps, deletions } = await setUp([A])
     await run(maps.create(C))
-    before(/labelSelector/, ({ url }) => server.fetch(url.replace(/\?.*/, '')))
+    before(LIST_OF_MEMBERS, ({ url }) => server.fetch(url.replace(/\?.*/, '')))
     await run(apply([A]))
     expect(deletions()).toEqual([])
   })
@@ -227,7 +231,10 @@ describe('prune keeps', () => {
 
   it('a member that moves to another set after the list', async () => {
     const { apply, run, before, other, stored } = await setUp()
-    before(/^DELETE/, async () => void (await other.apply(B, { fieldManager: 'test', prune: { applySet: 'another' } })))
+    before(/^DELETE/, async () => {
+      await other.apply(B, { fieldManager: 'test' })
+      await other.apply(B, { fieldManager: 'test', prune: { applySet: 'another' } })
+    })
     await run(apply([A]))
     expect(await stored('configmaps', 'b')).toBeDefined()
   })
@@ -260,7 +267,7 @@ describe('while pruning', () => {
 
   it('a forbidden list names the remedy', async () => {
     const { apply, failure, before } = await setUp()
-    before(/labelSelector/, () => statusResponse(403))
+    before(LIST_OF_MEMBERS, () => statusResponse(403))
     expect((await failure(apply([A]))).message).toContain('annotations of Secret default/shop')
   })
 
@@ -291,7 +298,7 @@ describe('while pruning', () => {
 describe('overlapping calls', () => {
   it("fail the earlier call before it prunes the later call's objects", async () => {
     const { apply, failure, before, other, members } = await setUp()
-    before(/labelSelector/, async () => void (await other.apply([A, C], { fieldManager: 'test', prune })))
+    before(LIST_OF_MEMBERS, async () => void (await other.apply([A, C], { fieldManager: 'test', prune })))
     expect(isConflict(await failure(apply([A])))).toBe(true)
     expect(await members('configmaps')).toEqual(['a', 'c'])
   })

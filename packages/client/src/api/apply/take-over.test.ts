@@ -50,7 +50,7 @@ describe('takeOver', () => {
 
   it('removes what an earlier forced apply left behind', async () => {
     const { kube, run, web } = await setUp()
-    await run(kube.apply(NEW, { fieldManager: 'test', force: true }))
+    await run(kube.apply(NEW, { fieldManager: 'test', force: true, takeOver: false }))
     await run(kube.apply(NEW, { fieldManager: 'test', takeOver }))
     expect(containerOf(await web()).env).toEqual([KEPT])
   })
@@ -264,11 +264,11 @@ describe('without takeOver', () => {
   it.each([
     ['force', NEW, { force: true }],
     ['only a removal', deployment({ env: [KEPT] }), {}],
-  ])('an apply with %s sends one PATCH and warns', async (_, object, options) => {
-    const { kube, run, warnings, sent } = await setUp()
-    await run(kube.apply(object, { fieldManager: 'test', ...options }))
+  ])('an apply with %s sends one PATCH and fails', async (_, object, options) => {
+    const { kube, failure, sent } = await setUp()
+    const error = await failure(kube.apply(object, { fieldManager: 'test', ...options }))
     expect(sent.filter((line) => line.includes('deployments'))).toHaveLength(1)
-    expect(warnings).toEqual([expect.stringMatching(/Deployment default\/web.*takeOver: true/)])
+    expect(error.message).toMatch(/Deployment web.*takeOver: true/)
   })
 
   it('an apply of unrelated fields does not warn', async () => {

@@ -165,9 +165,7 @@ async function lastAppliedFields(
     const forced = { ...options, fieldManager: CLIENT_SIDE_APPLY, force: true, dryRun: 'All' as const }
     const result = await sendApply(context, resource, { ...last, apiVersion, kind, metadata: current }, forced)
     const applied = applyEntry(result, CLIENT_SIDE_APPLY)?.fieldsV1 ?? {}
-    // The server stores a Secret's `stringData` as `data`.
-    const stored = applied['f:stringData'] ? union(applied, { 'f:data': applied['f:stringData'] }) : applied
-    return union(listedFields(fieldsOf(untrackedOf(result)), stored), annotation)
+    return union(listedFields(fieldsOf(untrackedOf(result)), applied), annotation)
   } catch (error) {
     const isRejected =
       error instanceof KubeError && ([400, 422].includes(error.code) || isSchemaMismatch(error.code, error.status))
@@ -249,9 +247,6 @@ async function previewRemovals(
   const kept = [...all.filter((entry) => !dropped.includes(entry)), ...unownedAnnotations(applied, object)]
   const preview: Record<string, unknown> = { ...copyJson(applied) }
   removeFields(preview, fieldsOf(dropped), fieldsOf(kept))
-  // Send a Secret's `stringData` again. The server stores it as `data` keys that our field manager does not own, so
-  // `removeFields` may have removed them.
-  if ('stringData' in object) preview['stringData'] = object.stringData
   const result = await dryRunReplacement(context, resource, applied, preview)
   // Discard the manager entry that the second dry run has added, because a real takeover would not have it.
   return withManagers(result, kept)

@@ -1,9 +1,9 @@
 import { restoreDigits } from '../../protocol/json.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
+import { moveStringData } from '../../protocol/string-data.ts'
 import { checkArguments } from './check-arguments.ts'
-import { EditConflictError, invalidCall } from './errors.ts'
+import { type Argument, EditConflictError, invalidCall } from './errors.ts'
 import { mergeTrees } from './merge-trees.ts'
-import { moveStringData } from './string-data.ts'
 import { type Members, fromTree, toTree } from './tree.ts'
 
 /** The metadata that an update cannot change. Any other key is passed on, so that the server can report a typo. */
@@ -42,15 +42,17 @@ export function mergeEdit<Original extends object, Edited extends object, Curren
 ): Current {
   const opened: KubeObject = original
   checkArguments(opened, edited, current)
-  const base = toTree(original, 'original')
-  const theirs = toTree(current, 'current')
-  const mine = toTree(edited, 'edited')
+  const hasSecret = [current, opened, edited].some(isSecret)
+  const treeOf = (object: object, argument: Argument): Members =>
+    toTree(hasSecret ? moveStringData(object) : object, argument)
+  const base = treeOf(original, 'original')
+  const theirs = treeOf(current, 'current')
+  const mine = treeOf(edited, 'edited')
 
   // A member that neither the original nor the edit has keeps its current value.
   for (const side of [base, mine]) removeFixedFields(side)
   // Editors often hide the status. Without a status subresource, the update would erase it.
   if (!mine.has('status')) base.delete('status')
-  if ([current, opened, edited].some(isSecret)) for (const side of [base, mine, theirs]) moveStringData(side)
 
   const { merged, conflicts } = mergeTrees({ base, mine, theirs })
   if (opened.metadata!.uid !== current.metadata!.uid) conflicts.unshift(['metadata', 'uid'])

@@ -88,7 +88,7 @@ describe("a change to a Job's template", () => {
     expect((await outcomeOf(diffManifests(kube, second, { fieldManager: 'test' }))).failures[0].error.message).toBe(
       error.message,
     )
-    expect((await outcomeOf(jobs.apply(second))).message).toBe(error.message)
+    expect((await outcomeOf(jobs.apply(second, { fieldManager: 'test' }))).message).toBe(error.message)
   })
 
   it('says to fix other errors before deleting', async () => {

@@ -102,7 +102,7 @@ export async function waitForManifests<T extends KubeObject>(
     onProgress: ofType('function'),
   }
   const checked = validateLimits(CALLER, options, rules)
-  const manifests = (await readManifests(input, CALLER)).manifests.map(({ object }) => object)
+  const manifests = (await readManifests(input, CALLER)).map(({ object }) => object)
   return showingCaller(new ManifestWait(kube, manifests, checked).run(), checked.signal)
 }
 

@@ -17,87 +17,81 @@ function setUp() {
   return { ...world, warningsOf }
 }
 
-describe('a hook', () => {
-  const hook = (events: string, key = 'helm.sh/hook') => configMap('a', { annotations: { [key]: events } })
+describe('after a client-side kubectl apply', () => {
+  const options = { fieldManager: 'test' }
+  const privileged = deployment({ securityContext: { privileged: true } })
 
-  it.each(['pre-delete', 'post-delete', 'pre-rollback'])('for %s says what --no-hooks drops', async (events) => {
-    expect(await setUp().warningsOf(hook(events))).toEqual([
-      expect.stringMatching(/ConfigMap a .*--no-hooks.*install and upgrade hooks/),
-    ])
+  it('an apply fails after its write if an omitted field stays, and prunes nothing', async () => {
+    const { kube, run, failure, kubectlApply, members } = setUp()
+    const pruning = { ...options, prune: { applySet: 'shop' } }
+    await run(kube.apply(configMap('old'), pruning))
+    await kubectlApply(privileged)
+    const error = await failure(kube.apply([configMap('a'), deployment()], pruning))
+    expect(error.message).toMatch(
+      /^1 of 2 objects were applied, but keep.*\n2.*was applied.*privileged.*takeOver: true.*false/,
+    )
+    expect(error).toMatchObject({ applied: [{ kind: 'ConfigMap' }, { kind: 'Deployment' }] })
+    expect(await members('configmaps')).toEqual(['a', 'old'])
   })
 
-  it.each(['post-rollback, test', 'test', 'test-success'])('for %s names --skip-tests', async (events) => {
-    expect(await setUp().warningsOf(hook(events))).toEqual([expect.stringMatching(/ConfigMap a .*--skip-tests/)])
+  it('a diff and a dry run fail without claiming a write', async () => {
+    const { kube, failure, kubectlApply } = setUp()
+    await kubectlApply(privileged)
+    const message = /^1 of 1 objects would keep.*\n.*An apply would keep.*privileged/
+    expect((await failure(diffManifests(kube, deployment(), options))).message).toMatch(message)
+    expect((await failure(kube.apply(deployment(), { ...options, dryRun: 'All' }))).message).toMatch(message)
   })
 
-  it('is quoted and shortened', async () => {
-    const [warning] = await setUp().warningsOf(hook(`\u001b[31m${'x'.repeat(9000)}`))
-    expect(warning).toMatch(/is a "\\u001b\[31mx{1,200}…x{1,200}" hook/)
+  it('the error counts each object once beside a rejected one', async () => {
+    const { kube, failure, kubectlApply } = setUp()
+    await kubectlApply(privileged)
+    const error = await failure(kube.apply([deployment(), configMap('Bad'), configMap('a')], options))
+    expect(error.message).toMatch(/^2 of 3 objects failed/)
   })
 
-  it("for Argo CD's PostDelete causes a warning", async () => {
-    expect(await setUp().warningsOf(hook('PostDelete', 'argocd.argoproj.io/hook'))).toHaveLength(1)
+  it.each([true, false])('takeOver: %s completes the failed apply', async (takeOver) => {
+    const { kube, failure, kubectlApply, warningsOf, stored } = setUp()
+    await kubectlApply(privileged)
+    await failure(kube.apply(deployment(), options))
+    expect(await warningsOf(deployment(), { takeOver })).toEqual([])
+    const [container] = (await stored('deployments', 'web')).spec.template.spec!.containers
+    expect(container!.securityContext?.privileged).toBe(takeOver ? undefined : true)
   })
-
-  it.each(['pre-install', 'post-upgrade,post-rollback'])('for %s causes none', async (events) => {
-    expect(await setUp().warningsOf(hook(events))).toEqual([])
-  })
-})
-
-describe('a key that is removed from stringData', () => {
-  const old = secret('s', { stringData: { user: 'a', token: 'hunter' } })
 
   it.each([
-    ['stringData', { stringData: { user: 'a' } }],
-    ['data', { data: { user: btoa('a') } }],
-  ])('is named by a diff if the rest is in %s, with a remedy that works', async (_, fields) => {
-    const { other, run, connect, warningsOf } = setUp()
-    await run(other.apply(old, { fieldManager: 'test' }))
-    const { kube, warnings } = connect()
-    await run(diffManifests(kube, secret('s', fields), { fieldManager: 'test' }))
-    const [warning] = warnings
-    expect(warning).toContain('Secret default/s keeps "token"')
-    const patch = JSON.parse(/\{.*\}/.exec(warning!)![0]) as object
-    await run(other.resource('v1', 'secrets', { namespace: 'default' }).patch('s', patch))
-    expect(await warningsOf(secret('s', fields))).toEqual([])
+    ['a port without a protocol', deployment({ ports: [{ containerPort: 80 }] }), deployment(), 'containerPort'],
+    ['a false value', deployment({ securityContext: { runAsNonRoot: false } }), deployment(), 'runAsNonRoot'],
+    [
+      "a Secret's key",
+      secret('s', { stringData: { a: '1', b: '2' } }),
+      secret('s', { stringData: { a: '1' } }),
+      '"data"',
+    ],
+  ])('%s counts as a field', async (_, old, next, field) => {
+    const { kube, failure, kubectlApply } = setUp()
+    await kubectlApply(old)
+    expect((await failure(kube.apply(next, options))).message).toContain(field)
+    expect((await failure(diffManifests(kube, next, options))).message).toContain(field)
   })
 
-  it('is not a key without an owner, as a webhook adds it', async () => {
-    const { other, run, warningsOf } = setUp()
-    await run(other.apply(secret('s', { stringData: { injected: 'x' } }), { fieldManager: 'test' }))
-    await run(other.apply(old, { fieldManager: 'test' }))
-    expect(await warningsOf(old)).toEqual([])
+  it.each([
+    ['the same manifest', privileged, privileged],
+    ['the same Secret', secret('s', { stringData: { a: '1' } }), secret('s', { data: { a: btoa('1') } })],
+    ['a manifest that omits only empty values', deployment({ resources: {} }, { strategy: {} }), deployment()],
+    ['an apply that shares no field', configMap('a'), configMap('a', {}, { added: '1' })],
+  ])('%s passes silently', async (_, old, next) => {
+    const { kubectlApply, warningsOf } = setUp()
+    await kubectlApply(old)
+    expect(await warningsOf(next)).toEqual([])
   })
 
-  describe.each(['kubectl-create', 'helm'])('after %s created the Secret', (fieldManager) => {
-    const warningsAfterCreate = async (stringData: object, options: Partial<ApplyOptions>) => {
-      const { other, run, warningsOf } = setUp()
-      await run(other.resource('v1', 'secrets', { namespace: 'default' }).create(old, { fieldManager }))
-      return warningsOf(secret('s', { stringData }), options)
-    }
-    const prune = { applySet: 'shop' }
-
-    it('is named by a deployment', async () => {
-      expect(await warningsAfterCreate({ user: 'a' }, { prune })).toEqual([expect.stringContaining('keeps "token"')])
-    })
-
-    it('is not named by a controller that rotates another key', async () => {
-      expect(await warningsAfterCreate({ user: 'b' }, {})).toEqual([])
-    })
-
-    it('is not named by a deployment that only adds a key', async () => {
-      expect(await warningsAfterCreate({ added: 'b' }, { prune })).toEqual([])
-    })
+  it("a field that an autoscaler has changed is no longer kubectl's", async () => {
+    const { other, run, kubectlApply, warningsOf } = setUp()
+    await kubectlApply(deployment({}, { replicas: 2 }))
+    const deployments = other.resource('apps/v1', 'deployments', { namespace: 'default' })
+    await run(deployments.patch('web', { spec: { replicas: 5 } }, 'merge', { fieldManager: 'hpa' }))
+    expect(await warningsOf(deployment())).toEqual([])
   })
-
-  it.each([{ stringData: { theirs: 'x' } }, { data: { theirs: btoa('x') } }])(
-    "is not another manager's %o",
-    async (fields) => {
-      const { other, run, warningsOf } = setUp()
-      await run(other.apply(secret('s', fields), { fieldManager: 'operator' }))
-      expect(await warningsOf(old)).toEqual([])
-    },
-  )
 })
 
 describe.each([

@@ -1,6 +1,11 @@
 import { describe, expect, it } from 'vitest'
-import { configMap, namespace, setUpDeployment } from '../../../test/support/clusters/deploy-setup.ts'
-import { statusResponse } from '../../../test/support/stubs/stub-client.ts'
+import {
+  configMap,
+  namespace,
+  setUpDeployment,
+  widget,
+  widgetCrd,
+} from '../../../test/support/clusters/deploy-setup.ts'
 import { type KubeClient, type KubeObject, deleteManifests, diffManifests } from '../../index.ts'
 
 type Call = (kube: KubeClient, input: KubeObject[], options: object) => Promise<unknown>
@@ -9,7 +14,6 @@ const apply: Call = (kube, input, options) => kube.apply(input, { fieldManager: 
 const diff: Call = (kube, input, options) => diffManifests(kube, input, { fieldManager: 'test', ...options })
 const elsewhere = configMap('a', { namespace: 'kube-public' })
 const chosen = { namespace: 'default' }
-const WARNING = expect.stringMatching(/the namespace "default".*ConfigMap kube-public\/a/)
 
 async function warningsOf(call: Call, input: KubeObject[], options: object): Promise<string[]> {
   const { kube, run, warnings } = setUpDeployment()
@@ -22,19 +26,23 @@ describe.each<[string, Call]>([
   ['diffManifests', diff],
   ['deleteManifests', deleteManifests],
 ])('%s', (_name, call) => {
-  it('warns if every namespaced object overrides the option namespace', async () => {
-    expect(await warningsOf(call, [namespace('x'), elsewhere], chosen)).toEqual([WARNING])
-  })
-
-  it('also warns if the other namespace is forbidden', async () => {
-    const { kube, failure, before, warnings } = setUpDeployment()
-    before(/kube-public/, () => statusResponse(403), Infinity)
-    await failure(call(kube, [elsewhere], chosen))
-    expect(warnings).toEqual([WARNING])
+  it.each([
+    ['a Namespace', [namespace('x')]],
+    ['a cluster-scoped kind that the input defines', [widgetCrd({ scope: 'Cluster' }), widget()]],
+  ])('throws if every object but %s overrides the option namespace', async (_, others) => {
+    const { kube, failure, sent } = setUpDeployment()
+    const { message } = await failure(call(kube, [...others, elsewhere], chosen))
+    expect(message).toMatch(/the namespace "default".*ConfigMap kube-public\/a.*omit the option/)
+    expect(sent.filter((line) => !line.startsWith('GET'))).toEqual([])
   })
 
   it.each([
     ['without the option', [elsewhere], {}],
+    [
+      'for hooks',
+      [configMap('a', { namespace: 'kube-public', annotations: { 'helm.sh/hook': 'pre-install' } })],
+      chosen,
+    ],
     ['if an object has no namespace', [elsewhere, configMap('b')], chosen],
     ['if an object names the chosen namespace', [elsewhere, configMap('b', chosen)], chosen],
     [

@@ -1,0 +1,54 @@
+// Finds the namespace of each object of an input, before anything is written.
+import type { KubeObject } from '../../protocol/kube-types.ts'
+import type { CustomResourceDefinition } from './crd-established.ts'
+import { definedKind, describeObject, groupKindOf, isCrd } from './identity.ts'
+import { type ManifestContext, resourceOf } from './manifest-context.ts'
+import { type Manifest, withMetadata } from './manifests.ts'
+import { isHook } from './tool-annotations.ts'
+
+/** Returns the manifests, each with `metadata.namespace` set to the namespace where it is stored, or to `''`. */
+export async function resolveNamespaces(context: ManifestContext, manifests: readonly Manifest[]): Promise<Manifest[]> {
+  const isNamespaced = new Map<string, boolean>()
+  const resolved: Manifest[] = []
+  for (const { object, position } of manifests) {
+    const { apiVersion, kind, metadata } = object as Required<KubeObject>
+    const type = `${apiVersion} ${kind}`
+    const namespaced =
+      isNamespaced.get(type) ??
+      (await resourceOf(context, { apiVersion, kind, metadata: {} }).then(
+        (resource) => resource.namespace !== '',
+        () => {
+          // If discovery fails, infer the scope from the input, which may be about to install this kind. If the kind
+          // stays unknown, the object's own request reports the error later.
+          context.signal?.throwIfAborted()
+          return !manifests.some((other) => definesClusterScoped(other.object, object))
+        },
+      ))
+    isNamespaced.set(type, namespaced)
+    const namespace = namespaced ? metadata.namespace || context.namespace : ''
+    resolved.push({ object: withMetadata(object, { ...metadata, namespace }), position })
+  }
+  return resolved
+}
+
+/** Throws if no object is in the namespace that the caller chose, and one names another. `kubectl -n` refuses that too. */
+export async function checkNamespaceIsUsed(context: ManifestContext, manifests: readonly Manifest[]): Promise<void> {
+  const { caller, namespace, isNamespaceChosen } = context
+  // A chart's hooks are deleted in a call of their own, and may all be in another namespace.
+  const isElsewhere = ({ object }: Manifest): boolean =>
+    (object.metadata!.namespace || namespace) !== namespace && !isHook(object)
+  if (!isNamespaceChosen || !manifests.some(isElsewhere)) return
+  const resolved = await resolveNamespaces(context, manifests)
+  const elsewhere = resolved.find(isElsewhere)
+  // Without discovery, the scopes are guesses. The call reports the outage instead.
+  if (!elsewhere || context.outage || resolved.some(({ object }) => object.metadata!.namespace === namespace)) return
+  throw new TypeError(
+    `${caller}: no object is in the namespace "${namespace}", because each names another, such as ${describeObject(elsewhere.object)}. Remove metadata.namespace from the manifests, or omit the option "namespace" if you mean their own`,
+  )
+}
+
+function definesClusterScoped(crd: KubeObject, custom: KubeObject): boolean {
+  return (
+    isCrd(crd) && definedKind(crd) === groupKindOf(custom) && (crd as CustomResourceDefinition).spec.scope === 'Cluster'
+  )
+}

@@ -1,0 +1,44 @@
+// The last of two equal keys wins, as in kubectl. Charts often repeat a label or a whole block, so a repeated key is an
+// error only if it loses data.
+import { quoted } from '../../lib/log-text.ts'
+import { isRecord } from '../../lib/validate.ts'
+import { mentionsSecret } from '../../protocol/redaction.ts'
+
+/** A key that occurs again in the same map. */
+export interface RepeatedKey {
+  /** The parsed map, which has the key's last value. */
+  readonly map: object
+  readonly key: string
+  readonly line: number
+  /** The value that this occurrence has replaced. */
+  readonly earlier: unknown
+}
+
+/** Whether the key's last value loses or changes the contents of a map or list, or changes an object's kind. */
+export function losesData({ map, key, earlier }: RepeatedKey): boolean {
+  const hasContents = typeof earlier === 'object' && Object.keys(earlier ?? {}).length > 0
+  const isKindOfObject = key === 'kind' && ('metadata' in map || 'items' in map)
+  return (hasContents || isKindOfObject) && !contains(Reflect.get(map, key), earlier)
+}
+
+/** Describes a repeated key of `text`, and its remedy. */
+export function describeRepeat({ key, line }: RepeatedKey, text: string): string {
+  const remedy = /^(apiVersion|kind|metadata|items)$/.test(key) ? 'separate documents with "---"' : 'merge the two'
+  // A Secret's value can turn into keys if it is indented wrongly.
+  return `line ${line} repeats ${mentionsSecret(text) ? 'a key' : `the key ${quoted(key)}`}; ${remedy}, or remove one`
+}
+
+function contains(whole: unknown, part: unknown): boolean {
+  if (Array.isArray(part)) {
+    if (!Array.isArray(whole)) return false
+    // The list may have further items anywhere, but must keep the order.
+    let found = 0
+    for (const item of whole) if (found < part.length && contains(item, part[found])) found++
+    return found === part.length
+  }
+  if (isRecord(part)) {
+    return isRecord(whole) && Object.entries(part).every(([key, value]) => contains(Reflect.get(whole, key), value))
+  }
+  // Only the values that remain in the document have been converted from bigints.
+  return part === null || whole === (typeof part === 'bigint' ? Number(part) : part)
+}
