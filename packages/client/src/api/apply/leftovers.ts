@@ -4,7 +4,6 @@ import { quoted } from '../../lib/log-text.ts'
 import { jsonOf } from '../../lib/platform.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { moveStringData } from '../../protocol/string-data.ts'
-import type { ApplyFailure } from './apply-manifests.ts'
 import { describeObject, isSecret } from './identity.ts'
 import { applyEntry, fieldsAt, fieldsOf, findLeaf, managedFieldsOf, writtenValueAt } from './managed-fields.ts'
 import { type ManifestContext, warn } from './manifest-context.ts'
@@ -24,7 +23,11 @@ const DEPLOYMENT_TOOL = /^(helm|kubectl|(helm|kustomize|argocd)-controller)$/
  *
  * @param result the response to the manifest's apply or dry run
  */
-export function kubectlLeftovers(manifest: Manifest, result: KubeObject, fields: FieldOptions): ApplyFailure[] {
+export function kubectlLeftovers(
+  manifest: Manifest,
+  result: KubeObject,
+  fields: FieldOptions,
+): (Manifest & { readonly error: Error })[] {
   if (fields.takeOver !== undefined) return []
   const own = applyEntry(result, fields.fieldManager)?.fieldsV1 ?? {}
   const ofKubectl = fieldsOf(kubectlEntries(result))

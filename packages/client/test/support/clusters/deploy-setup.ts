@@ -10,7 +10,7 @@ export const PART_OF = 'applyset.kubernetes.io/part-of'
 export const KINDS = 'applyset.kubernetes.io/contains-group-kinds'
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration'
 /** Matches the request in which pruning lists a set's own members. */
-export const LIST_OF_MEMBERS = /labelSelector=[^&]*part-of%3D/
+export const LIST_OF_MEMBERS: RegExp = /labelSelector=[^&]*part-of%3D/
 
 type Interceptor = (request: Request) => Promise<Response | void> | Response | void
 
