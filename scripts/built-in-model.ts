@@ -70,6 +70,8 @@ export interface Model {
   readonly structs: Readonly<Record<string, Struct>>
   /** The schemas of `builtIn()`, by TypeScript name. */
   readonly schemas: Readonly<Record<string, Schema>>
+  /** The outermost lists that a strategic merge patch merges, outside the status. Each is `parent.name`. */
+  readonly mergedLists: readonly string[]
 }
 
 export interface Upstream {
@@ -131,7 +133,17 @@ export function modelOf({ resources, subresourceKinds, schemas, definitions }: U
     schemas: embeddableSchemas(
       structs.filter(({ type }) => resourceParts.includes(type) && !type.id.startsWith('apiextensions')),
     ),
+    mergedLists: [...new Set(kinds.flatMap((kind) => mergedListsOf(kind, '', schemas)))].sort(),
   }
+}
+
+function mergedListsOf({ id, fields }: GoType, parent: string, schemas: Upstream['schemas']): string[] {
+  return [...fields].flatMap(([name, { type }]) => {
+    if (!parent && name === 'status') return []
+    const strategy = schemas[`io.k8s.${id}`]?.properties?.[name]?.['x-kubernetes-patch-strategy'] as string | undefined
+    if (type.kind === 'list') return strategy?.includes('merge') ? [`${parent}.${name}`] : []
+    return mergedListsOf(type.kind === 'pointer' ? type.element! : type, name, schemas)
+  })
 }
 
 function withoutVersion(id: string): string {

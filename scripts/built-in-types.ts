@@ -21,7 +21,7 @@ export function builtInTypeFiles(model: Model): Record<string, string> {
     return printComment(struct) + printObjectType(name, members)
   })
   return {
-    'packages/client/src/api/types/plurals.generated.ts': printPlurals(resources),
+    'packages/client/src/api/types/plurals.generated.ts': printPlurals(resources, model.mergedLists),
     'packages/client/src/extension/resource/built-in.generated.ts': printFile(
       printSchemas(model.schemas, Object.keys(model.structs)),
     ),
@@ -67,16 +67,21 @@ function printInputs({ resources, structs }: Model): string {
   return printFile([IMPORT, ...inputTypes, `export type BuiltInInputs =${pairs.join('')}`])
 }
 
-/** The plurals of each API version, and the cluster-scoped kinds. A resource is listed under the first version that has it. */
-function printPlurals(resources: readonly Resource[]): string {
+/**
+ * The plurals of each API version, the cluster-scoped resources, and the lists that a strategic merge patch merges. A
+ * resource is listed under the first version that has it.
+ */
+function printPlurals(resources: readonly Resource[], mergedLists: readonly string[]): string {
   const first = resources.filter((one) => one === resources.find(({ plural }) => plural === one.plural))
   const lines = [...Map.groupBy(first, ({ apiVersion }) => apiVersion)].map(
     ([apiVersion, group]) => `  '${apiVersion}': '${group.map(({ plural }) => plural).join(' ')}',\n`,
   )
-  const clusterScoped = first.filter(({ namespaced }) => !namespaced).map(({ kind }) => kind)
+  const clusterScoped = first.filter(({ namespaced }) => !namespaced)
   return printFile([
     `export const BUILT_IN_PLURALS: Readonly<Record<string, string>> = {\n${lines.join('')}}`,
-    `export const CLUSTER_SCOPED_KINDS: string = '${clusterScoped.join(' ')}'`,
+    `export const CLUSTER_SCOPED_KINDS: string = '${clusterScoped.map(({ kind }) => kind).join(' ')}'`,
+    `export const CLUSTER_SCOPED_PLURALS: string = '${clusterScoped.map(({ plural }) => plural).join(' ')}'`,
+    `export const MERGED_LISTS: string = '${mergedLists.join(' ')}'`,
   ])
 }
 

@@ -23,7 +23,7 @@ const [jobs, deployments] = [resource('batch/v1', 'jobs'), resource('apps/v1', '
 
 try {
   await server.start()
-  await resource('v1', 'serviceaccounts').apply({ metadata: { name: 'default' } })
+  await resource('v1', 'serviceaccounts').apply({ metadata: { name: 'default' } }, { fieldManager: 'test' })
   for (let index = 0; index < EVENTS; index++) await addEvent(`other-${index}`, 'Started')
   console.table([
     await measure('queued Jobs', 60, queuedJob),

@@ -253,13 +253,13 @@ describe('undoRollout', () => {
 
   beforeEach(async () => {
     for (const image of ['app:1', 'app:2']) {
-      await deployments().apply(manifest(image))
+      await deployments().apply(manifest(image), { fieldManager: 'test' })
       await server.cluster.settled()
     }
   })
 
   it('does not overwrite a change that it has not read', async () => {
-    server.control.failNext(async () => void (await deployments().apply(manifest('app:3'))), {
+    server.control.failNext(async () => void (await deployments().apply(manifest('app:3'), { fieldManager: 'test' })), {
       verb: 'list',
       resource: 'replicasets',
     })

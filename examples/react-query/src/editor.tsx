@@ -43,8 +43,7 @@ export function Editor({ opened, onClose }: { opened: Deployment; onClose: () =>
       if (!edited || others.length > 0) throw new Error('Enter exactly one object.')
       return retryOnConflict(async () => {
         const merged = mergeEdit(original, edited, await deployments.get(name))
-        // Without `Strict`, a typo such as `envs:` would erase `env`.
-        return deployments.update(merged, { fieldValidation: 'Strict' })
+        return deployments.update(merged)
       })
     },
     onSuccess: onClose,

@@ -50,11 +50,6 @@ describe('KubeClient', () => {
     },
   )
 
-  it('applies in the name of freshread where no other is given', async () => {
-    const { metadata } = await run(maps.apply(map('a')))
-    expect(metadata).toMatchObject({ managedFields: [{ manager: 'freshread', operation: 'Apply' }] })
-  })
-
   it('takes no name for no object, and not for all of them', async () => {
     await run(maps.create(map('a')))
     for (const name of ['', undefined as never]) {
@@ -135,7 +130,7 @@ describe('KubeClient', () => {
   it('writes where the object says when it is for all namespaces', async () => {
     const all = kube.resource<ConfigMap>('v1', 'configmaps')
     await run(all.create({ metadata: { name: 'a', namespace: 'default' } }))
-    expect(cluster.sent.at(-1)).toBe(`POST ${CONFIG_MAPS}`)
+    expect(cluster.sent.at(-1)).toBe(`POST ${CONFIG_MAPS}?fieldValidation=Strict`)
     expect((await run(all.list({ fieldSelector: 'metadata.name=a' }).all())).items).toHaveLength(1)
     await run(all.list().all())
     expect(cluster.sent.at(-1)).toBe('/api/v1/configmaps')
@@ -165,20 +160,10 @@ describe('KubeClient', () => {
     expect(all.metadata).toEqual({ resourceVersion: pages[0]!.metadata.resourceVersion })
   })
 
-  it('begins a list anew when its token has grown too old', async () => {
+  it('starts all() over when its token has expired', async () => {
     for (const name of ['a', 'b', 'c']) await run(maps.create(map(name)))
     const expired = (): Response =>
       Response.json({ kind: 'Status', code: 410, reason: 'Expired', metadata: { continue: 'x' } }, { status: 410 })
-    const pages: Page<ConfigMap>[] = []
-    for (const pageOf of [maps.list({ limit: 2 })]) {
-      const pager = pageOf[Symbol.asyncIterator]()
-      pages.push((await run(pager.next())).value as Page<ConfigMap>)
-      cluster.instead.push(expired)
-      for (let next = await run(pager.next()); !next.done; next = await run(pager.next())) pages.push(next.value)
-    }
-    expect(pages.map(({ restarted }) => restarted)).toEqual([false, true, false])
-    expect(pages[1]!.items.map(({ metadata }) => metadata.name)).toEqual(['a', 'b'])
-
     const all = maps.list({ limit: 2 }).all()
     cluster.instead.push((request) => cluster.kube.fetch(request), expired)
     expect((await run(all)).items.slice(0, 3).map(({ metadata }) => metadata.name)).toEqual(['a', 'b', 'c'])

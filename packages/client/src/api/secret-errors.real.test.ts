@@ -70,7 +70,7 @@ describe.each<[string, object, RegExp]>([
   it.each<[string, (name: string) => Promise<unknown>]>([
     ['create', (name) => secrets.create(object(`${name}-new`), STRICT)],
     ['update', (name) => secrets.update(object(name), STRICT)],
-    ['apply', (name) => secrets.apply(object(name), STRICT)],
+    ['apply', (name) => secrets.apply(object(name), { ...STRICT, fieldManager: 'test' })],
     ['a merge patch', (name) => secrets.patch(name, fields, 'merge', STRICT)],
     ['a strategic patch', (name) => secrets.patch(name, fields, 'strategic', STRICT)],
     ['a JSON patch', (name) => secrets.patch(name, operations, 'json', STRICT)],
@@ -251,8 +251,9 @@ describe.each([undefined, null, '', NaN])('the lines of a private key as keys wi
   it('appear in no diff', async () => {
     const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'new' } }
     const secret = { ...TYPE, metadata: { name: 'split', namespace: 'new' }, stringData }
-    const diffs = await diffManifests(server.client({ warn() {} }), [namespace, secret], { fieldManager: 'test' })
-    expect(JSON.stringify(diffs)).not.toContain('hunter2')
+    const diffs = diffManifests(server.client({ warn() {} }), [namespace, secret], { fieldManager: 'test' })
+    // NaN is refused, so the result is the error's message.
+    expect(JSON.stringify(await (Number.isNaN(value) ? diffs.catch(String) : diffs))).not.toContain('hunter2')
   })
 })
 

@@ -101,7 +101,7 @@ describe.each<[string, SourceOf]>([
     await start({ debounceMs: 100, reconcile: async () => void times.push(cluster.clock.now() - startedAt) })
     const startedAt = cluster.clock.now()
     for (let minAvailable = 0; minAvailable < 15; minAvailable++) {
-      await budgets().apply({ ...named('a'), spec: { minAvailable } })
+      await budgets().apply({ ...named('a'), spec: { minAvailable } }, { fieldManager: 'test' })
       await cluster.clock.step(90)
     }
     await cluster.clock.step(1000)
@@ -188,8 +188,11 @@ it('attachControllerMetrics reports the queue, durations and errors, and keeps t
 it('status.apply accepts a whole object, changes only its status, and checks its version', async () => {
   const budget = await budgets().create({ ...named('a'), spec: { minAvailable: 1 } })
   const changed = { ...budget, spec: { minAvailable: 2 }, status: { expectedPods: 3 } }
-  expect(await budgets().status.apply(changed)).toMatchObject({ spec: budget.spec, status: { expectedPods: 3 } })
-  await expect(budgets().status.apply(changed)).rejects.toMatchObject({ code: 409 })
+  expect(await budgets().status.apply(changed, { fieldManager: 'test' })).toMatchObject({
+    spec: budget.spec,
+    status: { expectedPods: 3 },
+  })
+  await expect(budgets().status.apply(changed, { fieldManager: 'test' })).rejects.toMatchObject({ code: 409 })
 })
 
 describe('withFinalizer', () => {

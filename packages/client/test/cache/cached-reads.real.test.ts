@@ -37,7 +37,7 @@ describe.each(versions)('on Kubernetes %s', (emulatedVersion) => {
         expect(await run(view.get('a'))).toBeUndefined()
         const recreated = await run(maps.create(labelled('a')))
         expect(await run(view.get('a'))).toEqual(recreated)
-        await run(maps.patch('a', { metadata: { finalizers: ['example.com/keep'] } }))
+        await run(maps.patch('a', { metadata: { finalizers: ['example.com/keep'] } }, 'merge'))
         await run(maps.delete('a'))
         expect(await run(view.get('a'))).toHaveProperty('metadata.deletionTimestamp')
         await run(maps.patch('a', { metadata: { finalizers: null } }))

@@ -58,7 +58,7 @@ test('a write may omit the fields that have defaults, and no others', async () =
   const tasks = Single.client(kube, { namespace: 'default' })
   await tasks.create({ metadata: { name: 'a' }, spec: { schedule: '@daily' } })
   await tasks.update(await tasks.get('a'))
-  await tasks.apply({ metadata: { name: 'a' }, spec: { retries: 1 } })
+  await tasks.apply({ metadata: { name: 'a' }, spec: { retries: 1 } }, { fieldManager: 'test' })
   // @ts-expect-error The schedule is missing.
   await tasks.create({ metadata: { name: 'a' }, spec: {} })
   // @ts-expect-error The spec is missing.
@@ -71,10 +71,13 @@ test('the standard conditions work with the condition helpers', async () => {
   const task = await Single.client(kube).get('a')
   const ready = { type: 'Ready', status: 'True', reason: 'Done', message: '' }
   setCondition(task, ready)
-  await Single.client(kube).status.apply({
-    metadata: { name: 'a' },
-    status: { conditions: [nextCondition(task, ready)] },
-  })
+  await Single.client(kube).status.apply(
+    {
+      metadata: { name: 'a' },
+      status: { conditions: [nextCondition(task, ready)] },
+    },
+    { fieldManager: 'test' },
+  )
 })
 
 test('the version selects the object type', async () => {

@@ -79,7 +79,7 @@ test("writes accept client-node's models, and objects of an unknown kind", async
   for (const object of [{} as k8s.V1Pod, {} as KubeObject]) {
     expectTypeOf(await client.create(object)).toEqualTypeOf<Pod>()
     expectTypeOf(await client.update(object)).toEqualTypeOf<Pod>()
-    expectTypeOf(await client.apply(object)).toEqualTypeOf<Pod>()
+    expectTypeOf(await client.apply(object, { fieldManager: 'test' })).toEqualTypeOf<Pod>()
   }
 })
 
@@ -115,13 +115,13 @@ test('informers, controllers, waits and queries keep the type', async () => {
 
 test('writes check object literals', async () => {
   await pods.create({ spec: { containers: [{ name: 'a', image: 'a' }] } })
-  await deployments.apply({ metadata: { name: 'a' }, spec: { replicas: 2 } })
+  await deployments.apply({ metadata: { name: 'a' }, spec: { replicas: 2 } }, { fieldManager: 'test' })
   // @ts-expect-error misspelt field
   await pods.create({ spec: { containers: [{ name: 'a', imag: 'a' }] } })
   // @ts-expect-error missing containers
   await pods.create({ metadata: { name: 'a' }, spec: {} })
   // @ts-expect-error wrong type
-  await deployments.apply({ metadata: { name: 'a' }, spec: { replicas: '2' } })
+  await deployments.apply({ metadata: { name: 'a' }, spec: { replicas: '2' } }, { fieldManager: 'test' })
   // @ts-expect-error an explicit type accepts nothing else
   await kube.resource<Gizmo>('a.test/v1', 'gizmos').create({ metadata: {} })
 })
@@ -155,4 +155,12 @@ test('registered types are inferred, and override built-in ones', async () => {
     await kube.apply({ apiVersion: 'types.test/v1', kind: 'Gizmo' }, { fieldManager: 'test' }),
   ).toEqualTypeOf<Gizmo[]>()
   expectTypeOf(await kube.resource('v1', 'componentstatuses').get('a')).toEqualTypeOf<Gizmo>()
+})
+
+test("a resource's apply needs a fieldManager", async () => {
+  const pods = kube.resource('v1', 'pods')
+  // @ts-expect-error -- the options are missing
+  await pods.apply({ metadata: { name: 'a' } })
+  // @ts-expect-error -- fieldManager is missing
+  await pods.status.apply({ metadata: { name: 'a' } }, { force: true })
 })

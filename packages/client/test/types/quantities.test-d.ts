@@ -40,12 +40,14 @@ const deployments = kube.resource('apps/v1', 'deployments')
 test('every write accepts a number for a quantity', async () => {
   await pods.create({ metadata, spec: { containers: [{ name: 'a', resources: { limits: { cpu: 1 } } }] } })
   await pods.in('b').update({ metadata, spec: { containers } })
-  await pods.apply({ metadata, spec: { containers } })
+  await pods.apply({ metadata, spec: { containers } }, { fieldManager: 'test' })
   await pods.createOrUpdate({ metadata, spec: { containers } }, (pod) => ({ ...pod, spec: { containers } }))
   await pods.patch('a', { spec: { containers } })
   await kube.apply({ apiVersion: 'v1', kind: 'Pod', metadata, spec: { containers } }, { fieldManager: 'test' })
   await kube.resource('v1', 'nodes').status.update({ metadata, status: { capacity: { cpu: 4 } } })
-  await kube.resource('v1', 'nodes').status.apply({ metadata, status: { capacity: { cpu: 4 } } })
+  await kube
+    .resource('v1', 'nodes')
+    .status.apply({ metadata, status: { capacity: { cpu: 4 } } }, { fieldManager: 'test' })
 })
 
 test('every kind with a quantity accepts a number', async () => {
@@ -64,8 +66,8 @@ test('every kind with a quantity accepts a number', async () => {
 })
 
 test('a partial apply accepts a number', async () => {
-  await deployments.apply({ metadata, spec: { template: { spec: { containers } } } })
-  await jobs.apply({ metadata, spec: { template: { spec: { overhead: { cpu: 1 } } } } })
+  await deployments.apply({ metadata, spec: { template: { spec: { containers } } } }, { fieldManager: 'test' })
+  await jobs.apply({ metadata, spec: { template: { spec: { overhead: { cpu: 1 } } } } }, { fieldManager: 'test' })
 })
 
 test('informers and views accept a number too', async () => {
@@ -76,7 +78,7 @@ test('informers and views accept a number too', async () => {
 test("a CRD's embedded template can be written", async () => {
   await jobs.create({ metadata, spec: backup.jobTemplate.spec })
   await jobs.update({ metadata, spec: { ...backup.jobTemplate.spec, backoffLimit: 0 } })
-  await jobs.apply({ metadata, spec: backup.jobTemplate.spec })
+  await jobs.apply({ metadata, spec: backup.jobTemplate.spec }, { fieldManager: 'test' })
 })
 
 test('other fields are still checked', async () => {
@@ -128,7 +130,7 @@ test('a generic subclass can override the writes', () =>
       return { create: async (object) => object }
     }
     applyPart(part: DeepPartial<T> & KubeObject): Promise<T> {
-      return super.apply(part)
+      return super.apply(part, { fieldManager: 'test' })
     }
   })
 

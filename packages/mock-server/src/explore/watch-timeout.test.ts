@@ -11,7 +11,7 @@ it("does not count the client's watch timeout as a timer of the program", async 
       schedules.add(schedule)
       const maps = new KubeClient({ baseURL: 'http://kube.test', fetch }).resource('v1', 'configmaps').in('default')
       const watch = maps.watch({ timeoutSeconds: 10, fieldSelector: 'metadata.name=a' })
-      await Promise.all([watch.next(), maps.apply({ metadata: { name: 'a' } })])
+      await Promise.all([watch.next(), maps.apply({ metadata: { name: 'a' } }, { fieldManager: 'test' })])
       await watch.return()
     },
     eventually() {},

@@ -36,7 +36,7 @@ export function childController({ widgets, configMaps }: Clients, cache: KubeCac
     async reconcile(widget, { signal }) {
       const { name, namespace = '' } = widget.metadata
       const child = { metadata: { name, namespace }, data: { color: widget.spec.color } }
-      await configMaps.apply(setControllerReference(widget, child), { force: true, signal })
+      await configMaps.apply(setControllerReference(widget, child), { fieldManager: 'test', force: true, signal })
     },
   }).owns(cache.of(configMaps))
 }
@@ -91,7 +91,7 @@ const finalizer: Program = {
   run: runController(({ widgets, configMaps }, cache) => {
     const reconcile = withFinalizer(widgets, 'example.com/listing', {
       async apply({ metadata: { name }, spec: { color } }, { signal }) {
-        await configMaps.apply({ metadata: { name }, data: { color } }, { force: true, signal })
+        await configMaps.apply({ metadata: { name }, data: { color } }, { fieldManager: 'test', force: true, signal })
       },
       async cleanup({ metadata: { name } }, { signal }) {
         await configMaps.delete(name, { signal }).catch((error: unknown) => {
@@ -127,7 +127,7 @@ const conditions: Program = {
         const observedGeneration = widget.metadata.generation
         const ready = { type: 'Ready', status: 'True', reason: 'Painted', message, observedGeneration }
         if (!setCondition(widget, ready)) return
-        await widgets.status.apply(widget, { force: true, signal })
+        await widgets.status.apply(widget, { fieldManager: 'test', force: true, signal })
         events.normal(widget, 'Painted', message)
       },
     })

@@ -34,7 +34,7 @@ const waits: Program = {
     })
     await waitForDeletion(configMaps, 'old', { signal })
     await waitFor(widgets, 'a', (found) => found?.metadata.labels?.['approved'] === 'true', { signal })
-    await configMaps.apply(theme('new'), { signal })
+    await configMaps.apply(theme('new'), { fieldManager: 'test', signal })
   },
   others: {
     'a user approves': (cluster) =>
@@ -87,7 +87,7 @@ const informer: Program = {
     async function publish(): Promise<void> {
       while (!signal.aborted) {
         try {
-          await configMaps.apply(inventoryOf(source.store.list()), { signal })
+          await configMaps.apply(inventoryOf(source.store.list()), { fieldManager: 'test', signal })
           return
         } catch {
           await sleep(1000)

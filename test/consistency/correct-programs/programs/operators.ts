@@ -25,7 +25,7 @@ async function campaign(context: Context, identity: string): Promise<void> {
   const lead = (signal: AbortSignal): Promise<void> =>
     repeat(signal, 10_000, async () => {
       const { items } = await widgets.list({ signal }).all()
-      await configMaps.apply(inventoryOf(items), { signal })
+      await configMaps.apply(inventoryOf(items), { fieldManager: 'test', signal })
     })
   while (!context.signal.aborted) await elector.run(lead, { signal: context.signal })
 }

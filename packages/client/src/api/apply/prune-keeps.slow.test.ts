@@ -116,7 +116,7 @@ describe("the set's label", () => {
 
   it('does not count if a patch adds it to an applied object', async () => {
     const { deploy, run, maps, labels } = await setUp([A])
-    await run(maps.apply(B))
+    await run(maps.apply(B, { fieldManager: 'test' }))
     await run(maps.patch('b', { metadata: { labels } }))
     expect(await deploy([A])).toEqual([])
   })

@@ -146,7 +146,7 @@ const ownedBy = (uid: string, name: string) => ({
 describe('prune keeps', () => {
   it('the owner of an applied object', async () => {
     const { apply, run, maps, stored, deletions, warnings } = await setUp()
-    await run(maps.patch('a', ownedBy((await stored('configmaps', 'b')).metadata.uid, 'b')))
+    await run(maps.patch('a', ownedBy((await stored('configmaps', 'b')).metadata.uid, 'b'), 'merge'))
     await run(apply([A]))
     expect(deletions()).toEqual([])
     expect(warnings).toEqual([expect.stringContaining('it owns an object of the input')])
@@ -155,7 +155,7 @@ describe('prune keeps', () => {
   it('the Namespace of a member that it keeps', async () => {
     const { apply, run, maps, deletions } = await setUp([A, namespace('x'), configMap('b', { namespace: 'x' })])
     const owner = await run(maps.in('x').create(configMap('owner')))
-    await run(maps.in('x').patch('b', ownedBy(owner.metadata!.uid!, 'owner')))
+    await run(maps.in('x').patch('b', ownedBy(owner.metadata!.uid!, 'owner'), 'merge'))
     await run(apply([A]))
     expect(deletions()).toEqual([])
   })
@@ -193,7 +193,7 @@ describe('prune keeps', () => {
     const { apply, run, maps, labels, deletions, warnings, stored } = await setUp([A])
     const { uid } = (await stored('configmaps', 'a')).metadata
     const ownerReferences = [{ apiVersion: 'v1', kind: 'ConfigMap', name: 'a', uid, controller: true }]
-    await run(maps.apply(configMap('child', { labels, ownerReferences })))
+    await run(maps.apply(configMap('child', { labels, ownerReferences }), { fieldManager: 'test' }))
     await run(apply([A]))
     expect(deletions()).toEqual([])
     expect(warnings).toEqual([expect.stringMatching(/ConfigMap default\/child.*belongs to ConfigMap a/)])

@@ -155,7 +155,7 @@ describe('takeOver', () => {
       const world = await setUp(old as typeof OLD)
       const resource = await world.run(world.other.kind(old.apiVersion!, old.kind!, { namespace: 'default' }))
       const metadata = { ...patch.metadata, managedFields: [{}] }
-      await world.run(resource.patch(old.metadata!.name!, { ...patch, metadata }))
+      await world.run(resource.patch(old.metadata!.name!, { ...patch, metadata }, 'merge'))
       const apply = async (next: KubeObject) =>
         (await world.run(world.kube.apply(next, { fieldManager: 'test', takeOver, ...options })))[0] as Stored
       return { ...world, apply }
@@ -281,7 +281,7 @@ describe('without takeOver', () => {
     const { kube, run, failure } = setUpDeployment()
     const maps = kube.resource('v1', 'configmaps', { namespace: 'default' })
     await run(maps.create(configMap('a')))
-    const error = await failure(maps.apply(configMap('a', {}, { key: 'new' })))
+    const error = await failure(maps.apply(configMap('a', {}, { key: 'new' }), { fieldManager: 'test' }))
     expect(error.message).toMatch(/create, update or patch.*same client.*force: true/)
   })
 

@@ -24,7 +24,7 @@ export const MANIFEST_NAME =
 export const MANIFEST_PROMISE = 'The input is a promise. Add "await" before the call that returned it'
 
 export const MANIFEST_TYPE =
-  "client-node omits apiVersion and kind from the items of a list. Add both, or call a resource's apply(object)"
+  "client-node omits apiVersion and kind from the items of a list. Add both, or call a resource's apply()"
 
 export const REQUEST_ARGUMENTS = "Call request({ method, path }), as in request({ method: 'GET', path: '/version' })"
 

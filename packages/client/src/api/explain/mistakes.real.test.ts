@@ -8,6 +8,7 @@ import {
   Informer,
   KubeCache,
   KubeError,
+  listTable,
   setControllerReference,
   waitFor,
   waitForCondition,
@@ -51,7 +52,7 @@ describe('spec.replicas that is not a finite number', () => {
     ['a JSON Patch', (replicas) => deployments.patch(name, operation('/spec/replicas', replicas), 'json')],
     ['a JSON Patch of spec', (replicas) => deployments.scale.patch(name, operation('/spec', { replicas }), 'json')],
     ['update', (replicas) => deployments.update(deployment(replicas))],
-    ['apply', (replicas) => deployments.apply(deployment(replicas), { force: true })],
+    ['apply', (replicas) => deployments.apply(deployment(replicas), { fieldManager: 'test', force: true })],
     ['kube.apply', (replicas) => kube.apply(deployment(replicas), { fieldManager: 'test', force: true })],
     ['createOrUpdate', (replicas) => deployments.createOrUpdate(deployment(1), () => deployment(replicas))],
   ])('is refused in %s', async (_, write) => {
@@ -67,7 +68,7 @@ describe('spec.replicas that is not a finite number', () => {
     ],
     ['a boxed NaN', () => deployments.scale.patch(name, { spec: { replicas: Object(NaN) } })],
   ])('is refused as %s', async (_, write) => {
-    await expect(write()).rejects.toThrow('could scale down')
+    await expect(write()).rejects.toThrow('was not sent: spec.replicas is')
   })
 
   it('only causes a warning in a write of the status, which ignores the spec', async () => {
@@ -75,9 +76,9 @@ describe('spec.replicas that is not a finite number', () => {
     expect(warnings).toEqual([expect.stringContaining('spec.replicas is NaN')])
   })
 
-  it('only causes a warning in a new object, which has no pods to lose', async () => {
-    expect((await deployments.create(deployment(NaN, 'new'))).spec.replicas).toBe(1)
-    expect(warnings).toEqual([expect.stringContaining('spec.replicas is NaN')])
+  it('only causes a warning in the status of any write', async () => {
+    await deployments.patch(name, { status: { replicas: NaN } })
+    expect(warnings).toContainEqual(expect.stringContaining('status.replicas is NaN'))
   })
 })
 
@@ -93,32 +94,63 @@ it.each<[string, () => unknown]>([
   ['metadata.labels is a Map', () => maps.update({ metadata: { name, labels: new Map([['a', 'b']]) } })],
   ['scales to zero', () => deployments.scale.patch(name, { spec: { replicas: null } })],
   ['scales to zero', () => deployments.scale.update({ metadata: { name }, spec: { replicas: undefined } })],
-  ['Pass a number', () => deployments.scale.patch(name, { spec: { replicas: undefined } })],
   ['metadata.labels is undefined', () => maps.patch(name, operation('/metadata/labels', undefined), 'json')],
-  ['data.a is a function', () => maps.patch(name, { data: { a: Date.now, b: '1' } })],
   ['data.a is NaN', () => maps.patch(name, { data: { a: NaN, b: NaN } })],
-  ['data.a is null', () => secrets.apply({ metadata: { name }, data: { a: null } }, { force: true })],
+  ['"headers"', () => kube.request({ path: mapsPath(), headers: { 'x-a': 'b' } })],
+  ['"params"', () => kube.request({ path: mapsPath(), params: { labelSelector: 'a=b' } })],
+  ['"data"', () => kube.stream({ path: mapsPath(), data: {} }).then((body: any) => body.cancel())],
+  ['omit the option to delete every object', () => maps.deleteCollection({ labelSelector: undefined })],
+  ['omit the option to delete every object', () => maps.deleteCollection({ fieldSelector: '' })],
+  ['filter the result', () => maps.list(() => false).all()],
+  ['is empty or undefined', () => maps.deleteCollection({ labelSelector: ' ', shardSelector: undefined })],
+  ['spec.replicas is NaN', () => deployments.create(deployment(NaN, 'new'))],
+  ['scales to zero', () => deployments.scale.update({ metadata: { name } })],
+  ['scales to zero', () => deployments.scale.update({ metadata: { name }, spec: {} })],
+  [
+    'scales to zero',
+    () => deployments.scale.update({ metadata: { name, resourceVersion: '1' }, spec: { replica: 2 } }),
+  ],
+  ['scales to zero', () => deployments.scale.patch(name, operation('/spec/replicas', null), 'json')],
+  ['"params"', () => kube.request({ method: 'DELETE', path: mapsPath(), params: { dryRun: 'All' } })],
+  ['filter the result', () => listTable(maps, (() => false) as never)],
+  ['is a field', () => maps.deleteCollection({ labelSelector: `metadata.name!=${name}` })],
+  ['with a space', () => maps.deleteCollection({ fieldSelector: `metadata.name!= ${name}` })],
+  ['has the value "undefined"', () => maps.deleteCollection({ labelSelector: 'app notin (undefined)' })],
+])('refuses with a TypeError: %s (%#)', async (text, mistake) => {
+  await expect((async () => mistake())()).rejects.toMatchObject({
+    name: 'TypeError',
+    message: expect.stringContaining(text),
+  })
+  expect((await maps.get(name)).data).toEqual({ a: '1' })
+  expect((await deployments.get(name)).metadata.generation).toBe(1)
+  expect(warnings).toEqual([])
+})
+
+it.each<[string, () => unknown]>([
+  ['has the value "undefined"', () => maps.deleteCollection({ labelSelector: 'app=undefined' })],
+  ['data.a is a function', () => maps.patch(name, { data: { a: Date.now, b: '1' } })],
+  [
+    'data.a is null',
+    () => secrets.apply({ metadata: { name }, data: { a: null } }, { fieldManager: 'test', force: true }),
+  ],
   ['data.a looks like plain text', () => secrets.patch(name, { data: { a: 'changeMe' } })],
   ['stringData.a is null', () => secrets.patch(name, { stringData: { a: null } })],
-  ['stringData.a is null', () => secrets.apply({ metadata: { name }, stringData: { a: null } }, { force: true })],
+  [
+    'stringData.a is null',
+    () => secrets.apply({ metadata: { name }, stringData: { a: null } }, { fieldManager: 'test', force: true }),
+  ],
   ['data.password looks like plain text', () => secrets.patch(name, { data: { password: 'changeme' } })],
   ['data.a looks like plain text', () => secrets.patch(name, operation('/data/a', 'Password1234'), 'json')],
   ['data.a looks like plain text', () => secrets.create({ metadata: { name: 'b' }, data: { a: 'mySecretPass' } })],
   ["For all namespaces, pass ''", () => maps.in('*').list().all()],
   ['no namespace can be named "My_Team"', () => kube.resource('v1', 'pods', { namespace: 'My_Team' })],
   ['no namespace can be named "a,b"', () => kube.kind('v1', 'Pod', { namespace: 'a,b' })],
-  ['"headers"', () => kube.request({ path: mapsPath(), headers: { 'x-a': 'b' } })],
-  ['"params"', () => kube.request({ path: mapsPath(), params: { labelSelector: 'a=b' } })],
-  ['"data"', () => kube.stream({ path: mapsPath(), data: {} }).then((body: any) => body.cancel())],
   ['labelSelector has the value "undefined"', () => maps.list({ labelSelector: `app=${undefined}` }).all()],
   ['fieldSelector has the value "undefined"', () => maps.list({ fieldSelector: 'metadata.name!=undefined' }).all()],
   ['begins or ends with a space', () => maps.list({ fieldSelector: 'metadata.name!= keep' }).all()],
   ['begins or ends with a space', () => maps.list({ fieldSelector: 'metadata.name=a ' }).all()],
   ['begins or ends with a space', () => maps.list({ fieldSelector: 'metadata.name!=a ,metadata.name!=b' }).all()],
-  ['selects every object', () => maps.deleteCollection({ labelSelector: undefined })],
-  ['selects every object', () => maps.deleteCollection({ fieldSelector: '' })],
   ['is a field', () => maps.list({ labelSelector: 'app=web, metadata.name!=a' }).all()],
-  ['ignores a function', () => maps.list(() => false).all()],
   ['Pass only the type', () => waitForCondition(maps, name, 'condition=Ready', { timeoutMs: 0 }).catch(() => {})],
   ['Remove "async"', () => waitFor(maps, name, (async () => false) as never)],
   ['.all()', () => Array.from(maps.list())],
@@ -131,6 +163,7 @@ it.each<[string, () => unknown]>([
 })
 
 it.each<[string, () => unknown]>([
+  ['an optional number of replicas', () => deployments.scale.patch(name, { spec: { replicas: undefined } })],
   ['only an optional label', () => maps.patch(name, { metadata: { labels: { app: undefined } } })],
   ['only an optional key', () => maps.patch(name, { metadata: { labels: { a: 'b' } }, data: { a: undefined } })],
   ['only an optional field', () => deployments.patch(name, { spec: { paused: undefined } }, 'strategic')],
@@ -140,7 +173,10 @@ it.each<[string, () => unknown]>([
   ['an optional label', () => maps.patch(name, { metadata: { labels: { a: 'b', c: undefined } } })],
   ['an optional map', () => maps.patch(name, { metadata: { labels: undefined }, data: { a: '2' } })],
   ['a removed label', () => maps.patch(name, { metadata: { labels: { app: null } } })],
-  ['undefined in an apply', () => maps.apply({ metadata: { name, labels: { a: undefined } } })],
+  [
+    'undefined in an apply',
+    () => maps.apply({ metadata: { name, labels: { a: undefined } } }, { fieldManager: 'test' }),
+  ],
   ['a removed key', () => secrets.patch(name, { data: { a: null } })],
   ['encoded text', () => secrets.patch(name, { data: { a: btoa('changeme'), b: btoa('abc'), c: '' } })],
   ['random bytes', () => secrets.patch(name, { data: { a: 'q83vEjRWeJq83vAB', b: '/+8A', c: 'u8w=' } })],
@@ -206,7 +242,7 @@ it.each<[string, () => unknown]>([
   ['{ timeoutMs: 5000 }', () => waitForCondition(deployments, name, 'Available', 5000 as never)],
   ['use timeoutMs', () => maps.list({ timeoutSeconds: 5 }).all()],
   ['controller.signal', () => maps.get(name, { signal: new AbortController() })],
-  ['kube.apply(', () => maps.apply({ kind: 'List', items: [] })],
+  ['kube.apply(', () => maps.apply({ kind: 'List', items: [] }, { fieldManager: 'test' })],
   [
     'ownerReferences',
     async () => maps.in('default').create({ ...(await maps.get(name)), metadata: { name, resourceVersion: '1' } }),
@@ -225,7 +261,10 @@ it.each<[string, () => unknown]>([
         { fieldManager: 'test' },
       ),
   ],
-  ["toString('base64')", () => maps.apply({ metadata: { name }, binaryData: { b: Buffer.from('a') } })],
+  [
+    "toString('base64')",
+    () => maps.apply({ metadata: { name }, binaryData: { b: Buffer.from('a') } }, { fieldManager: 'test' }),
+  ],
   ['waitForManifests(', () => kube.apply([], { fieldManager: 'test', wait: true })],
   ['also accepts "tries"', () => maps.createOrUpdate({ metadata: { name } }, () => {}, { retries: 9 })],
   ["toString('base64')", () => secrets.patch(name, { data: { a: Buffer.from('a') } })],
@@ -255,11 +294,10 @@ describe('a cache', () => {
     expect(warnings).toEqual([expect.stringContaining('store.get(name, namespace)')])
   })
 
-  it("warns of a number in place of an informer's limits", async () => {
+  it("refuses a number in place of an informer's limits", async () => {
     const informer = new Informer(maps).start()
-    await informer.whenSynced(5000 as never)
-    informer.stop()
-    expect(warnings).toEqual([expect.stringContaining('{ timeoutMs: 5000 }')])
+    onTestFinished(() => informer.stop())
+    await expect((async () => informer.whenSynced(5000 as never))()).rejects.toThrow('{ timeoutMs: 5000 }')
   })
 })
 

@@ -56,6 +56,7 @@ const OPTION_REMEDIES: Readonly<Record<string, string>> = {
   pretty: 'omit it, because it only changes the whitespace of the response',
   prune: 'only kube.apply() and diffManifests() accept it',
   takeOver: 'only kube.apply() and diffManifests() accept it',
+  takeOverFrom: "only a resource's apply(), kube.apply() and diffManifests() accept it",
   timeoutSeconds: 'use timeoutMs, in milliseconds. Only watch() accepts timeoutSeconds',
   wait: 'call waitForManifests(kube, applied) after kube.apply(), or waitForDeletion() after delete()',
   watch: 'call watch() on the resource, or use an Informer',

@@ -30,7 +30,9 @@ it('such an apply is still retried in a group that a CRD could have', async () =
   kube.session.on('wait', () => controller.abort())
   const policies = kube.resource('networking.k8s.io/v1', 'networkpolicies', { namespace: 'default' })
   const object = { metadata: metadata(), spek: {} }
-  const error = await outcomeOf(policies.apply(object, { idempotent: true, signal: controller.signal }))
+  const error = await outcomeOf(
+    policies.apply(object, { fieldManager: 'test', idempotent: true, signal: controller.signal }),
+  )
   expect(kube.session.stats().wait).toBe(1)
   expect(mayHaveBeenApplied(error)).toBe(false)
 })
@@ -41,7 +43,12 @@ async function workloadOf(kind: string, field: string) {
   const template = { metadata: { labels }, spec: { containers: [{ name: 'web', image: 'web' }] } }
   const base = { metadata: metadata(), spec: { selector: { matchLabels: labels }, template } }
   const apply = (strategy?: object) =>
-    outcomeOf(resource.apply({ ...base, spec: { ...base.spec, [field]: strategy } } as typeof base, { force: true }))
+    outcomeOf(
+      resource.apply({ ...base, spec: { ...base.spec, [field]: strategy } } as typeof base, {
+        fieldManager: 'test',
+        force: true,
+      }),
+    )
   return { resource, base, apply }
 }
 

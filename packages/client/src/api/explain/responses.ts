@@ -41,7 +41,7 @@ function patchRemedy(
 ): string | undefined {
   const contentType = given ?? ''
   if (body === undefined) return 'The patch is missing. Call patch(name, patch)'
-  if (message.includes('force: Forbidden')) return 'Omit "force", or call apply(object, { force: true })'
+  if (message.includes('force: Forbidden')) return 'Omit "force", or call apply(object, { fieldManager, force: true })'
   if (contentType.includes('json-patch')) {
     // The server gives no reason if an operation fails.
     if (message.includes('due to an error in our request')) {
@@ -58,7 +58,6 @@ function patchRemedy(
   if (code === 415 && contentType.includes('strategic')) {
     return "Custom resources do not support the type 'strategic'. Use 'merge' or 'json'"
   }
-  if (message.includes('fieldManager: Required value')) return 'Pass the option "fieldManager", or call apply(object)'
   if (contentType.includes('/merge-patch') && /\[\d+]\.[\w.]+: Required value/.test(message)) {
     const byKey = isBuiltInGroup(group) ? ", or merge them by key with patch(name, patch, 'strategic')" : ''
     return `A merge patch replaces a whole list. Send complete items${byKey}`
@@ -89,6 +88,9 @@ function valueRemedy(
 ): string | undefined {
   if (/resourceVersion should not be set|managedFields must be nil/.test(message)) {
     return 'This object was read from a server. Remove resourceVersion, uid and managedFields from its metadata, or call update(object). For a copy, also remove ownerReferences'
+  }
+  if (query['fieldValidation'] === 'Strict' && message.includes('unknown field')) {
+    return "Correct the field's name. If this server may lack the field, pass fieldValidation: 'Warn' to drop it"
   }
   if (/field label not supported|is not a known field selector/.test(message)) return unknownFieldRemedy(query)
   if (/resourceVersion.*must be specified for an update/.test(message)) {

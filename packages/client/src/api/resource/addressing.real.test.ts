@@ -58,9 +58,10 @@ const BY_OBJECT: Record<string, Call> = {
       labelled,
     ),
   update: (resource, object) => resource.update(labelled(object)),
-  apply: (resource, object) => resource.apply(labelled(object)),
+  apply: (resource, object) => resource.apply(labelled(object), { fieldManager: 'test' }),
   'status.update': (resource, object) => resource.status.update(object),
-  'status.apply': (resource, object) => resource.status.apply({ ...object, status: {} } as KubeObject),
+  'status.apply': (resource, object) =>
+    resource.status.apply({ ...object, status: {} } as KubeObject, { fieldManager: 'test' }),
   'scale.update': (resource, object) => resource.scale.update(scaleOf(object)),
 }
 
@@ -226,7 +227,11 @@ it.each<[string, Call]>([
     'a JSON patch',
     (resource, _, name) => resource.patch(name, [{ op: 'add', path: '/status/replicas', value: 7 }], 'json'),
   ],
-  ['apply', (resource, _, name) => resource.apply({ metadata: { name }, status: { replicas: 7 } } as KubeObject)],
+  [
+    'apply',
+    (resource, _, name) =>
+      resource.apply({ metadata: { name }, status: { replicas: 7 } } as KubeObject, { fieldManager: 'test' }),
+  ],
   [
     'create',
     async (resource, object, name) => {
@@ -282,5 +287,5 @@ it('the error for a Lease time names microTime', async () => {
   await expect(leases.create(lease)).rejects.toThrow('microTime(date)')
   await expect(leases.update(lease)).rejects.toThrow('microTime(date)')
   await expect(leases.patch(name, lease)).rejects.toThrow('microTime(date)')
-  await expect(leases.apply(lease)).rejects.toThrow('microTime(date)')
+  await expect(leases.apply(lease, { fieldManager: 'test' })).rejects.toThrow('microTime(date)')
 })

@@ -232,29 +232,33 @@ describe('an object with finalizers and owners', () => {
   const finalizers = ['example.com/cleanup']
   const ownerReferences = [{ apiVersion: 'v1', kind: 'Secret', name: 'owner', uid: 'uid' }]
 
-  async function warningsOf(stored: object, mutate: (map: ConfigMap) => ConfigMap | void) {
-    const warn = vi.fn()
-    const own = clientOf(cluster, { warn }).resource<ConfigMap>('v1', 'configmaps', { namespace: 'default' })
-    await run(own.create({ metadata: { name, ...stored } }))
-    await run(own.createOrUpdate({ metadata: { name } }, mutate))
-    return warn.mock.calls.map(([message]) => message)
+  async function metadataAfter(mutate: (map: ConfigMap) => ConfigMap | void) {
+    await run(maps.create({ metadata: { name, finalizers, ownerReferences } } as ConfigMap))
+    const { metadata }: KubeObject = await run(maps.createOrUpdate({ metadata: { name } }, mutate))
+    return { finalizers: metadata!.finalizers, ownerReferences: metadata!.ownerReferences }
   }
 
-  it.each([
-    ['finalizers', { finalizers }],
-    ['ownerReferences', { ownerReferences }],
-    ['finalizers and ownerReferences', { finalizers, ownerReferences }],
-  ])('causes a warning if a new object drops its %s', async (fields, stored) => {
-    expect(await warningsOf(stored, () => ({ metadata: { name }, data }))).toEqual([
-      expect.stringContaining(`removed the ${fields} of configmaps "a"`),
-    ])
+  it.each<[string, (map: ConfigMap) => ConfigMap | void, object]>([
+    ['returns a new object', () => ({ metadata: { name }, data }), { finalizers, ownerReferences }],
+    [
+      'returns undefined lists',
+      () => ({ metadata: { name, finalizers: undefined, ownerReferences: undefined } }),
+      { finalizers, ownerReferences },
+    ],
+    ['copies the metadata', (map) => ({ ...map, data }), { finalizers, ownerReferences }],
+    [
+      'returns other finalizers',
+      () => ({ metadata: { name, finalizers: ['example.com/other'] } }),
+      { finalizers: ['example.com/other'], ownerReferences },
+    ],
+    ['returns empty lists', () => ({ metadata: { name, finalizers: [], ownerReferences: [] } }), {}],
+    ['deletes a field of its argument', (map: KubeObject) => void delete map.metadata!.finalizers, { ownerReferences }],
+  ])('loses only the lists that mutate mentions, if it %s', async (_, mutate, expected) => {
+    expect(await metadataAfter(mutate)).toEqual(expected)
   })
 
-  it.each<[string, (map: ConfigMap) => ConfigMap | void]>([
-    ['copies the metadata', (map) => ({ ...map, data })],
-    ['sets empty lists', () => ({ metadata: { name, finalizers: [], ownerReferences: [] } })],
-    ['deletes a field of its argument', (map: KubeObject) => void delete map.metadata!.finalizers],
-  ])('causes no warning if mutate %s', async (_, mutate) => {
-    expect(await warningsOf({ finalizers, ownerReferences }, mutate)).toEqual([])
+  it('is not written if mutate returns an equal copy', async () => {
+    await metadataAfter((map) => ({ ...map }))
+    expect(cluster.sent.filter((line) => line.startsWith('PUT'))).toEqual([])
   })
 })

@@ -26,10 +26,10 @@ it.each<[string, (resource: ResourceClient, name: string) => Promise<unknown>]>(
   ['status.get', (resource, name) => resource.status.get(name)],
   ['status.patch', (resource, name) => resource.status.patch(name, { status: { n: 1 } })],
   ['status.update', (resource, name) => resource.status.update({ metadata: { name } })],
-  ['status.apply', (resource, name) => resource.status.apply({ metadata: { name } })],
+  ['status.apply', (resource, name) => resource.status.apply({ metadata: { name } }, { fieldManager: 'test' })],
   ['scale.get', (resource, name) => resource.scale.get(name)],
   ['scale.patch', (resource, name) => resource.scale.patch(name, { spec: { replicas: 1 } })],
-  ['scale.update', (resource, name) => resource.scale.update({ metadata: { name } })],
+  ['scale.update', (resource, name) => resource.scale.update({ metadata: { name }, spec: { replicas: 1 } })],
 ])('%s names the missing subresource in a 404 and in one warning', async (method, call) => {
   const problem = expect.stringContaining(`has no ${method.split('.')[0]} subresource`)
   for (const { resource, warn } of [open(API_VERSION, 'plains'), open('v1', 'configmaps')]) {

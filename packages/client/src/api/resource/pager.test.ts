@@ -62,16 +62,29 @@ it('continue must be a string', () => {
   expect(() => maps().list({ continue: ['x'] as never })).toThrow('option "continue" must be a string')
 })
 
-it('a loop that outlasts every token gets the first page four times, and then a 410', async () => {
+it('a loop that outlasts its token gets a 410, and sees no object twice', async () => {
   const resource = maps()
   const pages: unknown[] = []
   const loop = async (): Promise<void> => {
     for await (const page of resource.list({ limit: 2 })) {
-      pages.push([...names(page), page.restarted])
+      pages.push(...names(page))
       await resource.patch('e', { data: { page: String(pages.length) } })
       await cluster.kube.control.compact({ known: true })
     }
   }
-  await expect(run(loop())).rejects.toMatchObject({ code: 410 })
-  expect(pages).toEqual([false, true, true, true].map((restarted) => ['a', 'b', restarted]))
+  await expect(run(loop())).rejects.toMatchObject({ code: 410, message: expect.stringContaining('.all() first') })
+  expect(pages).toEqual(['a', 'b'])
+})
+
+it('all() starts over three times, and then fails with 410', async () => {
+  const expireOnce = () => cluster.instead.push((request) => cluster.kube.fetch(request), expired)
+  for (let count = 0; count < 3; count++) expireOnce()
+  expect(names(await run(maps().list({ limit: 2 }).all()))).toEqual(['a', 'b', 'c', 'd', 'e'])
+  for (let count = 0; count < 4; count++) expireOnce()
+  await expect(run(maps().list({ limit: 2 }).all())).rejects.toMatchObject({ code: 410 })
+})
+
+it('all() does not start over after a 410 for its first page', async () => {
+  cluster.instead.push(expired)
+  await expect(run(maps().list({ limit: 2 }).all())).rejects.toMatchObject({ code: 410 })
 })

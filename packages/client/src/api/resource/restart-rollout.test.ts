@@ -81,3 +81,10 @@ it.each([
   )
   expect(requests).toEqual([])
 })
+
+it('refuses an unknown option without a request', async () => {
+  const { kube, requests } = stubClient(() => Response.json({}))
+  const deployments = kube.resource('apps/v1', 'deployments', { namespace: 'default' })
+  await expect(restartRollout(deployments, 'web', { dryrun: 'All' } as object)).rejects.toThrow('did you mean "dryRun"')
+  expect(requests).toEqual([])
+})

@@ -1,6 +1,7 @@
 import { codedError } from '../../lib/coded-error.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { timestamp } from '../../protocol/timestamp.ts'
+import { sessionOptions } from '../transport/call-options.ts'
 import type { ResourceClient, WriteOptions } from './resource-client.ts'
 
 interface Restartable extends KubeObject {
@@ -49,7 +50,9 @@ export async function restartRollout(
       `restartRollout: expected a client for deployments, statefulsets or daemonsets of apps/v1, got ${resource.name} of ${resource.apiVersion}`,
     )
   }
-  const { signal, timeoutMs } = options
+  const { dryRun: _, fieldValidation: __, ...call } = options
+  sessionOptions(call)
+  const { signal, timeoutMs } = call
   const { kind, metadata, spec }: Restartable = await resource.get(name, { signal, timeoutMs, consistent: true })
   if (spec?.paused) {
     throw codedError(

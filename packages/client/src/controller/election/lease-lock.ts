@@ -1,6 +1,6 @@
 import { KubeError, isNotFound } from '../../api/kube-error.ts'
 import type { CallOptions } from '../../api/transport/kube-request.ts'
-import type { ResourceClient } from '../../api/resource/resource-client.ts'
+import type { ResourceClient, WriteOptions } from '../../api/resource/resource-client.ts'
 import { type Clock, monotonicNow } from '../../lib/clock.ts'
 import { withDeadline } from '../../lib/deadline.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
@@ -132,7 +132,7 @@ export class LeaseLock {
     if (lease?.spec?.holderIdentity === identity && !members?.hasOthers()) {
       const now = this.#timestamp()
       const spec = { ...lease.spec, holderIdentity: '', leaseDurationSeconds: 1, acquireTime: now, renewTime: now }
-      await this.#request(signal, (call) => this.#leases.update({ ...lease, spec }, call))
+      await this.#request(signal, (call) => this.#leases.update({ ...lease, spec }, lenient(call)))
     }
     this.#mayHold = false
   }
@@ -156,7 +156,7 @@ export class LeaseLock {
     await this.#request(signal, (call) => {
       if (isJoining) return this.#leases.patch(name, this.#memberRenewal(current, members), 'json', call)
       const lease = this.#claimed(current)
-      return current ? this.#leases.update(lease, call) : this.#leases.create(lease, call)
+      return current ? this.#leases.update(lease, lenient(call)) : this.#leases.create(lease, call)
     }).catch((error: unknown) => {
       if (isLostRace(error)) this.#recordExistence(true)
       throw error
@@ -270,4 +270,9 @@ export class LeaseLock {
   #timestamp(): string {
     return microTime(new Date(this.#clock.now()))
   }
+}
+
+/** During an upgrade, a Lease that was read from a newer API server can have a field that an older one lacks. */
+function lenient(call: CallOptions): WriteOptions {
+  return { ...call, fieldValidation: 'Warn' }
 }

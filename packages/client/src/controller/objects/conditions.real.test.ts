@@ -23,6 +23,9 @@ it.each(CUT)('setCondition reports no change once the server has stored %j', asy
 it.each(CUT)('the result of nextCondition for %j can be applied', async (message) => {
   const budget = await create()
   const status = { conditions: [nextCondition(budget, failed(message))] }
-  const stored = await budgets.status.apply({ metadata: { name: budget.metadata!.name! }, status })
+  const stored = await budgets.status.apply(
+    { metadata: { name: budget.metadata!.name! }, status },
+    { fieldManager: 'test' },
+  )
   expect(stored.status?.conditions).toEqual(status.conditions)
 })

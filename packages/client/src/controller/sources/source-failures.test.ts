@@ -318,7 +318,7 @@ it.each([
   const widget = await run(widgetsOf(kube).create({ metadata: { name: 'w' } }))
   const condition = { type: 'Ready', status: 'True', reason: 'Available' }
   setCondition(widget, condition)
-  const stored = await run(widgetsOf(kube).status.apply(widget))
+  const stored = await run(widgetsOf(kube).status.apply(widget, { fieldManager: 'test' }))
   expect(stored).toHaveProperty('status.conditions', [
     { ...condition, message, lastTransitionTime: expect.any(String) },
   ])

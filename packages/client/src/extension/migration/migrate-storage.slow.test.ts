@@ -54,7 +54,12 @@ async function start() {
     [1, 'default'],
     [2, 'kube-public'],
   ] as const) {
-    await run(First.client(admin, { namespace }).apply({ metadata: { name: 'a' }, spec: { gib, note: 'x' } }))
+    await run(
+      First.client(admin, { namespace }).apply(
+        { metadata: { name: 'a' }, spec: { gib, note: 'x' } },
+        { fieldManager: 'test' },
+      ),
+    )
   }
   await install(Disk)
   const disks = Disk.client(admin, { namespace: 'default' })
@@ -104,15 +109,22 @@ test('a manager of v1 can still remove its fields after v1 has been removed', as
   const { migrate, install, disks, run } = await start()
   await migrate()
   await install(Last)
-  expect((await run(disks.apply({ metadata: { name: 'a' }, spec: { size: 9 } }))).spec).toEqual({ size: 9 })
+  expect(
+    (await run(disks.apply({ metadata: { name: 'a' }, spec: { size: 9 } }, { fieldManager: 'test' }))).spec,
+  ).toEqual({ size: 9 })
 })
 
 test('repairs an object that was applied in v1 again, even after v1 has been removed', async () => {
   const { migrate, install, admin, disks, run } = await start()
   await migrate()
-  await run(First.client(admin, { namespace: 'default' }).apply({ metadata: { name: 'a' }, spec: { gib: 3 } }))
+  await run(
+    First.client(admin, { namespace: 'default' }).apply(
+      { metadata: { name: 'a' }, spec: { gib: 3 } },
+      { fieldManager: 'test' },
+    ),
+  )
   await install(Last)
-  const apply = () => run(disks.apply({ metadata: { name: 'a' }, spec: { size: 9 } }))
+  const apply = () => run(disks.apply({ metadata: { name: 'a' }, spec: { size: 9 } }, { fieldManager: 'test' }))
   await expect(apply()).rejects.toThrow('invalid group/version: example.com/v1')
   await run(migrateStorage(admin, Last))
   expect((await apply()).spec).toEqual({ size: 9 })

@@ -255,8 +255,8 @@ export interface DefinedResource<Versions = Record<string, Version>, Storage ext
   /**
    * Returns a typed client, without contacting the server. Its writes may omit the fields that have defaults.
    *
-   * @param options omit `namespace` for all namespaces. A cluster-scoped resource ignores it. `version` is the storage
-   * version by default
+   * @param options `namespace` defaults to that of `kube.with({ namespace })`, or else to all namespaces. A cluster-scoped
+   * resource ignores it. `version` is the storage version by default
    */
   client<Name extends keyof Versions = Storage>(
     kube: KubeSender,

@@ -227,7 +227,9 @@ describe('new writes', () => {
     const ends = [2000, 2000, 2000, 5000].map((ms) => at(ms, () => maps.create(NEW)))
     await clock.step(10_000)
     expect(ends.map(({ ms }) => ms)).toEqual([2020, 2020, 2020, 5010])
-    expect(probes().map(({ path }) => path)).toEqual(['/api/v1/namespaces/default/configmaps/freshread-probe'])
+    expect(probes().map(({ path }) => path)).toEqual([
+      '/api/v1/namespaces/default/configmaps/freshread-probe?fieldValidation=Strict',
+    ])
   })
 
   it("that are never sent fail with the outage's 502, and each emit a wait event", async () => {
@@ -653,7 +655,8 @@ describe('held writes', () => {
       { headers: { 'content-type': 'text/html' }, body: '<html>' },
     ])('are never sent into a 90 s outage in which /readyz gets %j', async (readiness) => {
       const { maps, at, clock, writes } = start(
-        (request) => (request.now >= 90_000 ? healthy(request) : request.path === '/readyz' ? readiness : fault),
+        (request) =>
+          request.now >= 90_000 ? healthy(request) : request.path.startsWith('/readyz') ? readiness : fault,
         { timeoutMs: 10_000 },
       )
       const create = (): Promise<unknown> =>
@@ -688,7 +691,7 @@ describe('held writes', () => {
   })
 
   it('stay held until the server responds, if /readyz succeeds but other requests hang', async () => {
-    const { maps, at, clock } = start(({ now, path }) => (path === '/readyz' || now >= 75_000 ? READY : HANGS))
+    const { maps, at, clock } = start(({ now, path }) => (path.startsWith('/readyz') || now >= 75_000 ? READY : HANGS))
     at(0, () => maps.create(NEW, { timeoutMs: 1 }))
     const end = at(30_000, () => maps.create(NEW))
     await clock.step(80_000)
@@ -700,13 +703,15 @@ describe('held writes', () => {
     for (const ms of [0, ...Array(count).fill(30_000)]) at(ms, () => maps.create(NEW))
     await clock.step(100_000)
     const sent = seen.filter(({ now }) => now >= 70_000 && now < 72_000)
-    expect(sent.map(({ path }) => (path === '/readyz' ? 'r' : 'p')).join('')).toMatch(/^((rp){4}|(pr){4})$/)
+    expect(sent.map(({ path }) => (path.startsWith('/readyz') ? 'r' : 'p')).join('')).toMatch(/^((rp){4}|(pr){4})$/)
     expect(clock.pendingTimers).toBe(0)
   })
 
   it('are released one at a time by /readyz, oldest first', async () => {
     let checks = 0
-    const { maps, at, clock, writes } = start(({ path }) => (path === '/readyz' && checks++ === 0 ? READY : GATEWAY))
+    const { maps, at, clock, writes } = start(({ path }) =>
+      path.startsWith('/readyz') && checks++ === 0 ? READY : GATEWAY,
+    )
     for (const [index, name] of [...'abcd'].entries()) at(index * 10_000, () => maps.patch(name, {}))
     await clock.step(100_000)
     expect(writes().map(nameOf)).toEqual(['a', 'b'])

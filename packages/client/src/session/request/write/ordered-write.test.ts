@@ -301,7 +301,7 @@ describe('a KubeClient', () => {
     const { server, kube, configMaps } = startSwitchable()
     await Promise.all([
       configMaps.create({ metadata: { name: 'a' } }),
-      configMaps.apply({ kind: 'ConfigMap', metadata: { name: 'a' } }),
+      configMaps.apply({ kind: 'ConfigMap', metadata: { name: 'a' } }, { fieldManager: 'test' }),
       kube.request({ method: 'DELETE', path: new URL(OBJECT).pathname }),
       configMaps.update({ metadata: { name: 'a' } }),
     ])
