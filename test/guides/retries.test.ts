@@ -71,8 +71,8 @@ const RESULTS: Record<string, Scripted[][]> = {
     [{ status: 500, body: failure('etcdserver: request is too large') }],
     [{ status: 504, body: failure('Timeout: request did not complete within requested timeout') }],
   ],
-  '429 from a PodDisruptionBudget': [
-    [{ ...retryAfter(429, 10), body: failure("violate the pod's disruption budget") }],
+  '429 from a PodDisruptionBudget, without `Retry-After`': [
+    [{ status: 429, body: failure("violate the pod's disruption budget") }],
   ],
 }
 const REQUESTS: Record<string, RequestInit[]> = { Read: [{}], Write: [write], Any: [{}, write] }

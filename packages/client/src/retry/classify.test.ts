@@ -104,7 +104,9 @@ describe('classify', () => {
 
   it('tells a disruption budget and, where we pinned, the cache’s 429 from a plain one', () => {
     const causes = [{ reason: 'DisruptionBudget' }]
-    expect(outcome(429, status({ details: { causes, retryAfterSeconds: 10 } }))).toEqual({ kind: 'failed' })
+    expect(outcome(429, status({ details: { causes } }))).toEqual({ kind: 'failed' })
+    const unprocessed = status({ details: { causes, retryAfterSeconds: 10 } })
+    expect(outcome(429, unprocessed)).toEqual({ kind: 'throttled', hintMs: 10_000 })
     const message = 'Cannot evict pod as it would violate the pod’s disruption budget.'
     expect(outcome(429, status({ message }))).toEqual({ kind: 'failed' })
     const late = status({ message: 'storage is (re)initializing', details: { retryAfterSeconds: 1 } })

@@ -24,7 +24,7 @@ export function describeOutage(failed: AttemptResponse, resource: string): strin
 function causeOfResponse(failed: AttemptResponse): string {
   const status = asStatus(failed.body)
   if (reportsAdmissionFailure(failed))
-    return /failed calling [a-z ]+"[\w.-]+"/.exec(status!.message!)?.[0] ?? 'admission has timed out'
+    return /failed calling [a-z ]+"[\w.-]+"/.exec(status!.message!)?.[0] ?? 'admission is unavailable'
   if (isStorageFailure(status)) return 'its storage is unavailable'
   if (isUnreachable(failed)) return 'a gateway cannot reach it'
   if (failed.status === 403) return 'it may still be loading its RBAC rules'

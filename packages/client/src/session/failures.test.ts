@@ -37,30 +37,33 @@ describe('429', () => {
     expect(times()).toEqual([0, 1000])
   })
 
-  it.each([{}, { 'retry-after': '10' }])(
-    'with the cause DisruptionBudget is returned without a retry, with the headers %j',
-    async (headers) => {
-      const body = {
-        kind: 'Status',
-        reason: 'TooManyRequests',
-        details: { causes: [{ reason: 'DisruptionBudget' }] },
-        code: 429,
-      }
-      const { fetch, clock, queries } = setup([{ status: 429, body, headers: headers as Record<string, string> }])
-      const response = await after(clock, 0, fetch(`${BASE}/api/v1/namespaces/default/pods/p/eviction`, write))
-      expect(response.status).toBe(429)
-      expect(await response.json()).toEqual(body)
-      expect(queries()).toHaveLength(1)
-    },
-  )
+  const EVICTION = `${BASE}/api/v1/namespaces/default/pods/p/eviction`
+  const budgetRefusals = [
+    { kind: 'Status', reason: 'TooManyRequests', details: { causes: [{ reason: 'DisruptionBudget' }] }, code: 429 },
+    { kind: 'Status', message: "Cannot evict pod as it would violate the pod's disruption budget." },
+  ]
 
-  it('whose message names a disruption budget is returned without a retry, even without a cause', async () => {
-    const message = "Cannot evict pod as it would violate the pod's disruption budget."
-    const { fetch, queries } = setup([
-      { status: 429, body: { kind: 'Status', message }, headers: { 'retry-after': '1' } },
-    ])
-    expect((await fetch(`${BASE}/api/v1/namespaces/default/pods/p/eviction`, write)).status).toBe(429)
+  it.each(budgetRefusals)("that is the budget's refusal %j is returned without a retry", async (body) => {
+    const { fetch, clock, queries } = setup([{ status: 429, body }])
+    const response = await after(clock, 0, fetch(EVICTION, write))
+    expect(response.status).toBe(429)
+    expect(await response.json()).toEqual(body)
     expect(queries()).toHaveLength(1)
+  })
+
+  it.each(budgetRefusals)("that is the budget's refusal %j is retried after a Retry-After", async (body) => {
+    const { fetch, clock, times } = setup([{ status: 429, body, headers: { 'retry-after': '10' } }, { body: {} }])
+    expect((await after(clock, 10_000, fetch(EVICTION, write))).status).toBe(200)
+    expect(times()).toEqual([0, 10_000])
+  })
+
+  it("from an unprocessed budget does not delay another pod's requests", async () => {
+    const refusal = { status: 429, body: budgetRefusals[1], headers: { 'retry-after': '10' } }
+    const { fetch, clock, times } = setup([refusal, { body: {} }])
+    const evicted = fetch(EVICTION, write)
+    await clock.step(1000)
+    await after(clock, 9000, Promise.all([evicted, fetch(EVICTION.replace('/p/', '/q/'), write)]))
+    expect(times()).toEqual([0, 1000, 10_000])
   })
 
   it('without Retry-After is returned without a retry for a write', async () => {

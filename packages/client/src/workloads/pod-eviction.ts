@@ -6,7 +6,7 @@ import { type DeleteOptions, splitDeleteOptions } from '../api/resource/resource
 /**
  * Starts a pod's graceful deletion, if its PodDisruptionBudgets allow it.
  *
- * @throws KubeError with code 429 if a budget forbids it. That response is not retried
+ * @throws KubeError with code 429 if a budget forbids it. That response is retried only while the budget is unprocessed
  *
  * @example
  * ```ts

@@ -125,12 +125,22 @@ describe('a call', () => {
 
 describe('a failure of admission', () => {
   const quota = failure(500, 'Internal error occurred: resource quota evaluation timed out')
+  const policy = failure(
+    503,
+    'Resource kind example.com/v1, Kind=A not found. There can be a delay between when CustomResourceDefinitions are created and when they are available.',
+  )
+  const newKind = failure(
+    422,
+    "policy 'p' with binding 'p' denied request: error applying patch: failed to convert patch object to typed object: no corresponding type for example.com/v1, Kind=B",
+  )
   const denial = failure(500, 'admission webhook "a" denied the request: failed calling webhook "b"')
   const conversion = failure(500, 'conversion webhook for example.com/v1, Kind=A failed: connection refused')
 
   it.each([
     ['a webhook', WEBHOOK, true],
     ['a quota', quota, true],
+    ["a mutating policy that lacks a CRD's schema", policy, true],
+    ['a mutating policy that lacks a new kind of a known group', newKind, true],
     ['a denial', denial, false],
     ['a conversion', conversion, false],
   ])('in %s is waited out only if it shows that nothing was stored', async (_, response, expected) => {
