@@ -152,7 +152,6 @@ it.each<[string, () => unknown]>([
   ['begins or ends with a space', () => maps.list({ fieldSelector: 'metadata.name!=a ,metadata.name!=b' }).all()],
   ['is a field', () => maps.list({ labelSelector: 'app=web, metadata.name!=a' }).all()],
   ['Pass only the type', () => waitForCondition(maps, name, 'condition=Ready', { timeoutMs: 0 }).catch(() => {})],
-  ['Remove "async"', () => waitFor(maps, name, (async () => false) as never)],
   ['.all()', () => Array.from(maps.list())],
   ['.all()', () => maps.list().map],
 ])('warns once: %s (%#)', async (text, mistake) => {

@@ -17,8 +17,11 @@ export function isFinal(resource: ResourceClient, object: KubeObject, type: stri
   // A terminating object or a StatefulSet's pod is likely to be recreated under the same name.
   if (deletionTimestamp || ownerReferences?.some(({ kind }) => kind === 'StatefulSet')) return false
   if (isPods(resource)) return POD_CONDITIONS.test(type) && hasFinished(object as Pod)
-  const isJob = resource.apiVersion === 'batch/v1' && resource.name === 'jobs'
-  return isJob && JOB_CONDITIONS.test(type) && hasJobFinished(object)
+  return isJobs(resource) && JOB_CONDITIONS.test(type) && hasJobFinished(object)
+}
+
+export function isJobs({ apiVersion, name }: ResourceClient): boolean {
+  return apiVersion === 'batch/v1' && name === 'jobs'
 }
 
 export function hasJobFinished(job: KubeObject): boolean {

@@ -106,21 +106,35 @@ describe('against a server', () => {
   })
 
   it.each([
-    ['', ['default', 'kube-system'], undefined],
-    ['default', ['kube-system'], 'kube-system'],
-    ['default', ['kube-public', 'kube-system'], undefined],
-    ['kube-system', ['default', 'kube-system'], 'kube-system'],
-    ['', ['kube-system'], 'kube-system'],
-  ])('across namespaces, with the default %j and objects in %j, follows %s', async (namespace, existing, expected) => {
-    const warn = vi.fn()
-    const { session } = clientOf(cluster, { warn })
+    ['', ['default', 'kube-system']],
+    ['default', ['kube-system']],
+    ['kube-system', ['default', 'kube-system']],
+    ['', ['kube-system']],
+    ['', []],
+  ])('rejects without a namespace, with the default %j and objects in %j', async (namespace, existing) => {
+    const { session } = clientOf(cluster)
     const fetch = (url: string, init: RequestInit) => cluster.fetch(new Request(url, init))
     const maps = new KubeClient({ baseURL: BASE, session, namespace, fetch }).resource('v1', 'configmaps')
     for (const each of existing) await run(maps.in(each).create({ metadata: { name: 'a' } }))
-    const found = run(waitFor(maps, 'a', Boolean))
-    if (expected) expect(await found).toHaveProperty('metadata.namespace', expected)
-    else await expect(found).rejects.toThrow('A namespace is required for configmaps')
-    expect(warn).toHaveBeenCalledTimes(expected ? 1 : 0)
+    const expected = { code: 400, message: expect.stringContaining('A namespace is required for configmaps') }
+    await expect(run(waitFor(maps, 'a', Boolean))).rejects.toMatchObject(expected)
+    await expect(run(waitForCondition(maps, 'a', 'Ready'))).rejects.toMatchObject(expected)
+  })
+
+  it.each([
+    ['an async condition', async () => false],
+    ['a condition whose promise rejects', () => Promise.reject(new Error('late'))],
+  ])('rejects %s', async (_, condition) => {
+    const waiting = waitFor(resource('v1', 'configmaps'), 'a', condition as never)
+    await expect(run(waiting)).rejects.toThrow(/^waitFor: the condition returned a promise.* Remove "async"/)
+  })
+
+  it('waits for a cluster-scoped object that does not exist yet', async () => {
+    const namespaces = clientOf(cluster).resource('v1', 'namespaces')
+    const waiting = waitFor(namespaces, 'late', Boolean)
+    await cluster.clock.step(1000)
+    await run(namespaces.create({ metadata: { name: 'late' } }))
+    expect(await run(waiting)).toHaveProperty('metadata.name', 'late')
   })
 
   it('needs no namespace for a cluster-scoped object', async () => {
