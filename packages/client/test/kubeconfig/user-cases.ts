@@ -97,7 +97,7 @@ export function userCases({ certificates: { alice, bob }, ports }: Setup): Cases
     'impersonation on a WebSocket': { ...impersonation, action: 'webSocket' },
     'as-groups without as': {
       user: { token: 't', 'as-groups': ['a'] },
-      expected: { impersonate: [], stderr: /without "as"/ },
+      expected: { error: /need "as"/ },
       kubectl: REJECTED,
     },
   }

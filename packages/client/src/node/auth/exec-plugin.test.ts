@@ -12,6 +12,8 @@ import {
 } from '../../../test/support/credential-setup.ts'
 import { kubeconfigFile } from '../../../test/support/kubeconfig-file.ts'
 import { type RecordingServer, reply } from '../../../test/support/stubs/recording-server.ts'
+import type { ResolvedContext } from '../kubeconfig/types.ts'
+import { credentialCacheFor } from './providers.ts'
 
 let server: RecordingServer
 beforeEach(async () => void (server = await temporaryServer()))
@@ -28,13 +30,20 @@ function counting(status = ''): string {
 }
 
 describe('a credential plugin', () => {
-  it('runs once for all clients and files, and once more after a 401', async () => {
+  it('runs once for all clients and files that wait together, and once more for the client that gets a 401', async () => {
     const command = counting()
     const clients = [1, 2, 3, 4].map(() => connectTo(configWith({ command })))
     await Promise.all(clients.map(read))
     server.replies.push(reply(401))
     for (const client of clients.slice(0, 2)) await read(client)
-    expect(tokensOf(server)).toEqual(['1', '1', '1', '1', '1', '2', '2'])
+    expect(tokensOf(server)).toEqual(['1', '1', '1', '1', '1', '2', '1'])
+  })
+
+  it('runs again for a new client, because the user may have switched accounts', async () => {
+    const kubeconfig = configWith({ command: counting() })
+    const [first, second] = [connectTo(kubeconfig), connectTo(kubeconfig)]
+    for (const client of [first, second, first, second]) await read(client)
+    expect(tokensOf(server)).toEqual(['1', '2', '1', '2'])
   })
 
   it('continues for one client when another aborts', async () => {
@@ -64,17 +73,27 @@ describe('a credential plugin', () => {
     expect(tokensOf(server)).toEqual(['prod', 'staging', 'prod'])
   })
 
-  it('runs again for other arguments, another environment, or another cluster with provideClusterInfo', async () => {
-    const command = counting()
-    await read(connectTo(configWith({ command })))
-    await read(connectTo(configWith({ command }, { server: `${server.url}/other` })))
-    await read(connectTo(configWith({ command, args: ['a'] })))
-    vi.stubEnv('AWS_PROFILE', 'other')
-    await read(connectTo(configWith({ command })))
-    for (const path of ['/a', '/b']) {
-      await read(connectTo(configWith({ command, provideClusterInfo: true }, { server: server.url + path })))
-    }
-    expect(tokensOf(server)).toEqual(['1', '1', '2', '3', '4', '5'])
+  it('runs separately for other arguments, or another cluster with provideClusterInfo', async () => {
+    const command = nodeScript(printToken('String(process.pid)'))
+    const clients = [
+      configWith({ command }),
+      configWith({ command }, { server: `${server.url}/other` }),
+      configWith({ command, args: ['a'] }),
+      ...['/a', '/b'].map((path) => configWith({ command, provideClusterInfo: true }, { server: server.url + path })),
+    ]
+    const reads = clients.map((kubeconfig) => read(connectTo(kubeconfig)))
+    await Promise.all(reads)
+    expect(new Set(tokensOf(server)).size).toBe(4)
+  })
+
+  it('is not shared with a client that starts its login under another environment', async () => {
+    const user = { exec: { command: nodeScript(printToken('process.env.AWS_PROFILE')) } }
+    const context = { cluster: {}, user: { name: 'me', file: 'config', value: user } } as ResolvedContext
+    const logins = ['staging', 'prod'].map((profile) => {
+      vi.stubEnv('AWS_PROFILE', profile)
+      return credentialCacheFor(context, () => {}).get(undefined, new AbortController().signal)
+    })
+    expect(await Promise.all(logins)).toMatchObject([{ token: 'staging' }, { token: 'prod' }])
   })
 
   it.each([

@@ -15,7 +15,7 @@ import { describePlugin, execCredential } from './exec-plugin.ts'
 import { oidcProvider } from './oidc.ts'
 import type { StderrListener } from './run-plugin.ts'
 
-/** Creates a context's credential cache. As in client-go, clients with the same plugin share one login. */
+/** Creates a context's credential cache. Clients with the same plugin share a login while it runs. */
 export function credentialCacheFor(context: ResolvedContext, warn: Warn, onStderr?: StderrListener): CredentialCache {
   const { cluster, user } = context
   const { exec, 'auth-provider': provider, token, tokenFile, 'token-file': legacyFile } = user.value
