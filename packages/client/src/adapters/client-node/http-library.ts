@@ -12,6 +12,7 @@ import { isNetworkFailure } from '../network-error.ts'
 import { isStream, observeWebStream } from '../streams.ts'
 import { agentOf, agentOptions } from './agent-options.ts'
 import { requestWithDiscovery } from './discovery.ts'
+import { exactUrlOf } from './internals.ts'
 import { checkClientNode } from './version.ts'
 
 interface Result extends Answered {
@@ -51,6 +52,7 @@ export function freshReadHttpLibrary(session: Requester, inner?: HttpLibrary): H
 }
 
 async function send(session: Requester, library: HttpLibrary, request: RequestContext): Promise<ResponseContext> {
+  const method: string = request.getHttpMethod()
   const body = request.getBody()
   const headers = request.getHeaders()
   const header = (name: string): string | undefined =>
@@ -61,8 +63,8 @@ async function send(session: Requester, library: HttpLibrary, request: RequestCo
   // Recognize the class by name, because an application can have several copies of client-node.
   const isBuiltIn = library.constructor.name === 'IsomorphicFetchHttpLibrary' && !Object.hasOwn(library, 'send')
   const exchange: OwnExchange<Result> = {
-    method: request.getHttpMethod(),
-    url: request.getUrl(),
+    method,
+    url: method === 'DELETE' ? exactUrlOf(request) : request.getUrl(),
     headers: { get: header },
     contentType: header('content-type'),
     body,

@@ -1,6 +1,6 @@
 // Every use of client-node's private members. None has a public alternative.
 import * as clientNode from '@kubernetes/client-node'
-import type { KubeConfig } from '@kubernetes/client-node'
+import type { KubeConfig, RequestContext } from '@kubernetes/client-node'
 
 interface Authenticator {
   readonly tokenCache?: Record<string, unknown>
@@ -28,6 +28,11 @@ export function discardCachedToken(kubeConfig: KubeConfig): void {
     delete authenticator.tokenCache?.[kubeConfig.getCurrentUser()?.name ?? '']
     if (authenticator.lastRead) authenticator.lastRead = null
   }
+}
+
+/** A request's URL with its final slash. `getUrl()` removes it, which turns an empty name into the collection. */
+export function exactUrlOf(request: RequestContext): string {
+  return String((request as unknown as { readonly url?: URL }).url ?? request.getUrl())
 }
 
 /** Wraps the inner `api` object that a generated client's methods delegate to. Other clients stay unchanged. */
