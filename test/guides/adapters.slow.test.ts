@@ -51,7 +51,6 @@ async function listAfter504(http: AxiosInstance, { control }: KubeServer) {
 
 /** The first sample, with a short timeout. */
 function threeLines(url: string) {
-  allowWarning('a timeout of 200 ms')
   const code = sampleWith('attachFreshRead(http').replace('https://cluster', url).replace('10_000', '200')
   return importSample<Sample>(`${code}\nexport { http }`)
 }

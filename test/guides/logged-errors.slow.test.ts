@@ -1,12 +1,11 @@
-// Runs "Errors in logs" in docs/client/adapters.md.
+// Checks "Errors in logs" in docs/client/adapters.md.
 import { inspect } from 'node:util'
 import type { AxiosError, AxiosRequestConfig } from 'axios'
-import { expect, test, vi } from 'vitest'
+import { expect, test } from 'vitest'
 import { isForbidden, mayHaveBeenApplied } from '../../packages/client/src/index.ts'
 import type { KubeServer } from '../../packages/mock-server/src/index.ts'
-import { allowWarning } from '../setup/warnings.ts'
 import { axiosWithSession, startSampleCluster } from './sample-cluster.ts'
-import { importSample, sampleWith } from './sample-folder.ts'
+import { importSample } from './sample-folder.ts'
 
 const PINO = `
 import { pino } from 'pino'
@@ -22,9 +21,7 @@ async function start() {
   const { url, server } = await startSampleCluster()
   const { http, session } = await axiosWithSession(url)
   http.defaults.headers.common['authorization'] = 'Bearer hunter1'
-  vi.stubGlobal('http', http)
-  const code = sampleWith('docs/client/adapters.md', 'interceptors.response')
-  const { logWithPino } = await importSample<{ logWithPino: (error: unknown) => string }>(code + PINO)
+  const { logWithPino } = await importSample<{ logWithPino: (error: unknown) => string }>(PINO)
   const secret = { metadata: { name: 'db' }, stringData: { password: 'hunter2' } }
   const create = (config?: AxiosRequestConfig) => http.post('/api/v1/namespaces/default/secrets', secret, config)
   const logsOf = (error: unknown) => inspect(error, { depth: null }) + JSON.stringify(error) + logWithPino(error)
@@ -42,7 +39,6 @@ test.each<[string, (control: KubeServer['control']) => unknown, AxiosRequestConf
   ["the session's timeout", (control) => control.disruptNext(silent), { freshRead: { timeoutMs: 200 } }, true],
   ['an abort', () => {}, { signal: AbortSignal.abort() }, true],
 ])('the error of %s has no secret in a log', async (_, fail, config, isInDoubt) => {
-  allowWarning('200 ms')
   const { server, create, logsOf } = await start()
   await fail(server.control)
   const error = await create(config).catch((thrown: unknown) => thrown)

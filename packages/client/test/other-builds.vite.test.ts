@@ -60,7 +60,7 @@ test('a hand-made client throws a TypeError that names the ways to test', () => 
 })
 
 test('a hand-made session throws a TypeError when its adapter is set up', () => {
-  const double = { request: vi.fn(), checkTimeout: vi.fn() }
+  const double = { request: vi.fn() }
   expect(() => ours.wrapFetch(globalThis.fetch, double as never)).toThrow('Expected a FreshReadSession')
 })
 

@@ -157,7 +157,7 @@ const WITHOUT_OPTIONS = `
   CacheView.followInformers CacheView.getSnapshot CacheView.onChange CacheView.subscribe
   Controller.enqueue Controller.inspect Controller.isReady Controller.pauseUntil Controller.pendingKeys
   EventRecorder.normal EventRecorder.warning
-  FreshReadSession.checkTimeout FreshReadSession.clear FreshReadSession.close FreshReadSession.emit
+  FreshReadSession.clear FreshReadSession.close FreshReadSession.emit
   FreshReadSession.exportPins FreshReadSession.importPins FreshReadSession.request FreshReadSession.stats
   FreshReadSession.toToken
   Informer.hasReached Informer.on Informer.retryNow Informer.start Informer.stop

@@ -21,7 +21,7 @@ export const SENDS_NO_REQUEST: readonly string[] = [
     setControllerReference setOwnerReference systemClock triesOf`),
   ...members('CacheView', 'followInformers getSnapshot'),
   ...members('Controller', 'enqueue inspect isReady owns pauseUntil pendingKeys watches whenIdle'),
-  ...members('FreshReadSession', 'checkTimeout clear close emit exportPins fromToken importPins stats toToken'),
+  ...members('FreshReadSession', 'clear close emit exportPins fromToken importPins stats toToken'),
   ...members('Informer', 'hasReached on stop'),
   ...members('KubeCache', 'close of stats'),
   ...members('KubeClient', 'close resource with'),

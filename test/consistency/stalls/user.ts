@@ -107,10 +107,7 @@ export class User {
 
   constructor(name: ClientName, server: Server, program: Program, prefix: string) {
     const warn = (message: string): void => {
-      // After the warning of a short axios timeout, the session omits the other one, which has the same remedy.
-      this.#hasWarned ||= /a read timed out while it waited for the watch cache|a timeout of \d+ ms aborts reads/.test(
-        message,
-      )
+      this.#hasWarned ||= message.includes('a read timed out while it waited for the watch cache')
       if (/did not reach the version.*freshread doctor/.test(message)) this.#stallWarnings++
     }
     this.#name = name

@@ -3,7 +3,6 @@ import { BASE, CONFIG_MAPS, settle, startCluster } from '../../test/support/clus
 import {
   PODS,
   type RecordingServer,
-  reply,
   startRecordingServer,
   throttled,
   instantSession,
@@ -32,42 +31,23 @@ it("treats a KubeClient's unknown core resource as Kubernetes'", async () => {
   expect(server.requests).toHaveLength(1)
 })
 
-it("retries an application's routes, and warns once", async () => {
-  const warn = vi.fn()
-  const session = instantSession({ warn })
-  for (const path of [USERS, '/api/v2/orders']) {
-    server.replies.push(throttled)
-    expect((await session.fetch(server.url + path)).status).toBe(200)
-  }
-  expect(warn).toHaveBeenCalledExactlyOnceWith(expect.stringMatching(/\/api\/v1\/users.*"servers".*"freshRead: false"/))
+it.each([USERS, '/api/v2/orders'])("retries the application's route %s", async (path) => {
+  server.replies.push(throttled)
+  expect((await instantSession().fetch(server.url + path)).status).toBe(200)
 })
 
-it.each([
-  ['a Kubernetes resource', PODS, throttled, false],
-  ['discovery behind a gateway', '/api/v1/proxy/prod/k8s/apis/apps/v1', throttled, false],
-  ['a failure that it does not retry', USERS, reply(404), false],
-  ['a route below a listed server', USERS, throttled, true],
-])('does not warn of %s', async (_, path, failure, isListed) => {
-  const warn = vi.fn()
-  server.replies.push(failure)
-  await instantSession({ warn, ...(isListed && { servers: [server.url] }) }).fetch(server.url + path)
-  expect(warn).not.toHaveBeenCalled()
-})
-
-it("holds back an application's write during the cluster's outage, and warns", async () => {
+it("holds back an application's write during the cluster's outage", async () => {
   const { clock, close } = await startCluster()
   onTestFinished(close)
-  const warn = vi.fn()
   const statuses = [502, 404, 200]
   const transport = vi.fn(async (_url: unknown) => new Response('', { status: statuses.shift()! }))
-  const fetch = wrapFetch(transport, new FreshReadSession({ clock, warn }))
+  const fetch = wrapFetch(transport, new FreshReadSession({ clock }))
   for (const path of [PODS, USERS]) await settle(clock, fetch(BASE + path, { method: 'POST', body: '{}' }))
   expect(transport.mock.calls.map(([url]) => url)).toEqual([
     BASE + PODS,
     `${BASE}${USERS}/freshread-probe`,
     BASE + USERS,
   ])
-  expect(warn).toHaveBeenCalledWith(expect.stringContaining('holding back a request for /api/v1/users'))
 })
 
 it('lists a new object behind a prefix that looks like an API path', async () => {

@@ -8,7 +8,7 @@ import type { Requester } from '../session/exchange.ts'
  * @param earlier the arguments that precede the session
  */
 export function checkSession(owner: string, session: Requester, ...earlier: unknown[]): void {
-  if (earlier.some((argument) => 'checkTimeout' in Object(argument) && 'toToken' in Object(argument))) {
+  if (earlier.some((argument) => 'exportPins' in Object(argument) && 'toToken' in Object(argument))) {
     const position = earlier.length === 1 ? 'second' : 'third'
     throw new TypeError(`${owner}: the arguments are in the wrong order; pass the session as the ${position} argument`)
   }

@@ -73,11 +73,6 @@ export function warnOnce(session: WarningSession, kind: string, message: string 
   if (areNew.every(Boolean)) logWarning(session, kind, message)
 }
 
-/** Marks a warning as logged, so that `warnOnce` skips it. Use it when another warning has given the same remedy. */
-export function skipWarning(session: WarningSession, kind: string, key: string): void {
-  isNewWarning(originals.get(session) ?? session, kind, key)
-}
-
 /** Makes `session` share the duplicate detection and the rate limit of `original`. */
 export function shareLoggedWarnings(session: WarningSession, original: WarningSession): void {
   originals.set(session, original)

@@ -1,4 +1,4 @@
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { BASE } from '../../test/support/stubs/scripted-session.ts'
 import { FreshReadSession } from './fresh-read-session.ts'
 
@@ -17,15 +17,6 @@ describe('options', () => {
   })
 
   it.each([
-    [2000, 0],
-    [250, 1],
-  ])("with fallback: 'unpin', a timeout of %d ms causes %d warnings", (timeoutMs, count) => {
-    const warn = vi.fn()
-    new FreshReadSession({ warn, fallback: 'unpin' }).checkTimeout(timeoutMs)
-    expect(warn).toHaveBeenCalledTimes(count)
-  })
-
-  it.each([
     [{ retryBudget: true }, 'FreshRead: option "retryBudget" must be a RetryBudget, its options or false'],
     [{ retryBudget: { capacity: -1 } }, 'RetryBudget: option "capacity" must be'],
     [{ servers: [BASE, 'http://['] }, 'must be an array or record of URLs'],
@@ -36,15 +27,6 @@ describe('options', () => {
   it('has no limit on retries with retryBudget: false', () => {
     const { retryBudget } = new FreshReadSession({ retryBudget: false }).options
     expect(Array.from({ length: 101 }, () => retryBudget.trySpend(BASE))).not.toContain(false)
-  })
-
-  it('warns once of a timeout of three seconds or less', () => {
-    const warn = vi.fn()
-    const session = new FreshReadSession({ warn })
-    for (const timeoutMs of [0, -1, 3001, 3000, 1]) session.checkTimeout(timeoutMs)
-    expect(warn.mock.calls).toEqual([
-      [expect.stringMatching(/a timeout of 3000 ms aborts reads.*use more than 3000 ms/)],
-    ])
   })
 })
 

@@ -210,13 +210,11 @@ describe('attachFreshRead', () => {
     expect(await read).toMatchObject({ name: 'CanceledError', code: 'ERR_CANCELED' })
   })
 
-  it('does not retry axios’ own timeout, and warns of one that is too short', async () => {
-    const { instance, session, paths } = setup([configMap('a', '7'), { ...configMap('a', '7'), after: 60_000 }])
-    const warn = vi.spyOn(session.options, 'warn')
+  it('does not retry axios’ own timeout', async () => {
+    const { instance, paths } = setup([configMap('a', '7'), { ...configMap('a', '7'), after: 60_000 }])
     await instance.post(LIST, {})
     await expect(instance.get(`${LIST}/a`, { timeout: 20 })).rejects.toThrow('timeout of 20ms exceeded')
     expect(paths()).toHaveLength(2)
-    expect(warn).toHaveBeenCalledOnce()
   })
 
   it('shares the allowance of axios-retry', async () => {

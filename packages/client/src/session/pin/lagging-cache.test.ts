@@ -199,11 +199,4 @@ describe('timing', () => {
     expect(settled).toHaveBeenCalledWith(new Error('enough'))
     expect(queries()).toHaveLength(2)
   })
-
-  it("warns once of timeouts that end before the server's three-second wait", () => {
-    const warn = vi.fn()
-    const session = new FreshReadSession({ maxWaitMs: 3000, warn })
-    session.checkTimeout(100)
-    expect(warn).toHaveBeenCalledOnce()
-  })
 })

@@ -3,7 +3,7 @@ import { GATE, GENERATED, startLagging } from '../../../test/support/clusters/la
 import type { SessionOptions } from '../options.ts'
 
 /** A session that has written once, at a lag of six seconds. `poll` returns the time of each list. */
-async function start(server = {}, session: SessionOptions = { fallback: 'unpin' }) {
+async function start(server = {}, session: SessionOptions = {}) {
   const lagging = await startLagging(6000, { server, session })
   const { clock, maps, others, timed, keepWriting } = lagging
   await keepWriting(others)
@@ -20,30 +20,6 @@ async function start(server = {}, session: SessionOptions = { fallback: 'unpin' 
   }
   return { ...lagging, poll }
 }
-
-it('warns once after five polls in a row from etcd', async () => {
-  const { poll, warnings } = await start()
-  await poll(4)
-  expect(warnings).toEqual([])
-  await poll(1)
-  expect(warnings).toEqual([expect.stringMatching(/configmaps.*etcd.*without "fallback": "unpin".*view/)])
-  await poll(5)
-  expect(warnings).toHaveLength(1)
-})
-
-it('a poll from the cache restarts the count', async () => {
-  const { poll, warnings } = await start()
-  await poll(4)
-  await poll(1, { pin: false })
-  await poll(4)
-  expect(warnings).toEqual([])
-})
-
-it('does not warn if the caller asks for consistent lists', async () => {
-  const { poll, warnings } = await start()
-  await poll(6, { consistent: true })
-  expect(warnings).toEqual([])
-})
 
 it.each([{}, GATE])('by default and with %j, only the first poll waits', async (server) => {
   const { poll, warnings } = await start(server, {})
