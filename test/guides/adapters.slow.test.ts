@@ -12,7 +12,6 @@ import { FreshReadSession, attachFreshRead } from '../../packages/client/src/axi
 import { type ServeOptions, serve } from '../../packages/mock-server/src/hosts/http.ts'
 import type { KubeServer } from '../../packages/mock-server/src/index.ts'
 import { samplesOf } from '../../scripts/samples.ts'
-import { allowWarning } from '../setup/warnings.ts'
 import { externalTool } from '../support/external-tool.ts'
 import { importSample, sampleFolder } from './sample-folder.ts'
 

@@ -94,8 +94,15 @@ it.each([
   expect(takeRequests()).toEqual(requests)
 })
 
-it('removeFinalizer warns of a key in place of an object', async () => {
-  const { maps, warnings } = setUp([])
-  await removeFinalizer(maps, { name: 'a' } as never, OURS)
-  expect(warnings).toEqual([expect.stringContaining('pass { metadata: { namespace, name } }')])
+it('rejects an object without a name', async () => {
+  const { maps, takeRequests } = setUp([item('a', 5, ours)])
+  await expect(removeFinalizer(maps, { name: 'a' } as never, OURS)).rejects.toThrow('a name is missing')
+  expect(takeRequests()).toEqual([])
+})
+
+it.each([{ requeue: true }, { requeueAfter: 5 }])('keeps the finalizer if cleanup returns %j', async (result) => {
+  const { reconcile, cleanup, takeRequests } = setUp([])
+  cleanup.mockResolvedValue(result as never)
+  await expect(reconcile(item('a', 5, { ...ours, ...deleting }))).rejects.toThrow('return { requeueAfterMs }')
+  expect(takeRequests()).toEqual([])
 })

@@ -68,9 +68,15 @@ export function withFinalizer<T extends KubeObject>(
     const metadata = cloneValue(object.metadata)
     const result = await cleanup(object, context)
     if (result?.requeueAfterMs !== undefined) return result
-    const ignored = Object.is(result, false) ? 'false' : ignoredRequeue(result)
-    if (ignored) {
-      const message = `FreshRead: removing the finalizer ${finalizer}, although cleanup returned ${ignored}. To keep it, throw or return { requeueAfterMs }`
+    const remedy = 'To keep it, throw or return { requeueAfterMs }'
+    const requeue = ignoredRequeue(result)
+    if (requeue)
+      throw new TypeError(
+        `withFinalizer: cleanup returned the unsupported ${requeue} for the finalizer ${finalizer}. ${remedy}`,
+      )
+    // `false` may only be the result of a call such as `map.delete()`.
+    if (Object.is(result, false)) {
+      const message = `FreshRead: removing the finalizer ${finalizer}, although cleanup returned false. ${remedy}`
       warnOnce(resource.client.session, 'finalizer', message)
     }
     // Keep the finalizer after an abort, because `cleanup` may have returned before it was complete.
@@ -109,11 +115,11 @@ export async function removeFinalizer(
   limits: CallLimits = {},
 ): Promise<void> {
   const { name, namespace = resource.namespace, resourceVersion } = object?.metadata ?? {}
+  if (object && !(name && finalizer)) throw new TypeError(MISSING_NAME)
   const isReference = name && !resourceVersion && !hasFinalizer(object, finalizer)
   const known = isReference
     ? await readAgain(resource, { metadata: { ...object.metadata, namespace } }, limits)
     : object
-  if (object && !(name && finalizer)) warnOnce(resource.client.session, 'finalizer', MISSING_NAME)
   await updateFinalizers(resource, known, limits, (current) =>
     hasFinalizer(current, finalizer) ? current.metadata?.finalizers?.filter((other) => other !== finalizer) : undefined,
   )

@@ -1,4 +1,4 @@
-/** Describes an unsupported requeue field in a reconciler's result, such as `requeueAfter`, for a warning. */
+/** Describes an unsupported requeue field in a reconciler's result, such as `requeueAfter`, for a message. */
 export function ignoredRequeue(result: unknown): string | undefined {
   if (typeof result !== 'object' || result === null || Reflect.get(result, 'requeueAfterMs') !== undefined)
     return undefined

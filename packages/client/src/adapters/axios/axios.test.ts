@@ -2,7 +2,7 @@ import { getEventListeners } from 'node:events'
 import { FakeClock } from '@freshread/core/testing'
 import axios, { AxiosError, create, type AxiosInstance, type AxiosRequestConfig } from 'axios'
 import axiosRetry from 'axios-retry'
-import { describe, expect, it, vi } from 'vitest'
+import { describe, expect, it } from 'vitest'
 import { settle } from '../../../test/support/clusters/cluster.ts'
 import {
   NOT_YET,

@@ -235,12 +235,16 @@ describe('calls that do nothing', () => {
     ['for await', (resource) => resource.watch({}, () => {})],
     ['for await', (resource) => resource.watch(() => {})],
     ['list().all()', (resource) => resource.list().items],
-    ['never emits "change"', (resource) => new Informer(resource).on('change' as never, (() => {}) as never)],
   ])('%$: one warning says "%s"', (remedy, call) => {
     const { resource, warnings } = setUp()
     call(resource)
     call(resource)
     expect(warnings).toEqual([expect.stringContaining(remedy)])
+  })
+
+  it.each(['change', 'ADDED'])('an Informer refuses a listener for "%s"', (event) => {
+    const informer = new Informer(setUp().resource)
+    expect(() => informer.on(event as never, (() => {}) as never)).toThrow(`never emits "${event}"`)
   })
 
   it('a listing still has no member "items"', () => {

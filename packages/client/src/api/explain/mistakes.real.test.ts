@@ -16,7 +16,6 @@ import {
   waitForRollout,
   withFinalizer,
 } from '../../index.ts'
-import { expectWarning } from '../../../../../test/setup/warnings.ts'
 import { deployment as baseDeployment } from '../../../../../test/support/objects.ts'
 
 const server = startTableServer()
@@ -151,7 +150,6 @@ it.each<[string, () => unknown]>([
   ['begins or ends with a space', () => maps.list({ fieldSelector: 'metadata.name=a ' }).all()],
   ['begins or ends with a space', () => maps.list({ fieldSelector: 'metadata.name!=a ,metadata.name!=b' }).all()],
   ['is a field', () => maps.list({ labelSelector: 'app=web, metadata.name!=a' }).all()],
-  ['Pass only the type', () => waitForCondition(maps, name, 'condition=Ready', { timeoutMs: 0 }).catch(() => {})],
   ['.all()', () => Array.from(maps.list())],
   ['.all()', () => maps.list().map],
 ])('warns once: %s (%#)', async (text, mistake) => {
@@ -333,14 +331,11 @@ describe('a controller', () => {
     },
   )
 
-  it.each([{ requeue: true }, false])(
-    'warns that the result %j of a clean-up does not keep the finalizer',
-    async (result) => {
-      const handlers: any = { apply() {}, cleanup: () => result }
-      await reconcileWith(withFinalizer(maps, 'example.com/cleanup', handlers), () => maps.delete(name))
-      expect(warnings).toEqual([expect.stringMatching(/example.com\/cleanup.*requeueAfterMs/)])
-    },
-  )
+  it('warns that the result false of a clean-up does not keep the finalizer', async () => {
+    const handlers: any = { apply() {}, cleanup: () => false }
+    await reconcileWith(withFinalizer(maps, 'example.com/cleanup', handlers), () => maps.delete(name))
+    expect(warnings).toEqual([expect.stringMatching(/example.com\/cleanup.*requeueAfterMs/)])
+  })
 
   it.each([
     [
@@ -373,10 +368,9 @@ describe('a namespaced owner', () => {
     )
   })
 
-  it('warns of a ClusterRole that has its namespace, which the server drops', async () => {
-    expectWarning('cluster-scoped')
-    const owned = setControllerReference(await maps.get(name), role({ name, namespace: name }))
-    expect(owned.metadata).toHaveProperty('ownerReferences')
+  it('cannot own a ClusterRole that has its namespace, which the server drops', async () => {
+    const owner = await maps.get(name)
+    expect(() => setControllerReference(owner, role({ name, namespace: name }))).toThrow('cluster-scoped')
   })
 })
 

@@ -1,4 +1,3 @@
-import { CONSOLE, warnOnce } from '../../lib/warnings.ts'
 import { isBuiltInGroup } from '../../api/explain/unknown-resource.ts'
 import { groupOf } from '../../api/resource/object-type.ts'
 import type { OwnerReference } from '../../api/types/objects.generated.ts'
@@ -104,9 +103,7 @@ function checkOwnable(object: KubeObject, owner: OwnerReference, required: strin
   const remedy = isClusterScoped
     ? `the ${kind} "${name}" is cluster-scoped, so ${USE_FINALIZER}`
     : `set metadata.namespace of "${name}" to "${required}"${namespace ? '' : `. If it is cluster-scoped, ${USE_FINALIZER}`}`
-  const message = `${owner.kind} "${owner.name}" can only own objects in its namespace; ${remedy}`
-  if (namespace !== required) throw new TypeError(message)
-  warnOnce(CONSOLE, 'owner reference', `FreshRead: ${message}`, kind)
+  throw new TypeError(`${owner.kind} "${owner.name}" can only own objects in its namespace; ${remedy}`)
 }
 
 /** Compares owners by group, kind and name only, so that a recreated owner adopts its predecessor's objects. */

@@ -19,7 +19,6 @@ import {
   write,
 } from '../../../test/support/stubs/scripted-session.ts'
 import { triesOf } from '../history.ts'
-import { FreshReadSession } from '../fresh-read-session.ts'
 
 describe('ResourceVersionTooLarge', () => {
   it('is retried for a GET until maxWaitMs, which then drops its pin', async () => {

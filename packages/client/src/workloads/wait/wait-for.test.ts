@@ -129,6 +129,10 @@ describe('against a server', () => {
     await expect(run(waiting)).rejects.toThrow(/^waitFor: the condition returned a promise.* Remove "async"/)
   })
 
+  it("rejects a condition type in kubectl's syntax", async () => {
+    await expect(waitForCondition(resource('v1', 'pods'), 'a', 'condition=Ready')).rejects.toThrow('Pass only the type')
+  })
+
   it('waits for a cluster-scoped object that does not exist yet', async () => {
     const namespaces = clientOf(cluster).resource('v1', 'namespaces')
     const waiting = waitFor(namespaces, 'late', Boolean)
