@@ -81,8 +81,8 @@ describe('a protected member', () => {
 
   it('keeps its owners', async () => {
     const { deploy, run, maps, first } = await setUp([A, configMap('kept', KEEP), B, configMap('top')])
-    await run(maps.patch('kept', ownedBy(first[2]!)))
-    await run(maps.patch('b', ownedBy(first[3]!)))
+    await run(maps.patch('kept', ownedBy(first[2]!), 'merge'))
+    await run(maps.patch('b', ownedBy(first[3]!), 'merge'))
     expect(await deploy([A])).toEqual([])
   })
 
@@ -93,7 +93,7 @@ describe('a protected member', () => {
   it('keeps the owner of an owner outside the set', async () => {
     const { deploy, run, maps, first } = await setUp([A, configMap('kept', KEEP), configMap('top')])
     const middle = await run(maps.create(configMap('middle', ownedBy(first[2]!).metadata)))
-    await run(maps.patch('kept', ownedBy(middle)))
+    await run(maps.patch('kept', ownedBy(middle), 'merge'))
     expect(await deploy([A])).toEqual([])
   })
 
@@ -341,7 +341,9 @@ describe('an omitted object that holds data', () => {
   it('keeps its owner', async () => {
     const { deploy, run, other, first } = await setUp([A, B, claim])
     await run(
-      other.resource('v1', 'persistentvolumeclaims', { namespace: 'default' }).patch('data', ownedBy(first[1]!)),
+      other
+        .resource('v1', 'persistentvolumeclaims', { namespace: 'default' })
+        .patch('data', ownedBy(first[1]!), 'merge'),
     )
     expect(await deploy([A])).toEqual([])
   })
