@@ -188,14 +188,13 @@ it('covers every public name', async () => {
   expect(names.filter((name) => !covered.includes(name)).join(' ')).toBe('')
 })
 
-describe.each(Object.entries(CALLS))('%s', (name, call) => {
+describe.each(Object.entries(CALLS))('%s', (_, call) => {
   it('throws for an unknown option before it sends', async () => {
     const given = await setUp()
     const calling = (async () => call(given, { xyzzy: 1 } as never))()
     const message = expect.stringMatching(/unknown option "(\w+\.)?xyzzy"; \w/)
     await expect(calling).rejects.toMatchObject({ name: 'TypeError', message })
-    // `restartRollout` reads the workload first, and its patch checks the options.
-    expect(given.requests.map(({ method }) => method)).toEqual(name === 'restartRollout' ? ['GET'] : [])
+    expect(given.requests.map(({ method }) => method)).toEqual([])
     expect(given.warnings).toEqual([])
   })
 })

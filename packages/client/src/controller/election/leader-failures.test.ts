@@ -29,7 +29,7 @@ function setUp(options: Partial<LeaderElectionOptions> = {}, lease?: Lease) {
     await clock.step(stepMs)
   }
   const takeMethods = () => requests.splice(0).map(({ method }) => method)
-  return { leases, server, clock, warnings, elector, lost, untilLost, start, stop, takeMethods }
+  return { leases, server, clock, warnings, elector, lost, untilLost, start, stop, takeMethods, requests }
 }
 
 const heldBy = (holderIdentity: string): Lease => ({
@@ -49,6 +49,15 @@ it('renews without reading, announces itself once, and keeps the lease when it s
     ['', 'a'],
   ])
   expect(server.lease).toMatchObject({ kind: 'Lease', spec: { holderIdentity: 'a', leaseTransitions: 0 } })
+})
+
+it('lets an older server drop an unknown field of the Lease, in a renewal and in the release', async () => {
+  const { clock, start, stop, requests } = setUp({ releaseOnCancel: true })
+  await start()
+  await clock.step(2000)
+  await stop()
+  const updates = requests.filter(({ method }) => method === 'PUT')
+  expect(updates.map(({ url }) => new URL(url).searchParams.get('fieldValidation'))).toEqual(['Warn', 'Warn'])
 })
 
 it('acquires a Lease that has no spec', async () => {
