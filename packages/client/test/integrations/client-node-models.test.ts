@@ -3,6 +3,7 @@
 import { describe, expect, it } from 'vitest'
 import type { KubeClient } from '../../src/api/kube-client.ts'
 import { type ClientNode, clientNodeVersions } from '../support/client-node-versions.ts'
+import { moveStringData } from '../../src/protocol/string-data.ts'
 import { stubClient } from '../support/stubs/stub-client.ts'
 
 /** Keys that a user may choose, and that client-node renames elsewhere. */
@@ -75,7 +76,8 @@ describe.each(clientNodeVersions)('client-node %s', async (_, k8s) => {
     }
     for (const [name, write] of Object.entries(writes)) {
       await write()
-      expect({ [name]: await requests.pop()!.json() }).toEqual({ [name]: json })
+      const sent = name === 'apply' && path.includes('/secrets') ? moveStringData(json) : json
+      expect({ [name]: await requests.pop()!.json() }).toEqual({ [name]: sent })
     }
     await resource.patch('a', [{ op: 'replace', path: '', value: object }], 'json')
     expect(await requests.pop()!.json()).toEqual([{ op: 'replace', path: '', value: json }])
