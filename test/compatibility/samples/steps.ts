@@ -1,4 +1,11 @@
 import type { UpgradeStep } from './upgrade.ts'
 
 /** The edits that the last release's samples need. Empty this list when you record a release. */
-export const STEPS: readonly UpgradeStep[] = []
+export const STEPS: readonly UpgradeStep[] = [
+  {
+    says: "If your program has applied objects without it, pass `'freshread'`",
+    files: ['examples/cluster/cluster.test.ts'],
+    find: /\.apply\((manifest\([^)]+\))\)/g,
+    replace: ".apply($1, { fieldManager: 'freshread' })",
+  },
+]
