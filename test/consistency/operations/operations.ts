@@ -143,12 +143,17 @@ const WRITES = [
     client.diffManifests(w.kube, [{ ...A, ...CHANGE }], { fieldManager: 'a', force: true }),
   ),
   write('deleteManifests', (w) => client.deleteManifests(w.kube, [A], { wait: false })),
-  write('deleteManifests (waiting)', (w) => client.deleteManifests(w.kube, [A], { wait: true, ...LONG }), {
-    given: [KEPT],
-    meanwhile: (kube) => maps({ kube }).patch('a', { metadata: { finalizers: null } }, 'merge'),
-    except: [/^GET .*configmaps/, 'Wait'],
-    ...LONG,
-  }),
+  // The row above covers the read of protected objects, which has the same path as the wait's.
+  write(
+    'deleteManifests (waiting)',
+    (w) => client.deleteManifests(w.kube, [A], { wait: true, keepProtected: false, ...LONG }),
+    {
+      given: [KEPT],
+      meanwhile: (kube) => maps({ kube }).patch('a', { metadata: { finalizers: null } }, 'merge'),
+      except: [/^GET .*configmaps/, 'Wait'],
+      ...LONG,
+    },
+  ),
   write('migrateStorage', (w) => migrateStorage(w.kube, MIGRATED as never), {
     given: [CRD, APP],
     except: [/^GET \/apis\/example.com\/v1$/, 'Wait'],

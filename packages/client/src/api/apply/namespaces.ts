@@ -6,27 +6,36 @@ import { type ManifestContext, resourceOf } from './manifest-context.ts'
 import { type Manifest, withMetadata } from './manifests.ts'
 import { isHook } from './tool-annotations.ts'
 
+export interface ResolvedManifest extends Manifest {
+  /** Why the kind could not be looked up. Its scope is then a guess. */
+  readonly lookupError?: unknown
+}
+
 /** Returns the manifests, each with `metadata.namespace` set to the namespace where it is stored, or to `''`. */
-export async function resolveNamespaces(context: ManifestContext, manifests: readonly Manifest[]): Promise<Manifest[]> {
-  const isNamespaced = new Map<string, boolean>()
-  const resolved: Manifest[] = []
+export async function resolveNamespaces(
+  context: ManifestContext,
+  manifests: readonly Manifest[],
+): Promise<ResolvedManifest[]> {
+  const scopes = new Map<string, { readonly isNamespaced: boolean; readonly lookupError?: unknown }>()
+  const resolved: ResolvedManifest[] = []
   for (const { object, position } of manifests) {
     const { apiVersion, kind, metadata } = object as Required<KubeObject>
     const type = `${apiVersion} ${kind}`
-    const namespaced =
-      isNamespaced.get(type) ??
-      (await resourceOf(context, { apiVersion, kind, metadata: {} }).then(
-        (resource) => resource.namespace !== '',
-        () => {
-          // If discovery fails, infer the scope from the input, which may be about to install this kind. If the kind
-          // stays unknown, the object's own request reports the error later.
-          context.signal?.throwIfAborted()
-          return !manifests.some((other) => definesClusterScoped(other.object, object))
-        },
-      ))
-    isNamespaced.set(type, namespaced)
-    const namespace = namespaced ? metadata.namespace || context.namespace : ''
-    resolved.push({ object: withMetadata(object, { ...metadata, namespace }), position })
+    if (!scopes.has(type)) {
+      try {
+        const resource = await resourceOf(context, { apiVersion, kind, metadata: {} })
+        scopes.set(type, { isNamespaced: resource.namespace !== '' })
+      } catch (lookupError) {
+        // If discovery fails, infer the scope from the input, which may be about to install this kind. If the kind
+        // stays unknown, the object's own request reports the error later.
+        context.signal?.throwIfAborted()
+        const isNamespaced = !manifests.some((other) => definesClusterScoped(other.object, object))
+        scopes.set(type, { isNamespaced, lookupError })
+      }
+    }
+    const { isNamespaced, lookupError } = scopes.get(type)!
+    const namespace = isNamespaced ? metadata.namespace || context.namespace : ''
+    resolved.push({ object: withMetadata(object, { ...metadata, namespace }), position, lookupError })
   }
   return resolved
 }

@@ -7,7 +7,8 @@ import { type ApplySet, PART_OF } from './apply-set.ts'
 import { describeObject, groupKindOf, isNeverPruned } from './identity.ts'
 import { applyEntry, fieldsOf, managedFieldsOf, removeFields } from './managed-fields.ts'
 import { type ManifestContext, unlessDown, withResourceOf } from './manifest-context.ts'
-import { type Manifest, withMetadata } from './manifests.ts'
+import { withMetadata } from './manifests.ts'
+import type { ResolvedManifest } from './namespaces.ts'
 import { type FieldOptions, entriesToTake } from './take-over.ts'
 import { keepMarkerOf } from './tool-annotations.ts'
 
@@ -27,9 +28,8 @@ export async function checkOtherSets(
     isNeverPruned(object) || !!keepMarkerOf(object) || !!set.foreignOwnerOf(object)
   const unchecked = new Map<number, unknown>()
   for (const group of byCollection(set.resolved.filter(({ object }) => !isKept(object)))) {
-    const { object: sample } = group[0]!
     const names = new Set(group.map(({ object }) => object.metadata!.name))
-    const listed = await listOtherMembers(context, sample, set.id).catch((error: unknown) => {
+    const listed = await listOtherMembers(context, group[0]!, set.id).catch((error: unknown) => {
       context.signal?.throwIfAborted()
       // The input may be about to install the kind, or to grant the permission. Pruning reports it if it is still missing.
       const isUnlistable = error instanceof KubeError && [403, 404, 405].includes(error.code)
@@ -48,8 +48,8 @@ export async function checkOtherSets(
   return unchecked
 }
 
-function byCollection(manifests: readonly Manifest[]): Iterable<Manifest[]> {
-  const groups = new Map<string, Manifest[]>()
+function byCollection(manifests: readonly ResolvedManifest[]): Iterable<ResolvedManifest[]> {
+  const groups = new Map<string, ResolvedManifest[]>()
   for (const manifest of manifests) {
     const key = `${groupKindOf(manifest.object)} ${manifest.object.metadata!.namespace}`
     if (!groups.has(key)) groups.set(key, [])
@@ -59,7 +59,13 @@ function byCollection(manifests: readonly Manifest[]): Iterable<Manifest[]> {
 }
 
 /** Lists the metadata of the other sets' objects that have the kind and namespace of `sample`. */
-async function listOtherMembers(context: ManifestContext, sample: KubeObject, id: string): Promise<KubeObject[]> {
+async function listOtherMembers(
+  context: ManifestContext,
+  { object: sample, lookupError }: ResolvedManifest,
+  id: string,
+): Promise<KubeObject[]> {
+  // The lookup has just failed. Repeating it now would ignore its Retry-After.
+  if (lookupError) throw lookupError
   const options = {
     ...context.call,
     labelSelector: `${PART_OF},${PART_OF}!=${id}`,
