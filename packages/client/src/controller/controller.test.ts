@@ -8,6 +8,7 @@ import {
   settle,
   startCluster,
 } from '../../test/support/clusters/cluster.ts'
+import { allowWarning } from '../../../../test/setup/warnings.ts'
 import { byKey } from '../../test/support/by-key.ts'
 import { type ConfigMap, clientOf } from '../../test/support/kube.ts'
 import { Controller } from './controller.ts'
@@ -114,6 +115,7 @@ describe('a controller', () => {
   })
 
   it('makes nothing twice, whatever breaks [slow]', async () => {
+    allowWarning('is unreachable')
     const steps = array(constantFrom('want', 'lag', 'no lag', 'drop', 'restart', 'lose', 'refuse', 'delete', 'time'), {
       minLength: 3,
       maxLength: 20,
