@@ -39,6 +39,14 @@ describe("another set's member", () => {
     expect(await deploy([SHARED])).toHaveLength(1)
   })
 
+  it('moves to another fieldManager with takeOverFrom, which can then remove its fields', async () => {
+    const { kube, run, maps } = await setUp([{ ...SHARED, data: { kept: '1', revoked: '1' } }])
+    const moved = { ...SHARED, data: { kept: '1' } }
+    await run(kube.apply(moved, { fieldManager: 'new', takeOverFrom: ['test'] }))
+    await run(kube.apply(moved, { ...inSet('b'), fieldManager: 'new' }))
+    expect((await run(maps.get('shared'))).data).toEqual({ kept: '1' })
+  })
+
   it.each([
     ['a Namespace', namespace('x')],
     ['a CRD', widgetCrd()],

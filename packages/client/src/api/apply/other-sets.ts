@@ -42,7 +42,7 @@ export async function checkOtherSets(
     )
     if (!taken) continue
     throw badRequest(
-      `${describeObject(taken)} belongs to another ApplySet than ${set.description}, so nothing was applied. To share it, annotate its manifest with helm.sh/resource-policy: keep in both sets. To move it, first apply it once without "prune", with the other set's fieldManager`,
+      `${describeObject(taken)} belongs to another ApplySet than ${set.description}, so nothing was applied. To move it, first apply it once without "prune"; if the other set has another fieldManager, pass that in takeOverFrom. To share it, give both sets one fieldManager, and annotate its manifest with helm.sh/resource-policy: keep`,
     )
   }
   return unchecked

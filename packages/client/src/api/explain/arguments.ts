@@ -16,7 +16,8 @@ export const EXEC_ARGUMENTS =
 export const MANIFEST_TEXT =
   'This call takes the text of a manifest, not its path or URL. Read it first, as in kube.apply(await readFile(path))'
 
-export const MANIFEST_FILES = "To pass the contents of several files, join their texts with '\\n---\\n'"
+export const MANIFEST_FILES =
+  "To pass the contents of several files, check that none is empty, and join their texts with '\\n---\\n'"
 
 export const MANIFEST_NAME =
   "generateName works only when creating an object. Set a name, or call a resource's create(object)"

@@ -210,6 +210,12 @@ it.each([
   expect(failure.message).toContain(remedy)
 })
 
+it('a background list in a namespace, which skips discovery, says that the resource may be cluster-scoped', async () => {
+  const stub = stubClient(() => new Response('404 page not found', { status: 404 }))
+  const widgets = stub.kube.with({ namespace: 'shop' }).resource('example.com/v1', 'widgets')
+  await expect(widgets.list({ background: true }).all()).rejects.toThrow("If it is cluster-scoped, call .in('')")
+})
+
 it('a list of an unknown resource in all namespaces sends no further request', async () => {
   const stub = stubClient(() => new Response('404 page not found', { status: 404 }))
   await expect(stub.kube.resource('example.com/v1', 'widgets').list().all()).rejects.toThrow('its CRD is installed')

@@ -115,6 +115,12 @@ it.each<[string, () => unknown]>([
   ['is a field', () => maps.deleteCollection({ labelSelector: `metadata.name!=${name}` })],
   ['with a space', () => maps.deleteCollection({ fieldSelector: `metadata.name!= ${name}` })],
   ['has the value "undefined"', () => maps.deleteCollection({ labelSelector: 'app notin (undefined)' })],
+  ['data.a is a function', () => maps.patch(name, { data: { a: Date.now, b: '1' } })],
+  ['data is a function', () => maps.update({ metadata: { name }, data: () => ({}) })],
+  [
+    'stringData is a function',
+    () => secrets.apply({ metadata: { name }, stringData: () => ({}) }, { fieldManager: 'test' }),
+  ],
 ])('refuses with a TypeError: %s (%#)', async (text, mistake) => {
   await expect((async () => mistake())()).rejects.toMatchObject({
     name: 'TypeError',
@@ -127,7 +133,7 @@ it.each<[string, () => unknown]>([
 
 it.each<[string, () => unknown]>([
   ['has the value "undefined"', () => maps.deleteCollection({ labelSelector: 'app=undefined' })],
-  ['data.a is a function', () => maps.patch(name, { data: { a: Date.now, b: '1' } })],
+  ['describe is a function', () => maps.patch(name, { describe() {}, data: { b: '1' } })],
   [
     'data.a is null',
     () => secrets.apply({ metadata: { name }, data: { a: null } }, { fieldManager: 'test', force: true }),

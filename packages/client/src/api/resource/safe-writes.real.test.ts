@@ -44,6 +44,11 @@ describe('an apply that conflicts with a create', () => {
     )
   })
 
+  it('says that other programs may share the default manager', async () => {
+    await maps.patch(name, { data: { a: '3' } }, 'merge', { fieldManager: 'freshread' })
+    await expect(maps.apply(object(), { fieldManager: 'new' })).rejects.toThrow('removes the fields of them all')
+  })
+
   it('removes the omitted fields with takeOverFrom, also when it is repeated', async () => {
     expect((await maps.apply(object(), takeOver)).data).toEqual({ a: '2' })
     expect(await maps.apply(object(), takeOver)).toMatchObject({ metadata: { managedFields: [{ manager: 'new' }] } })

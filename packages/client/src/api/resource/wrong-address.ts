@@ -103,7 +103,8 @@ function explainUnknown(
     ? served.some(({ name }) => name === resource)
     : subresource !== '' || isBuiltIn(apiVersion, resource)
   if (mayExist || !isNoSuchRoute(error)) return error
-  const remedy = unknownResourceRemedy(apiVersion, resource, served)
+  const scope = !served && request.namespace ? ". If it is cluster-scoped, call .in('')" : ''
+  const remedy = unknownResourceRemedy(apiVersion, resource, served) + scope
   if (verb.startsWith('delete')) {
     const { session } = client
     const key = `${clusterKey(client)} delete of ${apiVersion} ${resource}`
