@@ -50,7 +50,7 @@ describe('garbage collection', () => {
 
   test('completes the Foreground deletion of two objects that own each other', async () => {
     const { maps, create, names } = await collectorAlone()
-    await maps.patch('a', { metadata: ownedBy(await create('b', ownedBy(await create('a')))) })
+    await maps.patch('a', { metadata: ownedBy(await create('b', ownedBy(await create('a')))) }, 'merge')
     await maps.delete('a', { propagationPolicy: 'Foreground' })
     expect(await names()).toEqual([])
   })

@@ -40,7 +40,7 @@ describe('metrics.k8s.io', () => {
     const { kube, api } = await start()
     await expect(kube.cluster.setPodUsage('a', { cpu: '-1' })).rejects.toThrow('Invalid usage "cpu=-1"')
     await expect(kube.cluster.setPodUsage('a', undefined as never)).rejects.toThrow('expected an object')
-    await expect(kube.cluster.setNodeUsage('node-1', 2 as never)).rejects.toThrow('expected an object')
+    await expect(kube.cluster.setNodeUsage('node-1', 2 as never)).rejects.toThrow('must be an object')
     await expect(kube.cluster.setPodUsage('a', { container: 'x' })).rejects.toThrow('no container "x"; it has main')
     await api('pods').patch('a', { metadata: { annotations: { 'usage.freshread.dev/main': 'cpu=lots' } } })
     expect((await kube.fetch(`${METRICS}/pods`)).headers.get('warning')).toContain('cpu=lots')
