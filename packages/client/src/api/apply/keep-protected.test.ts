@@ -72,6 +72,12 @@ describe('keepProtected', () => {
     expect(await remove([widgetCrd(), widget('v2')])).toEqual([])
   })
 
+  it('deletes the other objects if a kind is not served at all, and reports that kind', async () => {
+    const { remove, stored } = await setUp([A])
+    await expect(remove([A, widget()])).rejects.toThrow('1 of 2 objects were not deleted')
+    expect(await stored('configmaps', 'a')).toBeUndefined()
+  })
+
   it('keeps an object if only one of its two manifests has the annotation', async () => {
     expect(await (await setUp([claim()])).remove([claim(), claim(KEEP)])).toEqual([])
   })

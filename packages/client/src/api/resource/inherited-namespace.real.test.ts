@@ -73,6 +73,7 @@ it('a table and a view have only the inherited namespace', async () => {
 it('a cluster-scoped built-in resource inherits nothing, and accepts an undefined namespace', async () => {
   expect(await tenant().resource('v1', 'namespaces').get('tenant-b')).toMatchObject({ kind: 'Namespace' })
   expect(server.client().resource('storage.k8s.io/v1', 'storageclasses', missing).namespace).toBe('')
+  expect(tenant().resource('metrics.k8s.io/v1beta1', 'nodes').namespace).toBe('')
 })
 
 it('an undefined namespace throws if there is none to inherit', () => {
