@@ -122,7 +122,7 @@ it("an application's fetch does not rewrite a redirect's target", async () => {
   const kube = new KubeClient({ baseURL, fetch: (url, init) => fetch(url.replace(baseURL, `${baseURL}/k8s`), init) })
   replies.push(redirect(307), redirect(307))
   await WRITES['POST']!(kube)
-  expect(requests.at(-1)!.url).toBe(`/moved/k8s${PODS}`)
+  expect(requests.at(-1)!.url).toBe(`/moved/k8s${PODS}?fieldValidation=Strict`)
 })
 
 describe('where the transport hides a redirect', () => {
@@ -184,6 +184,6 @@ describe.each(['http', 'fetch'] as const)("a token in the params of axios's %s a
 
     expect(inspect(error, { depth: null })).not.toContain('hunter2')
     expect(error.message).toContain(`a redirect to ${baseURL}/moved${PODS}`)
-    expect((error.response as Response).headers.get('location')).toContain('?token=hunter2')
+    expect((error.response as Response).headers.get('location')).toContain('token=hunter2')
   })
 })

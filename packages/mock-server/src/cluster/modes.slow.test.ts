@@ -251,7 +251,7 @@ it('rejects an unknown mode', () => {
 it('the warning for a pod that is stuck in Terminating names its finalizers', async () => {
   const { api, run, step, warnings } = await setUp()
   await run({})
-  await api('pods').patch('p0', { metadata: { finalizers: ['a.io/backup'] } })
+  await api('pods').patch('p0', { metadata: { finalizers: ['a.io/backup'] } }, 'merge')
   await api('pods').delete('p0')
   await step(2999)
   expect(warnings).toEqual([])

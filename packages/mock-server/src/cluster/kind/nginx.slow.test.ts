@@ -186,7 +186,7 @@ describe('the command', () => {
 
   it('exits with 0 as soon as the pod is deleted', async () => {
     const { api, status } = await start()
-    await api('pods').patch('web', { metadata: { finalizers: ['example.com/keep'] } })
+    await api('pods').patch('web', { metadata: { finalizers: ['example.com/keep'] } }, 'merge')
     await api('pods').delete('web')
     expect((await status()).state).toMatchObject({ terminated: { exitCode: 0 } })
   })
