@@ -90,11 +90,18 @@ async function play(steps: readonly Step[]): Promise<string[]> {
     existing.add(name)
     return maps.create(object)
   }
+  const lastOwnWrite: Partial<Record<Name, Promise<unknown>>> = {}
   const mutate = async (step: Step & { type: 'write' }): Promise<void> => {
-    const position = histories[step.name].values.length
+    let position = 0
+    // The session sends one object's writes in order, so a write enters the history after the previous one's response.
+    const writeInTurn = async (previous: Promise<unknown> | undefined): Promise<unknown> => {
+      await previous
+      position = histories[step.name].values.length
+      return write(own, step)
+    }
     await new MutationObserver(
       queryClient,
-      freshMutation(queryClient, own, () => write(own, step)),
+      freshMutation(queryClient, own, () => (lastOwnWrite[step.name] = writeInTurn(lastOwnWrite[step.name]))),
     ).mutate(undefined)
     // A cancelled refetch shows nothing new.
     if (cancels) return
