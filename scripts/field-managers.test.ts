@@ -29,9 +29,10 @@ function unnamedApplies(code: string): string[] {
     .filter((call) => (!call.startsWith('.patch') || call.includes("'apply'")) && !hasManager.test(call))
 }
 
-/** Returns a page's code blocks and inline code. */
+/** Returns a page's code blocks and inline code, without the lines that an upgrade step removes. */
 function codeOf(markdown: string): string[] {
-  return markdown.match(/```.*?```|`[^`]+`/gs) ?? []
+  const code = markdown.match(/```.*?```|`[^`]+`/gs) ?? []
+  return code.map((block) => (block.startsWith('```diff') ? block.replaceAll(/^- .*/gm, '') : block))
 }
 
 test.each([

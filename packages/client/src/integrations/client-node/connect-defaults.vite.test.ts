@@ -148,7 +148,10 @@ describe('with a custom global dispatcher and no TLS settings, a WebSocket', () 
     sockets.on('connection', (socket, { headers }) => socket.send(String(headers.authorization)))
     const kube = connect({ kubeconfig: writeKubeconfig(url, { token: 't' }, {}) })
     const reader = (await kube.upgrade(request, ['v5.channel.k8s.io'])).messages.getReader()
-    expect([new TextDecoder().decode((await reader.read()).value), paths]).toEqual(['Bearer t', ['/version', '/exec']])
+    expect([new TextDecoder().decode((await reader.read()).value), paths]).toEqual([
+      'Bearer t',
+      ['/version?freshread=probe', '/exec'],
+    ])
     await reader.cancel()
   })
 
