@@ -1,6 +1,8 @@
-import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js'
+import { getBOMEncoding as encodingOfMark } from '@exodus/bytes/encoding-lite.js'
 
-export { getBOMEncoding }
+// The library's declarations would load Node's types into a browser project, so this function has a type of its own.
+/** Returns the encoding that a file's byte order mark names, or `null` without a mark. */
+export const getBOMEncoding: (bytes: Uint8Array) => 'utf-8' | 'utf-16le' | 'utf-16be' | null = encodingOfMark
 
 /**
  * Decodes a file as UTF-8. Like kubectl, it also accepts UTF-16 with a byte order mark, which Windows PowerShell writes.
