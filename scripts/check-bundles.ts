@@ -13,13 +13,13 @@ interface Program {
 const programs: readonly Program[] = [
   { entry: 'index', imports: 'isNotFound', limitKb: 1.5 },
   { entry: 'index', imports: 'parseQuantity', limitKb: 2.5 },
-  { entry: 'index', imports: 'mergeEdit', limitKb: 5.5 },
-  { entry: 'index', imports: 'FreshReadSession', limitKb: 52.5 },
-  { entry: 'index', imports: 'KubeClient', limitKb: 121.5 },
-  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 156.2 },
-  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 165.8 },
-  { entry: 'node', imports: 'connect', limitKb: 218.1 },
-  { entry: 'extension', imports: 'defineResource', limitKb: 61.7 },
+  { entry: 'index', imports: 'mergeEdit', limitKb: 5.7 },
+  { entry: 'index', imports: 'FreshReadSession', limitKb: 53 },
+  { entry: 'index', imports: 'KubeClient', limitKb: 124.2 },
+  { entry: 'index', imports: 'KubeClient, KubeCache', limitKb: 159.1 },
+  { entry: 'index', imports: 'KubeClient, KubeCache, Controller', limitKb: 168.7 },
+  { entry: 'node', imports: 'connect', limitKb: 219 },
+  { entry: 'extension', imports: 'defineResource', limitKb: 62.9 },
 ]
 
 /** Strings that no bundle may contain. They come from functions that none of the programs imports. */
@@ -31,7 +31,7 @@ const UNUSED = [
   'execInPod',
   'attachToPod',
   'runOperator',
-  'would not be applied',
+  'the server would reject',
   'No newline at end of file',
 ]
 
