@@ -54,7 +54,8 @@ const actions = {
 }
 
 try {
-  console.log(JSON.stringify(await actions[action](connect(options))))
+  // Like kubectl, report a connection's first failure instead of waiting for the server.
+  console.log(JSON.stringify(await actions[action](connect({ ...options, waitForServerMs: 0 }))))
 } catch (error) {
   console.log(JSON.stringify({ error: error.message }))
 }
