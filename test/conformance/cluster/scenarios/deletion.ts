@@ -25,7 +25,7 @@ export const deletion: Scenarios = {
   async 'gc-foreground'(run) {
     await run.create('deployments', 'web', workload(1))
     await run.settle()
-    await run.api('pods').patch(await run.firstPod(), { metadata: HELD })
+    await run.api('pods').patch(await run.firstPod(), { metadata: HELD }, 'merge')
     await run.api('deployments').delete('web', { propagationPolicy: 'Foreground' })
     await run.check('blocked')
     await run.api('pods').patch(await run.firstPod(), RELEASE, 'strategic')
