@@ -97,7 +97,10 @@ export const batch: Scenarios = {
   async 'job-deleted'(run) {
     await run.create('jobs', 'task', job('sleep 3000'))
     await run.settle()
-    await run.api('jobs').delete('task')
+    // A resource client would send a propagation policy, and this scenario records the server's default.
+    await run
+      .api('jobs')
+      .client.request({ method: 'DELETE', path: `/apis/batch/v1/namespaces/${run.namespace}/jobs/task` })
     await run.check('pod orphaned by default')
   },
 
