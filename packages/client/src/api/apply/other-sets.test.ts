@@ -40,7 +40,8 @@ describe("another set's member", () => {
   })
 
   it('moves to another fieldManager with takeOverFrom, which can then remove its fields', async () => {
-    const { kube, run, maps } = await setUp([{ ...SHARED, data: { kept: '1', revoked: '1' } }])
+    const deployed = { ...SHARED, data: { kept: '1', revoked: '1' } }
+    const { kube, run, maps } = await setUp([deployed])
     const moved = { ...SHARED, data: { kept: '1' } }
     await run(kube.apply(moved, { fieldManager: 'new', takeOverFrom: ['test'] }))
     await run(kube.apply(moved, { ...inSet('b'), fieldManager: 'new' }))
