@@ -1,3 +1,4 @@
+import { sharedState } from '../../../packages/client/src/lib/shared-state.ts'
 import { withFixedRandom } from '../sessions/fixed-random.ts'
 import { BASE, Network } from '../sessions/network.ts'
 import { RunLog } from '../sessions/run-log.ts'
@@ -43,6 +44,9 @@ export interface Outcome {
 
 /** Runs a history of a service with two replicas, and checks it. The default cluster is two mock servers. */
 export function playCache(script: CacheScript, open?: () => Promise<Cluster>): Promise<Outcome> {
+  // Sessions keep the fields that any informer of the process has selected. A seed's history must not depend on those of
+  // earlier tests or histories.
+  sharedState('selectedFields', () => new Map<string, Set<string>>()).clear()
   return withFixedRandom(async () => {
     await using cluster = await (open?.() ?? mockCluster(script.resource, script))
     await using run = new Run(script, cluster)
