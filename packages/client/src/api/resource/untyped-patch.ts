@@ -1,3 +1,4 @@
+import { jsonOf } from '../../lib/platform.ts'
 import { isRecord } from '../../lib/validate.ts'
 import type { KubeObject } from '../../protocol/kube-types.ts'
 import { isBuiltInGroup } from '../explain/unknown-resource.ts'
@@ -9,7 +10,7 @@ import { groupOf } from './object-type.ts'
  * `containers`, whereas `kubectl patch` merges its items. Either guess could lose data.
  */
 export function checkUntypedPatch(resource: { readonly apiVersion: string }, patch: unknown): void {
-  const body = typeof patch === 'string' ? parse(patch) : patch
+  const body = typeof patch === 'string' ? jsonOf(patch) : patch
   if (!isRecord(body)) return
   const { metadata } = body as KubeObject
   // Each map of the patch, with the key that holds it. A Map visits the entries that the loop adds, but no cycle.
@@ -26,14 +27,5 @@ export function checkUntypedPatch(resource: { readonly apiVersion: string }, pat
         `patch: a patch that sets the list "${key}" needs a type. Pass 'strategic' to merge its items, or 'merge' to replace the list, which erases the items and fields that the patch omits`,
       )
     }
-  }
-}
-
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text)
-  } catch {
-    // The server reports invalid JSON.
-    return undefined
   }
 }
