@@ -121,6 +121,9 @@ it.each<[string, () => unknown]>([
     'stringData is a function',
     () => secrets.apply({ metadata: { name }, stringData: () => ({}) }, { fieldManager: 'test' }),
   ],
+  ['begins or ends with a space', () => maps.list({ fieldSelector: 'metadata.name!= keep' }).all()],
+  ['begins or ends with a space', () => maps.list({ fieldSelector: 'metadata.name!=a ,metadata.name!=b' }).all()],
+  ['is a field', () => maps.list({ labelSelector: 'app=web, metadata.name!=a' }).all()],
 ])('refuses with a TypeError: %s (%#)', async (text, mistake) => {
   await expect((async () => mistake())()).rejects.toMatchObject({
     name: 'TypeError',
@@ -152,10 +155,8 @@ it.each<[string, () => unknown]>([
   ['no namespace can be named "a,b"', () => kube.kind('v1', 'Pod', { namespace: 'a,b' })],
   ['labelSelector has the value "undefined"', () => maps.list({ labelSelector: `app=${undefined}` }).all()],
   ['fieldSelector has the value "undefined"', () => maps.list({ fieldSelector: 'metadata.name!=undefined' }).all()],
-  ['begins or ends with a space', () => maps.list({ fieldSelector: 'metadata.name!= keep' }).all()],
   ['begins or ends with a space', () => maps.list({ fieldSelector: 'metadata.name=a ' }).all()],
-  ['begins or ends with a space', () => maps.list({ fieldSelector: 'metadata.name!=a ,metadata.name!=b' }).all()],
-  ['is a field', () => maps.list({ labelSelector: 'app=web, metadata.name!=a' }).all()],
+  ['is a field', () => maps.list({ labelSelector: 'app=web, metadata.name=a' }).all()],
   ['.all()', () => Array.from(maps.list())],
   ['.all()', () => maps.list().map],
 ])('warns once: %s (%#)', async (text, mistake) => {
