@@ -107,11 +107,51 @@ describe('a lagging KV', () => {
     const { clock, lagged, put, seen } = setUp()
     lagged.lag(500)
     await put('/registry/pods/a')
-    lagged.lag(0)
+    lagged.lag(100)
     await put('/registry/pods/b')
+    await clock.step(99)
     expect(seen).toEqual([])
-    await clock.step(500)
+    await clock.step(1)
     expect(seen).toEqual(['/registry/pods/a', '/registry/pods/b'])
+  })
+
+  test.each([undefined, '/registry/pods/'])('lag(0, %s) delivers the held responses at once', async (prefix) => {
+    const { clock, lagged, put, seen } = setUp()
+    const timers = clock.pendingTimers
+    lagged.lag(60_000)
+    await put('/registry/pods/a')
+    await put('/registry/pods/b')
+    lagged.lag(0, prefix)
+    expect(seen).toEqual(['/registry/pods/a', '/registry/pods/b'])
+    expect(clock.pendingTimers).toBe(timers)
+  })
+
+  test.each([
+    { lags: [1000], dueMs: 1000 },
+    { lags: [120_000], dueMs: 60_000 },
+    { lags: [1000, 60_000], dueMs: 1000 },
+  ])('a response held for a minute is due $dueMs ms after its arrival if $lags follow', async ({ lags, dueMs }) => {
+    const { clock, lagged, put, seen } = setUp()
+    lagged.lag(60_000)
+    await put('/registry/pods/a')
+    await clock.step(400)
+    for (const ms of lags) lagged.lag(ms)
+    await clock.step(dueMs - 401)
+    expect(seen).toEqual([])
+    await clock.step(1)
+    expect(seen).toEqual(['/registry/pods/a'])
+  })
+
+  test('lag(0) ends neither a freeze nor the lag of another prefix', async () => {
+    const { lagged, put, seen } = setUp()
+    lagged.lag(60_000)
+    await put('/registry/pods/a')
+    lagged.lag(0, '/registry/secrets/')
+    lagged.freeze()
+    lagged.lag(0)
+    expect(seen).toEqual([])
+    lagged.thaw()
+    expect(seen).toEqual(['/registry/pods/a'])
   })
 
   test('leaves no timer behind', async () => {
