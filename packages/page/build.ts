@@ -1,8 +1,8 @@
 // Builds the page: into the build of mock-server, which serves it, or with `site` as a static site, whose server runs in
 // the visitor's browser (`--out` says where it goes). With `--if-changed` only when its sources are newer than what is built.
-import { readdirSync, statSync } from 'node:fs'
-import { join, resolve } from 'node:path'
-import { build, type InlineConfig, mergeConfig } from 'vite'
+import { mkdirSync, mkdtempSync, readdirSync, renameSync, rmSync, statSync } from 'node:fs'
+import { dirname, join, resolve } from 'node:path'
+import { build, type InlineConfig } from 'vite'
 import { readOptions } from '../../scripts/options.ts'
 
 const root = import.meta.dirname
@@ -20,8 +20,17 @@ export async function buildIfChanged(): Promise<void> {
   const built = changedAt(join(SERVED, 'index.html'))
   const sources = ['package.json', 'build.ts', 'index.html', ...filesOf('src')]
   if (!sources.some((file) => changedAt(join(root, file)) > built)) return
-  // Test files build in parallel, and one must not delete the files that another is serving.
-  await build(mergeConfig(configOf('served', SERVED), { build: { emptyOutDir: false } }))
+  // Test files build in parallel, and one must not delete or truncate a file that another is serving.
+  mkdirSync(join(SERVED, 'assets'), { recursive: true })
+  const staging = mkdtempSync(join(dirname(SERVED), 'page-'))
+  try {
+    await build(configOf('served', staging))
+    const assets = readdirSync(join(staging, 'assets')).map((file) => join('assets', file))
+    // The index comes last, because it marks the build as complete.
+    for (const file of [...assets, 'licenses.md', 'index.html']) renameSync(join(staging, file), join(SERVED, file))
+  } finally {
+    rmSync(staging, { recursive: true })
+  }
 }
 
 function configOf(mode: 'served' | 'site', outDir: string): InlineConfig {

@@ -2,8 +2,9 @@
 import { serve, type ServedKubeServer, type ServeOptions } from '@freshread/mock-server/http'
 import axe from 'axe-core'
 import { type BrowserContext, chromium, type Locator, type Page, type ViewportSize } from 'playwright-core'
-import { expect, onTestFinished } from 'vitest'
-import type { LaunchOptions } from '../../../test/support/browser/index.ts'
+import { beforeAll, expect, onTestFinished, vi } from 'vitest'
+import { findBrowser, type LaunchOptions } from '../../../test/support/browser/index.ts'
+import { buildIfChanged } from '../build.ts'
 
 /** The limit for a test or a hook, which leaves room for a busy machine. */
 export const TIMEOUT_MS = 120_000
@@ -31,13 +32,25 @@ interface DashboardOptions {
 
 let context: BrowserContext
 
+/** Builds the page and starts Chromium before the tests of a file. Returns false if there is no Chromium. */
+export async function setUpBrowser(): Promise<boolean> {
+  vi.setConfig({ testTimeout: TIMEOUT_MS, hookTimeout: TIMEOUT_MS })
+  const launchOptions = await findBrowser()
+  if (!launchOptions) return false
+  beforeAll(async () => {
+    await buildIfChanged()
+    return startBrowser(launchOptions)
+  })
+  return true
+}
+
 /**
  * Starts the browser for {@link newPage}, and returns a function that stops it.
  *
  * The Chromium from npm exits when a context or its last page closes, so the tests share a context with a spare page.
  * The viewport, color scheme and listeners belong to a page, and web storage belongs to a server's origin.
  */
-export async function startBrowser(options: LaunchOptions | undefined): Promise<() => Promise<void>> {
+async function startBrowser(options: LaunchOptions): Promise<() => Promise<void>> {
   const browser = await chromium.launch(options)
   context = await browser.newContext({
     viewport: { width: 1280, height: 900 },

@@ -1,4 +1,4 @@
-// The dashboard's main functions in Firefox and WebKit. page.test.ts tests all of it in Chromium.
+// The dashboard's main functions in Firefox and WebKit. The other files test all of it in Chromium.
 import { serve, type ServedKubeServer } from '@freshread/mock-server/http'
 import { afterAll, beforeAll, expect, it, vi } from 'vitest'
 import { describeBrowsers } from '../../../test/support/browser/describe-browsers.ts'

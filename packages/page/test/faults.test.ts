@@ -1,0 +1,97 @@
+// The Faults tab, in Chromium.
+import { describe, expect, it } from 'vitest'
+import { clippedContent } from './clipped-content.ts'
+import { openDashboard, POLL, setUpBrowser, startServer } from './dashboard.ts'
+import { LONG_NAME, SECRETS } from './servers.ts'
+
+const hasBrowser = await setUpBrowser()
+
+describe.skipIf(!hasBrowser)('faults', () => {
+  it('fails requests, adds latency and drops watches', async () => {
+    const { url, server } = await startServer()
+    const { page, button, openTab, violations } = await openDashboard(url)
+    await openTab('Faults')
+    const fail = page.getByRole('form', { name: 'Fail requests' })
+    await fail.getByLabel('Status').selectOption('503')
+    await fail.getByLabel('Verb').selectOption('list')
+    await fail.getByRole('button').click()
+    await page.getByText('The next matching request will return 503.').waitFor()
+    expect((await server.fetch('/api/v1/namespaces/default')).status).toBe(200)
+    expect((await server.fetch(SECRETS)).status).toBe(503)
+    const slow = page.getByRole('form', { name: 'Add latency' })
+    await slow.getByLabel('By').fill('60')
+    await slow.getByRole('button').click()
+    await page.getByText('take 60 ms longer').waitFor()
+    await server.fetch(SECRETS)
+    expect(server.journal.reads().at(-1)!.durationMs).toBeGreaterThanOrEqual(59)
+    const broken = server.fetch(`${SECRETS}?watch=true&resourceVersion=0`).then((watch) => watch.text())
+    await Promise.all([
+      expect(broken).rejects.toThrow(),
+      (async () => {
+        await expect.poll(async () => (await server.control.state()).watches, POLL).toBe(1)
+        await page.getByRole('form', { name: 'Drop watches' }).getByRole('button').click()
+      })(),
+    ])
+    await button('Clear faults').click()
+    await page.getByText('Faults cleared').waitFor()
+    expect(await violations('#panel')).toEqual([])
+  })
+
+  it('adds, shows and removes a throttle', async () => {
+    const { url, server } = await startServer()
+    const { page, violations } = await openDashboard(url, { hash: 'faults' })
+    const form = page.getByRole('form', { name: 'Throttle requests' })
+    await form.getByLabel('Seats').fill('0')
+    await form.getByRole('button').click()
+    await page.locator('header').getByText('throttled').waitFor()
+    expect((await server.fetch(SECRETS)).status).toBe(429)
+    expect(await violations('#panel')).toEqual([])
+    await page.getByRole('button', { name: 'Remove: A throttle with 0 seats' }).click()
+    await page.getByText('Fault removed.').waitFor()
+    expect((await server.fetch(SECRETS)).status).toBe(200)
+  })
+
+  it('expires watches', async () => {
+    const { url, server } = await startServer()
+    const { page } = await openDashboard(url, { hash: 'faults' })
+    const watch = await server.fetch(`${SECRETS}?watch=true`)
+    const form = page.getByRole('form', { name: 'Drop watches' })
+    await form.getByLabel('Like').selectOption('expired')
+    await form.getByRole('button').click()
+    expect(await watch.json()).toMatchObject({ type: 'ERROR', object: { code: 410 } })
+  })
+
+  it('shows pending faults and latency in the header until they end', async () => {
+    const { url, server } = await startServer()
+    const { page, violations } = await openDashboard(url, { viewport: { width: 375, height: 800 } })
+    const status = (): Promise<string[]> => page.locator('header .state').allTextContents()
+    server.control.latency(20)
+    server.control.failNext({ status: 503 })
+    await expect.poll(status, POLL).toEqual(['caches fresh', '1 fault pending', 'latency 20 ms'])
+    expect(await page.evaluate(clippedContent)).toEqual([])
+    expect(await violations('header')).toEqual([])
+    await server.fetch(SECRETS)
+    await expect.poll(status, POLL).toEqual(['caches fresh', 'latency 20 ms'])
+    server.control.latency(0)
+    await expect.poll(status, POLL).toEqual(['caches fresh'])
+  })
+
+  it('lists the active faults and latency, and removes each alone', async () => {
+    const { url, server } = await startServer()
+    const { page, button, openTab, violations } = await openDashboard(url, { viewport: { width: 375, height: 800 } })
+    await openTab('Faults')
+    const active = page.getByRole('region', { name: 'Active faults' })
+    await active.getByText('None').waitFor()
+    server.control.latency(300, { name: LONG_NAME })
+    server.control.failNext({ status: 503, times: 2 })
+    await active.getByText('Status 503 for the next 2 requests').waitFor()
+    expect(await page.evaluate(clippedContent)).toEqual([])
+    expect(await violations('#panel')).toEqual([])
+    await button(`Remove: Latency of 300 ms for every request with name "${LONG_NAME}"`).click()
+    await active.getByText('Latency').waitFor({ state: 'detached' })
+    expect((await server.fetch(SECRETS)).status).toBe(503)
+    await button('Remove: Status 503 for the next request').click()
+    await active.getByText('None').waitFor()
+    expect((await server.fetch(SECRETS)).status).toBe(200)
+  })
+})
