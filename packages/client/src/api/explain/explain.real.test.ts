@@ -60,7 +60,7 @@ it.each<[string, () => unknown]>([
   ['did you mean "container"?', () => podLogs(pods, name, { containerName: 'a' } as never)],
   ['did you mean "labelSelector"?', () => pods.list({ labels: 'a=b' }).all()],
   ['the options are container, previous', () => podLogs(pods, name, { unheardOf: 1 } as never)],
-  ['its options are resourceVersion, metadataOnly, signal', () => pods.get(name, { limit: 1 })],
+  ['its options are resourceVersion, metadataOnly, ignoreNotFound, signal', () => pods.get(name, { limit: 1 })],
   ['did you mean "takeOver"?', () => kube.apply(body, { fieldManager: 'test', takeover: true })],
   ['prune: { applySet }', () => kube.apply(body, { fieldManager: 'test', applySet: 'a' })],
   ['only kube.apply()', () => maps.apply(body, { fieldManager: 'test', takeOver: true })],

@@ -11,6 +11,8 @@ import { isNoSuchRoute } from './wrong-address.ts'
 /** The only subresources that a CRD can enable, and whose fields can otherwise be written through the object. */
 const EXPLAINED: readonly string[] = ['status', 'scale']
 
+const explainedErrors = new WeakSet<KubeError>()
+
 /**
  * Explains a 404 if the CRD does not enable the subresource. The server sends the same 404 for a missing object, so
  * this checks discovery.
@@ -39,5 +41,12 @@ export async function explainMissingSubresource(
   const { session } = client
   warnOnce(session, 'missing subresource', `FreshRead: ${problem}`, `${clusterKey(client)} ${problem}`)
   const message = `${details?.name ? `${name}/${subresource} "${details.name}"` : `${name}/${subresource}`} not found: ${problem}`
-  return new KubeError(error.code, { ...error.status, message }, error.response, error.request)
+  const explained = new KubeError(error.code, { ...error.status, message }, error.response, error.request)
+  explainedErrors.add(explained)
+  return explained
+}
+
+/** Whether {@link explainMissingSubresource} has found that this 404 is about the subresource. */
+export function isSubresourceMissing(error: KubeError): boolean {
+  return explainedErrors.has(error)
 }
