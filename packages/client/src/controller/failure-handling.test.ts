@@ -43,6 +43,21 @@ beforeEach(async () => {
   }
 })
 
+it.each([{ requeue: true }, { requeueAfter: 5 }, { RequeueAfter: '5s' }, { requeueAfterSeconds: 5 }])(
+  'fails and retries a reconcile that returns %j',
+  async (result) => {
+    await run(secrets.create({ metadata: { name: 'a' } }))
+    const results = [result, undefined]
+    const controller = new Controller({ for: cache.of(secrets), reconcile: async () => results.shift() as never })
+    const errors: unknown[] = []
+    controller.on('error', (error) => void errors.push(error))
+    void controller.run({ signal })
+    await run(new Promise((resolve) => controller.on('reconciled', resolve)))
+    expect(errors).toMatchObject([{ name: 'TypeError', message: expect.stringContaining('return { requeueAfterMs }') }])
+    expect(results).toEqual([])
+  },
+)
+
 it('retries an Event whose write hangs, so that later Events and whenIdle() finish', async () => {
   const controller = new Controller({ for: cache.of(secrets), reconcile })
   void controller.run({ signal })

@@ -106,3 +106,13 @@ it.each([{ requeue: true }, { requeueAfter: 5 }])('keeps the finalizer if cleanu
   await expect(reconcile(item('a', 5, { ...ours, ...deleting }))).rejects.toThrow('return { requeueAfterMs }')
   expect(takeRequests()).toEqual([])
 })
+
+it.each([false, { requeue: false }, { requeueAfter: 0 }])(
+  'removes the finalizer if cleanup returns %j',
+  async (result) => {
+    const { reconcile, cleanup, takeRequests } = setUp([])
+    cleanup.mockResolvedValue(result as never)
+    await reconcile(item('a', 5, { ...ours, ...deleting }))
+    expect(takeRequests()).toEqual(['write'])
+  },
+)

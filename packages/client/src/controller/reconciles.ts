@@ -3,6 +3,7 @@ import { recordDeadline } from '../lib/deadline.ts'
 import { timeoutError } from '../lib/timeout-error.ts'
 import { onAbort } from '../lib/signal.ts'
 import { checkOption } from '../lib/validate.ts'
+import { checkResult } from './check-result.ts'
 import { DELAY, type ReconcileContext, type Reconciler } from './options.ts'
 import type { ActiveReconcile, ReconcileEnding } from './supervision.ts'
 
@@ -10,8 +11,6 @@ export interface AttemptResult {
   readonly ending: ReconcileEnding
   readonly durationMs: number
   readonly requeueAfterMs: number
-  /** The value that the reconciler returned. */
-  readonly returned?: unknown
   readonly error?: unknown
 }
 
@@ -55,10 +54,11 @@ export class Reconciles {
       const onEnded = (): void => void this.active.delete(key)
       this.active.set(key, { key, startedAt, ended: work.then(onEnded, onEnded) })
       const returned = await Promise.race([work, timeout])
+      checkResult('reconcile', returned)
       const requeueAfterMs = returned?.requeueAfterMs ?? Infinity
       checkOption('reconcile', 'requeueAfterMs', requeueAfterMs, DELAY)
       const ending = requeueAfterMs === Infinity ? 'success' : 'requeue'
-      return { ending, durationMs: durationMs(), requeueAfterMs, returned }
+      return { ending, durationMs: durationMs(), requeueAfterMs }
     } catch (error) {
       const ending = hasTimedOut ? 'timeout' : 'error'
       return { ending, durationMs: durationMs(), requeueAfterMs: Infinity, error }

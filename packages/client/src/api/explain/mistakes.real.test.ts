@@ -319,30 +319,13 @@ describe('a controller', () => {
     await cache.close()
   }
 
-  it.each([{ requeue: true }, { requeueAfter: 5 }, { RequeueAfter: '5s' }, { requeueAfterSeconds: 5 }])(
-    'warns once that it ignores the result %j',
-    async (result) => {
-      await reconcileWith(
-        async () => result,
-        () => maps.patch(name, { data: { a: '2' } }),
-      )
-      expect(warnings).toEqual([expect.stringContaining('requeueAfterMs')])
-    },
-  )
-
-  it.each([{ requeue: false }, { requeue: true, requeueAfterMs: 60_000 }, { metadata: {} }, null, 1])(
+  it.each([{ requeue: false }, { requeue: true, requeueAfterMs: 60_000 }, { metadata: {} }, null, 1, false])(
     'accepts the result %j',
     async (result) => {
       await reconcileWith(async () => result)
       expect(warnings).toEqual([])
     },
   )
-
-  it('warns that the result false of a clean-up does not keep the finalizer', async () => {
-    const handlers: any = { apply() {}, cleanup: () => false }
-    await reconcileWith(withFinalizer(maps, 'example.com/cleanup', handlers), () => maps.delete(name))
-    expect(warnings).toEqual([expect.stringMatching(/example.com\/cleanup.*requeueAfterMs/)])
-  })
 
   it.each([
     [
