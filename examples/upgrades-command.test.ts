@@ -12,7 +12,14 @@ import { Volume, webhooks } from './upgrades/release-3.ts'
 async function start() {
   const { server, kubeconfig, close } = await serve({ port: 0, webhookHandlers: { 'ops/volumes': webhooks } })
   onTestFinished(() => close())
-  const all = operatorManifests({ name: 'volumes', namespace: 'ops', image: 'a', resources: [Volume], webhooks })
+  const all = operatorManifests({
+    name: 'volumes',
+    namespace: 'ops',
+    createNamespace: true,
+    image: 'a',
+    resources: [Volume],
+    webhooks,
+  })
   await server.load(all.filter(({ kind }) => kind === 'CustomResourceDefinition'))
   const spec = { capacity: { gibibytes: 10 } }
   await server.load({ apiVersion: 'example.com/v2', kind: 'Volume', metadata: { name: 'a' }, spec })

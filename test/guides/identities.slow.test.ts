@@ -59,7 +59,13 @@ test("requireTeam admits a new namespace's root certificate", async () => {
   const webhooks = [(await importSample<{ requireTeam: ReturnType<typeof admissionWebhook> }>(code)).requireTeam]
   const server = createKubeServer({ webhookHandlers: { 'ops/policies': webhooks } })
   onTestFinished(() => server.close())
-  const manifests = operatorManifests({ name: 'policies', namespace: 'ops', image: 'policies:1', webhooks })
+  const manifests = operatorManifests({
+    name: 'policies',
+    namespace: 'ops',
+    createNamespace: true,
+    image: 'policies:1',
+    webhooks,
+  })
   await server.load(manifests.filter(({ kind }) => kind.endsWith('WebhookConfiguration')))
   const kube = new KubeClient({ baseURL: 'http://kube.test', fetch: server.fetch })
 

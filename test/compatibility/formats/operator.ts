@@ -47,7 +47,15 @@ export function backupOperator({
     }),
   ]
   const rules = [{ apiGroups: ['example.com'], resources: ['backups'], verbs: ['get', 'list', 'watch'] }]
-  return { name: 'backups', namespace: 'ops', image: 'backups:1', resources: [Backup], webhooks, rules }
+  return {
+    name: 'backups',
+    namespace: 'ops',
+    createNamespace: true,
+    image: 'backups:1',
+    resources: [Backup],
+    webhooks,
+    rules,
+  }
 }
 
 function denyIf(isDenied: boolean, message: string): Extension.AdmissionProblem[] {

@@ -26,6 +26,15 @@ const label = admissionWebhook({
   for: Volume,
   mutate: ({ metadata }) => void (metadata.labels = { ...metadata.labels, mutated: 'yes' }),
 })
+/** These review only the objects with their label, so that the continuous writes do not call them. */
+const selective = (['Fail', 'Ignore'] as const).map((policy) =>
+  admissionWebhook({
+    for: Volume,
+    name: `${policy.toLowerCase()}.example.com`,
+    failurePolicy: policy,
+    objectSelector: { matchLabels: { policy } },
+  }),
+)
 const RENAMED = 'sizes.example.com'
 const inactiveWebhooks = { validating: [RENAMED] }
 
@@ -52,11 +61,19 @@ export const RELEASES = {
   added: () => ({ Volume, webhooks: [...release4.webhooks, label], inactiveWebhooks }),
   renamed: () => ({ Volume, webhooks: [admissionWebhook({ for: Volume, name: RENAMED }), label] }),
   reverted: () => ({ ...release4, inactiveWebhooks }),
+  premature: () => ({ Volume, webhooks: [...release4.webhooks, ...selective], inactiveWebhooks }),
 } satisfies Record<string, () => Release>
 
 export type ReleaseName = keyof typeof RELEASES
 
 export function manifestsOf(name: ReleaseName): OperatorManifest[] {
   const { Volume: resource, ...options }: Release = RELEASES[name]()
-  return operatorManifests({ name: 'volumes', namespace: 'ops', image: name, resources: [resource], ...options })
+  return operatorManifests({
+    name: 'volumes',
+    namespace: 'ops',
+    createNamespace: true,
+    image: name,
+    resources: [resource],
+    ...options,
+  })
 }

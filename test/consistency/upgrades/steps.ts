@@ -52,19 +52,28 @@ export const STEPS: Readonly<Record<string, (upgrade: Upgrade) => Promise<void>>
     await upgrade.idleWriter.apply('idle', { size: 60 })
   },
 
-  async 'adding a webhook'(upgrade) {
-    assert.deepEqual(await upgrade.apply('added'), [])
-    assert.match((await probe(upgrade)).warning, /mutate.volumes.v2.example.com did not run/)
+  async 'adding a webhook, which the pods serve first'(upgrade) {
     await upgrade.replacePods('added')
-    assert.deepEqual(await probe(upgrade), { isMutated: true, warning: '' })
+    assert.deepEqual(await upgrade.apply('added'), [])
+    assert.deepEqual(await probe(upgrade), { status: 201, isMutated: true })
   },
 
   'renaming a webhook': (upgrade) => rollOut(upgrade, 'renamed'),
 
-  async 'renaming and removing webhooks, with the pods first'(upgrade) {
-    await upgrade.replacePods('reverted')
-    assert.deepEqual(await upgrade.apply('reverted'), [])
-    assert.deepEqual(await probe(upgrade), { isMutated: false, warning: '' })
+  async 'renaming a webhook, with the pods first'(upgrade) {
+    await upgrade.replacePods('added')
+    assert.deepEqual(await upgrade.apply('added'), [])
+  },
+
+  async 'removing a webhook'(upgrade) {
+    await rollOut(upgrade, 'reverted')
+    assert.deepEqual(await probe(upgrade), { status: 201, isMutated: false })
+  },
+
+  async 'the failurePolicy decides for a webhook that the pods lack'(upgrade) {
+    assert.deepEqual(await upgrade.apply('premature'), [])
+    assert.equal((await probe(upgrade, { policy: 'Fail' })).status, 500)
+    assert.equal((await probe(upgrade, { policy: 'Ignore' })).status, 201)
   },
 }
 
@@ -83,12 +92,19 @@ async function refusedRollOut(upgrade: Upgrade, release: ReleaseName, refusal: R
 }
 
 /** Creates a Volume in a dry run. */
-async function probe({ cluster }: Upgrade): Promise<{ readonly isMutated: boolean; readonly warning: string }> {
+async function probe(
+  { cluster }: Upgrade,
+  labels: Readonly<Record<string, string>> = {},
+): Promise<{ readonly status: number; readonly isMutated: boolean }> {
   const spec = { capacity: { gibibytes: 10 } }
-  const body = JSON.stringify({ apiVersion: 'example.com/v2', kind: 'Volume', metadata: { name: 'probe' }, spec })
+  const body = JSON.stringify({
+    apiVersion: 'example.com/v2',
+    kind: 'Volume',
+    metadata: { name: 'probe', labels },
+    spec,
+  })
   const url = `${cluster.server.base}/apis/example.com/v2/namespaces/default/volumes?dryRun=All`
   const response = await fetch(url, { method: 'POST', headers: { 'content-type': 'application/json' }, body })
-  assert.equal(response.status, 201)
-  const { metadata } = (await response.json()) as { metadata: { labels?: object } }
-  return { isMutated: metadata.labels !== undefined, warning: response.headers.get('warning') ?? '' }
+  const { metadata } = (await response.json()) as { metadata: { labels?: Record<string, string> } }
+  return { status: response.status, isMutated: metadata.labels?.['mutated'] === 'yes' }
 }

@@ -25,7 +25,7 @@ const withVersion = (version: object): unknown =>
   } as never)
 const webhook = (options: object): unknown => extension.admissionWebhook({ for: pods, validate() {}, ...options })
 const manifests = (options: object): unknown =>
-  extension.operatorManifests({ name: 'a', namespace: 'ops', image: 'a:1', ...options })
+  extension.operatorManifests({ name: 'a', namespace: 'ops', createNamespace: true, image: 'a:1', ...options })
 
 /** Each call passes `extra` among otherwise valid options. The first word is the export. */
 const CALLS: Readonly<Record<string, (extra: object) => unknown>> = {

@@ -135,7 +135,7 @@ export interface OperatorOptions {
   readonly metrics?: (() => string | Promise<string>) | undefined
   /**
    * Functions that run for each request of `/readyz`. A check fails that probe if it throws, returns `false` or takes
-   * over a second, after which its signal aborts. The response includes the check's name and the error's message.
+   * over a second, after which its signal aborts. The response names the check, and only the log has its error.
    */
   readonly readyChecks?: Readonly<Record<string, (signal: AbortSignal) => unknown>> | undefined
   /**
@@ -224,11 +224,9 @@ export interface OperatorOptions {
    * A cache may need a conversion webhook in order to sync, and the API server calls only ready pods. With webhooks,
    * `/readyz` therefore fails only for `readyChecks` and during the shutdown. Its response still lists other problems.
    *
-   * During a rollout, the configurations from `operatorManifests` may list a webhook that this replica lacks:
-   * - If this replica has an unlisted webhook for the same requests, it assumes a rename and runs that webhook.
-   * - If the webhook is new or has been removed, the request is admitted, with a warning for the user and in the log.
-   * - When in doubt, the request fails. It also fails if you passed the webhook to this release's `operatorManifests`
-   *   but not to `runOperator`.
+   * During a rollout, the configurations from `operatorManifests` may list a webhook that this replica lacks. If the
+   * replica has an unlisted webhook for the same requests, it assumes a rename and runs that webhook. Otherwise it
+   * returns 404, and the API server applies the `failurePolicy`. Serve a webhook one release before you register it.
    */
   readonly webhooks?: readonly ServedWebhook[] | undefined
   /**

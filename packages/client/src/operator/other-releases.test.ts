@@ -1,11 +1,11 @@
 import { expect, onTestFinished, test, vi } from 'vitest'
 import { expectWarning } from '../../../../test/setup/warnings.ts'
 import { operatorCluster } from '../../test/support/clusters/operator-cluster.ts'
-import { admissionReview } from '../../test/support/reviews.ts'
 import { type Webhook, admissionWebhook, operatorManifests } from '../extension.ts'
 import { resolveOperatorSettings } from './options.ts'
 import { OtherReleases } from './other-releases.ts'
 
+const OPERATOR = { name: 'policies', namespace: 'ops', createNamespace: false, image: 'a' }
 const HOST = 'policies.ops.svc:443'
 const policy = (name: string, options: object = {}) =>
   admissionWebhook({
@@ -21,7 +21,7 @@ const selecting = (tier: string) => ({ namespaceSelector: { matchLabels: { tier 
 async function replica(own: Webhook[], registered: Webhook[]) {
   const { admin, run, connect } = operatorCluster()
   const register = async (webhooks: Webhook[]) => {
-    const manifests = operatorManifests({ name: 'policies', namespace: 'ops', image: 'a', webhooks })
+    const manifests = operatorManifests({ ...OPERATOR, webhooks })
     for (const object of manifests) if ('webhooks' in object) await run(admin.apply(object, { fieldManager: 'test' }))
   }
   expectWarning('configures a webhook, but webhooks are disabled')
@@ -34,20 +34,21 @@ async function replica(own: Webhook[], registered: Webhook[]) {
   return { process, register, releases, at: (name: string) => run(releases.webhookAt(`/${name}.example.com`, HOST)) }
 }
 
-test('admits for a webhook that it lacks, and warns the user each time and the log once', async () => {
-  const { at, process } = await replica([policy('a')], [policy('a'), policy('b')])
-  await at('b')
-  const body = JSON.stringify(admissionReview({ uid: 'u', object: {} }))
-  const request = new Request('https://a.test', {
-    method: 'POST',
-    headers: { 'content-length': `${body.length}` },
-    body,
-  })
-  const response = await (await at('b'))!.fetch(request, { onError() {} })
-  expect(await response.json()).toMatchObject({
-    response: { uid: 'u', allowed: true, warnings: [expect.stringContaining('b.example.com did not run')] },
-  })
-  expect(process.warnings).toEqual([expect.stringMatching(/b.example.com.* admits its requests unchecked/)])
+test.each([{}, mutating, { failurePolicy: 'Ignore' }])(
+  'leaves a webhook that it lacks to the failurePolicy, and logs that once, with %o',
+  async (options) => {
+    const { at, process } = await replica([policy('a')], [policy('a'), policy('b', options)])
+    await at('b')
+    expect(await at('b')).toBeUndefined()
+    expect(process.warnings).toEqual([expect.stringMatching(/b.example.com.* returns 404/)])
+  },
+)
+
+test('runs a renamed webhook, but not for another that the same release adds', async () => {
+  const own = policy('old')
+  const { at } = await replica([own], [policy('new'), policy('added')])
+  expect(await at('new')).toBe(own)
+  expect(await at('added')).toBeUndefined()
 })
 
 test.each([{}, mutating, selecting('web')])('runs a renamed webhook with %o', async (options) => {
@@ -67,7 +68,7 @@ test.each<[string, Webhook]>([
   ['resource', policy('old', { for: { apiVersion: 'v1', resource: 'pods' } })],
 ])('does not mistake a webhook of another %s for the renamed one', async (_, own) => {
   const { at } = await replica([own], [policy('new')])
-  expect((await at('new'))?.path).toBe('/new.example.com')
+  expect(await at('new')).toBeUndefined()
 })
 
 test.each<[string, Webhook[], Webhook[]]>([
@@ -75,24 +76,23 @@ test.each<[string, Webhook[], Webhook[]]>([
   ['other operations', [policy('old')], [policy('new', { operations: ['DELETE'] })]],
   ['two webhooks for one entry', [policy('a'), policy('b')], [policy('new')]],
   ['no entry', [policy('a')], [policy('a')]],
-])('neither admits nor guesses with %s', async (_, own, registered) => {
+])('does not guess with %s', async (_, own, registered) => {
   const { at } = await replica(own, registered)
   expect(await at('new')).toBeUndefined()
 })
 
-test('does not admit for a webhook that its own release registers', async () => {
+test('runs no other webhook for one that its own release registers', async () => {
   const webhooks = [policy('a'), policy('b')]
-  const manifests = operatorManifests({ name: 'policies', namespace: 'ops', image: 'a', webhooks })
+  const manifests = operatorManifests({ ...OPERATOR, webhooks })
   const { env } = manifests.find((object) => object.kind === 'Deployment')!.spec!.template.spec!.containers[0]!
   for (const { name, value } of env!) vi.stubEnv(name, value)
   onTestFinished(() => void vi.unstubAllEnvs())
-  const { at } = await replica([policy('a')], [...webhooks, policy('c')])
+  const { at } = await replica([policy('a'), policy('c')], webhooks)
   expect(await at('b')).toBeUndefined()
-  expect(await at('c')).toBeDefined()
 })
 
-test('does not admit if it may not read its configurations', async () => {
-  const { at, process } = await replica([policy('a')], [policy('a'), policy('b')])
+test('finds no renamed webhook if it may not read its configurations', async () => {
+  const { at, process } = await replica([policy('a')], [policy('b')])
   process.intercept = () => Response.json({ kind: 'Status', code: 403 }, { status: 403 })
   expect(await at('b')).toBeUndefined()
 })

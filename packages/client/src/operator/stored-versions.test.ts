@@ -23,7 +23,7 @@ async function start(resource: { client(kube: KubeClient): unknown }, { status =
   allowWarning('configures a webhook, but webhooks are disabled')
   const cluster = operatorCluster()
   const install = async (options: object) => {
-    const manifests = operatorManifests({ name: 'op', namespace: 'ops', image: 'a', ...options })
+    const manifests = operatorManifests({ name: 'op', namespace: 'ops', createNamespace: true, image: 'a', ...options })
     await cluster.run(
       cluster.admin.apply(
         manifests.find(({ kind }) => kind === 'CustomResourceDefinition')!,

@@ -11,7 +11,7 @@ import type { OperatorManifest } from './manifest.ts'
 import { operatorManifests } from './operator-manifests.ts'
 import type { OperatorManifestsOptions } from './options.ts'
 
-const OPERATOR = { name: 'widgets', namespace: 'ops', image: 'widgets:1' }
+const OPERATOR = { name: 'widgets', namespace: 'ops', createNamespace: true, image: 'widgets:1' }
 const NAME_LABEL = 'kubernetes.io/metadata.name'
 const fetch = async (): Promise<Response> => new Response()
 
@@ -132,13 +132,27 @@ describe('the Namespace', () => {
   })
 
   test.each([
-    { namespace: 'default' },
-    { namespace: 'kube-system' },
+    { namespace: 'default', createNamespace: undefined },
+    { namespace: 'kube-system', createNamespace: undefined },
+    { namespace: 'widgets', createNamespace: false },
     { namespace: 'kube-public', createNamespace: true },
     { createNamespace: false },
   ])('is left out with %o', (options) => {
     expect(find('Namespace', options)).toBeUndefined()
   })
+
+  test.each(['widgets', 'widgets-system'])('is included by default if it is called %s', (namespace) => {
+    expect(find('Namespace', { namespace, createNamespace: undefined })?.metadata).toEqual({ name: namespace })
+  })
+
+  test.each(['ops', 'widgets-prod', 'other-system', 'kube'])(
+    'needs createNamespace if it is called %s',
+    (namespace) => {
+      expect(() => operatorManifests({ ...OPERATOR, namespace, createNamespace: undefined })).toThrow(
+        `"createNamespace" is required for the namespace "${namespace}"`,
+      )
+    },
+  )
 })
 
 describe('webhooks', () => {

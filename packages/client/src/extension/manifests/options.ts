@@ -68,7 +68,9 @@ export interface OperatorManifestsOptions {
   /**
    * Includes the Namespace, which `kubectl delete` then removes with everything in it. Pass `false` for a namespace
    * that the operator shares. `default` and the namespaces that start with `kube-` are never included.
-   * @default true
+   *
+   * It defaults to `true` if the namespace is called `NAME` or `NAME-system`, after the operator. Any other namespace
+   * requires it. If you change it to `false`, the next apply with `--prune` deletes the namespace.
    */
   readonly createNamespace?: boolean | undefined
 }
