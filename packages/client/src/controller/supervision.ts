@@ -1,4 +1,5 @@
 // How `runOperator` controls a controller. None of this is public.
+import { KubeError } from '../api/kube-error.ts'
 import type { Logger } from '../lib/logger.ts'
 import { BUILD_ID } from '../lib/shared-state.ts'
 import type { WarningSession } from '../lib/warnings.ts'
@@ -25,6 +26,14 @@ export interface Problem {
   readonly cause?: unknown
   /** Repeats the failed request now, instead of after its backoff. */
   readonly retry?: () => void
+}
+
+/**
+ * Returns the end of a problem's message. The probes have no authentication, so they quote only the API server's
+ * response. Another error, such as that of a `transform` or a login, may contain a credential.
+ */
+export function publicReason(error: unknown): string {
+  return error instanceof KubeError ? `: ${error.message}` : '; the log has the reason'
 }
 
 /** How a reconcile ended. `requeue` is a success with `requeueAfterMs`. */

@@ -2,7 +2,7 @@ import type { KubeClient } from '../api/kube-client.ts'
 import { isPermanent } from '../retry/classify.ts'
 import { ELECTION_HOOKS, type ElectionHooks, LeaderElector } from '../controller/election/leader-election.ts'
 import type { Lease } from '../controller/election/lease-lock.ts'
-import type { Problem } from '../controller/supervision.ts'
+import { type Problem, publicReason } from '../controller/supervision.ts'
 import { startTimer } from '../lib/clock.ts'
 import { codedError } from '../lib/coded-error.ts'
 import { messageOf } from '../lib/platform.ts'
@@ -50,7 +50,7 @@ export class Elections {
 
   problems(): Problem[] {
     return Array.from(this.#errors, ([name, cause]) => ({
-      message: `requests for Lease ${name} fail: ${messageOf(cause)}`,
+      message: `requests for Lease ${name} fail${publicReason(cause)}`,
       fails: ['readyz'],
     }))
   }

@@ -8,7 +8,7 @@ import type { KubeObject } from '../../protocol/kube-types.ts'
 import { Backoff } from '../../retry/backoff.ts'
 import type { ControllerRunOptions } from '../options.ts'
 import { type ControllerSource, type Source, describeSource } from '../source.ts'
-import { NEEDS_RESTART, type Problem, UNHEALTHY } from '../supervision.ts'
+import { NEEDS_RESTART, type Problem, UNHEALTHY, publicReason } from '../supervision.ts'
 import { WatchMonitor } from './watch-monitor.ts'
 
 interface RunningSourceOptions {
@@ -90,7 +90,7 @@ export class RunningSource {
     return [...this.#required, ...this.#members]
       .filter((monitor) => monitor.failure !== undefined && !this.#isExpected(monitor.failure))
       .map((monitor) => ({
-        message: `the watch of ${describeSource(monitor.informer)} fails: ${messageOf(monitor.failure)}${isNotFound(monitor.failure) ? MISSING_REMEDY : ''}`,
+        message: `the watch of ${describeSource(monitor.informer)} fails${publicReason(monitor.failure)}${isNotFound(monitor.failure) ? MISSING_REMEDY : ''}`,
         fails: this.#required.has(monitor) ? UNHEALTHY : [],
         cause: monitor.failure,
         retry: () => monitor.informer.retryNow(),
